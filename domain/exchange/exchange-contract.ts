@@ -17,11 +17,12 @@ import {
   algoOrderReplies,
   algoOrderTimers,
 } from "./algo-orders/algo-order-messages.ts";
+import { terms } from "./orders/order-terms.ts";
 
 export const exchangeContract = defineContract({
   name: "exchange",
   schemaId: 2,
-  version: 5,
+  version: Math.max(5, terms.version),
   doc: "Markets with a central limit order book and price-time priority.",
   enums: exchangeEnums,
   commands: { ...exchangeCommands, ...algoOrderCommands },

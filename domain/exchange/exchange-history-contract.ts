@@ -27,6 +27,7 @@ import {
 import { exchangeContract } from "./exchange-contract.ts";
 import {
   accountId,
+  addedTerms,
   clientOrderId,
   conditions,
   customFields,
@@ -46,6 +47,7 @@ import {
   top,
   tradeId,
 } from "./messages/exchange-fields.ts";
+import { terms } from "./orders/order-terms.ts";
 
 /** Position of the command that made the row, at which the state before and after it can be inspected. */
 const position = since(2, optional(u53("position of its command in the log")));
@@ -85,7 +87,7 @@ export const exchangeHistoryContract = defineContract({
   name: "exchange-history",
   partOf: "exchange",
   schemaId: 12,
-  version: 5,
+  version: Math.max(5, terms.version),
   doc: "History of the exchange: trades, fills, orders, candles and tickers.",
   enums: {
     ...exchangeContract.enums,
@@ -282,6 +284,7 @@ export const exchangeHistoryContract = defineContract({
           ),
           ...conditions,
           ...laterConditions,
+          ...addedTerms,
           customFields,
         }),
       },
@@ -319,6 +322,7 @@ export const exchangeHistoryContract = defineContract({
             triggerPriceTicks: conditions.triggerPriceTicks,
             visibleLots: conditions.visibleLots,
             ...laterConditions,
+            ...addedTerms,
             customFields,
           },
         ),

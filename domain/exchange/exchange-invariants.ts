@@ -1,21 +1,15 @@
 import type { Market } from "./markets/market.ts";
 import { BUY, SELL } from "./markets/order-book.ts";
 import type { Trading } from "./trading/trading.ts";
-import { MarketPhase, OrderStatus } from "./exchange-messages.ts";
-import { sideOf, statusOf } from "./orders/order-flags.ts";
-
+import { MarketPhase, type Side } from "./exchange-messages.ts";
 import { NO_BID, NO_OFFER } from "./markets/price-ladder.ts";
 
 /** Amounts that an account holds for its open orders, in minor units by asset. */
 export function heldForOrders(trading: Trading, accountId: number): Map<number, number> {
-  const { markets, orders } = trading;
-  const { pool } = orders;
   const held = new Map<number, number>();
-  for (let slot = orders.firstOpenOf(accountId); slot !== 0;) {
-    const rules = markets.find(pool.market(slot))!.rules;
-    const assetId = sideOf(pool.flags(slot)) === BUY ? rules.quoteAssetId : rules.baseAssetId;
-    held.set(assetId, (held.get(assetId) ?? 0) + pool.held(slot));
-    slot = pool.accountNext(slot);
+  for (const order of trading.orders.openOf(accountId)) {
+    const assetId = trading.marketOf(order).assetPaidBy(order.side);
+    held.set(assetId, (held.get(assetId) ?? 0) + order.held);
   }
   return held;
 }
@@ -47,7 +41,7 @@ export function violations(trading: Trading): string[] {
   const open = checkAccounts(trading, found);
   if (open !== resting) found.push(`${open} orders are open, ${resting} rest in books or wait`);
   for (const orderId of trading.hooks.customFields.byOrderId.keys()) {
-    if (trading.orders.pool.find(orderId) === 0) {
+    if (trading.orders.pool.byId(orderId) === undefined) {
       found.push(`order ${orderId}: is closed, and has custom fields`);
     }
   }
@@ -55,7 +49,7 @@ export function violations(trading: Trading): string[] {
 }
 
 /** @returns number of orders on the side */
-function checkSide(trading: Trading, market: Market, side: number, found: string[]): number {
+function checkSide(trading: Trading, market: Market, side: Side, found: string[]): number {
   const { pool } = trading.orders;
   const { book } = market;
   let orders = 0;
@@ -64,19 +58,18 @@ function checkSide(trading: Trading, market: Market, side: number, found: string
     let lots = 0;
     let count = 0;
     let previous = 0;
-    for (let slot = book.firstAt(side, price); slot !== 0;) {
-      const where = `market ${market.id}, order ${pool.idOf(slot)}`;
-      if (sideOf(pool.flags(slot)) !== side) found.push(`${where}: is on the wrong side`);
-      if (pool.price(slot) !== price) found.push(`${where}: price ${pool.price(slot)} in level ${price}`);
-      if (pool.previous(slot) !== previous) found.push(`${where}: not linked to the previous order`);
-      if (pool.remaining(slot) < 1) found.push(`${where}: rests with ${pool.remaining(slot)} lots`);
-      if (pool.quantity(slot) !== pool.executed(slot) + pool.openLots(slot)) {
+    for (const order of book.ordersAt(side, price)) {
+      const where = `market ${market.id}, order ${order.id}`;
+      if (order.side !== side) found.push(`${where}: is on the wrong side`);
+      if (order.price !== price) found.push(`${where}: price ${order.price} in level ${price}`);
+      if (pool.previous(order.slot) !== previous) found.push(`${where}: not linked to the previous order`);
+      if (order.remaining < 1) found.push(`${where}: rests with ${order.remaining} lots`);
+      if (order.quantity !== order.executed + order.openLots) {
         found.push(`${where}: quantity differs from executed and open lots`);
       }
-      lots += pool.remaining(slot);
+      lots += order.remaining;
       count++;
-      previous = slot;
-      slot = pool.next(slot);
+      previous = order.slot;
     }
     if (lots !== book.quantityAt(side, price)) {
       found.push(`market ${market.id}, level ${price}: not ${lots} lots`);
@@ -92,27 +85,22 @@ function checkSide(trading: Trading, market: Market, side: number, found: string
 
 /** @returns number of open orders of all accounts */
 function checkAccounts(trading: Trading, found: string[]): number {
-  const { accounts, markets, orders, settlement } = trading;
-  const { pool } = orders;
+  const { accounts, orders, settlement } = trading;
   let open = 0;
   let dated = 0;
   for (let accountId = 1; accountId < orders.accountsEnd; accountId++) {
     let count = 0;
-    for (let slot = orders.firstOpenOf(accountId); slot !== 0; slot = pool.accountNext(slot)) {
+    for (const order of orders.openOf(accountId)) {
       count++;
-      if (pool.expiresAt(slot) !== 0) dated++;
-      const market = markets.find(pool.market(slot))!;
-      const held = pool.held(slot);
-      const side = sideOf(pool.flags(slot));
-      const lots = pool.openLots(slot);
-      const notional = market.notionalOf(pool.price(slot), lots);
+      if (order.expiresAt !== 0) dated++;
+      const market = trading.marketOf(order);
+      const { held, isWaiting, openLots, price, side } = order;
       // An earlier fee may have used one unit of the largest hold that the rest can need, because it was
       // rounded up.
-      const least = settlement.needOf(accountId, market, side, notional, lots) - (side === BUY ? 1 : 0);
+      const least = settlement.needFor(order, market, openLots, price) - (side === BUY ? 1 : 0);
       // A waiting order holds the amount for its trigger price, or nothing while another order holds it.
-      const isWaiting = statusOf(pool.flags(slot)) === OrderStatus.Waiting;
-      if (held < least && !isWaiting) found.push(`order ${pool.idOf(slot)}: holds ${held}, needs ${least}`);
-      if (pool.account(slot) !== accountId) found.push(`order ${pool.idOf(slot)}: is in the wrong list`);
+      if (held < least && !isWaiting) found.push(`order ${order.id}: holds ${held}, needs ${least}`);
+      if (order.accountId !== accountId) found.push(`order ${order.id}: is in the wrong list`);
     }
     if (count !== orders.openCountOf(accountId)) found.push(`account ${accountId}: ${count} open orders`);
     for (const [assetId, held] of heldForOrders(trading, accountId)) {

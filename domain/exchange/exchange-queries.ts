@@ -1,55 +1,28 @@
 import type { Context } from "../contract/context.ts";
-import {
-  type CancelReason,
-  type Decoder,
-  type Encoder,
-  encoders,
-  type OrderStatus,
-  type OrderType,
-  RejectionCode,
-  type SelfTradePrevention,
-  type Side,
-  type TimeInForce,
-} from "./exchange-messages.ts";
+import { type Decoder, encoders, type Message, RejectionCode } from "./exchange-messages.ts";
 import { bookChecksum } from "./markets/book-checksum.ts";
 import { BOOK_LEVELS_MAX } from "./exchange-limits.ts";
 import { toldRules } from "./markets/market-rules.ts";
 import { BUY, SELL } from "./markets/order-book.ts";
-import type { OrderChanges } from "./commands/order-changes.ts";
 import type { Trading } from "./trading/trading.ts";
-import { writeConditions } from "./orders/order-conditions.ts";
-import {
-  hasTerms,
-  isPostOnly,
-  selfTradePreventionOf,
-  sideOf,
-  statusOf,
-  timeInForceOf,
-  typeOf,
-} from "./orders/order-flags.ts";
-import type { OrderFields } from "./orders/order-fields.ts";
 import { NO_BID, NO_OFFER } from "./markets/price-ladder.ts";
 import { pageOfIds } from "../contract/values/id-pages.ts";
+import { findOrder, referenceOf } from "./commands/order-lookup.ts";
+import { type KnownOrder, Order } from "./orders/order.ts";
+import { termsOf } from "./orders/requested-terms.ts";
+import { Rejection } from "./rejection.ts";
 
 /** Single orders of each side in a snapshot of a book. */
 const BOOK_SNAPSHOT_ORDERS_MAX = 10_000;
 
 /** Answers queries; changes no state. Cold. */
 export class ExchangeQueries {
-  constructor(
-    private readonly trading: Trading,
-    private readonly changes: OrderChanges,
-  ) {}
+  constructor(private readonly trading: Trading) {}
 
   onOrder(query: Decoder<"Order">, context: Context): void {
-    const slot = this.changes.find(query, context);
-    if (slot === 0) return;
-    const { closed } = this.trading.orders;
-    const reply = new encoders.OrderState().reply(context);
-    if (slot > 0) return writeOpenOrder(reply, this.trading, slot);
-    writeOrder(reply, closed.records, -slot);
-    const reason = closed.records.closeReason(-slot);
-    if (reason > 0) reply.reason = (reason - 1) as CancelReason;
+    const order = findOrder(this.trading, referenceOf(query), context);
+    if (order instanceof Rejection) return order.send(context);
+    new encoders.OrderState().reply(context).set(stateOf(this.trading, order));
   }
 
   onOpenOrders(query: Decoder<"OpenOrders">, context: Context): void {
@@ -59,11 +32,7 @@ export class ExchangeQueries {
     if (refusal !== 0) return context.reject(refusal, accountId);
     const reply = new encoders.OpenOrderList().reply(context);
     reply.accountId = accountId;
-    const list = reply.orders;
-    for (let slot = orders.firstOpenOf(accountId); slot !== 0;) {
-      writeOpenOrder(list.add(), this.trading, slot);
-      slot = orders.pool.accountNext(slot);
-    }
+    for (const order of orders.openOf(accountId)) reply.orders.add().set(stateOf(this.trading, order));
   }
 
   onOrderFields(_query: Decoder<"OrderFields">, context: Context): void {
@@ -103,22 +72,19 @@ export class ExchangeQueries {
   onBookOrders({ marketId }: Decoder<"BookOrders">, context: Context): void {
     const market = this.trading.markets.find(marketId);
     if (market === undefined) return context.reject(RejectionCode.UnknownMarket, marketId);
-    const { pool } = this.trading.orders;
     const { book } = market;
     const reply = new encoders.BookOrderList().reply(context);
     reply.marketId = marketId;
     if (!market.rules.showsOrders) return;
-    for (const side of [BUY, SELL]) {
+    for (const side of [BUY, SELL] as const) {
       let count = 0;
       let price = side === BUY ? book.bestBid : book.bestOffer;
       while (price !== NO_BID && price !== NO_OFFER && count < BOOK_SNAPSHOT_ORDERS_MAX) {
-        for (let slot = book.firstAt(side, price); slot !== 0 && count++ < BOOK_SNAPSHOT_ORDERS_MAX;) {
-          const order = reply.orders.add();
-          order.orderId = pool.idOf(slot);
-          order.priceTicks = price;
-          order.quantityLots = pool.remaining(slot);
-          order.side = side as Side;
-          slot = pool.next(slot);
+        for (const order of book.ordersAt(side, price)) {
+          if (count++ === BOOK_SNAPSHOT_ORDERS_MAX) break;
+          reply.orders
+            .add()
+            .set({ orderId: order.id, priceTicks: price, quantityLots: order.remaining, side });
         }
         price = book.behind(side, price);
       }
@@ -162,42 +128,30 @@ export class ExchangeQueries {
   }
 }
 
-function writeOpenOrder(
-  order: Encoder<"OrderState"> | Encoder<"OpenOrderList">["orders"],
-  { hooks, orders: { pool } }: Trading,
-  slot: number,
-): void {
-  writeOrder(order, pool, slot);
-  if (hasTerms(pool.flags(slot))) {
-    order.remainingLots = pool.openLots(slot);
-    writeConditions(order, pool, slot);
-  }
-  order.customFields = hooks.customFields.textOf(slot);
-}
-
-function writeOrder(
-  order: Encoder<"OrderState"> | Encoder<"OpenOrderList">["orders"],
-  pool: OrderFields,
-  slot: number,
-): void {
-  const flags = pool.flags(slot);
-  order.orderId = pool.idOf(slot);
-  order.accountId = pool.account(slot);
-  order.marketId = pool.market(slot);
-  order.side = sideOf(flags) as Side;
-  order.type = typeOf(flags) as OrderType;
-  order.timeInForce = timeInForceOf(flags) as TimeInForce;
-  order.selfTradePrevention = selfTradePreventionOf(flags) as SelfTradePrevention;
-  order.postOnly = isPostOnly(flags);
-  order.status = statusOf(flags) as OrderStatus;
-  if (pool.clientOrderId(slot) !== 0) order.clientOrderId = pool.clientOrderId(slot);
-  if (pool.price(slot) !== 0) order.priceTicks = pool.price(slot);
-  order.quantityLots = pool.quantity(slot);
-  order.executedLots = pool.executed(slot);
-  order.remainingLots = pool.remaining(slot);
-  order.quoteAmount = pool.notional(slot);
-  order.feeAmount = pool.fee(slot);
-  order.heldAmount = pool.held(slot);
-  if (pool.expiresAt(slot) !== 0) order.expiresAtUs = pool.expiresAt(slot);
-  if (pool.placedAt(slot) !== 0) order.placedAtUs = pool.placedAt(slot);
+function stateOf({ hooks }: Trading, order: KnownOrder): Message<"OrderState"> {
+  const isOpen = order instanceof Order;
+  return {
+    orderId: order.id,
+    accountId: order.accountId,
+    marketId: order.marketId,
+    clientOrderId: order.clientOrderId || undefined,
+    side: order.side,
+    type: order.type,
+    timeInForce: order.timeInForce,
+    selfTradePrevention: order.selfTradePrevention,
+    postOnly: order.postOnly,
+    status: order.status,
+    reason: isOpen ? undefined : order.cancelReason,
+    priceTicks: order.price || undefined,
+    quantityLots: order.quantity,
+    executedLots: order.executed,
+    remainingLots: isOpen ? order.openLots : 0,
+    quoteAmount: order.notional,
+    feeAmount: order.fee,
+    heldAmount: order.held,
+    expiresAtUs: order.expiresAt || undefined,
+    placedAtUs: order.placedAt || undefined,
+    customFields: isOpen ? hooks.customFields.textOf(order) : "",
+    ...(isOpen && termsOf(order)),
+  };
 }

@@ -27,7 +27,7 @@ import { MarketCalendar } from "./commands/market-calendar.ts";
 import { MarketOperations } from "./commands/market-operations.ts";
 import { JointOrders } from "./commands/joint-orders.ts";
 import { rulesFrom, wrongRule } from "./markets/market-rules.ts";
-import { OrderChanges } from "./commands/order-changes.ts";
+import { Cancellations } from "./commands/cancellations.ts";
 import { PrincipalRoles } from "../contract/principal-roles.ts";
 import { OrderCheck } from "./commands/order-check.ts";
 import { OrderEntry } from "./commands/order-entry.ts";
@@ -37,6 +37,7 @@ import type { CallAuctions } from "./trading/call-auctions.ts";
 import { skipLostIds } from "./trading/restored-ids.ts";
 import { Trading } from "./trading/trading.ts";
 import { AlgoOrderCommands } from "./algo-orders/algo-order-commands.ts";
+import { Amendments } from "./commands/amendments.ts";
 
 /**
  * Makes the exchange as a service of a cluster.
@@ -61,8 +62,8 @@ export class Exchange implements Lifecycle {
   readonly compiled: Core | undefined;
   // prettier-ignore
   readonly handledBy: readonly [
-    OrderEntry, OrderChanges, JointOrders, AlgoOrderCommands, OrderCheck, OrdersEnd, Connections,
-    MarketCalendar, MarketOperations, CallAuctions, TradeCorrections, AccountAgreements, ExchangeQueries,
+    OrderEntry, Cancellations, JointOrders, AlgoOrderCommands, OrderCheck, OrdersEnd, Connections,
+    MarketCalendar, MarketOperations, CallAuctions, TradeCorrections, AccountAgreements, ExchangeQueries, Amendments,
   ];
   private readonly marketCreated = new encoders.MarketCreated();
   private readonly marketAdded = new encoders.MarketAdded();
@@ -77,21 +78,22 @@ export class Exchange implements Lifecycle {
     this.trading = new Trading(accounts, limits, extensions);
     this.compiled = Core.of(this.trading);
     const entry = new OrderEntry(this.trading);
-    const changes = new OrderChanges(this.trading);
+    const cancellations = new Cancellations(this.trading);
     this.handledBy = [
       entry,
-      changes,
-      new JointOrders(this.trading, entry, changes),
-      new AlgoOrderCommands(this.trading, entry, changes, principals),
-      new OrderCheck(this.trading, entry),
-      new OrdersEnd(this.trading, changes),
-      new Connections(this.trading, changes),
+      cancellations,
+      new JointOrders(this.trading, entry, cancellations),
+      new AlgoOrderCommands(this.trading, entry, cancellations, principals),
+      new OrderCheck(this.trading),
+      new OrdersEnd(this.trading, cancellations),
+      new Connections(this.trading, cancellations),
       new MarketCalendar(this.trading.markets, this.trading.phases, limits.hoursMax),
       new MarketOperations(this.trading),
       this.trading.auctions,
       new TradeCorrections(this.trading),
       new AccountAgreements(this.trading),
-      new ExchangeQueries(this.trading, changes),
+      new ExchangeQueries(this.trading),
+      new Amendments(this.trading),
     ];
   }
 

@@ -1,15 +1,12 @@
 // Orders in snapshots: open and remembered ones by sequence, then the free ids.
 import { invariant } from "../contract/values/invariant.ts";
 import type { StateReader, StateWriter } from "../contract/context.ts";
-import { OrderStatus } from "./exchange-messages.ts";
-import { EXACT_BRACKET_LEGS } from "./exchange-versions.ts";
 import { triggersOf } from "./markets/triggers.ts";
-import type { ClosedRecords } from "./orders/closed-records.ts";
-import { type OrderFields, rowNames } from "./orders/order-fields.ts";
+import { inRow, type OrderFields } from "./orders/order-fields.ts";
+import { rowNames } from "./orders/order-record.ts";
 import { orderReaderOf, orderWriterOf } from "./legacy/old-state.ts";
-import { hasTerms, statusOf } from "./orders/order-flags.ts";
 import type { OrderPool } from "./orders/order-pool.ts";
-import { type TermName, termNames, termNames3 } from "./orders/order-terms.ts";
+import { terms } from "./orders/order-terms.ts";
 import { bySequence } from "./orders/sequence-order.ts";
 import type { Trading } from "./trading/trading.ts";
 
@@ -49,14 +46,7 @@ export function writeOrders({ orders: { closed, pool } }: Trading, to: StateWrit
   });
 }
 
-const termNamesOf = (version: number): readonly TermName[] =>
-  version >= EXACT_BRACKET_LEGS ? termNames3 : termNames;
-
 const row = new Float64Array(rowNames.length);
-const ORDER_ID = rowNames.indexOf("orderId");
-const REMAINING = rowNames.indexOf("remaining");
-const ACCOUNT = rowNames.indexOf("account");
-const CLIENT_ORDER_ID = rowNames.indexOf("clientOrderId");
 
 /** Writes an order; the links of its lists follow from the sequences. */
 function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, version: number): void {
@@ -65,14 +55,15 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
   if (writer.numbers !== undefined) writer.numbers(rowNames, row);
   else for (const [nth, name] of rowNames.entries()) writer.number(name, row[nth]);
   if (pool.remaining(slot) > 0) {
-    if (!hasTerms(pool.flags(slot))) return;
-    const { terms } = pool as OrderPool;
-    for (const name of termNamesOf(version)) writer.number(name, terms.get(slot, name));
+    if (!pool.hasTerms(slot)) return;
+    for (const term of terms.all) {
+      if (term.since <= version) writer.number(term.storedAs, (pool as OrderPool).term(slot, term));
+    }
     return;
   }
   writer.number("closeReason", pool.closeReason(slot));
-  writer.number("closedAt", (pool as ClosedRecords).closedAt(slot));
-  if (hasTerms(pool.flags(slot))) writer.number("askedHash", (pool as ClosedRecords).askedHash(slot));
+  writer.number("closedAt", pool.closedAt(slot));
+  if (pool.hasTerms(slot)) writer.number("askedHash", pool.askedHash(slot));
 }
 
 /**
@@ -87,7 +78,7 @@ export function readOrders(trading: Trading, from: StateReader, version: number)
   for (let key = reader.entity("order"); key !== undefined; key = reader.entity("order")) {
     if (reader.numbers !== undefined) reader.numbers(rowNames, row);
     else for (const [nth, name] of rowNames.entries()) row[nth] = reader.number(name);
-    if (row[REMAINING] > 0) open[openCount++] = readOpenOrder(pool, key, reader, version);
+    if (row[inRow.remaining] > 0) open[openCount++] = readOpenOrder(pool, key, reader, version);
     else readClosedOrder(trading, key, reader);
   }
   invariant(openCount <= open.length);
@@ -98,23 +89,25 @@ export function readOrders(trading: Trading, from: StateReader, version: number)
 /** Restores the closed order in `row`, and reads its further fields. */
 function readClosedOrder({ orders }: Trading, sequence: number, reader: StateReader): void {
   const { records } = orders.closed;
-  const record = orders.restoreClosed(row[ACCOUNT], row[CLIENT_ORDER_ID]);
+  const record = orders.restoreClosed(row[inRow.account], row[inRow.clientOrderId]);
   records.fromRow(record, row);
   records.setSequence(record, sequence);
-  records.setId(record, row[ORDER_ID]);
+  records.setId(record, row[inRow.orderId]);
   records.setCloseReason(record, reader.number("closeReason"));
   records.setClosedAt(record, reader.number("closedAt"));
-  if (hasTerms(records.flags(record))) records.setAskedHash(record, reader.number("askedHash"));
+  if (records.hasTerms(record)) records.setAskedHash(record, reader.number("askedHash"));
 }
 
 /** Restores the open order in `row`, and reads its terms. @returns its slot */
 function readOpenOrder(pool: OrderPool, sequence: number, reader: StateReader, version: number): number {
-  const slot = pool.restore(row[ORDER_ID]);
+  const slot = pool.restore(row[inRow.orderId]);
   pool.fromRow(slot, row);
   pool.setSequence(slot, sequence);
-  if (hasTerms(pool.flags(slot))) {
+  if (pool.hasTerms(slot)) {
     pool.terms.begin(slot);
-    for (const name of termNamesOf(version)) pool.terms.set(slot, name, reader.number(name));
+    for (const term of terms.all) {
+      if (term.since <= version) pool.setTerm(slot, term, reader.number(term.storedAs));
+    }
   }
   return slot;
 }
@@ -122,14 +115,14 @@ function readOpenOrder(pool: OrderPool, sequence: number, reader: StateReader, v
 /** Puts an open order behind the others of its account, and of its price level or its triggers. */
 function linkOrder({ markets, orders }: Trading, slot: number): void {
   const { pool } = orders;
-  const flags = pool.flags(slot);
   const market = markets.find(pool.market(slot));
   invariant(market !== undefined);
   orders.restore(slot);
-  if (statusOf(flags) === OrderStatus.Waiting) {
-    return triggersOf(market, pool).add(slot);
+  if (pool.hasTerms(slot)) {
+    const order = pool.orderIn(slot)!;
+    const triggers = triggersOf(market, pool); // Even a resting order may be linked to a waiting one.
+    if (order.isWaiting) return triggers.add(order);
+    if (order.visibleLots > 0) market.icebergsCount++;
   }
-  if (hasTerms(flags)) triggersOf(market, pool); // The order may be linked to a waiting one.
-  if (hasTerms(flags) && pool.terms.visible(slot) > 0) market.icebergsCount++;
   market.book.add(slot);
 }

@@ -55,7 +55,7 @@ function enumsOf(messages: readonly Message[]): string[] {
 }
 
 /** Leaves out the parts of later versions. */
-function inVersion<Whole extends Block>(block: Whole, version: number): Whole {
+export function inVersion<Whole extends Block>(block: Whole, version: number): Whole {
   const isThere = ({ since }: { readonly since: number }): boolean => since <= version;
   return {
     ...block,

@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import type { PrincipalRoles } from "../../contract/principal-roles.ts";
 import { InnerOrders } from "../commands/inner-orders.ts";
-import type { OrderChanges } from "../commands/order-changes.ts";
+import type { Cancellations } from "../commands/cancellations.ts";
 import type { OrderEntry } from "../commands/order-entry.ts";
 import {
   CancelReason,
@@ -16,12 +16,13 @@ import {
 } from "../exchange-messages.ts";
 import { ALGO_RULES, KNOWN_PARENTS } from "../exchange-versions.ts";
 import { limitTerms } from "../extensions/hook-subjects.ts";
-import type { Market } from "../markets/market.ts";
-import { BUY } from "../markets/order-book.ts";
-import { refuse } from "../trading/order-rules.ts";
+import { checkLimitOrder, checkQuantity } from "../trading/order-rules.ts";
 import type { Trading } from "../trading/trading.ts";
 import { ALGO_ORDERS_OF_ACCOUNT_MAX, algoOrderCommands } from "./algo-order-messages.ts";
 import type { AlgoOrder } from "./algo-orders.ts";
+import { requestOf } from "../orders/order-request.ts";
+import type { PlacedReply } from "../output/order-answers.ts";
+import { Rejection } from "../rejection.ts";
 
 const TWAP_PARTS_MAX = 1_000;
 const LADDER_PARTS_MAX = 100;
@@ -39,7 +40,7 @@ export class AlgoOrderCommands {
   constructor(
     private readonly trading: Trading,
     entry: OrderEntry,
-    private readonly changes: OrderChanges,
+    private readonly cancellations: Cancellations,
     private readonly principals: PrincipalRoles,
   ) {
     this.children = new InnerOrders(entry);
@@ -48,21 +49,23 @@ export class AlgoOrderCommands {
   onPlaceTwap(command: Decoder<"PlaceTwap">, context: Context): void {
     const { priceTicks = 0, ...terms } = command.toObject();
     const { durationUs, partCount } = terms;
-    if (!this.allow(command, TWAP_PARTS_MAX, context)) return;
+    const invalid = this.checkParent(command, TWAP_PARTS_MAX, context);
+    if (invalid !== undefined) return invalid.send(context);
     if (command.hasPriceTicks && priceTicks === 0) return context.reject(RejectionCode.BadPrice, 0);
     const shortestUs = partCount * this.trading.limits.childIntervalUsMin;
     if (durationUs < shortestUs) return context.reject(RejectionCode.BadDuration, shortestUs);
     if (durationUs > DURATION_US_MAX) return context.reject(RejectionCode.BadDuration, DURATION_US_MAX);
     const customFields = this.trading.hooks.admitFields(command.customFields, context);
-    if (customFields === undefined) return;
+    if (customFields instanceof Rejection) return customFields.send(context);
     const order = newOrder({ ...terms, priceTicks, toPriceTicks: 0, customFields }, context);
     if (context.version >= ALGO_RULES) {
-      if (!this.allowTwap(order, context)) return;
+      const tooLarge = this.checkTwap(order);
+      if (tooLarge !== undefined) return tooLarge.send(context);
       const principalIds = new Set([context.principalId, this.trading.accounts.ownerOf(order.accountId)]);
       order.principalIds = [...principalIds].filter((principalId) => this.mayTrade(principalId));
     }
-    this.placeChild(order, context);
-    if (order.rejection !== 0) return context.reject(order.rejection, this.children.context.value);
+    const rejection = this.placeChild(order, context);
+    if (rejection !== undefined) return rejection.send(context);
     this.begin(order, context);
   }
 
@@ -73,28 +76,21 @@ export class AlgoOrderCommands {
       order.rejection = RejectionCode.Forbidden;
       return algoOrders.end(order, context);
     }
-    this.placeChild(order, context);
+    order.rejection = this.placeChild(order, context)?.code ?? 0;
     const isDelisted = order.rejection === RejectionCode.UnknownMarket;
     if (isDelisted) algoOrders.end(order, context);
     else algoOrders.goOn(order, context);
   }
 
   onPlaceLadder(command: Decoder<"PlaceLadder">, context: Context): void {
-    if (!this.allow(command, LADDER_PARTS_MAX, context)) return;
-    const customFields = this.trading.hooks.admitFields(command.customFields, context);
-    if (customFields === undefined) return;
+    const customFields =
+      this.checkParent(command, LADDER_PARTS_MAX, context) ??
+      this.trading.hooks.admitFields(command.customFields, context);
+    if (customFields instanceof Rejection) return customFields.send(context);
     const order = newOrder({ ...command.toObject(), durationUs: 0, customFields }, context);
-    const market = this.trading.markets.find(order.marketId);
-    if (market === undefined) return context.reject(RejectionCode.UnknownMarket, order.marketId);
-    if (!this.allowLadder(order, market, context)) return;
-    for (const { lots, priceTicks } of stepsOf(order)) {
-      const placed = this.place(order, lots, priceTicks, TimeInForce.GoodTillCancelled, context);
-      if (placed === undefined) break;
-      order.placedCount++;
-      const isOpen = placed.status === OrderStatus.Open || placed.status === OrderStatus.PartlyFilled;
-      if (isOpen || context.version >= KNOWN_PARENTS) order.orderIds.push(placed.orderId);
-    }
-    if (order.placedCount === 0) return context.reject(order.rejection, this.children.context.value);
+    const rejection = this.checkLadder(order, context) ?? this.placeSteps(order, context);
+    if (rejection !== undefined && order.placedCount === 0) return rejection.send(context);
+    order.rejection = rejection?.code ?? 0;
     order.isCancelled = order.rejection !== 0;
     if (order.isCancelled) this.cancelOrders(order, context);
     this.begin(order, context);
@@ -133,35 +129,32 @@ export class AlgoOrderCommands {
     this.reply(parent, context);
   }
 
-  /** Checks what all algo orders have in common. */
-  private allow(
+  /** Checks what all algo orders have in common, and makes room for one. */
+  private checkParent(
     { accountId, partCount, quantityLots }: Decoder<"PlaceTwap"> | Decoder<"PlaceLadder">,
     partsMax: number,
     context: Context,
-  ): boolean {
-    const { accounts, algoOrders } = this.trading;
-    const refusal = accounts.authorize(accountId, context.principalId, context.roles);
-    if (refusal !== 0) return refuse(context, refusal, accountId);
+  ): Rejection | undefined {
+    const { algoOrders, rules } = this.trading;
+    const forbidden = rules.checkCaller(accountId, context);
+    if (forbidden !== undefined) return forbidden;
     const countMax = Math.min(partsMax, quantityLots);
-    if (partCount < 2 || partCount > countMax) return refuse(context, RejectionCode.BadParts, countMax);
-    if (algoOrders.makeRoom(accountId)) return true;
+    if (partCount < 2 || partCount > countMax) return new Rejection(RejectionCode.BadParts, countMax);
+    if (algoOrders.makeRoom(accountId)) return undefined;
     const ownMax = algoOrders.of(accountId).length >= ALGO_ORDERS_OF_ACCOUNT_MAX;
-    return refuse(
-      context,
+    return new Rejection(
       RejectionCode.TooManyWorkedOrders,
       ownMax ? ALGO_ORDERS_OF_ACCOUNT_MAX : algoOrders.max,
     );
   }
 
   /** Checks the limits that the first child order does not show: those of the largest regular one, and of the whole. */
-  private allowTwap(order: AlgoOrder, context: Context): boolean {
-    const { markets, rules } = this.trading;
-    const { accountId, marketId, quantityLots, side } = order;
-    const market = markets.find(marketId);
-    if (market === undefined) return refuse(context, RejectionCode.UnknownMarket, marketId);
+  private checkTwap(order: AlgoOrder): Rejection | undefined {
+    const market = this.trading.findMarket(order.marketId);
+    if (market instanceof Rejection) return market;
     return (
-      rules.allowQuantity(sliceOf(order), market, context) &&
-      rules.allowPosition(accountId, side, quantityLots, market, context)
+      checkQuantity(sliceOf(order), market) ??
+      this.trading.rules.checkPosition(order, order.quantityLots, market)
     );
   }
 
@@ -176,28 +169,40 @@ export class AlgoOrderCommands {
   }
 
   /** Checks that the account can pay for all orders of a ladder together, before the first one is placed. */
-  private allowLadder(order: AlgoOrder, market: Market, context: Context): boolean {
-    const { accounts, orders, rules, settlement } = this.trading;
-    const { accountId, partCount, side } = order;
+  private checkLadder(order: AlgoOrder, context: Context): Rejection | undefined {
+    const { hooks, rules, settlement } = this.trading;
+    const { accountId, partCount, quantityLots, side } = order;
+    const market = this.trading.findMarket(order.marketId);
+    if (market instanceof Rejection) return market;
     market.followTrades(context.now);
-    let need = 0;
-    for (const { lots, priceTicks } of stepsOf(order)) {
-      if (!rules.allowQuantity(lots, market, context)) return false;
-      if (!rules.allowLimitOrder(priceTicks, lots, market, context)) return false;
-      need += settlement.needOf(accountId, market, side, rules.notional, rules.lots);
-    }
-    const { baseAssetId, openOrdersMax, quoteAssetId } = market.rules;
-    if (orders.openCountOf(accountId) + partCount > openOrdersMax) {
-      return refuse(context, RejectionCode.TooManyOpenOrders, openOrdersMax);
-    }
-    const isWhole = context.version >= ALGO_RULES;
-    if (isWhole && !rules.allowPosition(accountId, side, order.quantityLots, market, context)) return false;
-    const free = accounts.freeOf(accountId, side === BUY ? quoteAssetId : baseAssetId);
-    if (need > free) return refuse(context, RejectionCode.InsufficientFunds, free);
     const children = stepsOf(order).map(({ lots, priceTicks }) =>
       limitTerms(accountId, side, priceTicks, lots, market),
     );
-    return this.trading.hooks.rehearse("algo", [], children, market, order.customFields ?? "", context);
+    let need = 0;
+    for (const { notional, priceTicks, quantityLots: lots } of children) {
+      const rejection = checkQuantity(lots, market) ?? checkLimitOrder(priceTicks, lots, market);
+      if (rejection !== undefined) return rejection;
+      need += settlement.needOf(accountId, market, side, notional, lots);
+    }
+    const free = settlement.freeFor(order, market);
+    return (
+      rules.checkOpenOrders(accountId, TimeInForce.GoodTillCancelled, market, partCount) ??
+      (context.version >= ALGO_RULES ? rules.checkPosition(order, quantityLots, market) : undefined) ??
+      (need > free ? new Rejection(RejectionCode.InsufficientFunds, free) : undefined) ??
+      hooks.rehearse("algo", [], children, market, order.customFields ?? "", context)
+    );
+  }
+
+  /** Places the orders of a ladder, up to the first rejection. */
+  private placeSteps(order: AlgoOrder, context: Context): Rejection | undefined {
+    for (const { lots, priceTicks } of stepsOf(order)) {
+      const placed = this.place(order, lots, priceTicks, TimeInForce.GoodTillCancelled, context);
+      if (placed instanceof Rejection) return placed;
+      order.placedCount++;
+      const isOpen = placed.status === OrderStatus.Open || placed.status === OrderStatus.PartlyFilled;
+      if (isOpen || context.version >= KNOWN_PARENTS) order.orderIds.push(placed.orderId);
+    }
+    return undefined;
   }
 
   private begin(order: AlgoOrder, context: Context): void {
@@ -209,28 +214,28 @@ export class AlgoOrderCommands {
   }
 
   /** Places the child order that is due now. The remaining child orders share the remaining quantity, within a bound. */
-  private placeChild(order: AlgoOrder, context: Context): void {
+  private placeChild(order: AlgoOrder, context: Context): Rejection | undefined {
     const { beganAtUs, durationUs, executedLots, partCount, placedCount, priceTicks, quantityLots } = order;
     // While the cluster had no leader, the turns of several child orders may have passed.
     const passed = Math.floor(((context.now - beganAtUs) * partCount) / durationUs);
     const child = Math.min(partCount - 1, Math.max(passed, placedCount));
     const dueLots = Math.floor((quantityLots - executedLots) / (partCount - child));
     order.placedCount = child + 1;
-    const place = (lots: number): Decoder<"OrderPlaced"> | undefined =>
+    const place = (lots: number): PlacedReply | Rejection =>
       this.place(order, lots, priceTicks, TimeInForce.ImmediateOrCancel, context);
     const [slice, hasRules] = [sliceOf(order), context.version >= ALGO_RULES];
+    const catchesUp = hasRules && dueLots > slice;
+    let placed = place(catchesUp ? Math.min(dueLots, CATCH_UP_FACTOR * slice) : dueLots);
     // The larger child may break a limit that a regular one keeps. The TWAP would then never trade again.
-    const placed =
-      hasRules && dueLots > slice
-        ? (place(Math.min(dueLots, CATCH_UP_FACTOR * slice)) ?? place(slice))
-        : place(dueLots);
-    if (placed === undefined) return;
+    if (placed instanceof Rejection && catchesUp) placed = place(slice);
+    if (placed instanceof Rejection) return placed;
     order.executedLots += placed.executedLots;
     if (hasRules) order.orderIds.push(placed.orderId);
+    return undefined;
   }
 
   /**
-   * Places one order for the owner of the account, and notes its rejection.
+   * Places one order for the owner of the account.
    * @param priceTicks 0 for a market order
    */
   private place(
@@ -239,7 +244,7 @@ export class AlgoOrderCommands {
     priceTicks: number,
     timeInForce: TimeInForce,
     context: Context,
-  ): Decoder<"OrderPlaced"> | undefined {
+  ): PlacedReply | Rejection {
     const { accountId, customFields, marketId, side } = order;
     const message: Message<"PlaceOrder"> = {
       accountId,
@@ -254,19 +259,16 @@ export class AlgoOrderCommands {
       ...(priceTicks === 0 ? {} : { priceTicks }),
     };
     const owner = this.trading.accounts.ownerOf(accountId);
-    const placed = this.children.place("algo", message, context, undefined, owner);
-    order.rejection = this.children.context.rejection;
-    return placed;
+    const placed = this.children.submit(requestOf("algo", message, context), context, owner);
+    return placed instanceof Rejection ? placed : placed.reply;
   }
 
   /** Cancels the open orders of a ladder. */
   private cancelOrders({ accountId, durationUs, marketId, orderIds }: AlgoOrder, context: Context): void {
     if (durationUs > 0 || orderIds.length === 0) return;
-    const { markets, orders } = this.trading;
     const ids = new Set(orderIds);
-    const isMeant = (slot: number): boolean => ids.has(orders.pool.idOf(slot));
-    this.changes.cancelOf(accountId, marketId, isMeant, CancelReason.Requested, context);
-    this.trading.finish(markets.find(marketId)!, context);
+    this.cancellations.cancelWhere(accountId, ({ id }) => ids.has(id), CancelReason.Requested, context);
+    this.trading.finish(this.trading.markets.find(marketId)!, context);
   }
 
   private reply(order: AlgoOrder, context: Context): void {

@@ -157,9 +157,7 @@ export class AlgoOrders {
   }
 
   private openLotsOf({ orderIds }: AlgoOrder): number {
-    const { pool } = this;
-    const slots = orderIds.map((orderId) => pool.find(orderId)).filter((slot) => slot !== 0);
-    return slots.reduce((sum, slot) => sum + pool.openLots(slot), 0);
+    return orderIds.reduce((sum, orderId) => sum + (this.pool.byId(orderId)?.openLots ?? 0), 0);
   }
 
   private publish(order: AlgoOrder, context: Context): void {

@@ -32,17 +32,16 @@ export class AccountAgreements {
 
   /** @returns the id of an open order that holds too little for the new fees; 0 if there is none */
   private tryTerms(accountId: number, agreed: AgreedTerms): number {
-    const { markets, orders, terms } = this.trading;
-    const { pool } = orders;
+    const { orders, terms } = this.trading;
     const highest = new Map(
       this.trading
         .marketsOf(accountId)
         .map(({ id, rules }) => [id, terms.highestFeePpm(accountId, rules)] as const),
     );
     terms.set(accountId, agreed);
-    for (let slot = orders.firstOpenOf(accountId); slot !== 0; slot = pool.accountNext(slot)) {
-      const { id, rules } = markets.find(pool.market(slot))!;
-      if (terms.highestFeePpm(accountId, rules) > highest.get(id)!) return pool.idOf(slot);
+    for (const order of orders.openOf(accountId)) {
+      const { id, rules } = this.trading.marketOf(order);
+      if (terms.highestFeePpm(accountId, rules) > highest.get(id)!) return order.id;
     }
     return 0;
   }

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { CancelReason, type Decoder, encoders, RejectionCode } from "../exchange-messages.ts";
-import type { OrderChanges } from "./order-changes.ts";
+import type { Cancellations } from "./cancellations.ts";
 import type { Trading } from "../trading/trading.ts";
 
 const GRACE_US_MAX = 600_000_000;
@@ -23,7 +23,7 @@ export class Connections {
 
   constructor(
     private readonly trading: Trading,
-    private readonly changes: OrderChanges,
+    private readonly cancellations: Cancellations,
   ) {}
 
   /** Watches a connection. It replaces the account's previous one, whose loss then has no effect. */
@@ -87,6 +87,6 @@ export class Connections {
 
   private cancelAll(accountId: number, { keepsProtection }: Connection, context: Context): number {
     this.trading.connections.delete(accountId);
-    return this.changes.endAll(accountId, CancelReason.Disconnected, context, keepsProtection);
+    return this.cancellations.endAll(accountId, CancelReason.Disconnected, context, keepsProtection);
   }
 }

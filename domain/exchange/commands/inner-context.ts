@@ -1,7 +1,7 @@
 import type { Caller, Context, Output } from "../../contract/context.ts";
 import { MessageBuffer } from "../../contract/message-buffer.ts";
 
-/** Runs a command inside of another one, which reads the inner reply before it sends its own. Cold. */
+/** Runs a command inside of another one, whose caller gets no reply from it. */
 export class InnerContext implements Context {
   readonly replies: MessageBuffer = new MessageBuffer();
   /** Code of the inner command's rejection; 0 if there was none. */

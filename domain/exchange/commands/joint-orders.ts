@@ -1,9 +1,7 @@
 import type { Context } from "../../contract/context.ts";
-import { MessageBuffer } from "../../contract/message-buffer.ts";
 import {
   CancelReason,
   type Decoder,
-  decoders,
   encoders,
   IfCancelFails,
   type Message,
@@ -15,16 +13,16 @@ import {
   TimeInForce,
 } from "../exchange-messages.ts";
 import { rehearseQuote, rehearseReplace } from "../extensions/rehearsals.ts";
-import type { InnerContext } from "./inner-context.ts";
 import { InnerOrders } from "./inner-orders.ts";
-import type { OrderChanges } from "./order-changes.ts";
-import { BracketOrders } from "./bracket-orders.ts";
+import type { Cancellations } from "./cancellations.ts";
 import { EXACT_BRACKET_LEGS, WHOLE_QUOTES } from "../exchange-versions.ts";
 import { placeBracket2 } from "../legacy/old-orders.ts";
 import type { OrderEntry } from "./order-entry.ts";
-import { asQuote, isQuote } from "../orders/order-flags.ts";
-import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
 import type { Trading } from "../trading/trading.ts";
+import type { Order } from "../orders/order.ts";
+import { type OrderRequest, requestOf } from "../orders/order-request.ts";
+import { Rejection } from "../rejection.ts";
+import { findOpenOrder } from "./order-lookup.ts";
 
 /** Fields of the reply about an order that was rejected. */
 const NOT_PLACED = {
@@ -42,90 +40,77 @@ const NOT_PLACED = {
  */
 export class JointOrders {
   private readonly parts: InnerOrders;
-  private readonly inner: InnerContext;
-  private readonly buffer = new MessageBuffer();
 
   constructor(
     private readonly trading: Trading,
-    private readonly entry: OrderEntry,
-    private readonly changes: OrderChanges,
+    entry: OrderEntry,
+    private readonly cancellations: Cancellations,
   ) {
     this.parts = new InnerOrders(entry);
-    this.inner = this.parts.context;
   }
 
   onReplaceOrder(command: Decoder<"ReplaceOrder">, context: Context): void {
-    const { cancelOrderId, cancelClientOrderId, ifCancelFails, ...order } = command.toObject();
-    if (this.isKnown(order, context)) return this.answerAgain(order, context);
-    if (!rehearseReplace(this.trading, command, context)) return;
-    const inner = this.inner.begin(context);
-    const cancel = new encoders.CancelOrder().claim(this.buffer);
-    cancel.accountId = order.accountId;
-    if (cancelOrderId !== undefined) cancel.orderId = cancelOrderId;
-    if (cancelClientOrderId !== undefined) cancel.clientOrderId = cancelClientOrderId;
-    this.changes.onCancelOrder(new decoders.CancelOrder().wrap(this.buffer.view, 0), inner);
-    const { rejection, value } = inner;
-    const isClosed = rejection === RejectionCode.OrderClosed || rejection === RejectionCode.UnknownOrder;
-    if (rejection !== 0 && !(isClosed && ifCancelFails === IfCancelFails.GoOn)) {
-      return context.reject(rejection, value);
-    }
-    const cancelledLots =
-      rejection === 0 ? new decoders.CancelConfirmed().wrap(inner.replies.view, 0).cancelledLots : 0;
-    const placed = objectOf(this.parts.place("replace", order, context));
-    // Neither part was done, so nothing has changed.
-    if (rejection !== 0 && placed === undefined) return context.reject(inner.rejection, inner.value);
-    new encoders.OrderReplaced().reply(context).set({
-      cancelledLots,
-      placedRejection: inner.rejection,
-      ...(placed ?? NOT_PLACED),
-    });
+    const reply =
+      this.trading.rules.checkCaller(command.accountId, context) ?? this.replace(command.toObject(), context);
+    if (reply instanceof Rejection) return reply.send(context);
+    new encoders.OrderReplaced().reply(context).set(reply);
   }
 
-  /** Repeats the reply for an order that is already placed. The repetition cancels nothing. */
-  private answerAgain(order: Message<"PlaceOrder">, context: Context): void {
-    const placed = objectOf(this.parts.place("replace", order, context));
-    if (placed === undefined) return context.reject(this.inner.rejection, this.inner.value);
-    new encoders.OrderReplaced().reply(context).set({ cancelledLots: 0, placedRejection: 0, ...placed });
+  private replace(command: Message<"ReplaceOrder">, context: Context): Message<"OrderReplaced"> | Rejection {
+    const request = requestOf("replace", command, context);
+    // A retry cancels nothing.
+    const cancelledLots = this.isKnown(request, context)
+      ? 0
+      : (rehearseReplace(this.trading, command, context) ?? this.cancelReplaced(command, context));
+    if (cancelledLots instanceof Rejection) return cancelledLots;
+    const placed = this.parts.submit(request, context);
+    if (!(placed instanceof Rejection)) return { cancelledLots, placedRejection: 0, ...placed.reply };
+    // If neither part was done, nothing has changed.
+    return cancelledLots === 0 ? placed : { cancelledLots, placedRejection: placed.code, ...NOT_PLACED };
   }
 
-  private isKnown({ accountId, clientOrderId = 0 }: Message<"PlaceOrder">, context: Context): boolean {
-    const { accounts, orders } = this.trading;
-    if (clientOrderId === 0 || accounts.authorize(accountId, context.principalId, context.roles) !== 0) {
-      return false;
+  /** @returns the cancelled lots; 0 if the order is gone, and the command goes on without it */
+  private cancelReplaced(command: Message<"ReplaceOrder">, context: Context): number | Rejection {
+    const { accountId, cancelOrderId: orderId = 0, cancelClientOrderId: clientOrderId = 0 } = command;
+    const order = findOpenOrder(this.trading, { accountId, orderId, clientOrderId }, context);
+    if (order instanceof Rejection) {
+      const isGone = order.code === RejectionCode.OrderClosed || order.code === RejectionCode.UnknownOrder;
+      return isGone && command.ifCancelFails === IfCancelFails.GoOn ? 0 : order;
     }
-    return orders.findByClientOrderId(accountId, clientOrderId, context) !== 0;
+    const { openLots } = order;
+    this.cancellations.cancel(order, this.parts.context.begin(context));
+    return openLots;
+  }
+
+  private isKnown({ accountId, clientOrderId = 0 }: OrderRequest, context: Context): boolean {
+    return (
+      clientOrderId !== 0 &&
+      this.trading.orders.byClientOrderId(accountId, clientOrderId, context) !== undefined
+    );
   }
 
   onPlaceQuote(command: Decoder<"PlaceQuote">, context: Context): void {
-    const { accounts, markets, orders } = this.trading;
-    const { accountId, marketId } = command;
-    const refusal = accounts.authorize(accountId, context.principalId, context.roles);
-    if (refusal !== 0) return context.reject(refusal, accountId);
-    const market = markets.find(marketId);
-    if (market === undefined) return context.reject(RejectionCode.UnknownMarket, marketId);
-    const { bidPriceTicks, offerPriceTicks } = command;
-    const isWhole = command.bidQuantityLots > 0 && command.offerQuantityLots > 0;
-    if (isWhole && bidPriceTicks >= offerPriceTicks && context.version >= WHOLE_QUOTES) {
+    const { accountId, marketId, bidPriceTicks, bidQuantityLots, offerPriceTicks, offerQuantityLots } =
+      command;
+    const market = this.trading.rules.checkCaller(accountId, context) ?? this.trading.findMarket(marketId);
+    if (market instanceof Rejection) return market.send(context);
+    const isCrossed = bidQuantityLots > 0 && offerQuantityLots > 0 && bidPriceTicks >= offerPriceTicks;
+    if (isCrossed && context.version >= WHOLE_QUOTES)
       return context.reject(RejectionCode.BadPrice, bidPriceTicks);
-    }
-    if (!rehearseQuote(this.trading, command, market, context)) return;
-    const isLast = (slot: number): boolean => isQuote(orders.pool.flags(slot));
-    this.changes.cancelOf(accountId, marketId, isLast, CancelReason.Replaced, context);
-    const bid = this.placeSide(command, Side.Buy, command.bidPriceTicks, command.bidQuantityLots, context);
-    const offer = this.placeSide(
-      command,
-      Side.Sell,
-      command.offerPriceTicks,
-      command.offerQuantityLots,
-      context,
-    );
+    const rejection = rehearseQuote(this.trading, command, market, context);
+    if (rejection !== undefined) return rejection.send(context);
+
+    const isReplaced = (order: Order): boolean => order.isQuote && order.marketId === marketId;
+    this.cancellations.cancelWhere(accountId, isReplaced, CancelReason.Replaced, context);
+    const bid = this.placeSide(command, Side.Buy, bidPriceTicks, bidQuantityLots, context);
+    const offer = this.placeSide(command, Side.Sell, offerPriceTicks, offerQuantityLots, context);
     this.trading.finish(market, context);
     new encoders.QuotePlaced().reply(context).set({
       marketId,
+      bidOrderId: bid.orderId,
       bidRejection: bid.rejection,
+      offerOrderId: offer.orderId,
       offerRejection: offer.rejection,
-      ...(bid.orderId === 0 ? {} : { bidOrderId: bid.orderId }),
-      ...(offer.orderId === 0 ? {} : { offerOrderId: offer.orderId }),
     });
   }
 
@@ -135,83 +120,52 @@ export class JointOrders {
     priceTicks: number,
     quantityLots: number,
     context: Context,
-  ): { readonly orderId: number; readonly rejection: number } {
-    if (quantityLots === 0) return { orderId: 0, rejection: 0 };
-    const placed = this.parts.place(
-      "quote",
-      {
-        accountId,
-        marketId,
-        side,
-        type: OrderType.Limit,
-        timeInForce: TimeInForce.GoodTillCancelled,
-        selfTradePrevention: SelfTradePrevention.CancelNewest,
-        postOnly: true,
-        priceTicks: orderPrice(priceTicks),
-        quantityLots,
-        customFields,
-      },
-      context,
-    );
-    if (placed === undefined) return { orderId: 0, rejection: this.inner.rejection };
-    const { pool } = this.trading.orders;
-    const slot = pool.find(placed.orderId); // The order is post-only, but an order that was triggered since may have filled it.
-    if (slot !== 0) pool.setFlags(slot, asQuote(pool.flags(slot)));
-    return { orderId: placed.orderId, rejection: 0 };
+  ): { readonly orderId?: number; readonly rejection: number } {
+    if (quantityLots === 0) return { rejection: 0 };
+    const fields = {
+      accountId,
+      marketId,
+      side,
+      type: OrderType.Limit,
+      timeInForce: TimeInForce.GoodTillCancelled,
+      selfTradePrevention: SelfTradePrevention.CancelNewest,
+      postOnly: true,
+      priceTicks,
+      quantityLots,
+      customFields,
+    };
+    const placed = this.parts.submit(requestOf("quote", fields, context), context);
+    if (placed instanceof Rejection) return { rejection: placed.code };
+    const { orderId } = placed.reply;
+    // The order is post-only, but an order that was triggered since may have filled it.
+    const order = this.trading.orders.pool.byId(orderId);
+    if (order !== undefined) order.isQuote = true;
+    return { orderId, rejection: 0 };
   }
 
-  /** Places an order and, behind it, two alternatives on the other side: all three, or none. */
+  /** Places an entry with a take profit and a stop loss on the other side: all three, or none. */
   onPlaceBracket(command: Decoder<"PlaceBracket">, context: Context): void {
+    const fields = command.toObject();
+    const entry = requestOf("bracket", fields, context);
     if (context.version < EXACT_BRACKET_LEGS) {
-      return placeBracket2(
-        command,
-        this.isKnown(command.toObject(), context),
-        this.parts,
-        this.inner,
-        context,
-      );
+      return placeBracket2(fields, this.isKnown(entry, context), this.parts, context);
     }
-    const {
-      takeProfitPriceTicks,
-      takeProfitClientOrderId,
-      takeProfitClientOrderName,
-      stopPriceTicks,
-      stopClientOrderId,
-      stopClientOrderName,
-      stopTriggerSide,
-      ...order
-    } = command.toObject();
+    const { takeProfitPriceTicks, stopPriceTicks, stopTriggerSide } = fields;
     const ids = {
-      takeProfit: { clientOrderId: takeProfitClientOrderId, clientOrderName: takeProfitClientOrderName },
-      stop: { clientOrderId: stopClientOrderId, clientOrderName: stopClientOrderName },
+      takeProfit: {
+        clientOrderId: fields.takeProfitClientOrderId,
+        clientOrderName: fields.takeProfitClientOrderName,
+      },
+      stop: { clientOrderId: fields.stopClientOrderId, clientOrderName: fields.stopClientOrderName },
     };
     const exits = { takeProfitPriceTicks, stopPriceTicks, stopTriggerSide, ids };
-    const behind = new BracketOrders(this.trading, this.entry, exits);
-    const first = objectOf(this.parts.place("bracket", order, context, behind));
-    if (first === undefined) return context.reject(this.inner.rejection, this.inner.value);
-    const { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills } = first;
-    const reply = { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills };
-    const { takeProfitOrderId, stopOrderId } = behind;
-    const isOver = takeProfitOrderId === 0 || (status === OrderStatus.Cancelled && executedLots === 0);
-    new encoders.BracketPlaced().reply(context).set({
-      ...reply,
-      takeProfitRejection: 0,
-      stopRejection: 0,
-      ...(isOver ? {} : { takeProfitOrderId, stopOrderId }),
-    });
+    const placed = this.parts.submit({ ...entry, exits }, context);
+    if (placed instanceof Rejection) return placed.send(context);
+    const { bracket, reply } = placed;
+    const isOver = reply.status === OrderStatus.Cancelled && reply.executedLots === 0;
+    const [, takeProfitOrderId, stopOrderId] = isOver ? [] : (bracket?.orderIds ?? []);
+    new encoders.BracketPlaced()
+      .reply(context)
+      .set({ ...reply, takeProfitOrderId, takeProfitRejection: 0, stopOrderId, stopRejection: 0 });
   }
-}
-
-/**
- * Bounds a price, because the optional field of an order cannot hold the largest number. The bound is beyond
- * all valid prices, so the order is rejected all the same.
- */
-const orderPrice = (ticks: number): number => Math.min(ticks, PRICE_TICKS_MAX + 1);
-
-type Answer = Message<"OrderPlaced"> & { readonly fills: NonNullable<Message<"OrderPlaced">["fills"]> };
-
-function objectOf(placed: Decoder<"OrderPlaced"> | undefined): Answer | undefined {
-  if (placed === undefined) return undefined;
-  const answer = placed.toObject();
-  return { ...answer, fills: answer.fills ?? [] };
 }

@@ -1,5 +1,12 @@
 import type { Context } from "../../contract/context.ts";
-import { CancelReason, type Decoder, encoders, MarketPhase, RejectionCode } from "../exchange-messages.ts";
+import {
+  CancelReason,
+  type Decoder,
+  encoders,
+  MarketPhase,
+  RejectionCode,
+  type Side,
+} from "../exchange-messages.ts";
 import { ALGO_RULES, FIXED_UNITS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { mayBeOrdered } from "../trading/market-phases.ts";
@@ -120,9 +127,9 @@ export class MarketOperations {
     while (book.bestBid !== NO_BID && count < OPEN_ORDERS_MAX) {
       count += this.cancelLevel(market, BUY, book.bestBid, OPEN_ORDERS_MAX - count, context);
     }
-    for (let slot = market.triggers?.any ?? 0; slot !== 0 && count < OPEN_ORDERS_MAX; count++) {
-      this.trading.matching.cancel(slot, market, CancelReason.Operator, context);
-      slot = market.triggers!.any;
+    for (let order = market.triggers?.first; order !== undefined && count < OPEN_ORDERS_MAX; count++) {
+      this.trading.lifecycle.cancel(order, market, CancelReason.Operator, context);
+      order = market.triggers!.first;
     }
     this.trading.finish(market, context);
     return count;
@@ -130,16 +137,16 @@ export class MarketOperations {
 
   private cancelLevel(
     market: Market,
-    side: number,
+    side: Side,
     price: number,
     ordersMax: number,
     context: Context,
   ): number {
-    const { data, matching } = this.trading;
+    const { data, lifecycle } = this.trading;
     let count = 0;
-    for (let slot = market.book.firstAt(side, price); slot !== 0 && count < ordersMax; count++) {
-      matching.cancel(slot, market, CancelReason.Operator, context);
-      slot = market.book.firstAt(side, price);
+    for (let order = market.book.oldestAt(side, price); order !== undefined && count < ordersMax; count++) {
+      lifecycle.cancel(order, market, CancelReason.Operator, context);
+      order = market.book.oldestAt(side, price);
     }
     data.levelChanged(market, side, price, context);
     return count;

@@ -1,59 +1,117 @@
 import type { Context } from "../../contract/context.ts";
-import { type Decoder, RejectionCode } from "../exchange-messages.ts";
+import { RejectionCode } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
-import { ConditionalRules, waitsIn } from "../trading/conditional-rules.ts";
-import { refuse } from "../trading/order-rules.ts";
-import { allowInPhase } from "../trading/phase-rules.ts";
+import type { OrderRequest } from "../orders/order-request.ts";
+import { checkTerms } from "../orders/requested-terms.ts";
+import { Rejection } from "../rejection.ts";
+import {
+  costOfWaiting,
+  quantityOf,
+  triggerPriceOf,
+  validUntilOf,
+  willWait,
+} from "../trading/conditional-rules.ts";
+import type { OrderCost } from "../trading/order-rules.ts";
+import { checkPhase } from "../trading/phase-rules.ts";
 import type { Trading } from "../trading/trading.ts";
-import type { OrdersBehind } from "./order-entry.ts";
-import type { OrderLinks } from "./order-links.ts";
+import { checkExits } from "./bracket-orders.ts";
+import { findLinks, type Links } from "./order-links.ts";
+
+/** A request that has passed the rules, with all that they have worked out. */
+export interface Admission extends Sizing {
+  readonly request: OrderRequest;
+  readonly market: Market;
+  /** Checked text, with defaults; empty for none. */
+  readonly customFields: string;
+  /** True if the order does not enter the book yet. */
+  readonly waits: boolean;
+  readonly links: Links;
+  /** End of the part of the day in which the order is valid, in microseconds; 0 for none. */
+  readonly validUntil: number;
+}
+
+interface Sizing {
+  /** Lots of the order; computed for an order by amount. */
+  readonly quantity: number;
+  /** Ticks; 0 if the order waits for no price. */
+  readonly triggerPrice: number;
+  readonly cost: OrderCost;
+}
 
 /**
- * Checks a new order against every rule except its account's money. Placing an order and `CheckOrder` both come here,
- * so they reject the same orders for the same reasons. The fields, and those of `OrderRules`, keep the results.
+ * Checks a new order against every rule except its account's money. Each command that places orders comes here, and so does
+ * `CheckOrder`. It changes nothing but the price band, which follows the last trades.
+ *
+ * Logs replay with their rejections, so the checks keep their order.
+ *
+ * @param assumedLinks stand for the orders that the request names
  */
-export class OrderAdmission {
-  /** True if the order does not enter the book yet. */
-  waits = false;
-  /** Lots of the order; computed for an order by amount. */
-  quantity = 0;
-  /** Ticks; 0 if the order waits for no price. */
-  triggerPrice = 0;
-  /** End of the part of the day in which the order is valid, in microseconds; 0 for none. */
-  endsAt = 0;
-  private readonly conditional: ConditionalRules;
+export function admit(
+  trading: Trading,
+  request: OrderRequest,
+  context: Context,
+  assumedLinks?: Links,
+): Admission | Rejection {
+  const { hooks, orders, rules } = trading;
+  const market = rules.checkSuspension(request.accountId) ?? trading.findMarket(request.marketId);
+  if (market instanceof Rejection) return market;
+  // The fields of an algo order were checked once for all its child orders.
+  const customFields =
+    request.cause === "algo" ? request.customFields : hooks.admitFields(request.customFields, context);
+  if (customFields instanceof Rejection) return customFields;
+  const untimely = checkPhase(request, market) ?? rules.checkOrderRate(request.accountId, market, context);
+  if (untimely !== undefined) return untimely;
 
-  constructor(private readonly trading: Trading) {
-    this.conditional = new ConditionalRules(trading.rules);
-  }
+  market.followTrades(context.now);
+  const waits = willWait(request, market);
+  const links = assumedLinks ?? findLinks(trading, request, waits, context);
+  if (links instanceof Rejection) return links;
+  const validUntil = validUntilOf(rules, request, market, context);
+  if (validUntil instanceof Rejection) return validUntil;
+  const sizing = waits
+    ? sizeWaiting(trading, request, market, context)
+    : sizeEntering(trading, request, market, context);
+  if (sizing instanceof Rejection) return sizing;
 
-  /**
-   * Changes nothing but the price band, which follows the last trades.
-   * @param links finds the orders that the message names; undefined to assume that they fit
-   * @returns false if the order is rejected
-   */
-  allow(
-    message: Decoder<"PlaceOrder">,
-    market: Market,
-    links: OrderLinks | undefined,
-    context: Context,
-    behind?: OrdersBehind,
-  ): boolean {
-    const { orders, rules } = this.trading;
-    const { accountId, side } = message;
-    if (!allowInPhase(message, market, context) || !rules.allowFlow(accountId, market, context)) return false;
-    market.followTrades(context.now);
-    this.waits = waitsIn(market, message);
-    if (links?.find(message, market, this.waits, context) === false) return false;
-    this.endsAt = this.conditional.endOf(message, market, context);
-    if (this.endsAt < 0) return false;
-    this.quantity = this.waits ? message.quantityLots : this.conditional.lotsOf(message, market, context);
-    if (this.quantity < 0 || behind?.allow(message, this.quantity, market, context) === false) return false;
-    this.triggerPrice = this.waits ? this.conditional.triggerPriceOf(message, market, context) : 0;
-    if (this.waits ? this.triggerPrice < 0 : !rules.allow(message, this.quantity, market, context)) {
-      return false;
-    }
-    if (!rules.allowPosition(accountId, side, this.quantity, market, context)) return false;
-    return !orders.isFull(context) || refuse(context, RejectionCode.BookFull);
-  }
+  const { cost, quantity, triggerPrice } = sizing;
+  const tooLarge = rules.checkPosition(request, quantity, market);
+  if (tooLarge !== undefined) return tooLarge;
+  if (orders.isFull(context)) return new Rejection(RejectionCode.BookFull);
+  return { request, market, customFields, waits, links, validUntil, quantity, triggerPrice, cost };
+}
+
+/** Returns the amount that an order holds from the start. One that waits for a linked order holds it when its turn comes. */
+export function amountToHold({ settlement }: Trading, { cost, market, request, waits }: Admission): number {
+  if (waits && (request.afterOrderId ?? request.insteadOfOrderId) !== undefined) return 0;
+  return settlement.needOf(request.accountId, market, request.side, cost.notional, cost.lots);
+}
+
+function sizeEntering(
+  trading: Trading,
+  request: OrderRequest,
+  market: Market,
+  context: Context,
+): Sizing | Rejection {
+  const quantity = quantityOf(trading.rules, request, market, context);
+  if (quantity instanceof Rejection) return quantity;
+  const cost =
+    checkTerms(request, request.priceTicks ?? 0, quantity) ??
+    checkExits(trading, request, market, context) ??
+    trading.rules.costOf(request, quantity, market, context);
+  return cost instanceof Rejection ? cost : { quantity, triggerPrice: 0, cost };
+}
+
+function sizeWaiting(
+  trading: Trading,
+  request: OrderRequest,
+  market: Market,
+  context: Context,
+): Sizing | Rejection {
+  const quantity = request.quantityLots;
+  const triggerPrice = checkExits(trading, request, market, context) ?? triggerPriceOf(request, market);
+  if (triggerPrice instanceof Rejection) return triggerPrice;
+  const cost =
+    checkTerms(request, request.priceTicks ?? 0, quantity) ??
+    costOfWaiting(trading.rules, request, triggerPrice, market, context);
+  return cost instanceof Rejection ? cost : { quantity, triggerPrice, cost };
 }

@@ -1,116 +1,76 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import { MessageBuffer } from "../../contract/message-buffer.ts";
-import { type Decoder, decoders, encoders, RejectionCode } from "../exchange-messages.ts";
-import { CHECKED_LINKS } from "../exchange-versions.ts";
 import { customValuesOf } from "../../contract/values/custom-values.ts";
+import { type Decoder, encoders, type Message, RejectionCode } from "../exchange-messages.ts";
+import { CHECKED_LINKS } from "../exchange-versions.ts";
 import { boundedFee } from "../extensions/extension-fees.ts";
-import { enteringTerms, fillOf, sideName, waitingTerms } from "../extensions/hook-subjects.ts";
-import type { Market } from "../markets/market.ts";
-import { BUY } from "../markets/order-book.ts";
+import { admittedTerms, fillOf, sideName } from "../extensions/hook-subjects.ts";
 import { feeOf } from "../orders/fees.ts";
-import { forecastMatch } from "../trading/match-forecast.ts";
+import { type OrderRequest, requestOf } from "../orders/order-request.ts";
+import { Rejection } from "../rejection.ts";
+import { type Forecast, forecastMatch } from "../trading/match-forecast.ts";
 import type { Trading } from "../trading/trading.ts";
-import { InnerContext } from "./inner-context.ts";
-import { OrderAdmission } from "./order-admission.ts";
-import type { OrderEntry } from "./order-entry.ts";
-import { OrderLinks } from "./order-links.ts";
+import { type Admission, admit, amountToHold } from "./order-admission.ts";
+import { NO_LINKS } from "./order-links.ts";
+import { replyToRetry } from "./order-retries.ts";
 
-/** Computes the reply that an order would get, and changes no state. Cold. */
+/** Computes the reply that an order would get, and changes no state. */
 export class OrderCheck {
-  private readonly admission: OrderAdmission;
-  private readonly links: OrderLinks;
-  private readonly buffer = new MessageBuffer();
-  private readonly message = new decoders.PlaceOrder();
-  private readonly inner = new InnerContext();
-
-  constructor(
-    private readonly trading: Trading,
-    private readonly entry: OrderEntry,
-  ) {
-    this.admission = new OrderAdmission(trading);
-    this.links = new OrderLinks(trading);
-  }
+  constructor(private readonly trading: Trading) {}
 
   onCheckOrder(query: Decoder<"CheckOrder">, context: Context): void {
-    new encoders.PlaceOrder().claim(this.buffer).set(query.toObject());
-    const message = this.message.wrap(this.buffer.view, 0);
-    const market = this.entry.marketOfNew(message, this.inner.begin(context));
-    if (market === undefined) return this.answerAsEntry(context);
-    const customFields = this.trading.hooks.admitFields(message.customFields, context);
-    if (customFields === undefined) return;
+    const market = this.trading.markets.find(query.marketId);
+    const check = (): Estimate => this.check(requestOf("place", query.toObject(), context), context);
+    const estimate = market === undefined ? check() : market.keepingBand(check);
+    if (estimate instanceof Rejection) return estimate.send(context);
+    new encoders.OrderChecked().reply(context).set(estimate);
+  }
+
+  private check(request: OrderRequest, context: Context): Estimate {
+    const { trading } = this;
+    const { accountId, afterOrderId } = request;
+    const repeated = trading.rules.checkCaller(accountId, context) ?? replyToRetry(trading, request, context);
+    if (repeated instanceof Rejection) return repeated;
+    if (repeated !== undefined) return { ...repeated, heldAmount: 0 };
     const assumesParent =
-      message.hasAfterOrderId && (message.afterOrderId === 0 || context.version < CHECKED_LINKS);
-    const links = assumesParent ? undefined : this.links;
-    // A query leaves the price band in place, although an order would let it follow the last trades.
-    const { bandMiddle, bandMovesAt } = market;
-    if (this.admission.allow(message, market, links, context)) {
-      this.estimate(message, market, links, customFields, context);
-    }
-    market.centreBand(bandMiddle);
-    market.bandMovesAt = bandMovesAt;
+      afterOrderId !== undefined && (afterOrderId === 0 || context.version < CHECKED_LINKS);
+    const admission = admit(trading, request, context, assumesParent ? NO_LINKS : undefined);
+    return admission instanceof Rejection ? admission : this.estimate(admission, context);
   }
 
-  /** Answers for an order that is rejected, or that repeats an earlier one and so gets that one's reply. */
-  private answerAsEntry(context: Context): void {
-    const { rejection, value, replies } = this.inner;
-    if (rejection !== 0) return context.reject(rejection, value);
-    const { executedLots, quoteAmount, feeAmount } = new decoders.OrderPlaced().wrap(replies.view, 0);
-    new encoders.OrderChecked().reply(context).set({ heldAmount: 0, executedLots, quoteAmount, feeAmount });
+  private estimate(admission: Admission, context: Context): Estimate {
+    const { hooks, settlement } = this.trading;
+    const { cost, customFields, links, market, quantity, request, waits } = admission;
+    const heldAmount = amountToHold(this.trading, admission);
+    if (heldAmount > AMOUNT_MAX) return new Rejection(RejectionCode.AmountOutOfRange);
+    const released = links.partner?.side === request.side ? links.partner.held : 0;
+    const free = settlement.freeFor(request, market) + released;
+    if (heldAmount > free) return new Rejection(RejectionCode.InsufficientFunds, free);
+    const rejection = hooks.rehearse("place", [], [admittedTerms(admission)], market, customFields, context);
+    if (rejection !== undefined) return rejection;
+    const forecast = forecastMatch(this.trading, request, waits ? 0 : quantity, market, cost.limit);
+    return { heldAmount, ...forecast, feeAmount: this.feeFor(admission, forecast, context) };
   }
 
-  private estimate(
-    message: Decoder<"PlaceOrder">,
-    market: Market,
-    links: OrderLinks | undefined,
-    customFields: string,
-    context: Context,
-  ): void {
-    const { accounts, hooks, rules, settlement, terms } = this.trading;
-    const { accountId, side, timeInForce, selfTradePrevention: prevention } = message;
-    const { quantity, waits } = this.admission;
-    // A waiting order that is linked to another one holds its amount only when its turn comes.
-    const holdsLater = waits && (links?.isBound ?? true);
-    const heldAmount = holdsLater
-      ? 0
-      : settlement.needOf(accountId, market, side, rules.notional, rules.lots);
-    if (heldAmount > AMOUNT_MAX) return context.reject(RejectionCode.AmountOutOfRange);
-    const assetId = side === BUY ? market.rules.quoteAssetId : market.rules.baseAssetId;
-    const free = accounts.freeOf(accountId, assetId) + (links?.heldByAlternative(side) ?? 0);
-    if (heldAmount > free) return context.reject(RejectionCode.InsufficientFunds, free);
-    const asked = waits
-      ? waitingTerms(message, this.admission.triggerPrice, market)
-      : enteringTerms(message, quantity, rules.notional);
-    if (!hooks.rehearse("place", [], [asked], market, customFields, context)) return;
-    const order = {
+  private feeFor({ customFields, market, request }: Admission, forecast: Forecast, context: Context): number {
+    const { hooks, terms } = this.trading;
+    const { accountId, side } = request;
+    const { executedLots: quantityLots, quoteAmount: notional } = forecast;
+    const feeAmount = feeOf(notional, terms.takerFeePpm(accountId, market.rules), true);
+    if (!hooks.fee.isUsed || quantityLots === 0) return feeAmount;
+    // The estimate counts all trades as one fill, at their average price.
+    const priceTicks = Math.round(notional / market.notionalOf(1, quantityLots));
+    const taker = {
       accountId,
-      side,
-      quantity: waits ? 0 : quantity,
-      limit: rules.limit,
-      timeInForce,
-      prevention,
+      orderId: 0,
+      side: sideName(side),
+      feeAmount,
+      customFields: customValuesOf(customFields),
     };
-    const forecast = forecastMatch(this.trading, market, order);
-    let feeAmount = feeOf(forecast.quoteAmount, terms.takerFeePpm(accountId, market.rules), true);
-    if (hooks.fee.isUsed && forecast.executedLots > 0) {
-      // The estimate counts all trades as one fill, at their average price.
-      const { executedLots: quantityLots, quoteAmount: notional } = forecast;
-      const executed = {
-        priceTicks: Math.round(notional / market.notionalOf(1, quantityLots)),
-        quantityLots,
-        notional,
-      };
-      const taker = {
-        accountId,
-        orderId: 0,
-        side: sideName(side),
-        feeAmount,
-        customFields: customValuesOf(customFields),
-      };
-      const fill = fillOf({ ...taker, liquidity: "taker" }, executed, market);
-      hooks.fee.foretell(fill, context);
-      feeAmount = Math.max(0, boundedFee(fill.feeAmount, feeAmount, notional, context));
-    }
-    new encoders.OrderChecked().reply(context).set({ heldAmount, ...forecast, feeAmount });
+    const fill = fillOf({ ...taker, liquidity: "taker" }, { priceTicks, quantityLots, notional }, market);
+    hooks.fee.foretell(fill, context);
+    return Math.max(0, boundedFee(fill.feeAmount, feeAmount, notional, context));
   }
 }
+
+type Estimate = Message<"OrderChecked"> | Rejection;

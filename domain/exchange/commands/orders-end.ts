@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { CancelReason, type Decoder, encoders, RejectionCode } from "../exchange-messages.ts";
-import type { OrderChanges } from "./order-changes.ts";
+import type { Cancellations } from "./cancellations.ts";
 import type { Trading } from "../trading/trading.ts";
 
 const TIMEOUT_US_MIN = 1_000_000;
@@ -17,7 +17,7 @@ export class OrdersEnd {
 
   constructor(
     private readonly trading: Trading,
-    private readonly changes: OrderChanges,
+    private readonly cancellations: Cancellations,
   ) {}
 
   onCancelAllAfter(command: Decoder<"CancelAllAfter">, context: Context): void {
@@ -39,7 +39,7 @@ export class OrdersEnd {
     // No client could renew its request while there was no leader, so it gets the time once more.
     const isLate = context.now - endsAtUs > LATE_US;
     if (isLate) return this.schedule(accountId, timeoutUs, keepsProtection, context);
-    this.changes.endAll(accountId, CancelReason.NotRenewed, context, keepsProtection);
+    this.cancellations.endAll(accountId, CancelReason.NotRenewed, context, keepsProtection);
   }
 
   private schedule(accountId: number, timeoutUs: number, keepsProtection: boolean, context: Context): void {

@@ -3,8 +3,9 @@ import { type Decoder, encoders, RejectionCode, Side } from "../exchange-message
 import type { Market } from "../markets/market.ts";
 import type { RecentTrade } from "../output/recent-trades.ts";
 import { EXTENSIONS, STANDING_PRICE } from "../exchange-versions.ts";
-import { feeFields } from "../extensions/extended-events.ts";
+import { feeFields } from "../output/order-events.ts";
 import type { Trading } from "../trading/trading.ts";
+import type { Order } from "../orders/order.ts";
 
 interface Payment {
   readonly from: number;
@@ -19,15 +20,16 @@ export class TradeCorrections {
 
   /** Returns lots, money and fees to the accounts that gave them, or changes nothing. */
   onBustTrade({ marketId, tradeId }: Decoder<"BustTrade">, context: Context): void {
-    const { markets, trades } = this.trading;
+    const { markets, settlement, trades } = this.trading;
     const market = markets.find(marketId);
     if (market === undefined) return context.reject(RejectionCode.UnknownMarket, marketId);
     const trade = trades.find(marketId, tradeId);
     if (trade === undefined) return context.reject(RejectionCode.UnknownTrade, tradeId);
     const legs = this.legsOf(trade, market);
-    const held = legs.map((slot) => this.release(slot, trade, market));
+    const held = legs.map((leg) => leg.held);
+    for (const leg of legs) this.release(leg, trade, market);
     const poor = this.pay(paymentsFor(trade, market));
-    for (const [at, slot] of legs.entries()) this.holdAgain(slot, held[at], market);
+    for (const [at, leg] of legs.entries()) settlement.coverPartly(leg, market, held[at]);
     if (poor !== undefined) return context.reject(RejectionCode.CannotBust, poor);
     trades.forget(marketId, tradeId);
     const { priceTicks, quantityLots } = trade;
@@ -45,38 +47,28 @@ export class TradeCorrections {
     this.trading.balances.tell([trade.makerId, trade.takerId, market.rules.feeAccountId], market, context);
     this.trading.algoOrders.bust(trade.takerId, trade.takerOrderId, quantityLots, context); // Its children never rest.
     this.trading.hooks.busted(trade, market, context);
-    market.triggers?.onExecuted(trade.makerOrderId, -quantityLots);
-    market.triggers?.onExecuted(trade.takerOrderId, -quantityLots);
+    market.triggers?.links.onExecuted(trade.makerOrderId, -quantityLots);
+    market.triggers?.links.onExecuted(trade.takerOrderId, -quantityLots);
     if (context.version < STANDING_PRICE) return;
     market.takeBack(priceTicks, trades.standingOf(marketId), trades.olderPriceOf(marketId));
     this.trading.finish(market, context);
   }
 
   /** Lists the open orders that protect the quantity bought in the trade, because they may hold it. */
-  private legsOf({ makerOrderId, takerOrderId }: RecentTrade, { triggers }: Market): number[] {
+  private legsOf({ makerOrderId, takerOrderId }: RecentTrade, { triggers }: Market): Order[] {
     const { pool } = this.trading.orders;
     const bought = [makerOrderId, takerOrderId].map((orderId) => {
       const bracket = pool.brackets.of(orderId);
-      return bracket?.orderIds[0] === orderId ? triggers!.legsOf(bracket) : [];
+      return bracket?.orderIds[0] === orderId ? triggers!.links.legsOf(bracket) : [];
     });
-    return bought.flat().filter((slot) => pool.terms.parent(slot) === 0);
+    return bought.flat().filter((leg) => leg.parent === undefined);
   }
 
-  /** Releases the amount that an order holds for the lots of a trade. @returns the amount */
-  private release(slot: number, trade: RecentTrade, market: Market): number {
-    const { orders, settlement } = this.trading;
-    const { pool } = orders;
-    const before = pool.held(slot);
-    const lots = Math.max(0, pool.openLots(slot) - trade.quantityLots);
-    settlement.keep(slot, market, settlement.needFor(slot, market, lots));
-    return before - pool.held(slot);
-  }
-
-  /** Restores the hold of an order, as far as the account still has the amount. */
-  private holdAgain(slot: number, amount: number, market: Market): void {
-    const { accounts, orders, settlement } = this.trading;
-    const free = accounts.freeOf(orders.pool.account(slot), settlement.assetOf(slot, market));
-    settlement.hold(slot, market, Math.min(amount, free));
+  /** Releases the amount that a leg holds for the lots of a trade. */
+  private release(leg: Order, trade: RecentTrade, market: Market): void {
+    const { settlement } = this.trading;
+    const lots = Math.max(0, leg.openLots - trade.quantityLots);
+    settlement.keep(leg, market, settlement.needFor(leg, market, lots));
   }
 
   /** @returns the account that has too little, in which case all payments were returned; else undefined */

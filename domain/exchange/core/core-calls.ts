@@ -3,16 +3,14 @@ import type { Context } from "../../contract/context.ts";
 import type { FieldDefinition } from "../../contract/contract.ts";
 import { pascal } from "../../contract/wire/schema/names.ts";
 import { NO_CUSTOM_VALUES } from "../../contract/values/custom-values.ts";
-import { type Decoder, decoders, type OrderStatus } from "../exchange-messages.ts";
+import { type Decoder, decoders, type OrderStatus, type Side } from "../exchange-messages.ts";
 import { incomingOrder } from "../extensions/hook-subjects.ts";
 import { bookChecksum } from "../markets/book-checksum.ts";
 import type { Market } from "../markets/market.ts";
 import { exchangeCommands } from "../messages/exchange-commands.ts";
-import { customTextOf, readConditions } from "../orders/order-conditions.ts";
-import type { Refusals } from "../trading/order-rules.ts";
-import { MAKER_FEE, TAKER_FEE } from "../trading/settlement.ts";
 import type { Trading } from "../trading/trading.ts";
 import type { RareFunctions } from "./core.ts";
+import { Order } from "../orders/order.ts";
 
 /** Core in the middle of a command. A function that may reply or publish suspends it first, and then resumes it. */
 export interface RunningCore {
@@ -34,20 +32,21 @@ export function coreCalls(trading: Trading, core: RunningCore): RareFunctions {
 }
 
 function rareCalls(trading: Trading, core: RunningCore): RareFunctions {
-  const { accounts, balances, markets, matching, orders } = trading;
+  const { accounts, balances, lifecycle, markets, orders } = trading;
+  const { pool } = orders;
   const bookOf = (marketId: number): Market["book"] => markets.find(marketId)!.book;
   return {
     openPage: (marketId, price) => void bookOf(marketId).ladder.openPage(price),
     openBlock: (marketId, price) => bookOf(marketId).ladder.openBlock(price),
-    holdPage: (slot) => orders.holdPage(slot),
+    holdPage: (slot) => orders.holdPage(new Order(pool, slot)),
     closePage: (marketId, price) => bookOf(marketId).ladder.closePage(price),
     nextPrice: (marketId, side, price) => bookOf(marketId).behind(side, price),
     leavePage(slot) {
-      const { pool } = orders;
-      orders.leavePage(slot, bookOf(pool.market(slot)).firstInPageOf(pool.price(slot)));
+      const order = new Order(pool, slot);
+      orders.leavePage(order, bookOf(order.marketId).orderNear(order.price));
     },
     giveRow: (accountId, assetId) => (accounts as Ledger).giveRow(accountId, assetId),
-    rememberClosed: (slot) => orders.close(slot, core.context),
+    rememberClosed: (slot) => orders.close(new Order(pool, slot), core.context),
     saveOrder: (slot) => orders.pool.beforeChange(slot),
     saveClosedOrder: (record) => orders.closed.records.beforeChange(record),
     saveBalances(accountId, marketId) {
@@ -56,7 +55,7 @@ function rareCalls(trading: Trading, core: RunningCore): RareFunctions {
       (accounts as Ledger).saveBalance(accountId, quoteAssetId);
     },
     checksumOf: (marketId) => bookChecksum(bookOf(marketId)),
-    forgetExpiry: (slot) => matching.forgetExpiry(slot, core.context),
+    forgetExpiry: (slot) => lifecycle.cancelExpiry(new Order(pool, slot), core.context),
     publishBalances(marketId) {
       balances.tellTraders(markets.find(marketId)!, core.suspend());
       core.resume();
@@ -76,19 +75,22 @@ function termsCalls({ events, hooks, markets, orders: { pool } }: Trading, core:
   return {
     onlyNames(address) {
       const message = core.read(decoder, address);
-      return conditionTests.every((test) => message[test] === false) && customTextOf(message) === "";
+      return conditionTests.every((test) => message[test] === false) && message.customFields === "";
     },
     nameOrder(slot, address) {
       const message = core.read(decoder, address);
-      readConditions(message, 0, 0, pool, slot);
-      events.named(slot, message, core.suspend());
+      const order = new Order(pool, slot);
+      order.retryHash = 0; // Gives it the empty terms that `storeTerms` would.
+      const clientOrderName = message.hasClientOrderName ? message.clientOrderName : undefined;
+      const clientOrderNote = message.hasClientOrderNote ? message.clientOrderNote : undefined;
+      events.names(order, { clientOrderName, clientOrderNote }, core.suspend());
       core.resume();
     },
     hasEmptyTerms: (slot) => pool.terms.isEmpty(slot),
-    hasCustomFields: (slot) => hooks.customFields.textOf(slot) !== "",
+    hasCustomFields: (slot) => hooks.customFields.textOf(new Order(pool, slot)) !== "",
     hasDueOrders(marketId) {
-      const { due, hasLinks } = markets.find(marketId)!.triggers!;
-      return due.count > 0 || hasLinks;
+      const { due, links } = markets.find(marketId)!.triggers!;
+      return due.count > 0 || links.hasWork;
     },
     triggersAt(marketId, price) {
       const { fallsTo, risesTo } = markets.find(marketId)!.triggers!;
@@ -98,24 +100,20 @@ function termsCalls({ events, hooks, markets, orders: { pool } }: Trading, core:
 }
 
 /** The classes check an order again when the core declines it, and give the reason. */
-const unheard: Refusals = { reject: () => undefined, version: 0 };
-
 function limitCalls({ markets, orders, rules }: Trading, core: RunningCore): RareFunctions {
   const { pool, unfilled } = orders;
   return {
     mayPlace(accountId, marketId, side, lots) {
       const market = markets.find(marketId)!;
-      if (unfilled.fullUntilUs(accountId, market.rules, core.context.now) !== 0) return false;
-      return rules.allowPosition(accountId, side, lots, market, unheard);
+      const rejection =
+        rules.checkOrderRate(accountId, market, core.context) ??
+        rules.checkPosition({ accountId, side: side as Side }, lots, market);
+      return rejection === undefined;
     },
-    mayGrow: (slot, lots) =>
-      rules.allowPosition(
-        pool.account(slot),
-        pool.side(slot),
-        lots,
-        markets.find(pool.market(slot))!,
-        unheard,
-      ),
+    mayGrow(slot, lots) {
+      const order = new Order(pool, slot);
+      return rules.checkPosition(order, lots, markets.find(order.marketId)!) === undefined;
+    },
     countPlaced: (accountId, marketId) =>
       unfilled.onPlaced(accountId, markets.find(marketId)!.rules, core.context.now),
     countFirstTrade(accountId, marketId) {
@@ -126,7 +124,6 @@ function limitCalls({ markets, orders, rules }: Trading, core: RunningCore): Rar
 
 function hookCalls({ hooks, markets, orders: { pool } }: Trading, core: RunningCore): RareFunctions {
   const marketOf = (slot: number): Market => markets.find(pool.market(slot))!;
-  const amounts = new Float64Array(3);
   return {
     beforeOrder(accountId, marketId, side, priceTicks, quantityLots, notional) {
       const context = core.suspend();
@@ -140,18 +137,24 @@ function hookCalls({ hooks, markets, orders: { pool } }: Trading, core: RunningC
     beforeAmendment(slot, priceTicks, quantityLots) {
       const market = marketOf(slot);
       const terms = { priceTicks, quantityLots, notional: market.notionalOf(priceTicks, quantityLots) };
-      const isAllowed = hooks.allowOpen("amend", slot, terms, market, core.suspend());
-      core.resume(!isAllowed);
-      return isAllowed;
+      const context = core.suspend();
+      const rejection = hooks.checkOpen("amend", new Order(pool, slot), terms, market, context);
+      rejection?.send(context);
+      core.resume(rejection !== undefined);
+      return rejection === undefined;
     },
-    afterTrade(maker, taker, priceTicks, quantityLots, makerFee, takerFee) {
-      amounts[MAKER_FEE] = makerFee;
-      amounts[TAKER_FEE] = takerFee;
-      hooks.traded(maker, taker, priceTicks, quantityLots, amounts, marketOf(taker), core.suspend());
+    afterTrade(makerSlot, takerSlot, price, quantity, makerFee, takerFee) {
+      const maker = new Order(pool, makerSlot);
+      const taker = new Order(pool, takerSlot);
+      hooks.traded(
+        { maker, taker, price, quantity, makerFee, takerFee },
+        marketOf(takerSlot),
+        core.suspend(),
+      );
       core.resume();
     },
     afterClose(slot, status) {
-      hooks.closed(slot, status as OrderStatus, marketOf(slot), core.suspend());
+      hooks.closed(new Order(pool, slot), status as OrderStatus, marketOf(slot), core.suspend());
       core.resume();
     },
   };

@@ -1,5 +1,5 @@
 import { heap, type Memory } from "../../contract/memory.ts";
-import { SLOTS_MAX } from "../orders/order-pool.ts";
+import { SLOTS_MAX } from "../orders/order-fields.ts";
 import { webAssembly, type WebAssemblyMemory } from "./web-assembly.ts";
 
 /**

@@ -1,10 +1,10 @@
 import type { CustomValues } from "../../contract/contract.ts";
-import { type Decoder, OrderStatus, OrderType, Side } from "../exchange-messages.ts";
+import { OrderStatus, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
-import { typeOf } from "../orders/order-flags.ts";
-import type { OrderPool } from "../orders/order-pool.ts";
 import type { RecentTrade } from "../output/recent-trades.ts";
 import type { ClosedOrder, Fill, IncomingOrder, OrderCause, SideName, Trade } from "./exchange-hooks.ts";
+import type { Admission } from "../commands/order-admission.ts";
+import type { Order } from "../orders/order.ts";
 
 // Plain values that hooks receive. Each is one object literal, because a hook runs for every order.
 
@@ -25,31 +25,20 @@ export interface IncomingTerms {
   readonly isBracketLeg?: boolean;
 }
 
-/** Terms of a new order that may trade at once. */
-export function enteringTerms(
-  message: Decoder<"PlaceOrder">,
-  quantityLots: number,
-  notional: number,
-): IncomingTerms {
-  const { accountId, side } = message;
-  return {
-    accountId,
-    side,
-    priceTicks: message.hasPriceTicks ? message.priceTicks : 0,
-    quantityLots,
-    notional,
-  };
-}
-
-/** Terms of a new order that waits. @param triggerPrice ticks; 0 if it waits for no price */
-export function waitingTerms(
-  message: Decoder<"PlaceOrder">,
-  triggerPrice: number,
-  market: Market,
-): IncomingTerms {
-  const { quantityLots } = message;
-  const price = (message.hasPriceTicks ? message.priceTicks : triggerPrice) || market.lastPrice;
-  return { ...enteringTerms(message, quantityLots, market.notionalOf(price, quantityLots)), isWaiting: true };
+/** Terms of a new order. A market order that waits counts at its trigger price, or else at the last price. */
+export function admittedTerms({
+  cost,
+  market,
+  quantity,
+  request,
+  triggerPrice,
+  waits,
+}: Admission): IncomingTerms {
+  const { accountId, side, priceTicks = 0 } = request;
+  const notional = waits
+    ? market.notionalOf(priceTicks || triggerPrice || market.lastPrice, quantity)
+    : cost.notional;
+  return { accountId, side, priceTicks, quantityLots: quantity, notional, isWaiting: waits };
 }
 
 export function limitTerms(
@@ -84,11 +73,6 @@ export function incomingOrder(
     isBracketLeg: terms.isBracketLeg === true,
     customFields,
   };
-}
-
-/** Limit price of an order; 0 for a market order, also while it rests in an auction. */
-export function limitPriceOf(pool: OrderPool, slot: number): number {
-  return typeOf(pool.flags(slot)) === OrderType.Market ? 0 : pool.price(slot);
 }
 
 export function fillOf(
@@ -134,25 +118,24 @@ export function tradeOf<Party>(
 }
 
 export function closedOrder(
-  pool: OrderPool,
-  slot: number,
+  order: Order,
   status: OrderStatus,
   { id, rules }: Market,
   customFields: CustomValues,
 ): ClosedOrder {
   return {
-    orderId: pool.idOf(slot),
-    accountId: pool.account(slot),
+    orderId: order.id,
+    accountId: order.accountId,
     marketId: id,
     symbol: rules.symbol,
     quoteAssetId: rules.quoteAssetId,
-    side: sideName(pool.side(slot)),
+    side: sideName(order.side),
     status:
       status === OrderStatus.Filled ? "filled" : status === OrderStatus.Expired ? "expired" : "cancelled",
-    priceTicks: limitPriceOf(pool, slot) || undefined,
-    quantityLots: pool.quantity(slot),
-    executedLots: pool.executed(slot),
-    executedNotional: pool.notional(slot),
+    priceTicks: order.limitPrice || undefined,
+    quantityLots: order.quantity,
+    executedLots: order.executed,
+    executedNotional: order.notional,
     customFields,
   };
 }

@@ -6,14 +6,25 @@ import { customValuesOf } from "../../contract/values/custom-values.ts";
 import { OrderStatus, RejectionCode } from "../exchange-messages.ts";
 import { EXTENSIONS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
-import { hasTerms } from "../orders/order-flags.ts";
-import type { OrderPool } from "../orders/order-pool.ts";
 import type { RecentTrade } from "../output/recent-trades.ts";
 import type { ClosedOrder, Fill, IncomingOrder, OrderCause, Party, Trade } from "./exchange-hooks.ts";
 import { closedOrder, incomingOrder, type IncomingTerms, sideName, tradeOf } from "./hook-subjects.ts";
 import { OrderCustomFields } from "./order-custom-fields.ts";
+import type { Order } from "../orders/order.ts";
+import { Rejection } from "../rejection.ts";
+import type { Match } from "../trading/settlement.ts";
 
-/** Calls the extensions of the exchange. Callers test `isUsed` of a hook first, so that it costs nothing without them. */
+export class ExtensionRejection extends Rejection {
+  /** @param name as the extension declares it */
+  constructor(
+    { code, value }: Rejection,
+    readonly name: string,
+  ) {
+    super(code, value);
+  }
+}
+
+/** Calls the extensions of the exchange. A hook's subject is made only if it `isUsed`. */
 export class OrderHooks {
   readonly beforeOrder: Hook<IncomingOrder>;
   readonly fee: Hook<Fill>;
@@ -26,7 +37,6 @@ export class OrderHooks {
 
   constructor(
     readonly extensions: Extensions,
-    private readonly pool: OrderPool,
     private readonly ordersWithFieldsMax: number,
   ) {
     this.beforeOrder = extensions.hook("beforeOrder");
@@ -35,50 +45,45 @@ export class OrderHooks {
     this.afterBust = extensions.hook("afterBust");
     this.afterClose = extensions.hook("afterClose");
     this.declared = extensions.customFieldsOf("trading");
-    this.customFields = new OrderCustomFields(pool);
+    this.customFields = new OrderCustomFields();
   }
 
-  /** Checks the `customFields` of a request. @returns the text to store; undefined if the request is rejected */
-  admitFields(text: string, context: Context): string | undefined {
+  /** Checks the `customFields` of a request. @returns the text to store */
+  admitFields(text: string, context: Context): string | Rejection {
     if (context.version < EXTENSIONS) return "";
-    const admitted = this.declared.admit(text, RejectionCode.UndeclaredCustomField, context);
-    if (!admitted || this.customFields.byOrderId.size < this.ordersWithFieldsMax) return admitted;
-    context.reject(RejectionCode.BookFull, this.ordersWithFieldsMax);
-    return undefined;
+    const rejecter = new Rejecter();
+    const admitted = this.declared.admit(text, RejectionCode.UndeclaredCustomField, rejecter);
+    if (admitted === undefined) return rejecter.rejection!;
+    const hasRoom = admitted === "" || this.customFields.byOrderId.size < this.ordersWithFieldsMax;
+    return hasRoom ? admitted : new Rejection(RejectionCode.BookFull, this.ordersWithFieldsMax);
   }
 
-  /** Asks about a new order. The extensions' changes are then pending. @returns false if the request is rejected */
-  ask(
+  /** Asks about new orders, as the last check. The extensions keep their changes only if they allow all of them. */
+  checkNew(
     cause: OrderCause,
-    terms: IncomingTerms,
+    orders: readonly IncomingTerms[],
     market: Market,
     customFields: string,
     context: Context,
-  ): boolean {
-    return this.beforeOrder.ask(incomingOrder(cause, terms, market, customValuesOf(customFields)), context);
+  ): ExtensionRejection | undefined {
+    const rejection = this.ask(cause, orders, market, customFields, context);
+    if (rejection === undefined) this.extensions.keep(context);
+    return rejection;
   }
 
-  /** Asks about an open order that is amended or triggered, as the last check. @returns false if it is rejected */
-  allowOpen(
+  /** Does the same for an open order that is amended or triggered. */
+  checkOpen(
     cause: "amend" | "trigger",
-    slot: number,
+    order: Order,
     terms: Pick<IncomingTerms, "priceTicks" | "quantityLots" | "notional" | "isWaiting">,
     market: Market,
     context: Context,
-  ): boolean {
-    if (!this.beforeOrder.isUsed) return true;
-    const { pool } = this;
-    const all = {
-      ...terms,
-      orderId: pool.idOf(slot),
-      accountId: pool.account(slot),
-      side: pool.side(slot),
-      addedLots: terms.quantityLots - pool.openLots(slot),
-      isBracketLeg: hasTerms(pool.flags(slot)) && pool.terms.isBracketLeg(slot),
-    };
-    if (!this.ask(cause, all, market, this.customFields.textOf(slot), context)) return false;
-    this.extensions.keep(context);
-    return true;
+  ): ExtensionRejection | undefined {
+    if (!this.beforeOrder.isUsed) return undefined;
+    const { id: orderId, accountId, side, isBracketLeg } = order;
+    const addedLots = terms.quantityLots - order.openLots;
+    const all = { orderId, accountId, side, addedLots, isBracketLeg, ...terms };
+    return this.checkNew(cause, [all], market, this.customFields.textOf(order), context);
   }
 
   /**
@@ -86,39 +91,30 @@ export class OrderHooks {
    * command, before its first part is done.
    *
    * @param cancelled orders that the command cancels first
-   * @returns false if the command is rejected
    */
   rehearse(
     cause: OrderCause,
-    cancelled: readonly { readonly slot: number; readonly market: Market }[],
+    cancelled: readonly { readonly order: Order; readonly market: Market }[],
     orders: readonly IncomingTerms[],
     market: Market,
     customFields: string,
     context: Context,
-  ): boolean {
-    for (const order of cancelled) {
-      this.afterClose.rehearse(this.closedOrder(order.slot, OrderStatus.Cancelled, order.market), context);
+  ): Rejection | undefined {
+    for (const each of cancelled) {
+      this.afterClose.rehearse(this.closedOrder(each.order, OrderStatus.Cancelled, each.market), context);
     }
-    const isAllowed = orders.every((terms) => this.ask(cause, terms, market, customFields, context));
+    const rejection = this.ask(cause, orders, market, customFields, context);
     this.extensions.drop();
-    return isAllowed;
+    return rejection;
   }
 
-  /** @param amounts the notional, the maker's fee and the taker's fee */
-  traded(
-    maker: number,
-    taker: number,
-    priceTicks: number,
-    quantityLots: number,
-    amounts: Float64Array,
-    market: Market,
-    context: Context,
-  ): void {
-    const trade = { tradeId: market.tradeId, priceTicks, quantityLots };
-    this.afterTrade.tell(
-      tradeOf(trade, market, this.partyOf(maker, amounts[1]), this.partyOf(taker, amounts[2])),
-      context,
-    );
+  /** Reports the market's last trade. */
+  traded(match: Omit<Match, "notional">, market: Market, context: Context): void {
+    if (!this.afterTrade.isUsed) return;
+    const trade = { tradeId: market.tradeId, priceTicks: match.price, quantityLots: match.quantity };
+    const maker = this.partyOf(match.maker, match.makerFee);
+    const taker = this.partyOf(match.taker, match.takerFee);
+    this.afterTrade.tell(tradeOf(trade, market, maker, taker), context);
   }
 
   busted(trade: RecentTrade, market: Market, context: Context): void {
@@ -138,25 +134,50 @@ export class OrderHooks {
     this.afterBust.tell(tradeOf(trade, market, maker, taker), context);
   }
 
-  /** Handles the end of an order that still has its slot. Hot path. */
-  closed(slot: number, status: OrderStatus, market: Market, context: Context): void {
-    if (this.afterClose.isUsed) this.afterClose.tell(this.closedOrder(slot, status, market), context);
-    this.customFields.delete(slot);
+  /** Handles the end of an order, while it is still valid. */
+  closed(order: Order, status: OrderStatus, market: Market, context: Context): void {
+    if (this.afterClose.isUsed) this.afterClose.tell(this.closedOrder(order, status, market), context);
+    this.customFields.delete(order);
   }
 
-  partyOf(slot: number, feeAmount: number): Party & Pick<Fill, "customFields"> {
-    const { pool } = this;
-    const customFields = this.customFields.valuesOf(slot);
+  partyOf(order: Order, feeAmount: number): Party & Pick<Fill, "customFields"> {
+    const customFields = this.customFields.valuesOf(order);
     return {
-      accountId: pool.account(slot),
-      orderId: pool.idOf(slot),
-      side: sideName(pool.side(slot)),
+      accountId: order.accountId,
+      orderId: order.id,
+      side: sideName(order.side),
       feeAmount,
       customFields,
     };
   }
 
-  private closedOrder(slot: number, status: OrderStatus, market: Market): ClosedOrder {
-    return closedOrder(this.pool, slot, status, market, this.customFields.valuesOf(slot));
+  /** Leaves the extensions' changes pending. */
+  private ask(
+    cause: OrderCause,
+    orders: readonly IncomingTerms[],
+    market: Market,
+    customFields: string,
+    context: Context,
+  ): ExtensionRejection | undefined {
+    const rejecter = new Rejecter();
+    for (const terms of orders) {
+      const subject = incomingOrder(cause, terms, market, customValuesOf(customFields));
+      if (this.beforeOrder.ask(subject, context, rejecter)) continue;
+      return new ExtensionRejection(rejecter.rejection!, this.beforeOrder.refusal!.name);
+    }
+    return undefined;
+  }
+
+  private closedOrder(order: Order, status: OrderStatus, market: Market): ClosedOrder {
+    return closedOrder(order, status, market, this.customFields.valuesOf(order));
+  }
+}
+
+/** Receives the rejection of one call into the framework, which would otherwise send it. */
+class Rejecter {
+  rejection: Rejection | undefined;
+
+  reject(code: number, value?: number): void {
+    this.rejection = new Rejection(code, value);
   }
 }

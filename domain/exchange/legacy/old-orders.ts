@@ -1,8 +1,6 @@
 import type { Context } from "../../contract/context.ts";
-import type { InnerContext } from "../commands/inner-context.ts";
 import type { InnerOrders } from "../commands/inner-orders.ts";
 import {
-  type Decoder,
   encoders,
   type Message,
   OrderStatus,
@@ -14,17 +12,13 @@ import {
 } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import { BUY } from "../markets/order-book.ts";
-import { NO_BID, NO_OFFER, PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
-import type { OrderRules } from "../trading/order-rules.ts";
+import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
+import type { OrderCost } from "../trading/order-rules.ts";
+import { requestOf } from "../orders/order-request.ts";
+import { Rejection } from "../rejection.ts";
 
 /** Checks a market order of version 1, which holds all of its lots at the worst price, and has no smallest notional. */
-export function allowMarketOrder1(
-  rules: OrderRules,
-  side: number,
-  quantity: number,
-  market: Market,
-  context: Context,
-): boolean {
+export function costOfMarketOrder1(side: Side, quantity: number, market: Market): OrderCost | Rejection {
   const { book } = market;
   const isBuy = side === BUY;
   let price = isBuy ? book.bestOffer : book.bestBid;
@@ -40,10 +34,11 @@ export function allowMarketOrder1(
     limit = price;
     price = book.behind(1 - side, price);
   }
-  rules.take(limit, lots, lots === 0 ? 0 : market.notionalOf(limit, lots));
-  if (rules.notional <= market.rules.maximumNotional) return true;
-  context.reject(RejectionCode.BadNotional, market.rules.maximumNotional);
-  return false;
+  const { maximumNotional } = market.rules;
+  const notional = market.notionalOf(limit, lots);
+  return notional > maximumNotional
+    ? new Rejection(RejectionCode.BadNotional, maximumNotional)
+    : { limit, lots, notional };
 }
 
 /**
@@ -52,21 +47,21 @@ export function allowMarketOrder1(
  * @param isKnown true if the entry repeats an earlier one, whose legs exist already
  */
 export function placeBracket2(
-  command: Decoder<"PlaceBracket">,
+  command: Message<"PlaceBracket">,
   isKnown: boolean,
   parts: InnerOrders,
-  inner: InnerContext,
   context: Context,
 ): void {
-  const { takeProfitPriceTicks, stopPriceTicks, ...order } = command.toObject();
+  const { takeProfitPriceTicks, stopPriceTicks, ...order } = command;
   const placeNext = (next: Message<"PlaceOrder">): { orderId: number | undefined; rejection: number } => {
-    const orderId = parts.place("bracket", next, context)?.orderId;
-    return { orderId, rejection: inner.rejection };
+    const placed = parts.submit(requestOf("bracket", next, context), context);
+    if (placed instanceof Rejection) return { orderId: undefined, rejection: placed.code };
+    return { orderId: placed.reply.orderId, rejection: 0 };
   };
-  const first = parts.place("bracket", order, context)?.toObject();
-  if (first === undefined) return context.reject(inner.rejection, inner.value);
-  const { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills = [] } = first;
-  const reply = { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills };
+  const first = parts.submit(requestOf("bracket", order, context), context);
+  if (first instanceof Rejection) return first.send(context);
+  const { reply } = first;
+  const { orderId, executedLots, status } = reply;
   const none = { takeProfitRejection: 0, stopRejection: 0 };
   if (isKnown || status === OrderStatus.Cancelled) {
     new encoders.BracketPlaced().reply(context).set({ ...reply, ...none });
@@ -85,14 +80,14 @@ export function placeBracket2(
     ...behind,
     type: OrderType.Limit,
     timeInForce: TimeInForce.GoodTillCancelled,
-    priceTicks: legPrice(takeProfitPriceTicks),
+    priceTicks: takeProfitPriceTicks,
   });
   const stop = placeNext({
     ...behind,
     type: OrderType.Market,
     timeInForce: TimeInForce.ImmediateOrCancel,
     trigger: Trigger.Stop,
-    triggerPriceTicks: legPrice(stopPriceTicks),
+    triggerPriceTicks: stopPriceTicks,
     ...(takeProfit.orderId === undefined ? {} : { insteadOfOrderId: takeProfit.orderId }),
   });
   new encoders.BracketPlaced().reply(context).set({
@@ -103,6 +98,3 @@ export function placeBracket2(
     ...(stop.orderId === undefined ? {} : { stopOrderId: stop.orderId }),
   });
 }
-
-/** Bounds a price to what an order's field holds. The bound is invalid too, so the leg is still rejected. */
-const legPrice = (ticks: number): number => Math.min(ticks, PRICE_TICKS_MAX + 1);

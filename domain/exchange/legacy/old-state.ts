@@ -12,7 +12,7 @@ import {
   typeOf,
   withFirstStatus,
   withStatus,
-} from "../orders/order-flags.ts";
+} from "./order-flags.ts";
 import type { Trading } from "../trading/trading.ts";
 
 /** Notes the present as the closing time of remembered orders, because version 1 has not noted any. */

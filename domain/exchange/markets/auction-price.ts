@@ -1,6 +1,6 @@
 import type { Market } from "./market.ts";
 import { BUY, SELL } from "./order-book.ts";
-import type { OrderPool } from "../orders/order-pool.ts";
+import type { Side } from "../exchange-messages.ts";
 
 /** Result of an auction. */
 export interface AuctionPrice {
@@ -15,19 +15,19 @@ export interface AuctionPrice {
  * Finds the price at which the most lots trade; of several, the one with the smallest surplus; of those, the
  * one nearest to the last price. Cold: it reads all levels whose orders match.
  */
-export function findAuctionPrice(market: Market, pool: OrderPool): AuctionPrice {
+export function findAuctionPrice(market: Market): AuctionPrice {
   const { book } = market;
   const { bestBid: highest, bestOffer: lowest } = book;
   if (lowest > highest) return { priceTicks: 0, quantityLots: 0, surplusLots: 0 };
   const bids = book.ladderOf(BUY);
-  let demand = lotsUpTo(BUY, lowest, market, pool);
+  let demand = lotsUpTo(BUY, lowest, market);
   let best = { lots: 0, surplus: 0, from: 0, to: 0 };
   let supply = 0;
   let offer = lowest;
   let bid = bids.above(lowest - 1);
   for (let price = lowest; price <= highest;) {
     if (price === offer) {
-      supply += lotsAt(SELL, price, market, pool);
+      supply += market.openLotsAt(SELL, price);
       offer = book.behind(SELL, price);
     }
     const next = Math.min(offer, bid + 1); // All prices below `next` have the same result.
@@ -38,14 +38,14 @@ export function findAuctionPrice(market: Market, pool: OrderPool): AuctionPrice 
       best = { lots, surplus, from: price, to: next - 1 };
     }
     if (next === bid + 1) {
-      demand -= lotsAt(BUY, bid, market, pool);
+      demand -= market.openLotsAt(BUY, bid);
       bid = bids.above(bid);
     }
     price = next;
   }
   const reference = market.lastPrice || market.bandMiddle || firstPriceOf(best.from, best.to, market);
   const priceTicks = Math.max(best.from, Math.min(best.to, reference));
-  const surplusLots = lotsUpTo(BUY, priceTicks, market, pool) - lotsUpTo(SELL, priceTicks, market, pool);
+  const surplusLots = lotsUpTo(BUY, priceTicks, market) - lotsUpTo(SELL, priceTicks, market);
   return { priceTicks, quantityLots: best.lots, surplusLots };
 }
 
@@ -59,22 +59,13 @@ function firstPriceOf(from: number, to: number, { highestTrade, lowestTrade }: M
 }
 
 /** Sums the lots of a side from its best price to this one. */
-function lotsUpTo(side: number, price: number, market: Market, pool: OrderPool): number {
+function lotsUpTo(side: Side, price: number, market: Market): number {
   const { book } = market;
   let lots = 0;
   let at = side === BUY ? book.bestBid : book.bestOffer;
   while (side === BUY ? at >= price : at <= price) {
-    lots += lotsAt(side, at, market, pool);
+    lots += market.openLotsAt(side, at);
     at = book.behind(side, at);
   }
-  return lots;
-}
-
-/** Returns the lots at a price, including those that icebergs hide. */
-function lotsAt(side: number, price: number, market: Market, pool: OrderPool): number {
-  const { book } = market;
-  if (market.icebergsCount === 0) return book.quantityAt(side, price);
-  let lots = 0;
-  for (let slot = book.firstAt(side, price); slot !== 0; slot = pool.next(slot)) lots += pool.openLots(slot);
   return lots;
 }

@@ -1,7 +1,6 @@
-import { MarketPhase, OrderType, type TimeInForce } from "../exchange-messages.ts";
-import { timeInForceOf, typeOf } from "../orders/order-flags.ts";
+import { MarketPhase, OrderType } from "../exchange-messages.ts";
 import type { OrderPool } from "../orders/order-pool.ts";
-import { isResting } from "../trading/order-rules.ts";
+import { isResting } from "../orders/order.ts";
 
 const { Auction, ClosingAuction, LimitOnly, Open, OpeningAuction, PostOnly, PreOpen } = MarketPhase;
 
@@ -63,8 +62,7 @@ export class DueOrders {
   }
 
   private listOf(slot: number): number[] {
-    const flags = this.pool.flags(slot);
-    if (typeOf(flags) === OrderType.Market) return this.atMarket;
-    return isResting(timeInForceOf(flags) as TimeInForce) ? this.resting : this.passing;
+    if (this.pool.type(slot) === OrderType.Market) return this.atMarket;
+    return isResting(this.pool.timeInForce(slot)) ? this.resting : this.passing;
   }
 }

@@ -1,10 +1,12 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import type { ExchangeLimits } from "../exchange-limits.ts";
-import { MarketPhase } from "../exchange-messages.ts";
+import { MarketPhase, type Side } from "../exchange-messages.ts";
 import type { MarketMemory } from "./market-memory.ts";
 import type { MarketRules } from "./market-rules.ts";
-import { BUY, OrderBook, SELL } from "./order-book.ts";
+import { MarketBook } from "./market-book.ts";
+import { BUY, SELL } from "./order-book.ts";
+import type { Order } from "../orders/order.ts";
 import type { OrderPool } from "../orders/order-pool.ts";
 import { TradingHours } from "./trading-hours.ts";
 import type { StandingTrade, Triggers } from "./triggers.ts";
@@ -13,13 +15,6 @@ import { RESTING_BANDS } from "../exchange-versions.ts";
 
 const MILLION = 1_000_000;
 
-// V8 folds a module's own constants into its code, but loads exported and imported ones each time.
-const amountMax: number = AMOUNT_MAX;
-const priceMax: number = PRICE_TICKS_MAX;
-const buy: number = BUY;
-const sell: number = SELL;
-const noBid: number = NO_BID;
-const noOffer: number = NO_OFFER;
 const { Open } = MarketPhase;
 
 // Words in the market's row behind those of the book; see MarketMemory.
@@ -65,11 +60,9 @@ export class Market {
   readonly id: number;
   /** Changed only by `changeRules`. */
   rules: MarketRules;
-  readonly book: OrderBook;
+  readonly book: MarketBook;
   readonly hours: TradingHours = new TradingHours();
-  /**
-   * True if the market trades continuously and has only common rules, so that orders need no further checks.
-   */
+  /** True if the market trades continuously, without volatility auctions, limits for accounts or a level 3 book. */
   isPlain = true;
   /** Phase of the trading hours, as of their last timer, which fires before the first command after it. */
   plannedPhase: MarketPhase = Open;
@@ -88,13 +81,13 @@ export class Market {
   private waiting: Triggers | undefined;
   /** Lowest and highest price of an order, derived from the middle of the band. */
   lowestPrice = 1;
-  highestPrice: number = priceMax;
+  highestPrice: number = PRICE_TICKS_MAX;
   /**
    * Lowest and highest price of a trade. They equal the bounds for orders, unless the band opens an auction
    * instead of rejecting orders.
    */
   lowestTrade = 1;
-  highestTrade: number = priceMax;
+  highestTrade: number = PRICE_TICKS_MAX;
   private readonly bandRestsUs: number;
   private readonly ints: Int32Array;
   private readonly floats: Float64Array;
@@ -114,10 +107,10 @@ export class Market {
     this.row = row.at;
     this.floatRow = this.row >> 1;
     this.ints[this.row + ID] = id;
-    this.ints[this.row + TOP_BID] = noBid;
-    this.ints[this.row + TOP_OFFER] = noOffer;
+    this.ints[this.row + TOP_BID] = NO_BID;
+    this.ints[this.row + TOP_OFFER] = NO_OFFER;
     this.ints[this.row + TOP_TOUCHED] = 1;
-    this.book = new OrderBook(pool, limits.pagesMax, memory, id);
+    this.book = new MarketBook(pool, limits.pagesMax, memory, id);
     this.bandMovesAt = 0;
     this.centreBand(rules.referencePriceTicks);
     this.noteRules();
@@ -200,7 +193,7 @@ export class Market {
    */
   levelMoved(side: number, price: number): void {
     const { ints, row } = this;
-    if (side === buy ? price >= ints[row + TOP_BID] : price <= ints[row + TOP_OFFER]) {
+    if (side === BUY ? price >= ints[row + TOP_BID] : price <= ints[row + TOP_OFFER]) {
       ints[row + TOP_TOUCHED] = 1;
     }
   }
@@ -212,8 +205,8 @@ export class Market {
     ints[row + TOP_TOUCHED] = 0;
     const bid = book.bestBid;
     const offer = book.bestOffer;
-    const bidQuantity = bid === noBid ? 0 : book.quantityAt(buy, bid);
-    const offerQuantity = offer === noOffer ? 0 : book.quantityAt(sell, offer);
+    const bidQuantity = bid === NO_BID ? 0 : book.quantityAt(BUY, bid);
+    const offerQuantity = offer === NO_OFFER ? 0 : book.quantityAt(SELL, offer);
     if (
       bid === ints[row + TOP_BID] &&
       offer === ints[row + TOP_OFFER] &&
@@ -235,7 +228,25 @@ export class Market {
    */
   notionalOf(price: number, quantity: number): number {
     const ticks = price * quantity;
-    return ticks > amountMax ? ticks : ticks * this.rules.tickSize;
+    return ticks > AMOUNT_MAX ? ticks : ticks * this.rules.tickSize;
+  }
+
+  /** Returns the asset that an order of a side holds and pays with. */
+  assetPaidBy(side: Side): number {
+    return side === BUY ? this.rules.quoteAssetId : this.rules.baseAssetId;
+  }
+
+  /** Returns the end of the price band up to which a market order trades. */
+  worstTradeFor(side: Side): number {
+    return side === BUY ? this.highestTrade : this.lowestTrade;
+  }
+
+  /** Returns the lots of a level, including those that icebergs hide. */
+  openLotsAt(side: Side, price: number, isSkipped?: (order: Order) => boolean): number {
+    if (this.icebergsCount === 0 && isSkipped === undefined) return this.book.quantityAt(side, price);
+    let lots = 0;
+    for (const order of this.book.ordersAt(side, price)) if (!isSkipped?.(order)) lots += order.openLots;
+    return lots;
   }
 
   /** Numbers a match, whose price becomes the last price. */
@@ -258,7 +269,7 @@ export class Market {
    */
   takeBack(price: number, standing: readonly StandingTrade[], olderPrice: number): void {
     this.lastPrice = standing.at(-1)?.priceTicks ?? olderPrice;
-    this.triggers?.takeBack(price, standing, olderPrice);
+    this.triggers?.onBust(price, standing, olderPrice);
     if (this.rules.priceBandPpm === 0) return;
     if (this.bandMiddle === price) this.centreBand(this.lastPrice || this.rules.referencePriceTicks);
     else if (this.bandMiddle === this.lastPrice) this.bandMovesAt = 0;
@@ -273,6 +284,15 @@ export class Market {
     if (nowUs < this.floats[this.floatRow + BAND_MOVES_AT]) return;
     const { bestBid, bestOffer } = this.book;
     this.centreBand(Math.max(bestBid, Math.min(bestOffer, this.lastPrice)));
+  }
+
+  /** Runs a query that may call `followTrades`, and puts the band back. */
+  keepingBand<Result>(query: () => Result): Result {
+    const { bandMiddle, bandMovesAt } = this;
+    const result = query();
+    this.centreBand(bandMiddle);
+    this.bandMovesAt = bandMovesAt;
+    return result;
   }
 
   /** Time at which the band follows the last trade, in microseconds; 0 if it need not move. */
@@ -292,10 +312,10 @@ export class Market {
     this.bandMiddle = price;
     this.bandMovesAt = 0;
     this.lowestTrade = isBand ? Math.max(1, price - band) : 1;
-    this.highestTrade = isBand ? Math.min(priceMax, price + band) : priceMax;
+    this.highestTrade = isBand ? Math.min(PRICE_TICKS_MAX, price + band) : PRICE_TICKS_MAX;
     const isOpenEnded = this.rules.interruptionUs > 0;
     this.lowestPrice = isOpenEnded ? 1 : this.lowestTrade;
-    this.highestPrice = isOpenEnded ? priceMax : this.highestTrade;
+    this.highestPrice = isOpenEnded ? PRICE_TICKS_MAX : this.highestTrade;
     this.ints[this.row + LOWEST_PRICE] = this.lowestPrice;
     this.ints[this.row + HIGHEST_PRICE] = this.highestPrice;
     this.ints[this.row + LOWEST_TRADE] = this.lowestTrade;

@@ -35,7 +35,7 @@ export class OrderBook {
    * undefined.
    */
   private offers: PriceLadder | undefined;
-  private readonly pool: OrderPool;
+  protected readonly pool: OrderPool;
   private readonly pagesMax: number;
   private readonly memory: MarketMemory;
   private readonly ints: Int32Array;

@@ -1,4 +1,7 @@
 import type { OrderPool } from "../orders/order-pool.ts";
+import { terms } from "../orders/order-terms.ts";
+
+const TRIGGER_PRICE = terms.named("triggerPriceTicks");
 
 /**
  * Orders of a market that wait for its price to rise, or to fall. A heap: on top is the order that is
@@ -69,7 +72,7 @@ export class TriggerQueue {
 
   private isBefore(slot: number, other: number): boolean {
     const { pool } = this;
-    const distance = pool.terms.triggerPrice(slot) - pool.terms.triggerPrice(other);
+    const distance = pool.terms.read(slot, TRIGGER_PRICE) - pool.terms.read(other, TRIGGER_PRICE);
     if (distance !== 0) return distance < 0 === this.rises;
     return pool.sequence(slot) < pool.sequence(other);
   }

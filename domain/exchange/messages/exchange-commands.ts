@@ -15,6 +15,7 @@ import {
 import { KEPT_PROTECTION } from "../exchange-versions.ts";
 import {
   accountId,
+  addedTerms,
   accountTerms,
   connectionId,
   tradeId,
@@ -120,6 +121,7 @@ export const exchangeCommands = {
         ),
       ),
       ...laterConditions,
+      ...addedTerms,
     },
   },
   CancelOrder: {
@@ -331,6 +333,7 @@ export const exchangeCommands = {
       ifCancelFails: enumOf("IfCancelFails", "action if that order is no longer open"),
       ...orderTerms,
       ...laterConditions,
+      ...addedTerms,
     },
   },
   PlaceBracket: {
@@ -353,6 +356,7 @@ export const exchangeCommands = {
           "side of the book whose best price triggers the stop: buy for the best bid, sell for the best offer; absent: the last trade's price does",
         ),
       }),
+      ...addedTerms,
     },
   },
   PlaceQuote: {

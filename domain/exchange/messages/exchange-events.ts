@@ -3,6 +3,7 @@ import { ascii, bool, enumOf, i53, id, optional, since, u16, u32, u53, utf8 } fr
 import { EXTENSIONS, FIXED_UNITS, MANY_MARKETS } from "../exchange-versions.ts";
 import {
   accountId,
+  addedTerms,
   marketId,
   orderId,
   clientOrderId,
@@ -94,6 +95,7 @@ export const exchangeEvents = {
       selfTradePrevention: since(2, orderFields.selfTradePrevention, 0),
       postOnly: since(2, orderFields.postOnly, false),
       expiresAtUs: since(2, orderFields.expiresAtUs),
+      ...addedTerms,
       customFields,
     },
   },

@@ -14,6 +14,7 @@ import {
   u53,
 } from "../../contract/fields.ts";
 import { EXTENSIONS } from "../exchange-versions.ts";
+import { terms } from "../orders/order-terms.ts";
 
 // Fields that several messages of the exchange share.
 export const accountId = u32("the account");
@@ -120,32 +121,10 @@ const {
 /** Rules that an operator may change later. */
 export const changeableFields = allOptional(changeable);
 
-/** Terms that make an order wait or hide a part of its quantity. */
-export const conditions = laterFields(2, {
-  trigger: enumOf("Trigger", "kind of price movement that the order waits for; absent: it does not wait"),
-  triggerPriceTicks: u32("last price that triggers the order", "ticks"),
-  trailingTicks: u32(
-    "distance at which the trigger price trails the last price; it never moves back",
-    "ticks",
-  ),
-  visibleLots: u32(
-    "visible quantity of an iceberg order; each refill joins the back of the queue at its price; absent: all",
-    "lots",
-  ),
-  validFor: enumOf("Validity", "part of the day in which the order is valid; absent: all"),
-});
-
-/** Further terms of orders that wait. They are behind all other fields of a message, because they are newer. */
-export const laterConditions = laterFields(3, {
-  trailsFromPriceTicks: u32(
-    "activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately",
-    "ticks",
-  ),
-  triggerSide: enumOf(
-    "Side",
-    "side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does",
-  ),
-});
+// The terms of orders/order-terms.ts, by their places in messages: newer fields follow older ones.
+export const conditions = terms.fieldsOf(2);
+export const laterConditions = terms.fieldsOf(3);
+export const addedTerms = terms.addedFields();
 
 export const orderFields = {
   orderId,

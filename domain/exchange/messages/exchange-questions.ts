@@ -3,7 +3,7 @@ import { Role } from "../../contract/context.ts";
 import { laterFields, u32 } from "../../contract/fields.ts";
 import { EXTENSIONS, MANY_MARKETS } from "../exchange-versions.ts";
 import { orderTerms } from "./exchange-commands.ts";
-import { accountId, laterConditions, marketId, orderReference } from "./exchange-fields.ts";
+import { accountId, addedTerms, laterConditions, marketId, orderReference } from "./exchange-fields.ts";
 
 export const exchangeQueries = {
   Order: {
@@ -75,6 +75,6 @@ export const exchangeQueries = {
     doc: "Result that an order would have if it were placed now. The query is rejected if the order would be. An `afterOrderId` of 0 stands for an order that is not placed yet.",
     roles: Role.Trader | Role.MarketMaker | Role.Operator,
     reply: "OrderChecked",
-    fields: { ...orderTerms, ...laterConditions },
+    fields: { ...orderTerms, ...laterConditions, ...addedTerms },
   },
 } as const satisfies Readonly<Record<string, QueryDefinition>>;

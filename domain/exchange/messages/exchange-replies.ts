@@ -5,6 +5,7 @@ import { EXTENSIONS } from "../exchange-versions.ts";
 import { BOOK_LEVELS_MAX } from "../exchange-limits.ts";
 import {
   accountId,
+  addedTerms,
   accountTerms,
   checksum,
   connectionId,
@@ -105,6 +106,7 @@ export const exchangeReplies = {
         optional(enumOf("CancelReason", "reason for the cancellation; absent if there was none")),
       ),
       ...laterConditions,
+      ...addedTerms,
       customFields,
     },
   },
@@ -113,7 +115,12 @@ export const exchangeReplies = {
     doc: "Open orders of an account.",
     fields: {
       accountId,
-      orders: group(10_000, "orders, oldest first", { ...orderFields, ...laterConditions, customFields }),
+      orders: group(10_000, "orders, oldest first", {
+        ...orderFields,
+        ...laterConditions,
+        ...addedTerms,
+        customFields,
+      }),
     },
   },
   OrderFieldList: { id: 132, since: EXTENSIONS, ...customFieldList },

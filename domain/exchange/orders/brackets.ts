@@ -1,5 +1,5 @@
 import { number, numbers, oneOf, type StateOf } from "../../contract/services/state/stored-entity.ts";
-import type { SelfTradePrevention, Side } from "../exchange-messages.ts";
+import type { Message, SelfTradePrevention, Side } from "../exchange-messages.ts";
 
 /** Fields of a bracket, in the order of snapshots. */
 export const bracketFields = {
@@ -25,6 +25,22 @@ export const bracketFields = {
  * and a stop limits the loss.
  */
 export type Bracket = StateOf<typeof bracketFields>;
+
+/** Client's id and name of an order. */
+export type ClientIds = Pick<Message<"PlaceOrder">, "clientOrderId" | "clientOrderName">;
+
+export interface LegIds {
+  readonly takeProfit: ClientIds;
+  readonly stop: ClientIds;
+}
+
+/** The legs of a bracket, as the client requests them. */
+export interface BracketExits {
+  readonly takeProfitPriceTicks: number;
+  readonly stopPriceTicks: number;
+  readonly stopTriggerSide?: Side | undefined;
+  readonly ids: LegIds;
+}
 
 /** Number of noted ids after which the exchange looks for brackets to forget. */
 const SWEPT_AT = 4_096;

@@ -1,7 +1,6 @@
 import type { ArrayCopier } from "../../contract/context.ts";
 import { heap, type Memory } from "../../contract/memory.ts";
 import { ClosedRecords, type ClosedRecordsCopy } from "./closed-records.ts";
-import { hasTerms } from "./order-flags.ts";
 import type { OrderPool } from "./order-pool.ts";
 
 // Words of an account in `accounts`, at (accountId << 2) + …
@@ -126,7 +125,7 @@ export class ClosedOrders {
     records.copyClosed(record, from, slot);
     records.setPlacedAt(record, from.placedAt(slot));
     records.setClosedAt(record, closedAtUs);
-    if (hasTerms(from.flags(slot))) records.setAskedHash(record, from.terms.askedHash(slot));
+    if (from.hasTerms(slot)) records.setAskedHash(record, from.orderIn(slot)!.retryHash);
   }
 
   /** @returns a new record behind all others of the account, which the caller writes */

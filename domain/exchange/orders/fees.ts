@@ -1,4 +1,4 @@
-import type { OrderPool } from "./order-pool.ts";
+import type { Order } from "./order.ts";
 
 const MILLION = 1_000_000;
 const HALF = MILLION / 2;
@@ -7,36 +7,37 @@ const HALF = MILLION / 2;
  * Charges an order the fee of a fill. All fees of an order together are its exact fee rounded up, however
  * many fills there were: the surplus of one rounding is taken off the next fee. So many small fills cost as
  * much as one large one, the worst case is known when the order is placed, and cutting an order into pieces
- * never saves a fee. (Orders from before version 2 are rounded half to even, as when their money was set
- * aside.)
+ * never saves a fee. (Orders from before version 2 are rounded half to even, as when their money was
+ * held.)
  *
- * All steps are exact for any notional below 2^53. Hot path.
+ * All steps are exact for any notional below 2^53.
  *
  * @param notional notional of the fill, in minor units of the quote asset
  * @param ratePpm millionths of the notional, at most a million
  * @returns the fee of this fill in minor units of the quote asset, at most notional + 1
  */
-export function chargeFee(pool: OrderPool, slot: number, notional: number, ratePpm: number): number {
+export function chargeOrder(order: Order, notional: number, ratePpm: number): number {
   if (ratePpm === 0) return 0;
   const millions = Math.floor(notional / MILLION);
   // Millionths below the whole part, with the residual: from -999,999 to a million millions.
-  const parts = (notional - millions * MILLION) * ratePpm + pool.feeResidual(slot);
+  const parts = (notional - millions * MILLION) * ratePpm + order.feeResidual;
   const whole = Math.floor(parts / MILLION);
   let fee = millions * ratePpm + whole;
   let residual = parts - whole * MILLION;
-  const isUp = isRoundedUp(pool, slot)
+  const isUp = roundsFeesUp(order)
     ? residual > 0
-    : residual > HALF || (residual === HALF && (pool.fee(slot) + fee) % 2 !== 0);
+    : residual > HALF || (residual === HALF && (order.fee + fee) % 2 !== 0);
   if (isUp) {
     fee++;
     residual -= MILLION;
   }
-  pool.addFee(slot, fee, residual);
+  order.fee += fee;
+  order.feeResidual = residual;
   return fee;
 }
 
 /**
- * Returns the sum of the fees that `chargeFee` has charged for fills with this notional in total, at one
+ * Returns the sum of the fees that `chargeOrder` has charged for fills with this notional in total, at one
  * rate.
  */
 export function feeOf(notional: number, ratePpm: number, roundedUp: boolean): number {
@@ -49,8 +50,8 @@ export function feeOf(notional: number, ratePpm: number, roundedUp: boolean): nu
 }
 
 /** True if the fees of an order are rounded up, as since version 2, whose orders have a time. */
-export function isRoundedUp(pool: Pick<OrderPool, "placedAt">, slot: number): boolean {
-  return pool.placedAt(slot) !== 0;
+export function roundsFeesUp({ placedAt }: Pick<Order, "placedAt">): boolean {
+  return placedAt !== 0;
 }
 
 /**
@@ -61,4 +62,12 @@ export function worstFee(notional: number, ratePpm: number): number {
   if (ratePpm === 0) return 0;
   const millions = Math.floor(notional / MILLION);
   return millions * ratePpm + Math.floor(((notional - millions * MILLION) * ratePpm) / MILLION) + 1;
+}
+
+/** Returns the largest amount that can be spent if the fee is paid out of the same amount. */
+export function withoutFee(amount: number, ratePpm: number): number {
+  let spend = Math.floor(amount / (1 + ratePpm / MILLION));
+  while (spend > 0 && spend + worstFee(spend, ratePpm) > amount) spend--;
+  while (spend + 1 + worstFee(spend + 1, ratePpm) <= amount) spend++;
+  return spend;
 }

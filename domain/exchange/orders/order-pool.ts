@@ -1,19 +1,16 @@
 import type { ArrayCopier } from "../../contract/context.ts";
 import { floatsOf, type Memory } from "../../contract/memory.ts";
-import { OrderFields } from "./order-fields.ts";
-import { hasTerms } from "./order-flags.ts";
+import { Order } from "./order.ts";
+import { OrderFields, SLOTS_MAX } from "./order-fields.ts";
 import { type Bracket, Brackets } from "./brackets.ts";
-import { OrderTerms } from "./order-terms.ts";
+import { terms as termTable } from "./order-terms.ts";
+import { TermStorage } from "./term-storage.ts";
+import type { Term } from "./term-table.ts";
 import { arraysOf, type SlotsCopy } from "../../contract/services/state/slot-copier.ts";
 
-/** Number of slots: an order id has 24 bits for the slot of its order, and 29 for the slot's generation. */
-export const SLOTS_MAX: number = 1 << 24;
 export const GENERATION_MAX: number = 2 ** 29 - 1;
-
-// V8 folds a module's own constants into its code, but loads exported and imported ones each time.
-const ID_FACTOR = 1 << 24;
-const SLOT_MASK = ID_FACTOR - 1;
-const LAST_GENERATION = 2 ** 29 - 1;
+const SLOT_MASK = SLOTS_MAX - 1;
+const HIDDEN_LOTS = termTable.named("hiddenLots");
 
 // Indices in `counters`.
 const FREE_COUNT = 0;
@@ -44,7 +41,7 @@ export interface OrderPoolCopy {
  * determines the next id, so it is part of the state.
  */
 export class OrderPool extends OrderFields {
-  readonly terms: OrderTerms = new OrderTerms(this.copier);
+  readonly terms: TermStorage = new TermStorage(this.copier);
   readonly brackets: Brackets = new Brackets();
   /** Times of acceptance by slot. The details are separate, because most orders never need them. */
   private times: Float64Array;
@@ -59,7 +56,7 @@ export class OrderPool extends OrderFields {
     this.times = floatsOf(this.timeInts);
     this.free = this.memory.ints(this.slots, "free");
     this.counters = this.memory.ints(6, "pool");
-    this.counters[GENERATION_END] = LAST_GENERATION;
+    this.counters[GENERATION_END] = GENERATION_MAX;
     this.counters[SLOTS] = this.slots;
     this.counters[FIRST_GENERATION] = 1;
     this.unused = 1;
@@ -142,8 +139,29 @@ export class OrderPool extends OrderFields {
 
   /** Returns the open lots, including those that an iceberg hides. */
   openLots(slot: number): number {
-    const remaining = this.remaining(slot);
-    return hasTerms(this.flags(slot)) ? remaining + this.terms.hidden(slot) : remaining;
+    return this.remaining(slot) + this.term(slot, HIDDEN_LOTS);
+  }
+
+  /** Returns a term as snapshots have it; 0 for an order without terms. */
+  term(slot: number, term: Term): number {
+    return this.hasTerms(slot) ? this.terms.read(slot, term) : 0;
+  }
+  setTerm(slot: number, term: Term, value: number): void {
+    if (!this.hasTerms(slot)) {
+      this.terms.begin(slot);
+      this.setHasTerms(slot, true);
+    }
+    this.terms.write(slot, term, value);
+  }
+
+  /** @returns undefined for slot 0 */
+  orderIn(slot: number): Order | undefined {
+    return slot === 0 ? undefined : new Order(this, slot);
+  }
+
+  /** Finds an open order. */
+  byId(orderId: number): Order | undefined {
+    return this.orderIn(this.find(orderId));
   }
 
   /** Takes a slot and gives it its next generation. The caller has checked that the pool is not full. */
@@ -168,14 +186,14 @@ export class OrderPool extends OrderFields {
   find(orderId: number): number {
     const slot = orderId & SLOT_MASK;
     if (slot >= this.slots || this.market(slot) === 0) return 0;
-    return this.generation(slot) * ID_FACTOR + slot === orderId ? slot : 0;
+    return this.generation(slot) * SLOTS_MAX + slot === orderId ? slot : 0;
   }
 
   /** True if an order had this id and is no longer open. */
   isPast(orderId: number): boolean {
     const slot = orderId & SLOT_MASK;
     if (slot === 0 || slot >= this.unused) return false;
-    const generation = (orderId - slot) / ID_FACTOR;
+    const generation = (orderId - slot) / SLOTS_MAX;
     const isOpen = this.market(slot) !== 0;
     return generation > 0 && generation < this.generation(slot) + (isOpen ? 0 : 1);
   }
@@ -203,7 +221,7 @@ export class OrderPool extends OrderFields {
   restore(orderId: number): number {
     const slot = orderId & SLOT_MASK;
     while (slot >= this.slots) this.resize(this.slots * 2);
-    this.setGeneration(slot, (orderId - slot) / ID_FACTOR);
+    this.setGeneration(slot, (orderId - slot) / SLOTS_MAX);
     return slot;
   }
 

@@ -1,154 +1,81 @@
-import type { SlotColumn, SlotCopier } from "../../contract/services/state/slot-copier.ts";
+import { enumOf, u32 } from "../../contract/fields.ts";
+import { exchangeEnums } from "../messages/exchange-enums.ts";
+import { TermTable } from "./term-table.ts";
 
-/** Fields of an order's terms in snapshots; each is a word. */
-export const termNames = [
-  "trigger",
-  "triggerPrice",
-  "trailing",
-  "visible",
-  "hidden",
-  "isDue",
-  "askedHash",
-  "partner",
-  "parent",
-  "isParent",
-  "validFor",
-] as const;
-/** Fields that snapshots have since version 3. */
-const laterNames = ["bracket", "waitsFrom", "trailsFrom", "triggerSide"] as const;
-export type TermName = (typeof termNames)[number] | (typeof laterNames)[number];
-export const termNames3: readonly TermName[] = [...termNames, ...laterNames];
+const { Limit } = exchangeEnums.OrderType.values;
+const { GoodTillCancelled, GoodTillDate } = exchangeEnums.TimeInForce.values;
 
-/** Values of `bracket`. */
+/** Values of `bracketRole`. */
 export const ENTRY = 1;
 export const BRACKET_LEG = 2;
 
 /**
- * Terms of the few orders that have any, such as triggers and hidden lots. They have memory of their own,
- * with the slots of the orders and 64 bytes for each, so that other orders are not larger. A flag of an order
- * shows whether it has terms.
+ * Fields that only some orders have. Each row becomes a property of `Order`, and is stored in snapshots. With a `field`, it is
+ * also part of the requests, the retry hash, the replies and events about an order, and its history.
+ *
+ * Names and order are stored: add a term at the end, under a new version. See ../README.md.
  */
-export class OrderTerms {
-  private ints: Int32Array = new Int32Array(0);
-
-  /** @param copier that of the orders, which copies the terms with them */
-  constructor(private readonly copier: Pick<SlotCopier, "beforeChange"> = { beforeChange() {} }) {}
-
-  /** Begins the terms of an order: all are 0. */
-  begin(slot: number): void {
-    this.copier.beforeChange(slot);
-    const at = slot << 4;
-    if (at >= this.ints.length) this.grow(at);
-    this.ints.fill(0, at, at + 16);
-  }
-
-  /** True if all terms are still 0, as those of an order that has only a name or a note. */
-  isEmpty(slot: number): boolean {
-    let all = 0;
-    for (let at = 0; at < termNames3.length; at++) all |= this.ints[(slot << 4) + at];
-    return all === 0;
-  }
-
-  /** One more than the contract's value; 0 for none. */
-  trigger(slot: number): number {
-    return this.ints[slot << 4];
-  }
-  /** Trigger price in ticks. */
-  triggerPrice(slot: number): number {
-    return this.ints[(slot << 4) + 1];
-  }
-  /** Distance in ticks at which the trigger price follows the last price; 0 if it does not move. */
-  trailing(slot: number): number {
-    return this.ints[(slot << 4) + 2];
-  }
-  /** Lots of an iceberg that the book shows at a time; 0 for all. */
-  visible(slot: number): number {
-    return this.ints[(slot << 4) + 3];
-  }
-  /** Open lots that are not in the book yet. */
-  hidden(slot: number): number {
-    return this.ints[(slot << 4) + 4];
-  }
+export const terms = new TermTable({
+  trigger: {
+    since: 2,
+    field: enumOf("Trigger", "kind of price movement that the order waits for; absent: it does not wait"),
+  },
+  triggerPriceTicks: {
+    since: 2,
+    storedAs: "triggerPrice",
+    field: u32("last price that triggers the order", "ticks"),
+  },
+  trailingTicks: {
+    since: 2,
+    storedAs: "trailing",
+    field: u32("distance at which the trigger price trails the last price; it never moves back", "ticks"),
+  },
+  visibleLots: {
+    since: 2,
+    storedAs: "visible",
+    field: u32(
+      "visible quantity of an iceberg order; each refill joins the back of the queue at its price; absent: all",
+      "lots",
+    ),
+    check: (lots, { type, timeInForce }) => {
+      const mayRest = type === Limit && (timeInForce === GoodTillCancelled || timeInForce === GoodTillDate);
+      return (mayRest && lots > 0 && lots < 2 ** 31) || "BadTerms";
+    },
+  },
+  /** Open lots of an iceberg that are not in the book yet. */
+  hiddenLots: { since: 2, storedAs: "hidden", internal: "number" },
   /** True if the order is triggered, and has not entered the market yet. */
-  isDue(slot: number): boolean {
-    return this.ints[(slot << 4) + 5] !== 0;
-  }
-  /** Hash of the terms that the client requested, by which a repeated command is recognised. */
-  askedHash(slot: number): number {
-    return this.ints[(slot << 4) + 6];
-  }
-  /** Slot of the alternative: when one of the two orders trades, the other one is cancelled. 0 for none. */
-  partner(slot: number): number {
-    return this.ints[(slot << 4) + 7];
-  }
-  /** Slot of the order that must be filled before this one enters the market; 0 for none. */
-  parent(slot: number): number {
-    return this.ints[(slot << 4) + 8];
-  }
+  isDue: { since: 2, internal: "bool" },
+  /** Hash of the requested terms, by which a retry is recognised. */
+  retryHash: { since: 2, storedAs: "askedHash", internal: "number" },
+  /** The other order of an OCO pair: when one trades, the other is cancelled. */
+  partner: { since: 2, internal: "order" },
+  /** Order that must be filled before this one enters the market (OTO). */
+  parent: { since: 2, internal: "order" },
   /** True if other orders wait for this one. */
-  isParent(slot: number): boolean {
-    return this.ints[(slot << 4) + 9] !== 0;
-  }
-  /** Part of the day in which the order is valid: one more than the contract's value; 0 for all. */
-  validFor(slot: number): number {
-    return this.ints[(slot << 4) + 10];
-  }
-  /** True if the order is the entry of a bracket, or one of its bracket legs. */
-  isOfBracket(slot: number): boolean {
-    return this.ints[(slot << 4) + 11] !== 0;
-  }
-  /** True if the order protects the quantity that another one has bought. */
-  isBracketLeg(slot: number): boolean {
-    return this.ints[(slot << 4) + 11] === BRACKET_LEG;
-  }
-  /** True for an order that protects a position: one with a trigger or a link, but not the entry of a bracket. */
-  protects(slot: number): boolean {
-    if (this.isOfBracket(slot)) return this.isBracketLeg(slot);
-    return this.trigger(slot) > 0 || this.partner(slot) !== 0 || this.parent(slot) !== 0;
-  }
+  isParent: { since: 2, internal: "bool" },
+  validFor: {
+    since: 2,
+    field: enumOf("Validity", "part of the day in which the order is valid; absent: all"),
+  },
+  /** `ENTRY` or `BRACKET_LEG`; 0 outside a bracket. */
+  bracketRole: { since: 3, storedAs: "bracket", internal: "number" },
   /** Lower 32 bits of the market's last trade id when the order began to wait for its trigger. */
-  waitsFrom(slot: number): number {
-    return this.ints[(slot << 4) + 12];
-  }
-  /**
-   * Price at which a trailing order begins to follow the last price, in ticks; negative after it has begun, and 0
-   * if it began at once.
-   */
-  trailsFrom(slot: number): number {
-    return this.ints[(slot << 4) + 13];
-  }
-  /** Side of the book whose best price triggers the order: one more than the contract's value; 0 for the last trade. */
-  triggerSide(slot: number): number {
-    return this.ints[(slot << 4) + 14];
-  }
-  /** Place of the order in its trigger queue; not part of the state. */
-  place(slot: number): number {
-    return this.ints[(slot << 4) + 15];
-  }
-  setPlace(slot: number, place: number): void {
-    this.ints[(slot << 4) + 15] = place;
-  }
-
-  get(slot: number, name: TermName): number {
-    return this.ints[(slot << 4) + termNames3.indexOf(name)];
-  }
-  set(slot: number, name: TermName, value: number): void {
-    this.copier.beforeChange(slot);
-    this.ints[(slot << 4) + termNames3.indexOf(name)] = value;
-  }
-
-  column(): SlotColumn {
-    return { words: 16, array: () => this.ints };
-  }
-  adoptState(ints: Int32Array): void {
-    this.ints = ints;
-  }
-
-  private grow(index: number): void {
-    let length = Math.max(16_384, this.ints.length);
-    while (length <= index) length *= 2;
-    const ints = new Int32Array(length);
-    ints.set(this.ints);
-    this.ints = ints;
-  }
-}
+  waitsFrom: { since: 3, internal: "number" },
+  /** In an `Order`, it is negated once the market has reached it. */
+  trailsFromPriceTicks: {
+    since: 3,
+    storedAs: "trailsFrom",
+    field: u32(
+      "activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately",
+      "ticks",
+    ),
+  },
+  triggerSide: {
+    since: 3,
+    field: enumOf(
+      "Side",
+      "side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does",
+    ),
+  },
+});

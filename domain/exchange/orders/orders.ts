@@ -3,7 +3,8 @@ import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
 import { ClientOrderIds } from "./client-order-ids.ts";
 import { ClosedOrders, type ClosedOrdersCopy } from "./closed-orders.ts";
 import type { ExchangeLimits } from "../exchange-limits.ts";
-import { holdsPage, withPage } from "./order-flags.ts";
+import { type KnownOrder, Order, RememberedOrder } from "./order.ts";
+import type { OrderRequest } from "./order-request.ts";
 import { OrderPool, type OrderPoolCopy } from "./order-pool.ts";
 import { UnfilledOrders, type UnfilledOrdersCopy } from "./unfilled-orders.ts";
 import { ORDER_TIMES, REMEMBERED_BY_TIME } from "../exchange-versions.ts";
@@ -35,8 +36,6 @@ export interface OrdersCopy {
  * Most clients count up their order ids, and name orders by the exchange's ids. An account's open orders are
  * therefore indexed by client order id only from the first request for an id below the highest; until then
  * the index costs nothing.
- *
- * Hot path: it allocates only to grow.
  */
 export class Orders {
   readonly pool: OrderPool;
@@ -97,7 +96,17 @@ export class Orders {
     return at < this.accounts.length ? this.accounts[at + COUNT] : 0;
   }
 
-  /** Oldest open order of an account; 0 if there is none. `accountNext` leads to the next one. */
+  /** Lists the open orders of an account, the oldest first. */
+  openOf(accountId: number): Order[] {
+    const { pool } = this;
+    const open = [];
+    for (let slot = this.firstOpenOf(accountId); slot !== 0; slot = pool.accountNext(slot)) {
+      open.push(new Order(pool, slot));
+    }
+    return open;
+  }
+
+  /** Slot of the oldest open order of an account; 0 if there is none. `accountNext` leads to the next one. */
   firstOpenOf(accountId: number): number {
     const at = accountId << 3;
     return at < this.accounts.length ? this.accounts[at + FIRST] : 0;
@@ -114,33 +123,46 @@ export class Orders {
    * charged to one of its orders, so that an account with orders at far prices uses its own share, and not
    * the room of others.
    */
-  holdPage(slot: number): void {
-    const { pool } = this;
-    const at = pool.account(slot) << 3;
+  holdPage(order: Order): void {
+    const at = order.accountId << 3;
     if (at >= this.accounts.length) this.grow(at);
     this.accounts[at + PAGES]++;
-    pool.setFlags(slot, withPage(pool.flags(slot), true));
+    order.holdsPage = true;
   }
 
-  /**
-   * Passes the charge for a page on to another order.
-   * @param heir another order of the page; 0 if there is none
-   */
-  leavePage(slot: number, heir: number): void {
+  /** Passes the charge for a page on to another order of that page, if there is one. */
+  leavePage(order: Order, heir: Order | undefined): void {
+    this.accounts[(order.accountId << 3) + PAGES]--;
+    order.holdsPage = false;
+    if (heir !== undefined) this.holdPage(heir);
+  }
+
+  /** Makes an order, without its terms, that is in no list yet. The caller has checked `isFull`. */
+  create(request: OrderRequest, quantity: number, held: number, context: Context): Order {
     const { pool } = this;
-    this.accounts[(pool.account(slot) << 3) + PAGES]--;
-    pool.setFlags(slot, withPage(pool.flags(slot), false));
-    if (heir !== 0) this.holdPage(heir);
+    const { accountId, clientOrderId = 0, expiresAtUs, marketId, priceTicks = 0 } = request;
+    const slot = pool.take();
+    pool.place(slot, accountId, marketId, 0, priceTicks, quantity, clientOrderId, held);
+    pool.setPlacedAt(slot, context.version < ORDER_TIMES ? 0 : context.now);
+    if (clientOrderId !== 0) this.noteClientOrderId(slot, accountId, clientOrderId);
+    const order = new Order(pool, slot);
+    order.side = request.side;
+    order.type = request.type;
+    order.timeInForce = request.timeInForce;
+    order.selfTradePrevention = request.selfTradePrevention;
+    order.postOnly = request.postOnly;
+    if (expiresAtUs !== undefined) order.expiresAt = expiresAtUs;
+    return order;
   }
 
   /** Puts an order that begins to rest behind the open ones of its account. */
-  open(slot: number): void {
-    this.pool.setSequence(slot, ++this.counters[0]);
-    this.append(slot);
+  open(order: Order): void {
+    order.sequence = ++this.counters[0];
+    this.append(order.slot);
   }
 
   /** Removes an order from the open ones, because it is closed, or opened again with another priority. */
-  unlink(slot: number): void {
+  unlink({ slot }: Order): void {
     const { pool } = this;
     const at = pool.account(slot) << 3;
     const { accounts } = this;
@@ -153,21 +175,20 @@ export class Orders {
     accounts[at + COUNT]--;
   }
 
-  /** @returns the slot of an open order, the negative record of a closed one, or 0 */
-  find(accountId: number, orderId: number): number {
-    const slot = this.pool.find(orderId);
-    if (slot === 0) return 0 - this.findClosed(accountId, orderId);
-    return this.pool.account(slot) === accountId ? slot : 0;
+  /** Finds an open or remembered order of an account. */
+  byId(accountId: number, orderId: number): KnownOrder | undefined {
+    const order = this.pool.byId(orderId) ?? this.findClosed(accountId, orderId);
+    return order?.accountId === accountId ? order : undefined;
   }
 
-  /** @returns the slot of an open order, the negative record of a closed one, or 0 */
-  findByClientOrderId(accountId: number, clientOrderId: number, context: Context): number {
-    if (!this.hasHadIdsFrom(accountId, clientOrderId)) return 0;
+  byClientOrderId(accountId: number, clientOrderId: number, context: Context): KnownOrder | undefined {
+    if (!this.hasHadIdsFrom(accountId, clientOrderId)) return undefined;
     if (this.accounts[(accountId << 3) + INDEXED] === 0) this.index(accountId);
     const slot = this.clientOrderIds.find(accountId, clientOrderId);
-    if (slot !== 0) return slot;
+    if (slot !== 0) return new Order(this.pool, slot);
     const record = this.closed.find(accountId, clientOrderId);
-    return record === 0 || this.isOver(record, context) ? 0 : -record;
+    if (record === 0 || this.isOver(record, context)) return undefined;
+    return new RememberedOrder(this.closed.records, record);
   }
 
   /**
@@ -187,7 +208,7 @@ export class Orders {
   }
 
   /** Closes an order that is not among the open ones, and remembers it if it has a client order id. */
-  close(slot: number, context: Context): void {
+  close({ slot }: Order, context: Context): void {
     const { pool } = this;
     if (pool.clientOrderId(slot) !== 0) {
       const accountId = pool.account(slot);
@@ -213,7 +234,7 @@ export class Orders {
     this.noteHighest(pool.account(slot), pool.clientOrderId(slot));
     if (pool.expiresAt(slot) !== 0) this.datedCount++;
     this.append(slot);
-    if (holdsPage(pool.flags(slot))) this.accounts[(pool.account(slot) << 3) + PAGES]++;
+    if (pool.holdsPage(slot)) this.accounts[(pool.account(slot) << 3) + PAGES]++;
   }
 
   copyState(copy: ArrayCopier): OrdersCopy {
@@ -255,13 +276,11 @@ export class Orders {
     );
   }
 
-  /**
-   * Finds a closed order. Cold: it reads all closed orders of the account.
-   * @returns its record; 0 if there is none
-   */
-  private findClosed(accountId: number, orderId: number): number {
-    const { closed } = this;
-    return closed.of(accountId).find((record) => closed.records.idOf(record) === orderId) ?? 0;
+  /** Cold: it reads all closed orders of the account. */
+  private findClosed(accountId: number, orderId: number): RememberedOrder | undefined {
+    const { records } = this.closed;
+    const record = this.closed.of(accountId).find((each) => records.idOf(each) === orderId);
+    return record === undefined ? undefined : new RememberedOrder(records, record);
   }
 
   /** True if a closed order is no longer remembered. */

@@ -1,121 +1,85 @@
 import type { Context } from "../../contract/context.ts";
-import { bookChecksum } from "../markets/book-checksum.ts";
 import { encoders, type Side } from "../exchange-messages.ts";
-import type { Market } from "../markets/market.ts";
-import { LAYOUT } from "./message-layout.ts";
-import type { OrderPool } from "../orders/order-pool.ts";
-import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
 import { BOOK_CHECKSUMS } from "../exchange-versions.ts";
+import {
+  publishBookLevelChanged,
+  publishTopOfBookChanged,
+  publishTradeExecuted,
+} from "../generated/message-writers.ts";
+import { bookChecksum } from "../markets/book-checksum.ts";
+import type { Market } from "../markets/market.ts";
+import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
+import type { Order } from "../orders/order.ts";
 
-// V8 folds a module's own constants into its code, but loads exported and imported ones each time.
-const schema = LAYOUT.schema;
-const tradeHeader = LAYOUT.tradeExecuted;
-const levelHeader = LAYOUT.bookLevelChanged;
-const topHeader = LAYOUT.topOfBookChanged;
-const noBid: number = NO_BID;
-const noOffer: number = NO_OFFER;
-const twoTo32 = 4_294_967_296;
-/** Mask of the changes that are followed by a checksum of the book: each 4,096th. */
-const checkMask = 4_095;
+const CHANGES_PER_CHECKSUM = 4_096;
 
-/**
- * Publishes the public data of a market. It changes nothing of the market but the sequence of its book
- * changes. Hot path.
- */
+/** Publishes the public data of a market. It changes nothing of the market but the sequence of its book changes. */
 export class MarketData {
-  /** Publishes the market's last match. */
-  traded(market: Market, price: number, quantity: number, takerSide: number, context: Context): void {
-    const output = context.events;
-    const at = output.claim(37) >> 2;
-    const { words } = output;
-    const { tradeId } = market;
-    const timeUs = context.now;
-    words[at] = tradeHeader;
-    words[at + 1] = schema;
-    words[at + 2] = market.id; // marketId
-    words[at + 3] = price; // priceTicks
-    words[at + 4] = tradeId; // tradeId
-    words[at + 5] = tradeId / twoTo32;
-    words[at + 6] = timeUs; // timeUs
-    words[at + 7] = timeUs / twoTo32;
-    words[at + 8] = quantity; // quantityLots
-    words[at + 9] = takerSide; // takerSide
-  }
-
-  /** Publishes the total of a level whose orders have changed, as the next book change. */
-  levelChanged(market: Market, side: number, price: number, context: Context): void {
-    const output = context.events;
-    const at = output.claim(37) >> 2;
-    const { words } = output;
-    const sequence = market.sequence + 1;
-    const ladder = market.book.ladderOf(side);
-    const level = ladder.find(price);
-    const quantity = level < 0 ? 0 : ladder.quantity(level);
-    const count = level < 0 ? 0 : ladder.count(level);
-    market.sequence = sequence;
-    market.levelMoved(side, price);
-    words[at] = levelHeader;
-    words[at + 1] = schema;
-    words[at + 2] = market.id; // marketId
-    words[at + 3] = price; // priceTicks
-    words[at + 4] = sequence; // sequence
-    words[at + 5] = sequence / twoTo32;
-    words[at + 6] = quantity; // quantityLots
-    words[at + 7] = quantity / twoTo32;
-    words[at + 8] = count; // orderCount
-    words[at + 9] = side; // side
-    if ((sequence & checkMask) === 0 && context.version >= BOOK_CHECKSUMS) this.check(market, context);
-  }
-
-  /** Publishes the new quantity or place of a single order. Cold: few markets show single orders. */
-  orderChanged(
-    market: Market,
-    pool: OrderPool,
-    slot: number,
-    quantityLots: number,
-    isLast: boolean,
-    context: Context,
-  ): void {
-    if (!market.rules.showsOrders) return;
-    new encoders.BookOrderChanged().publish(context).set({
-      marketId: market.id,
-      orderId: pool.idOf(slot),
-      priceTicks: pool.price(slot),
+  /** Publishes the market's last trade. */
+  traded(market: Market, priceTicks: number, quantityLots: number, takerSide: Side, context: Context): void {
+    const { id: marketId, tradeId } = market;
+    publishTradeExecuted(context, {
+      marketId,
+      priceTicks,
+      tradeId,
+      timeUs: context.now,
       quantityLots,
-      side: pool.side(slot) as Side,
-      isLast,
+      takerSide,
     });
   }
 
-  orderGone(market: Market, pool: OrderPool, slot: number, context: Context): void {
-    this.orderChanged(market, pool, slot, 0, false, context);
-  }
-
-  private check(market: Market, context: Context): void {
-    const { book, id: marketId, sequence } = market;
-    new encoders.BookChecked().publish(context).set({ marketId, sequence, checksum: bookChecksum(book) });
+  /** Publishes the total of a level whose orders have changed, as the next book change. */
+  levelChanged(market: Market, side: Side, priceTicks: number, context: Context): void {
+    const { book, id: marketId } = market;
+    const sequence = ++market.sequence;
+    market.levelMoved(side, priceTicks);
+    const quantityLots = book.quantityAt(side, priceTicks);
+    const orderCount = book.countAt(side, priceTicks);
+    publishBookLevelChanged(context, { marketId, priceTicks, sequence, quantityLots, orderCount, side });
+    if (sequence % CHANGES_PER_CHECKSUM === 0 && context.version >= BOOK_CHECKSUMS) {
+      new encoders.BookChecked().publish(context).set({ marketId, sequence, checksum: bookChecksum(book) });
+    }
   }
 
   /** Publishes best bid and best offer after a command, if they have changed. */
   topChanged(market: Market, context: Context): void {
     if (!market.topMoved()) return;
     const { bestBid, bestOffer } = market.book;
-    const output = context.events;
-    const at = output.claim(44) >> 2;
-    const { words } = output;
-    const sequence = market.sequence;
-    const bidQuantity = market.topBidQuantity;
-    const offerQuantity = market.topOfferQuantity;
-    words[at] = topHeader;
-    words[at + 1] = schema;
-    words[at + 2] = market.id; // marketId
-    words[at + 3] = sequence; // sequence
-    words[at + 4] = sequence / twoTo32;
-    words[at + 5] = bestBid === noBid ? 0 : bestBid; // bidPriceTicks
-    words[at + 6] = bestOffer === noOffer ? 0 : bestOffer; // offerPriceTicks
-    words[at + 7] = bidQuantity; // bidQuantityLots
-    words[at + 8] = bidQuantity / twoTo32;
-    words[at + 9] = offerQuantity; // offerQuantityLots
-    words[at + 10] = offerQuantity / twoTo32;
+    publishTopOfBookChanged(context, {
+      marketId: market.id,
+      sequence: market.sequence,
+      bidPriceTicks: bestBid === NO_BID ? 0 : bestBid,
+      offerPriceTicks: bestOffer === NO_OFFER ? 0 : bestOffer,
+      bidQuantityLots: market.topBidQuantity,
+      offerQuantityLots: market.topOfferQuantity,
+    });
+  }
+
+  // The order-by-order (level 3) book, in markets that publish it.
+
+  orderQueued(order: Order, market: Market, context: Context): void {
+    this.publishOrder(order, order.remaining, true, market, context);
+  }
+
+  orderReduced(order: Order, market: Market, context: Context): void {
+    this.publishOrder(order, order.remaining, false, market, context);
+  }
+
+  orderRemoved(order: Order, market: Market, context: Context): void {
+    this.publishOrder(order, 0, false, market, context);
+  }
+
+  protected publishOrder(
+    order: Order,
+    quantityLots: number,
+    isLast: boolean,
+    market: Market,
+    context: Context,
+  ): void {
+    if (!market.rules.showsOrders) return;
+    const { id: orderId, marketId, price: priceTicks, side } = order;
+    new encoders.BookOrderChanged()
+      .publish(context)
+      .set({ marketId, orderId, priceTicks, quantityLots, side, isLast });
   }
 }

@@ -1,252 +1,160 @@
-import type { Context, RecordOutput } from "../../contract/context.ts";
-import {
-  type CancelReason,
-  type Decoder,
-  type Encoder,
-  encoders,
-  type Liquidity,
-} from "../exchange-messages.ts";
-import { ExtendedEvents } from "../extensions/extended-events.ts";
+import type { Context } from "../../contract/context.ts";
+import { upperSnake } from "../../contract/wire/schema/names.ts";
+import { type CancelReason, encoders, Liquidity, type Message } from "../exchange-messages.ts";
 import type { OrderCustomFields } from "../extensions/order-custom-fields.ts";
+import type { ExtensionRejection } from "../extensions/order-hooks.ts";
+import {
+  publishOrderAccepted,
+  publishOrderAmended,
+  publishOrderCancelled,
+  publishOrderFilled,
+} from "../generated/message-writers.ts";
 import type { Market } from "../markets/market.ts";
-import { writeConditions } from "../orders/order-conditions.ts";
-import { LAYOUT } from "./message-layout.ts";
-import { isPostOnly, selfTradePreventionOf, timeInForceOf, typeOf } from "../orders/order-flags.ts";
-import type { OrderPool } from "../orders/order-pool.ts";
-import { FILLS_IN_ANSWERS, ORDER_TIMES, WHOLE_ORDER_EVENTS } from "../exchange-versions.ts";
+import type { Order } from "../orders/order.ts";
+import type { OrderRequest } from "../orders/order-request.ts";
+import { hasAddedTerms, termsOf } from "../orders/requested-terms.ts";
+import type { Match } from "../trading/settlement.ts";
 
-// V8 folds a module's own constants into its code, but loads exported and imported ones each time.
-const schema = LAYOUT.schema;
-const acceptedHeader = LAYOUT.orderAccepted;
-const acceptedHeader1 = LAYOUT.orderAccepted1;
-const filledHeader = LAYOUT.orderFilled;
-const filledHeader1 = LAYOUT.orderFilled1;
-const schema2 = LAYOUT.schema2;
-const cancelledHeader = LAYOUT.orderCancelled;
-const twoTo16 = 65_536;
-const twoTo24 = 16_777_216;
-const twoTo32 = 4_294_967_296;
-const twoTo48 = 281_474_976_710_656;
-const absent = -1; // All bits.
-
-/** Publishes the events of orders, which only their accounts receive. Hot path. */
+/**
+ * Publishes the events of orders, which only their accounts receive. The generated writers know the fields that the core writes;
+ * an event with later ones takes the ordinary encoder.
+ */
 export class OrderEvents {
-  readonly extended: ExtendedEvents;
-  private readonly orderExpired = new encoders.OrderExpired();
-  private readonly orderAmended = new encoders.OrderAmended();
-  private readonly selfTradePrevented = new encoders.SelfTradePrevented();
-  private readonly orderWaits = new encoders.OrderWaits();
-  private readonly orderTriggered = new encoders.OrderTriggered();
+  constructor(private readonly customFields: OrderCustomFields) {}
 
-  constructor(
-    private readonly pool: OrderPool,
-    private readonly customFields: OrderCustomFields,
-  ) {
-    this.extended = new ExtendedEvents(pool);
-  }
-
-  /**
-   * Publishes the client's name and note for the order that is accepted next, if the command has them. Cold.
-   */
-  named(slot: number, message: Decoder<"PlaceOrder">, context: Context): void {
-    if (message.hasClientOrderName && message.hasClientOrderId) {
-      const { accountId, clientOrderId, clientOrderName: name } = message;
-      new encoders.OrderNamed().publish(context).set({ accountId, clientOrderId, name });
-    }
-    if (message.hasClientOrderNote) {
-      const event = new encoders.OrderNoted().publish(context);
-      this.name(slot, event);
-      event.note = message.clientOrderNote;
-    }
-  }
-
-  accepted(slot: number, context: Context): void {
-    const customFields = this.customFields.textOf(slot);
-    if (customFields !== "") return this.extended.accepted(slot, customFields, context);
-    const output = context.events;
-    const isWhole = context.version >= WHOLE_ORDER_EVENTS;
-    const at = this.begin(output, isWhole ? 53 : 43, isWhole ? acceptedHeader : acceptedHeader1, slot);
-    const { words } = output;
-    const pool = this.pool;
-    const flags = pool.flags(slot);
-    const price = pool.price(slot);
-    words[at + 8] = price === 0 ? absent : price; // priceTicks
-    words[at + 9] = pool.quantity(slot); // quantityLots
-    words[at + 10] = (flags & 1) | (typeOf(flags) << 8) | (timeInForceOf(flags) << 16); // side, type, timeInForce
-    if (!isWhole) return;
-    const postOnly = isPostOnly(flags) ? 1 : 0;
-    const expiresAt = pool.expiresAt(slot);
-    words[at + 1] = schema2;
-    words[at + 10] |= selfTradePreventionOf(flags) << 24; // selfTradePrevention
-    if (expiresAt === 0) {
-      words[at + 11] = postOnly | (absent << 8); // postOnly, expiresAtUs
-      words[at + 12] = absent;
-      words[at + 13] = 0xff;
-    } else {
-      words[at + 11] = postOnly | (expiresAt << 8); // postOnly, expiresAtUs
-      words[at + 12] = expiresAt / twoTo24;
-      words[at + 13] = 0;
-    }
-  }
-
-  /**
-   * @param amounts minor units of the quote asset; the notional comes first
-   * @param fee index of the order's fee in `amounts`
-   */
-  filled(
-    slot: number,
-    liquidity: Liquidity,
-    price: number,
-    quantity: number,
-    market: Market,
-    amounts: Float64Array,
-    fee: number,
+  /** Publishes the client's name and note for the order that is accepted next, if the request has them. */
+  names(
+    order: Order,
+    request: Pick<OrderRequest, "clientOrderName" | "clientOrderNote">,
     context: Context,
   ): void {
-    const customFields = this.customFields.textOf(slot);
-    if (customFields !== "" || amounts[fee] < 0) {
-      const fill = {
-        liquidity,
-        priceTicks: price,
-        quantityLots: quantity,
-        tradeId: market.tradeId,
-        quoteAmount: amounts[0],
-        customFields,
-      };
-      return this.extended.filled(slot, fill, amounts[fee], context);
+    const { clientOrderName: name, clientOrderNote: note } = request;
+    if (name !== undefined && order.clientOrderId !== 0) {
+      const { accountId, clientOrderId } = order;
+      new encoders.OrderNamed().publish(context).set({ accountId, clientOrderId, name });
     }
-    const output = context.events;
-    const isTimed = context.version >= ORDER_TIMES;
-    const at = this.begin(output, isTimed ? 78 : 70, isTimed ? filledHeader : filledHeader1, slot);
-    const { words } = output;
-    const pool = this.pool;
-    const tradeId = market.tradeId;
-    const notional = amounts[0];
-    const feeAmount = amounts[fee];
-    words[at + 8] = tradeId; // tradeId
-    words[at + 9] = tradeId / twoTo32;
-    words[at + 10] = notional; // quoteAmount
-    words[at + 11] = notional / twoTo32;
-    words[at + 12] = feeAmount; // feeAmount
-    words[at + 13] = feeAmount / twoTo32;
-    words[at + 14] = price; // priceTicks
-    words[at + 15] = quantity; // quantityLots
-    words[at + 16] = pool.openLots(slot); // remainingLots
-    words[at + 17] = pool.side(slot) | (liquidity << 8); // side, liquidity
-    if (!isTimed) return;
-    const timeUs = context.now;
-    words[at + 1] = schema2;
-    words[at + 17] |= timeUs << 16; // timeUs
-    words[at + 18] = timeUs / twoTo16;
-    words[at + 19] = timeUs / twoTo48;
+    if (note !== undefined) new encoders.OrderNoted().publish(context).set({ note, ...idsOf(order) });
   }
 
-  /** Publishes a cancellation. Call it while the order still has its open quantity. */
-  cancelled(slot: number, reason: CancelReason, context: Context): void {
-    this.pool.setCloseReason(slot, context.version < FILLS_IN_ANSWERS ? 0 : reason + 1);
-    const output = context.events;
-    const at = this.begin(output, 37, cancelledHeader, slot);
-    const { words } = output;
-    words[at + 8] = this.pool.openLots(slot); // cancelledLots
-    words[at + 9] = reason; // reason
+  accepted(order: Order, context: Context): void {
+    const event = {
+      accountId: order.accountId,
+      marketId: order.marketId,
+      orderId: order.id,
+      clientOrderId: order.clientOrderId || undefined,
+      priceTicks: order.price || undefined,
+      quantityLots: order.quantity,
+      side: order.side,
+      type: order.type,
+      timeInForce: order.timeInForce,
+      selfTradePrevention: order.selfTradePrevention,
+      postOnly: order.postOnly,
+      expiresAtUs: order.expiresAt || undefined,
+      customFields: this.customFields.textOf(order),
+    };
+    if (event.customFields === "" && !hasAddedTerms(order)) return publishOrderAccepted(context, event);
+    new encoders.OrderAccepted().publish(context).set({ ...event, ...termsOf(order) });
   }
 
-  /** Publishes an expiry. Call it while the order still has its open quantity. */
-  expired(slot: number, context: Context): void {
-    const pool = this.pool;
-    const event = this.orderExpired.publish(context);
-    event.accountId = pool.account(slot);
-    event.marketId = pool.market(slot);
-    event.orderId = this.pool.idOf(slot);
-    const clientOrderId = this.pool.clientOrderId(slot);
-    if (clientOrderId !== 0) event.clientOrderId = clientOrderId;
-    event.cancelledLots = pool.openLots(slot);
+  /** Publishes one side of the market's last trade. */
+  fill(match: Match, liquidity: Liquidity, market: Market, context: Context): void {
+    const isMaker = liquidity === Liquidity.Maker;
+    const order = isMaker ? match.maker : match.taker;
+    const event = {
+      accountId: order.accountId,
+      marketId: market.id,
+      orderId: order.id,
+      clientOrderId: order.clientOrderId || undefined,
+      tradeId: market.tradeId,
+      quoteAmount: match.notional,
+      feeAmount: isMaker ? match.makerFee : match.takerFee,
+      priceTicks: match.price,
+      quantityLots: match.quantity,
+      remainingLots: order.openLots,
+      side: order.side,
+      liquidity,
+      timeUs: context.now,
+      customFields: this.customFields.textOf(order),
+    };
+    if (event.customFields === "" && event.feeAmount >= 0) return publishOrderFilled(context, event);
+    new encoders.OrderFilled().publish(context).set({ ...event, ...feeFields(event.feeAmount) });
   }
 
-  amended(slot: number, keptPriority: boolean, context: Context): void {
-    const pool = this.pool;
-    const event = this.orderAmended.publish(context);
-    event.accountId = pool.account(slot);
-    event.marketId = pool.market(slot);
-    event.orderId = this.pool.idOf(slot);
-    const clientOrderId = this.pool.clientOrderId(slot);
-    if (clientOrderId !== 0) event.clientOrderId = clientOrderId;
-    event.keptPriority = keptPriority;
-    event.priceTicks = pool.price(slot);
-    event.quantityLots = pool.quantity(slot);
-    event.remainingLots = pool.remaining(slot);
+  /** Call it while the order still has its open quantity. */
+  cancelled(order: Order, reason: CancelReason, context: Context): void {
+    publishOrderCancelled(context, {
+      accountId: order.accountId,
+      marketId: order.marketId,
+      orderId: order.id,
+      clientOrderId: order.clientOrderId || undefined,
+      cancelledLots: order.openLots,
+      reason,
+    });
+  }
+
+  /** Call it while the order still has its open quantity. */
+  expired(order: Order, context: Context): void {
+    new encoders.OrderExpired().publish(context).set({ cancelledLots: order.openLots, ...idsOf(order) });
+  }
+
+  amended(order: Order, keptPriority: boolean, context: Context): void {
+    publishOrderAmended(context, {
+      accountId: order.accountId,
+      marketId: order.marketId,
+      orderId: order.id,
+      clientOrderId: order.clientOrderId || undefined,
+      priceTicks: order.price,
+      quantityLots: order.quantity,
+      remainingLots: order.remaining,
+      keptPriority,
+    });
   }
 
   /** Publishes, after `accepted`, the conditions for which the order waits. */
-  waits(slot: number, context: Context): void {
-    const event = this.orderWaits.publish(context);
-    this.name(slot, event);
-    writeConditions(event, this.pool, slot);
+  waits(order: Order, context: Context): void {
+    new encoders.OrderWaits().publish(context).set({ ...idsOf(order), ...termsOf(order) });
   }
 
-  triggered(slot: number, context: Context): void {
-    const event = this.orderTriggered.publish(context);
-    this.name(slot, event);
-    event.triggerPriceTicks = this.pool.terms.triggerPrice(slot);
+  triggered(order: Order, context: Context): void {
+    const { triggerPriceTicks } = order;
+    new encoders.OrderTriggered().publish(context).set({ triggerPriceTicks, ...idsOf(order) });
   }
 
-  /**
-   * Publishes that two orders of one account have matched without a trade, with the open quantities that they
-   * will have. Call it before these change.
-   */
+  /** Publishes an extension's rejection of a triggered order, for which no client awaits an answer. */
+  rejected(order: Order, { code, name, value }: ExtensionRejection, context: Context): void {
+    const rejection = { rejection: code, value, code: upperSnake(name) };
+    new encoders.OrderRejected().publish(context).set({ ...idsOf(order), ...rejection });
+  }
+
+  /** Publishes that two orders of one account have matched without a trade, with the open lots that they will have. */
   prevented(
-    taker: number,
-    maker: number,
-    quantity: number,
-    takerRemaining: number,
-    makerRemaining: number,
+    taker: Order,
+    maker: Order,
+    quantityLots: number,
+    remainingLots: number,
+    restingRemainingLots: number,
     context: Context,
   ): void {
-    const pool = this.pool;
-    const event = this.selfTradePrevented.publish(context);
-    event.accountId = pool.account(taker);
-    event.marketId = pool.market(taker);
-    event.orderId = this.pool.idOf(taker);
-    event.restingOrderId = this.pool.idOf(maker);
-    event.priceTicks = pool.price(maker);
-    event.quantityLots = quantity;
-    event.restingRemainingLots = makerRemaining;
-    event.remainingLots = takerRemaining;
+    new encoders.SelfTradePrevented().publish(context).set({
+      accountId: taker.accountId,
+      marketId: taker.marketId,
+      orderId: taker.id,
+      restingOrderId: maker.id,
+      priceTicks: maker.price,
+      quantityLots,
+      restingRemainingLots,
+      remainingLots,
+    });
   }
+}
 
-  private name(
-    slot: number,
-    event: Encoder<"OrderWaits"> | Encoder<"OrderTriggered"> | Encoder<"OrderNoted">,
-  ): void {
-    const pool = this.pool;
-    event.accountId = pool.account(slot);
-    event.marketId = pool.market(slot);
-    event.orderId = pool.idOf(slot);
-    if (pool.clientOrderId(slot) !== 0) event.clientOrderId = pool.clientOrderId(slot);
-  }
+/** Splits a fee, which is negative for a rebate, into the two fields of messages. */
+export function feeFields(fee: number): { readonly feeAmount: number; readonly rebateAmount?: number } {
+  return fee < 0 ? { feeAmount: 0, rebateAmount: -fee } : { feeAmount: fee };
+}
 
-  /**
-   * Writes the header and the first fields of a message about an order.
-   * @returns the index of the message in `words`
-   */
-  private begin(output: RecordOutput, bytes: number, header: number, slot: number): number {
-    const at = output.claim(bytes) >> 2;
-    const { words } = output;
-    const pool = this.pool;
-    const clientOrderId = pool.clientOrderId(slot);
-    words[at] = header;
-    words[at + 1] = schema;
-    words[at + 2] = pool.account(slot); // accountId
-    words[at + 3] = pool.market(slot); // marketId
-    words[at + 4] = pool.idLow(slot); // orderId
-    words[at + 5] = pool.idHigh(slot);
-    if (clientOrderId === 0) {
-      words[at + 6] = absent; // clientOrderId
-      words[at + 7] = absent;
-    } else {
-      words[at + 6] = clientOrderId; // clientOrderId
-      words[at + 7] = clientOrderId / twoTo32;
-    }
-    return at;
-  }
+type OrderIds = Pick<Message<"OrderAccepted">, "accountId" | "marketId" | "orderId" | "clientOrderId">;
+
+function idsOf({ accountId, marketId, id, clientOrderId }: Order): OrderIds {
+  return { accountId, marketId, orderId: id, clientOrderId: clientOrderId || undefined };
 }

@@ -1,35 +1,34 @@
+import type { Context } from "../../contract/context.ts";
+import type { Message } from "../exchange-messages.ts";
+import { FILLS_IN_ANSWERS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import type { RecentTrades } from "./recent-trades.ts";
 
 /** Maximum number of trades that a reply lists. */
 export const FILLS_MAX = 1_000;
-/** Bytes of one trade in a reply. */
-export const FILL_BYTES = 32;
 
-interface Fill {
-  tradeId: number;
-  priceTicks: number;
-  quantityLots: number;
-  quoteAmount: number;
-  feeAmount: number;
+export interface FillList {
+  readonly fills: NonNullable<Message<"OrderPlaced">["fills"]>;
+  /** Number of trades that are not listed. */
+  readonly furtherFillCount: number;
 }
 
-/** Lists the first trades of the last incoming order, at most `FILLS_MAX`. */
-export function fillsOf(trades: RecentTrades, market: Market): Fill[] {
-  const { ofOrder } = trades;
-  return Array.from({ length: Math.min(FILLS_MAX, ofOrder) }, (_, nth) => {
-    const { priceTicks, quantityLots, takerFee, tradeId } = trades.at(ofOrder - nth);
-    const quoteAmount = market.notionalOf(priceTicks, quantityLots);
-    return { tradeId, priceTicks, quantityLots, quoteAmount, feeAmount: Math.max(0, takerFee) };
-  });
-}
+export const NO_FILLS: FillList = { fills: [], furtherFillCount: 0 };
 
-/** Lists the trades of an order in its reply. */
-export function tellFills(
-  reply: { furtherFillCount: number; readonly fills: { add(): Fill } },
+/** Lists consecutive trades of a taker for a reply. @param age of the first one; 1 for the last trade */
+export function listFills(
   trades: RecentTrades,
+  age: number,
+  count: number,
   market: Market,
-): void {
-  reply.furtherFillCount = Math.min(65_535, Math.max(0, trades.ofOrder - FILLS_MAX));
-  for (const fill of fillsOf(trades, market)) Object.assign(reply.fills.add(), fill);
+  { version }: Pick<Context, "version">,
+): FillList {
+  if (count === 0 || version < FILLS_IN_ANSWERS) return NO_FILLS;
+  const fills = [];
+  for (let nth = 0; nth < Math.min(count, FILLS_MAX); nth++) {
+    const { priceTicks, quantityLots, takerFee, tradeId } = trades.at(age - nth);
+    const quoteAmount = market.notionalOf(priceTicks, quantityLots);
+    fills.push({ tradeId, priceTicks, quantityLots, quoteAmount, feeAmount: Math.max(0, takerFee) });
+  }
+  return { fills, furtherFillCount: Math.min(65_535, count - fills.length) };
 }

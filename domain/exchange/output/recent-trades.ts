@@ -1,11 +1,8 @@
 import type { ArrayCopier } from "../../contract/context.ts";
 import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
 import { number, type StateOf } from "../../contract/services/state/stored-entity.ts";
-import type { Market } from "../markets/market.ts";
 import { MARKET_SLOTS, marketSlotOf } from "../markets/market-memory.ts";
-import type { OrderPool } from "../orders/order-pool.ts";
-
-const twoTo32 = 4_294_967_296;
+import type { Match } from "../trading/settlement.ts";
 
 /** Fields of a trade, with the accounts and orders of both sides by id. A busted trade has market id 0; a rebate is a negative fee. */
 export const tradeFields = {
@@ -31,15 +28,14 @@ export interface RecentTradesCopy {
   readonly olderPrices: Int32Array;
 }
 
-// Indices in `counters`.
-const OF_ORDER = 0;
+// Indices in `counters`; the first belongs to the core.
 const NEXT = 1;
 const IS_FULL = 2;
 const MAX = 3;
 
 /**
  * Last trades of all markets: the reply to an order lists the order's own, and an operator can bust them. A
- * ring with 64 bytes for each trade. Hot path: no allocation.
+ * ring with 64 bytes for each trade.
  */
 export class RecentTrades {
   private readonly counters: Int32Array;
@@ -48,25 +44,15 @@ export class RecentTrades {
   private floats: Float64Array;
   /** Price of the last trade that was replaced, in ticks, by the market's slot. */
   private olderPrices: Int32Array;
-  private readonly pool: OrderPool;
   private readonly max: number;
 
-  constructor(pool: OrderPool, max: number, memory: Memory = heap) {
-    this.pool = pool;
+  constructor(max: number, memory: Memory = heap) {
     this.max = max;
     this.ints = memory.ints(max << 4, "trades");
     this.floats = floatsOf(this.ints);
     this.olderPrices = memory.ints(MARKET_SLOTS, "olderPrices");
     this.counters = memory.ints(4, "tradeCounters");
     this.counters[MAX] = max;
-  }
-
-  /** Number of trades of the last incoming order; the caller resets it to 0. */
-  get ofOrder(): number {
-    return this.counters[OF_ORDER];
-  }
-  set ofOrder(count: number) {
-    this.counters[OF_ORDER] = count;
   }
 
   private get next(): number {
@@ -84,61 +70,25 @@ export class RecentTrades {
     this.counters[IS_FULL] = isFull ? 1 : 0;
   }
 
-  /** @param amounts minor units of the quote asset: the notional, the maker's fee and the taker's fee */
-  add(
-    marketId: number,
-    tradeId: number,
-    price: number,
-    quantity: number,
-    maker: number,
-    taker: number,
-    amounts: Float64Array,
-  ): void {
-    const { pool } = this;
+  remember(marketId: number, tradeId: number, match: Match): void {
+    const { maker, taker, price, quantity, makerFee, takerFee } = match;
     if (this.next === this.max) this.begin();
     const { ints, floats } = this;
     const word = this.next << 4;
     const float = this.next << 3;
     if (this.isFull) this.olderPrices[marketSlotOf(ints[word])] = ints[word + 1];
     this.next++;
-    this.ofOrder++;
     ints[word] = marketId;
     ints[word + 1] = price;
     ints[word + 2] = quantity;
-    ints[word + 3] = pool.account(maker);
-    ints[word + 4] = pool.account(taker);
-    ints[word + 5] = pool.side(taker);
+    ints[word + 3] = maker.accountId;
+    ints[word + 4] = taker.accountId;
+    ints[word + 5] = taker.side;
     floats[float + 3] = tradeId;
-    floats[float + 4] = amounts[1];
-    floats[float + 5] = amounts[2];
-    floats[float + 6] = pool.idOf(maker);
-    floats[float + 7] = pool.idOf(taker);
-  }
-
-  /**
-   * Writes consecutive trades as a reply lists them, in 32 bytes each.
-   * @param age age of the first one
-   */
-  write(words: Int32Array, begin: number, age: number, count: number, market: Market): void {
-    const { floats, ints, max } = this;
-    let place = this.next - age;
-    if (place < 0) place += max;
-    for (let at = begin; at < begin + (count << 3); at += 8) {
-      const price = ints[(place << 4) | 1];
-      const quantity = ints[(place << 4) | 2];
-      const tradeId = floats[(place << 3) | 3];
-      const fee = Math.max(0, floats[(place << 3) | 5]);
-      const notional = market.notionalOf(price, quantity);
-      words[at] = tradeId; // tradeId
-      words[at + 1] = tradeId / twoTo32;
-      words[at + 2] = price; // priceTicks
-      words[at + 3] = quantity; // quantityLots
-      words[at + 4] = notional; // quoteAmount
-      words[at + 5] = notional / twoTo32;
-      words[at + 6] = fee; // feeAmount
-      words[at + 7] = fee / twoTo32;
-      if (++place === max) place = 0;
-    }
+    floats[float + 4] = makerFee;
+    floats[float + 5] = takerFee;
+    floats[float + 6] = maker.id;
+    floats[float + 7] = taker.id;
   }
 
   /**

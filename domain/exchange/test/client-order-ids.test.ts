@@ -98,7 +98,7 @@ test("an order is found by its client order id no matter when the first look-up 
   fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 1_000, size: "max" }), (steps) => {
       const orders = new Orders(exchangeLimits);
-      const { pool, closed } = orders;
+      const { pool } = orders;
       const openOf = new Map<number, number[]>();
       const lastClosedOf = new Map<number, number>();
       const answers: [found: number, expected: number][] = [];
@@ -110,21 +110,23 @@ test("an order is found by its client order id no matter when the first look-up 
           const slot = pool.take();
           pool.place(slot, account, 1, 0, 1, 1, ++lastId, 0);
           orders.noteClientOrderId(slot, account, lastId);
-          orders.open(slot);
+          orders.open(pool.orderIn(slot)!);
           open.push(slot);
         } else if (does === "close" && open.length > 0) {
           const slot = open.shift()!;
           lastClosedOf.set(account, pool.clientOrderId(slot));
-          orders.unlink(slot);
-          orders.close(slot, context);
+          orders.unlink(pool.orderIn(slot)!);
+          orders.close(pool.orderIn(slot)!, context);
         } else if (does === "ask") {
           for (const slot of open) {
-            answers.push([orders.findByClientOrderId(account, pool.clientOrderId(slot), context), slot]);
+            answers.push([
+              orders.byClientOrderId(account, pool.clientOrderId(slot), context)!.id,
+              pool.idOf(slot),
+            ]);
           }
           const closedId = lastClosedOf.get(account);
           if (closedId === undefined) continue;
-          const record = 0 - orders.findByClientOrderId(account, closedId, context);
-          answers.push([closed.records.clientOrderId(record), closedId]);
+          answers.push([orders.byClientOrderId(account, closedId, context)!.clientOrderId, closedId]);
         }
       }
       expect(answers.filter(([found, expected]) => found !== expected)).toEqual([]);

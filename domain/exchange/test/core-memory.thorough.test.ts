@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { CoreMemory } from "../core/core-memory.ts";
 import { ClosedOrders } from "../orders/closed-orders.ts";
-import { OrderPool, SLOTS_MAX } from "../orders/order-pool.ts";
+import { OrderPool } from "../orders/order-pool.ts";
+import { SLOTS_MAX } from "../orders/order-fields.ts";
 
 test("the core's memory holds the most orders that an exchange may have, and they grow without a copy", () => {
   const memory = new CoreMemory();

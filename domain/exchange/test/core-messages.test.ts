@@ -5,7 +5,9 @@ import { expect, test } from "vitest";
 import { generateCompiledMessages } from "../../contract/generator/compiled-messages.ts";
 import { base64Encode } from "../../contract/values/base64.ts";
 import { exchangeContract } from "../exchange-contract.ts";
-import { exchangeLayouts } from "../output/message-layout.ts";
+import { messageWritersSource } from "../generator/message-writers.ts";
+import { coreRecordsSource, orderStorageSource, orderViewSource } from "../generator/order-sources.ts";
+import { exchangeLayouts, MESSAGE_WRITERS } from "../output/message-layout.ts";
 
 const core = join(import.meta.dirname, "../core");
 const codePath = join(core, "core-code.ts");
@@ -23,11 +25,24 @@ const compilerOptions = [
   "1",
 ];
 
-const generated = { "core-messages.ts": generateCompiledMessages(exchangeContract, messages, versions) };
+const generated = {
+  "core-messages.ts": generateCompiledMessages(exchangeContract, messages, versions),
+  "order-records.ts": coreRecordsSource(),
+};
+const written = exchangeLayouts.filter(({ files }) => files.includes(MESSAGE_WRITERS));
+const forClasses = {
+  "message-writers.ts": messageWritersSource(exchangeContract, written),
+  "order-storage.ts": orderStorageSource(),
+  "order-view.ts": orderViewSource(),
+};
 
-/** Compares the generated files of the core with its text and the contract. `npm run generate` writes them. */
-test.each(Object.entries(generated))("the core's %s is that of the contract", async (name, text) => {
+// `npm run generate` writes these files.
+test.each(Object.entries(generated))("the core's %s follows from its declaration", async (name, text) => {
   await expect(text).toMatchFileSnapshot(join(core, "assembly", name));
+});
+
+test.each(Object.entries(forClasses))("the classes' %s follows from its declaration", async (name, text) => {
+  await expect(text).toMatchFileSnapshot(join(core, "../generated", name));
 });
 
 test("the core's code is compiled from its text", { timeout: 600_000 }, async () => {

@@ -7,7 +7,9 @@ import { TimeInForce } from "../exchange-messages.ts";
 import type { CoreMemory } from "../core/core-memory.ts";
 import { alice, bob, ExchangeScenario, MARKET, orderIdOf } from "./exchange-scenario.ts";
 
-const assembly = join(import.meta.dirname, "../core/assembly/records.ts");
+const assembly = ["records.ts", "order-records.ts"]
+  .map((name) => readFileSync(join(import.meta.dirname, "../core/assembly", name), "utf8"))
+  .join("");
 type Fields = Readonly<Record<string, number>>;
 
 /** Offsets of the fields of each record, in bytes, as AssemblyScript lays them out. */
@@ -15,7 +17,7 @@ const layouts = new Map<
   string,
   readonly { readonly name: string; readonly at: number; readonly size: number }[]
 >(
-  [...readFileSync(assembly, "utf8").matchAll(/export class (\w+) \{(.*?)\n\}/gs)].map(([, record, body]) => {
+  [...assembly.matchAll(/export class (\w+) \{(.*?)\n\}/gs)].map(([, record, body]) => {
     let end = 0;
     const fields = [...body!.matchAll(/^  (\w+): (i32|f64);/gm)].map(([, name, type]) => {
       const size = type === "f64" ? 8 : 4;
@@ -75,7 +77,7 @@ test("each record of the core has the fields of the classes of the exchange, at 
     price: 1_010,
     remaining: 6,
     account: alice.accountId,
-    flags: (pool.flags(slot) | (1 << 21) | (MARKET << 22)) >> 0,
+    bits: (pool.flags(slot) | (1 << 21) | (MARKET << 22)) >> 0,
     generation: pool.generation(slot),
     quantity: 10,
     accountNext: pool.find(ids[2]!),
@@ -95,8 +97,8 @@ test("each record of the core has the fields of the classes of the exchange, at 
     notional: 4 * 1_010 * 5,
     firstNotional: 0,
     expiresAt: 0,
-    unused: 0,
-    market: 0,
+    askedHash: 0,
+    highMarket: 0,
   });
   const market = trading.markets.find(MARKET)!;
   const { book } = market;
@@ -171,15 +173,15 @@ test("each record of the core has the fields of the classes of the exchange, at 
   const { records } = closed;
   const copy = recordIn(memory, "ClosedOrder", "closedOrders", record, 64);
   expect(copy).toEqual({
-    placedAt: records.placedAt(record),
+    openedAt: records.placedAt(record),
     price: 1_010,
-    unused: copy["unused"],
+    remaining: copy["remaining"],
     account: alice.accountId,
-    flags: (records.flags(record) | (1 << 21) | (MARKET << 22)) >> 0,
+    bits: (records.flags(record) | (1 << 21) | (MARKET << 22)) >> 0,
     generation: records.generation(record),
     quantity: 10,
-    slot: records.idSlot(record),
-    reason: records.closeReason(record),
+    openSlot: records.idSlot(record),
+    closeReason: records.closeReason(record),
     clientOrderId: 21,
     closedAt: records.closedAt(record),
     sequence: records.sequence(record),

@@ -1,15 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import {
-  MarketPhase,
-  OrderStatus,
-  SelfTradePrevention,
-  Side,
-  TimeInForce,
-  Trigger,
-} from "../exchange-messages.ts";
+import { MarketPhase, SelfTradePrevention, Side, TimeInForce, Trigger } from "../exchange-messages.ts";
 import type { Bracket } from "../orders/brackets.ts";
-import { statusOf } from "../orders/order-flags.ts";
 import { CoverageCount } from "./coverage-count.ts";
 import { ExchangeScenario, MARKET, alice, bob, carol } from "./exchange-scenario.ts";
 import { Draw } from "./oracle-commands.ts";
@@ -155,11 +147,8 @@ class CoverRun extends ExchangeScenario {
 
   /** Returns the lots that an order protects now. */
   private openOf(orderId: number): number {
-    const { pool } = this.exchange.trading.orders;
-    const slot = pool.find(orderId);
-    if (slot === 0) return 0;
-    const isPending = statusOf(pool.flags(slot)) === OrderStatus.Waiting && pool.terms.parent(slot) !== 0;
-    return isPending ? 0 : pool.openLots(slot);
+    const order = this.exchange.trading.orders.pool.byId(orderId);
+    return order === undefined || order.parent !== undefined ? 0 : order.openLots;
   }
 }
 

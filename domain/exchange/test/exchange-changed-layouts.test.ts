@@ -104,7 +104,7 @@ test("readers of a later contract find its new fields absent in every message th
     seen.add(codec.name);
   };
   exchange.by(alice, "CancelOrder", { orderId: orderIdOf(exchange.buy(alice, 1, 90)) });
-  exchange.sell(bob, 4, 100);
+  exchange.by(bob, "AmendOrder", { orderId: orderIdOf(exchange.sell(bob, 5, 100)), quantityLots: 4 });
   exchange.buy(alice, 6, 100);
   expect([...seen].toSorted()).toEqual(written.toSorted());
 });

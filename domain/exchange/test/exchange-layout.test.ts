@@ -5,13 +5,14 @@ import { ExchangeScenario, alice, bob, carol, orderIdOf } from "./exchange-scena
 import { START_US } from "../../contract/test/scenario.ts";
 
 test.each([1, 2])(
-  "messages of version %i written from the pool have the generated encoders' bytes",
+  "messages of version %i from the generated writers have the ordinary encoders' bytes",
   (version) => {
     const exchange = new ExchangeScenario({ makerFeePpm: 1_000, takerFeePpm: 2_000, tickSize: 2 ** 33 });
     exchange.scenario.activate(version);
     exchange.withFunds(2 ** 51);
     const seen = new Map<string, number>();
     exchange.scenario.inspect = (codec, bytes) => {
+      if (codec.name === "AmendConfirmed") return; // It has no generated writer.
       const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
       const buffer = new MessageBuffer();
       const value = codec.decode(view, 0);
@@ -31,7 +32,7 @@ test.each([1, 2])(
       exchange.by(alice, "CancelOrder", { orderId });
     }
     exchange.sell(carol, 4, 90, { clientOrderId: 2 ** 40 + 7 });
-    exchange.sell(bob, 4, 100);
+    exchange.by(bob, "AmendOrder", { orderId: orderIdOf(exchange.sell(bob, 5, 100)), quantityLots: 4 });
     exchange.buy(alice, 6, 200, { clientOrderId: 9 });
     exchange.buyAtMarket(alice, 7);
     const expiresAtUs = START_US + 5;
@@ -40,6 +41,7 @@ test.each([1, 2])(
       "OrderPlaced",
       "CancelConfirmed",
       "OrderAccepted",
+      "OrderAmended",
       "OrderFilled",
       "OrderCancelled",
       "TradeExecuted",

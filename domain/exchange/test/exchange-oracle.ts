@@ -397,7 +397,7 @@ export class OracleRun {
       const model = this.naive.markets[market.id - 1]!;
       same([market.phase, book.isCalled, market.bandMiddle], [model.phase, model.called, model.middle]);
       if (book.isCalled) {
-        same(findAuctionPrice(market, this.exchange.trading.orders.pool), this.naive.auctionPrice(model));
+        same(findAuctionPrice(market), this.naive.auctionPrice(model));
         this.coverage.add("phase", nameOf(MarketPhase, market.phase));
       }
       for (const [side, price, lots, count] of naive) same(told.get(`${side} ${price}`), [lots, count]);

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { Ledger } from "../../accounts/ledger.ts";
-import { GENERATION_MAX, SLOTS_MAX } from "../orders/order-pool.ts";
+import { GENERATION_MAX } from "../orders/order-pool.ts";
+import { SLOTS_MAX } from "../orders/order-fields.ts";
 import { violations } from "../exchange-invariants.ts";
 import { TimeInForce, Trigger } from "../exchange-messages.ts";
 import { Exchange } from "../exchange-service.ts";

@@ -2,7 +2,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LevelPages } from "../markets/level-pages.ts";
 import { BUY, OrderBook, SELL } from "../markets/order-book.ts";
-import { GENERATION_MAX, OrderPool, SLOTS_MAX } from "../orders/order-pool.ts";
+import { GENERATION_MAX, OrderPool } from "../orders/order-pool.ts";
+import { SLOTS_MAX } from "../orders/order-fields.ts";
 import { NO_BID, NO_OFFER, PRICE_TICKS_MAX, PriceLadder } from "../markets/price-ladder.ts";
 
 /** Prices near each other, at the ends of words and pages, and at the ends of the range. */
@@ -182,11 +183,4 @@ describe("memory that books share", () => {
       ladders.map((_, n) => (n === 0 ? NO_OFFER : 1_025 * n)),
     );
   });
-});
-
-test("a released program still restores the details of an order", () => {
-  const pool = new OrderPool();
-  pool.place(3, 1, 1, 0, 100, 10, 0, 0);
-  pool.restoreDetails(3, { executed: 4, fee: 7, notional: 400 });
-  expect([pool.executed(3), pool.fee(3), pool.notional(3), pool.price(3)]).toEqual([4, 7, 400, 100]);
 });

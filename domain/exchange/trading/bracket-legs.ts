@@ -1,24 +1,15 @@
 import type { Context } from "../../contract/context.ts";
-import type { Bracket } from "../orders/brackets.ts";
-import { LegPlacement } from "./leg-placement.ts";
-import { CancelReason, OrderStatus } from "../exchange-messages.ts";
+import { CancelReason, RejectionCode, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
-import { OrderEntry } from "../commands/order-entry.ts";
-import { statusOf, withStatus } from "../orders/order-flags.ts";
+import type { Bracket } from "../orders/brackets.ts";
+import type { Order } from "../orders/order.ts";
+import { Rejection } from "../rejection.ts";
+import { placeLegs } from "./leg-placement.ts";
 import type { Trading } from "./trading.ts";
 
-/**
- * Adjusts the bracket legs of an entry (see `OrderTerms.isBracketLeg`) to its trades: together they always offer
- * the bought lots less the sold ones. Cold.
- */
+/** Adjusts the legs of a bracket to the trades of its entry: together they always offer the bought lots less the sold ones. */
 export class BracketLegs {
-  private readonly trading: Trading;
-  private readonly placing: LegPlacement;
-
-  constructor(trading: Trading) {
-    this.trading = trading;
-    this.placing = new LegPlacement(trading, new OrderEntry(trading));
-  }
+  constructor(private readonly trading: Trading) {}
 
   /**
    * Protects lots whose bracket legs are closed: a busted trade has returned lots that they had sold, or the
@@ -27,83 +18,80 @@ export class BracketLegs {
   protectAgain(bracket: Bracket, market: Market, context: Context): void {
     const { limits, orders } = this.trading;
     const lots = bracket.bought - bracket.sold;
-    const hasOrders = market.triggers!.legsOf(bracket).length > 0;
-    if (lots <= 0 || hasOrders || orders.pool.used + 2 > limits.ordersMax) return;
-    this.placing.place(bracket, lots, undefined, market, context);
+    const hasLegs = market.triggers!.links.legsOf(bracket).length > 0;
+    if (lots <= 0 || hasLegs || orders.pool.used + 2 > limits.ordersMax) return;
+    placeLegs(this.trading, bracket, lots, undefined, market, context);
   }
 
-  /** @param change lots that were bought; negative if the other bracket leg has sold them */
-  follow(slot: number, change: number, market: Market, context: Context): void {
-    const { pool } = this.trading.orders;
-    if (pool.market(slot) === 0) return; // The order was closed in the meantime.
+  /** @param change lots that were bought; negative if the other leg has sold them */
+  resize(leg: Order, change: number, market: Market, context: Context): void {
     const triggers = market.triggers!;
-    const isPending = pool.terms.parent(slot) !== 0;
-    const lots = (isPending ? 0 : pool.openLots(slot)) + change;
+    const isPending = leg.parent !== undefined;
+    const lots = (isPending ? 0 : leg.openLots) + change;
     if (lots <= 0) {
       if (isPending) return;
-      triggers.leave(slot);
-      return this.trading.cancel(slot, market, CancelReason.Linked, context);
+      triggers.links.detachLeg(leg);
+      return this.trading.cancel(leg, market, CancelReason.Linked, context);
     }
-    const isWaiting = statusOf(pool.flags(slot)) === OrderStatus.Waiting;
-    const isOther = lots !== pool.openLots(slot);
-    if (!isWaiting && change === 0) return;
-    if (!isWaiting && change < 0) return this.reduce(slot, -change, market, context);
-    if (!isWaiting && change > 0) this.takeOut(slot, market, context);
-    pool.setQuantity(slot, pool.executed(slot) + lots);
-    pool.setRemaining(slot, lots);
+    if (!leg.isWaiting) {
+      if (change === 0) return;
+      if (change < 0) return this.reduce(leg, -change, market, context);
+      this.requeue(leg, market, context);
+    }
+    const isChanged = lots !== leg.openLots;
+    leg.quantity = leg.executed + lots;
+    leg.remaining = lots;
     if (isPending) {
-      triggers.release(slot, market);
-      pool.terms.set(slot, "waitsFrom", market.tradeId);
+      triggers.release(leg, market);
+      leg.waitsFrom = market.tradeId;
     }
-    if (isOther) this.trading.events.amended(slot, false, context);
-    if (statusOf(pool.flags(slot)) === OrderStatus.Waiting) this.setAside(slot, market);
+    if (isChanged) this.trading.events.amended(leg, false, context);
+    this.holdIfAlone(leg, market);
   }
 
-  /** Reduces an order of the book, which keeps its place. */
-  private reduce(slot: number, lots: number, market: Market, context: Context): void {
-    const { data, events, orders, settlement } = this.trading;
-    const { pool } = orders;
-    market.book.reduce(slot, lots);
-    pool.setQuantity(slot, pool.quantity(slot) - lots);
-    settlement.trim(slot, market);
-    events.amended(slot, true, context);
-    data.orderChanged(market, pool, slot, pool.remaining(slot), false, context);
-    data.levelChanged(market, pool.side(slot), pool.price(slot), context);
+  /** Reduces a triggered leg to the lots that the account still owns, because another order may have sold some. */
+  fitToBalance(order: Order, market: Market): Rejection | undefined {
+    if (!order.isBracketLeg || order.side === Side.Buy) return undefined;
+    const owned = order.held + this.trading.settlement.freeFor(order, market);
+    const lots = Math.min(order.remaining, Math.floor(owned / market.rules.lotSize));
+    const { bracket } = order;
+    if (bracket !== undefined && order.partner === undefined) bracket.sold += order.remaining - lots;
+    if (lots === 0) return new Rejection(RejectionCode.InsufficientFunds, owned);
+    order.quantity = order.executed + lots;
+    order.remaining = lots;
+    return undefined;
   }
 
-  /** Takes an order out of the book that gets more lots, so that it enters again with them. */
-  private takeOut(slot: number, market: Market, context: Context): void {
-    const { data, matching, orders } = this.trading;
-    const { pool } = orders;
-    matching.withdraw(slot, market, context);
-    data.levelChanged(market, pool.side(slot), pool.price(slot), context);
-    pool.terms.set(slot, "isDue", 1);
-    this.waitAgain(slot, market, context);
+  /** Lets a leg that is in no book wait for its turn, or for the next trade that triggers it. */
+  waitAgain(leg: Order, market: Market, context: Context): void {
+    this.trading.lifecycle.wait(leg, market, context);
+    this.holdIfAlone(leg, market);
   }
 
-  /** Lets an order that is in no book wait for its turn, or for the next trade that triggers it. */
-  waitAgain(slot: number, market: Market, context: Context): void {
-    const { events, matching, orders } = this.trading;
-    const { pool } = orders;
-    pool.setFlags(slot, withStatus(pool.flags(slot), OrderStatus.Waiting));
-    matching.open(slot, context);
-    market.triggers!.add(slot);
-    events.waits(slot, context);
-    this.setAside(slot, market);
+  /** Reduces a resting leg, which keeps its priority. */
+  private reduce(leg: Order, lots: number, market: Market, context: Context): void {
+    const { data, events, lifecycle } = this.trading;
+    lifecycle.reduce(leg, lots, market);
+    events.amended(leg, true, context);
+    data.orderReduced(leg, market, context);
+    data.levelChanged(market, leg.side, leg.price, context);
   }
 
-  /**
-   * Holds the lots of a bracket leg that waits alone, so that no other order sells them. Of two bracket legs,
-   * the one in the book holds the lots.
-   */
-  private setAside(slot: number, market: Market): void {
-    const { accounts, orders, settlement } = this.trading;
-    const { pool } = orders;
-    const { terms } = pool;
-    if (terms.partner(slot) !== 0 || terms.isDue(slot)) return;
-    const need = settlement.needFor(slot, market, pool.openLots(slot));
-    const free = accounts.freeOf(pool.account(slot), settlement.assetOf(slot, market));
-    if (need > pool.held(slot)) settlement.hold(slot, market, Math.min(need - pool.held(slot), free));
-    else settlement.keep(slot, market, need);
+  /** Takes a leg that grows out of the book, so that it enters again with its new lots. */
+  private requeue(leg: Order, market: Market, context: Context): void {
+    const { data, lifecycle } = this.trading;
+    lifecycle.withdraw(leg, market, context);
+    data.levelChanged(market, leg.side, leg.price, context);
+    leg.isDue = true;
+    this.waitAgain(leg, market, context);
+  }
+
+  /** Holds the lots of a leg that waits alone, so that no other order sells them. Of two legs, the one in the book holds them. */
+  private holdIfAlone(leg: Order, market: Market): void {
+    const { settlement } = this.trading;
+    if (leg.partner !== undefined || leg.isDue) return;
+    const need = settlement.needFor(leg, market, leg.openLots);
+    if (need > leg.held) settlement.coverPartly(leg, market, need);
+    else settlement.keep(leg, market, need);
   }
 }

@@ -48,10 +48,10 @@ export class CallAuctions {
    * @returns false if there are more than one command may match; the caller continues in a later step
    */
   trade(market: Market, context: Context): boolean {
-    const { matching, limits, orders } = this.trading;
+    const { matching, limits } = this.trading;
     for (;;) {
       if (market.auctionPrice === 0) {
-        const { priceTicks, quantityLots } = findAuctionPrice(market, orders.pool);
+        const { priceTicks, quantityLots } = findAuctionPrice(market);
         if (quantityLots === 0) return true;
         market.auctionPrice = priceTicks;
         if (market.rules.priceBandPpm > 0) market.centreBand(priceTicks);
@@ -71,7 +71,7 @@ export class CallAuctions {
       bid = book.bestBid;
       offer = book.bestOffer;
       matching.matchesCount++;
-      matching.cross(book.firstAt(BUY, bid), book.firstAt(SELL, offer), price, market, context);
+      matching.cross(book.oldestAt(BUY, bid)!, book.oldestAt(SELL, offer)!, price, market, context);
       if (book.bestBid !== bid) data.levelChanged(market, BUY, bid, context);
       if (book.bestOffer !== offer) data.levelChanged(market, SELL, offer, context);
     }
@@ -88,7 +88,7 @@ export class CallAuctions {
   } {
     const isHeld = market.book.isCalled;
     const none = { priceTicks: 0, quantityLots: 0, surplusLots: 0 };
-    const price = isHeld ? findAuctionPrice(market, this.trading.orders.pool) : none;
+    const price = isHeld ? findAuctionPrice(market) : none;
     return { marketId: market.id, ...price };
   }
 }

@@ -1,203 +1,196 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { mayAdd } from "../../contract/values/shares.ts";
-import type { AccountTerms } from "../orders/account-terms.ts";
 import { type ExchangeLimits, FIRST_MARKETS } from "../exchange-limits.ts";
 import {
-  type Decoder,
   MarketPhase,
   OrderType,
   RejectionCode,
   SelfTradePrevention,
+  Side,
   TimeInForce,
 } from "../exchange-messages.ts";
-import { allowMarketOrder1 } from "../legacy/old-orders.ts";
-import type { Market } from "../markets/market.ts";
-import { QUANTITY_LOTS_MAX } from "../markets/market-rules.ts";
-import { MarketSweep } from "./market-sweep.ts";
-import { BUY } from "../markets/order-book.ts";
-import type { Orders } from "../orders/orders.ts";
-import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
 import { PAGES_OF_ACCOUNTS, SHARES, SWEEPING_MARKET_ORDERS } from "../exchange-versions.ts";
+import { costOfMarketOrder1 } from "../legacy/old-orders.ts";
+import type { Market } from "../markets/market.ts";
+import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
+import type { AccountTerms } from "../orders/account-terms.ts";
+import { isResting, type Order } from "../orders/order.ts";
+import type { OrderRequest } from "../orders/order-request.ts";
+import type { Orders } from "../orders/orders.ts";
+import { Rejection } from "../rejection.ts";
+import { type Sweep, sweepBook } from "./market-sweep.ts";
 
-// V8 folds a module's own constants into its code, but loads exported and imported ones each time.
-const priceMax: number = PRICE_TICKS_MAX;
-const quantityMax: number = QUANTITY_LOTS_MAX;
-const buy: number = BUY;
-const marketType: number = OrderType.Market;
-const { GoodTillCancelled, GoodTillDate } = TimeInForce;
-const { CancelOldest } = SelfTradePrevention;
-const { PostOnly } = MarketPhase;
+/** How far an order may trade, and for what it holds money or lots. */
+export interface OrderCost {
+  /** Worst price in ticks. */
+  readonly limit: number;
+  readonly lots: number;
+  /** Of those lots, in minor units of the quote asset. */
+  readonly notional: number;
+}
 
-/** Receiver of rejections: the caller, or code that decides about an order that the exchange already has. */
-export type Refusals = Pick<Context, "reject" | "version"> & {
-  /**
-   * True for an order that ends a position. The position may have any size, so the market's bounds of the
-   * notional do not apply.
-   */
-  readonly isBracketLeg?: boolean;
-};
+/** A request or an open order. A bracket leg closes a position of any size, so the bounds of the notional do not apply to it. */
+type Applicant = Pick<Order, "accountId" | "side"> &
+  Partial<Pick<Order, "isBracketLeg" | "postOnly" | "selfTradePrevention">>;
 
-/**
- * Rules of a market for an order, the same for new, amended and triggered ones. The fields keep the results
- * for an order that is allowed. Hot path.
- */
+/** Rules of a market, the same for new, amended and triggered orders. No check changes or keeps anything. */
 export class OrderRules {
-  /** Worst price at which the order may trade, in ticks. */
-  limit = 0;
-  /** Lots for which the order holds money or lots. */
-  lots = 0;
-  /**
-   * Notional of the lots. It is in an array, because a field with a large number would be an object on the
-   * heap.
-   */
-  private readonly amounts = new Float64Array(1);
-  private readonly orders: Orders;
-  private readonly limits: ExchangeLimits;
-  private readonly sweep: MarketSweep;
-  private readonly accounts: Accounts;
-  readonly terms: AccountTerms;
-
   constructor(
-    orders: Orders,
-    limits: ExchangeLimits,
-    accounts: Accounts,
-    terms: AccountTerms,
+    private readonly orders: Orders,
+    private readonly limits: ExchangeLimits,
+    private readonly accounts: Accounts,
+    readonly terms: AccountTerms,
     private readonly markets: { readonly count: number } = { count: 0 },
-  ) {
-    this.orders = orders;
-    this.limits = limits;
-    this.accounts = accounts;
-    this.terms = terms;
-    this.sweep = new MarketSweep(orders.pool, terms);
-  }
-
-  /** Notional of the lots in minor units of the quote asset. */
-  get notional(): number {
-    return this.amounts[0];
-  }
-
-  /** True if the last checked market order would have traded more with more money. */
-  get isSpent(): boolean {
-    return this.sweep.isSpent;
-  }
-
-  /** Notes the results for an order whose hold is known. */
-  take(limit: number, lots: number, notional: number): void {
-    this.limit = limit;
-    this.lots = lots;
-    this.amounts[0] = notional;
-  }
-
-  /** Returns the account whose resting orders an order cancels instead of trading with them; 0 for none. */
-  skippedBy(accountId: number, prevention: number): number {
-    if (prevention !== CancelOldest) return 0;
-    return this.terms.hasGroups || this.orders.openCountOf(accountId) > 0 ? accountId : 0;
-  }
-
-  /** Measures the lots of the book that an amount buys, or that have to be sold for it. */
-  sweepFor(side: number, amount: number, skipped: number, market: Market): MarketSweep {
-    const bound = side === buy ? market.highestTrade : market.lowestTrade;
-    this.sweep.measure(market, side, quantityMax, bound, skipped, amount);
-    return this.sweep;
-  }
+  ) {}
 
   /**
-   * Checks everything about a new order except its account's money.
-   * @param quantity lots of the order, which may differ from those of the message
-   * @returns false if the order is rejected
+   * Checks a new order that enters the market at once.
+   * @param quantity lots of the order; computed for an order by amount
    */
-  allow(message: Decoder<"PlaceOrder">, quantity: number, market: Market, context: Context): boolean {
-    const { accountId, side, timeInForce } = message;
-    if (!this.allowQuantity(quantity, market, context)) return false;
-    if (!allowTime(message, context)) return false;
-    const rests = isResting(timeInForce);
-    if (message.type === marketType) {
-      if (rests) return refuse(context, RejectionCode.BadTimeInForce, timeInForce);
-      if (message.hasPriceTicks) return refuse(context, RejectionCode.BadPrice, message.priceTicks);
-      if (context.version < SWEEPING_MARKET_ORDERS) {
-        return allowMarketOrder1(this, side, quantity, market, context);
-      }
-      if (market.book.isCalled) return this.allowInAuction(accountId, side, quantity, market, context);
-      const skipped = this.skippedBy(accountId, message.selfTradePrevention);
-      return this.allowMarketOrder(side, quantity, skipped, Infinity, market, context);
-    }
-    if (!message.hasPriceTicks) return refuse(context, RejectionCode.BadPrice, 0);
-    const price = message.priceTicks;
-    if (!this.allowLimitOrder(price, quantity, market, context)) return false;
-    if (!rests) return true;
-    if (!this.allowOneMore(accountId, timeInForce, market, context)) return false;
-    return this.allowRest(accountId, side, price, message.postOnly, market, context);
+  costOf(request: OrderRequest, quantity: number, market: Market, context: Context): OrderCost | Rejection {
+    return (
+      checkQuantity(quantity, market) ??
+      checkTimeInForce(request, context) ??
+      (request.type === OrderType.Market
+        ? this.costOfMarketOrder(request, quantity, market, context)
+        : this.costOfLimitOrder(request, quantity, market, context))
+    );
   }
 
-  allowQuantity(quantity: number, market: Market, refusals: Refusals): boolean {
-    const { minimumQuantityLots, maximumQuantityLots } = market.rules;
-    if (quantity < minimumQuantityLots) {
-      return refuse(refusals, RejectionCode.BadQuantity, minimumQuantityLots);
-    }
-    if (quantity > maximumQuantityLots) {
-      return refuse(refusals, RejectionCode.BadQuantity, maximumQuantityLots);
-    }
-    return true;
+  private costOfLimitOrder(
+    request: OrderRequest,
+    quantity: number,
+    market: Market,
+    context: Context,
+  ): OrderCost | Rejection {
+    const { accountId, priceTicks: price = 0, timeInForce } = request;
+    const result = checkLimitOrder(price, quantity, market) ?? costAt(price, quantity, market);
+    if (result instanceof Rejection || !isResting(timeInForce)) return result;
+    return (
+      this.checkOpenOrders(accountId, timeInForce, market) ??
+      this.checkResting(request, price, market, context) ??
+      result
+    );
   }
 
-  allowLimitOrder(price: number, quantity: number, market: Market, refusals: Refusals): boolean {
-    if (price < 1 || price > priceMax) return refuse(refusals, RejectionCode.BadPrice, price);
-    const { lowestPrice, highestPrice } = market;
-    if (price < lowestPrice) return refuse(refusals, RejectionCode.OutsidePriceBand, lowestPrice);
-    if (price > highestPrice) return refuse(refusals, RejectionCode.OutsidePriceBand, highestPrice);
-    const notional = market.notionalOf(price, quantity);
-    this.limit = price;
-    this.lots = quantity;
-    this.amounts[0] = notional;
-    return allowNotional(notional, notional, market, refusals);
+  private costOfMarketOrder(
+    request: OrderRequest,
+    quantity: number,
+    market: Market,
+    context: Context,
+  ): OrderCost | Rejection {
+    const { priceTicks, side, timeInForce } = request;
+    if (isResting(timeInForce)) return new Rejection(RejectionCode.BadTimeInForce, timeInForce);
+    if (priceTicks !== undefined) return new Rejection(RejectionCode.BadPrice, priceTicks);
+    if (context.version < SWEEPING_MARKET_ORDERS) return costOfMarketOrder1(side, quantity, market);
+    if (market.book.isCalled) return this.costInAuction(request, quantity, market, context);
+    return this.costAtMarket(request, quantity, Infinity, market);
   }
 
-  /** True if the account may have one more open order. */
-  allowOneMore(accountId: number, timeInForce: TimeInForce, market: Market, refusals: Refusals): boolean {
+  /** Checks a market order against the book. @param spend largest notional, in minor units of the quote asset */
+  costAtMarket(order: Applicant, quantity: number, spend: number, market: Market): Sweep | Rejection {
+    const sweep = this.sweep(order, quantity, spend, market);
+    if (sweep.lots === 0 || order.isBracketLeg) return sweep; // Without lots, the order will be cancelled.
+    const whole = sweep.notional + market.notionalOf(sweep.limit, quantity - sweep.lots);
+    return checkNotional(whole, sweep.notional, market) ?? sweep;
+  }
+
+  /** Checks a market order for an auction: a limit order at the end of the price band. Without a band, no balance covers a buy. */
+  costInAuction(
+    order: Applicant,
+    quantity: number,
+    market: Market,
+    context: Pick<Context, "version">,
+  ): OrderCost | Rejection {
+    const { accountId, side } = order;
+    const cost = costAt(market.worstTradeFor(side), quantity, market);
+    const expected = market.notionalOf(market.lastPrice || market.bandMiddle || cost.limit, quantity);
+    const most = side === Side.Buy ? cost.notional : expected;
+    return (
+      (order.isBracketLeg ? undefined : checkNotional(expected, most, market)) ??
+      this.checkOpenOrders(accountId, TimeInForce.GoodTillCancelled, market) ??
+      this.checkResting(order, cost.limit, market, context) ??
+      cost
+    );
+  }
+
+  /** Measures what a market order would take from the book inside the price band. */
+  sweep(
+    { accountId, selfTradePrevention, side }: Applicant,
+    lots: number,
+    spend: number,
+    market: Market,
+  ): Sweep {
+    const { orders, terms } = this;
+    const cancelsOwn =
+      selfTradePrevention === SelfTradePrevention.CancelOldest &&
+      (terms.hasGroups || orders.openCountOf(accountId) > 0);
+    const isSkipped = cancelsOwn
+      ? (maker: Order) => terms.areTogether(maker.accountId, accountId)
+      : undefined;
+    return sweepBook(market, side, { lots, price: market.worstTradeFor(side), spend, isSkipped });
+  }
+
+  /** Checks that the caller may act for an account. */
+  checkCaller(accountId: number, { principalId, roles }: Context): Rejection | undefined {
+    const code = this.accounts.authorize(accountId, principalId, roles);
+    return code === 0 ? undefined : new Rejection(code, accountId);
+  }
+
+  checkSuspension(accountId: number): Rejection | undefined {
+    if (!this.accounts.isSuspended(accountId)) return undefined;
+    return new Rejection(RejectionCode.AccountSuspended, accountId);
+  }
+
+  /** Checks that an account may have more open orders. */
+  checkOpenOrders(
+    accountId: number,
+    timeInForce: TimeInForce,
+    market: Market,
+    added: number = 1,
+  ): Rejection | undefined {
     const { openOrdersMax } = market.rules;
-    if (this.orders.openCountOf(accountId) >= openOrdersMax) {
-      return refuse(refusals, RejectionCode.TooManyOpenOrders, openOrdersMax);
+    if (this.orders.openCountOf(accountId) + added > openOrdersMax) {
+      return new Rejection(RejectionCode.TooManyOpenOrders, openOrdersMax);
     }
-    return timeInForce !== GoodTillDate || this.allowDated(refusals);
+    return timeInForce === TimeInForce.GoodTillDate ? this.checkTimerRoom() : undefined;
   }
 
-  /** True if an account may bid for these lots in a market that bounds positions. */
-  allowPosition(accountId: number, side: number, lots: number, market: Market, refusals: Refusals): boolean {
+  /** Checks that an account may bid for more lots, in a market with a position limit. */
+  checkPosition({ accountId, side }: Applicant, addedLots: number, market: Market): Rejection | undefined {
     const { baseAssetId, lotSize, maximumPositionLots } = market.rules;
-    if (maximumPositionLots === 0 || side !== buy || lots <= 0) return true;
+    if (maximumPositionLots === 0 || side !== Side.Buy || addedLots <= 0) return undefined;
     const { accounts, orders } = this;
-    const { pool } = orders;
     const owned = accounts.freeOf(accountId, baseAssetId) + accounts.heldOf(accountId, baseAssetId);
-    let position = Math.floor(owned / lotSize) + lots;
-    for (let slot = orders.firstOpenOf(accountId); slot !== 0; slot = pool.accountNext(slot)) {
-      if (pool.market(slot) === market.id && pool.side(slot) === buy) position += pool.openLots(slot);
+    let position = Math.floor(owned / lotSize) + addedLots;
+    for (const order of orders.openOf(accountId)) {
+      if (order.marketId === market.id && order.side === Side.Buy) position += order.openLots;
     }
-    if (position <= maximumPositionLots) return true;
-    return refuse(refusals, RejectionCode.PositionTooLarge, maximumPositionLots);
+    if (position <= maximumPositionLots) return undefined;
+    return new Rejection(RejectionCode.PositionTooLarge, maximumPositionLots);
   }
 
-  /** True if an account may place one more order now, in a market that bounds orders without a trade. */
-  allowFlow(accountId: number, { rules }: Market, context: Context): boolean {
+  /** Checks that an account may place one more order now, in a market that limits orders without a trade. */
+  checkOrderRate(accountId: number, { rules }: Market, context: Context): Rejection | undefined {
     const fullUntilUs = this.orders.unfilled.fullUntilUs(accountId, rules, context.now);
-    if (fullUntilUs === 0) return true;
-    return refuse(context, RejectionCode.TooManyUnfilledOrders, fullUntilUs);
+    return fullUntilUs === 0 ? undefined : new Rejection(RejectionCode.TooManyUnfilledOrders, fullUntilUs);
   }
 
-  /** True if the account may add to the orders that every trade, or every change of the best prices, visits. */
-  allowVisited(accountId: number, { triggers }: Market, context: Context): boolean {
+  /** Checks that an account may add to the orders that every trade, or every change of the best prices, visits. */
+  checkVisitedOrders(accountId: number, { triggers }: Market, context: Context): Rejection | undefined {
     const { trailingOrdersMax } = this.limits;
     const count = triggers?.visitedCount ?? 0;
     const hasRoom =
       context.version >= SHARES
         ? mayAdd(count, trailingOrdersMax, () => triggers?.visitedCountOf(accountId) ?? 0)
         : count < trailingOrdersMax;
-    return hasRoom || refuse(context, RejectionCode.BookFull, trailingOrdersMax);
+    return hasRoom ? undefined : new Rejection(RejectionCode.BookFull, trailingOrdersMax);
   }
 
-  /** True if the exchange has room for one more order that expires. */
-  allowDated(refusals: Refusals): boolean {
-    return this.hasRoomForTimer() || refuse(refusals, RejectionCode.BookFull, 0);
+  /** Checks that the exchange has room for one more order that expires. */
+  checkTimerRoom(): Rejection | undefined {
+    return this.hasRoomForTimer() ? undefined : new Rejection(RejectionCode.BookFull, 0);
   }
 
   /** See `ExchangeLimits.datedOrdersMax`. */
@@ -207,107 +200,78 @@ export class OrderRules {
     );
   }
 
-  /**
-   * Checks a market order, which is a limit order at the worst price that the book now needs for its
-   * quantity.
-   * @param skipped account whose resting orders are cancelled instead of traded with; 0 for none
-   * @param spend largest amount that the order may cost or bring, in minor units of the quote asset
-   */
-  allowMarketOrder(
-    side: number,
-    quantity: number,
-    skipped: number,
-    spend: number,
-    market: Market,
-    refusals: Refusals,
-  ): boolean {
-    const { sweep } = this;
-    const bound = side === buy ? market.highestTrade : market.lowestTrade;
-    sweep.measure(market, side, quantity, bound, skipped, spend);
-    this.limit = sweep.limit;
-    this.lots = sweep.lots;
-    this.amounts[0] = sweep.cost;
-    if (sweep.lots === 0) return true; // The order will be cancelled, because it has nothing to trade with.
-    const whole = sweep.cost + market.notionalOf(sweep.limit, quantity - sweep.lots);
-    return allowNotional(whole, sweep.cost, market, refusals);
-  }
-
-  /**
-   * Checks a market order for an auction, which is a limit order at the end of the price band. Without a
-   * band, no balance covers a buy.
-   */
-  allowInAuction(
-    accountId: number,
-    side: number,
-    quantity: number,
-    market: Market,
-    refusals: Refusals,
-  ): boolean {
-    const price = side === buy ? market.highestTrade : market.lowestTrade;
-    const notional = market.notionalOf(price, quantity);
-    const expected = market.notionalOf(market.lastPrice || market.bandMiddle || price, quantity);
-    this.take(price, quantity, notional);
-    return (
-      allowNotional(expected, side === buy ? notional : expected, market, refusals) &&
-      this.allowOneMore(accountId, GoodTillCancelled, market, refusals) &&
-      this.allowRest(accountId, side, price, false, market, refusals)
-    );
-  }
-
-  /**
-   * Checks an order that may rest: it needs a page of prices, and nothing to trade with if it is post-only.
-   */
-  allowRest(
-    accountId: number,
-    side: number,
+  /** Checks an order that may rest: it needs a page of prices, and nothing to trade with if it is post-only. */
+  checkResting(
+    { accountId, postOnly, side }: Applicant,
     price: number,
-    postOnly: boolean,
-    market: Market,
-    context: Refusals,
-  ): boolean {
-    const { book } = market;
-    const { bestBid, bestOffer } = book;
-    const mayNotTrade = postOnly || (!market.isPlain && market.phase === PostOnly);
-    if (mayNotTrade && (side === buy ? price >= bestOffer : price <= bestBid)) {
-      return refuse(context, RejectionCode.PostOnlyWouldTrade, side === buy ? bestOffer : bestBid);
+    { book, phase }: Market,
+    context: Pick<Context, "version">,
+  ): Rejection | undefined {
+    if (postOnly || phase === MarketPhase.PostOnly) {
+      const maker = book.nextMaker(side, price);
+      if (maker !== undefined) return new Rejection(RejectionCode.PostOnlyWouldTrade, maker.price);
     }
-    if (book.hasPageAt(price)) return true;
-    if (!book.hasRoomAt(price)) return refuse(context, RejectionCode.BookFull, 0);
-    if (context.version < PAGES_OF_ACCOUNTS) return true;
-    if (this.orders.pagesOf(accountId) < this.limits.pagesOfAccountMax) return true;
-    return refuse(context, RejectionCode.BookFull, this.limits.pagesOfAccountMax);
+    if (book.hasPageAt(price)) return undefined;
+    if (!book.hasRoomAt(price)) return new Rejection(RejectionCode.BookFull, 0);
+    const { pagesOfAccountMax } = this.limits;
+    if (context.version < PAGES_OF_ACCOUNTS || this.orders.pagesOf(accountId) < pagesOfAccountMax)
+      return undefined;
+    return new Rejection(RejectionCode.BookFull, pagesOfAccountMax);
   }
 }
 
-/** True if time in force, expiry and post-only fit together. */
-export function allowTime(message: Decoder<"PlaceOrder">, context: Context): boolean {
-  const { timeInForce } = message;
-  if (message.postOnly && !isResting(timeInForce)) {
-    return refuse(context, RejectionCode.BadTimeInForce, timeInForce);
-  }
-  const isWrong = message.hasExpiresAtUs
-    ? timeInForce !== GoodTillDate || message.expiresAtUs <= context.now
-    : timeInForce === GoodTillDate;
-  return isWrong ? refuse(context, RejectionCode.BadExpiry, context.now) : true;
+export function costAt(price: number, lots: number, market: Market): OrderCost {
+  return { limit: price, lots, notional: market.notionalOf(price, lots) };
 }
 
-export function isResting(timeInForce: TimeInForce): boolean {
-  return timeInForce === GoodTillCancelled || timeInForce === GoodTillDate;
+export function isPrice(ticks: number): boolean {
+  return ticks > 0 && ticks <= PRICE_TICKS_MAX;
+}
+
+export function checkQuantity(quantity: number, { rules }: Market): Rejection | undefined {
+  const { minimumQuantityLots, maximumQuantityLots } = rules;
+  if (quantity < minimumQuantityLots) return new Rejection(RejectionCode.BadQuantity, minimumQuantityLots);
+  if (quantity > maximumQuantityLots) return new Rejection(RejectionCode.BadQuantity, maximumQuantityLots);
+  return undefined;
+}
+
+export function checkLimitOrder(price: number, quantity: number, market: Market): Rejection | undefined {
+  const notional = market.notionalOf(price, quantity);
+  return checkPrice(price, market) ?? checkNotional(notional, notional, market);
+}
+
+export function checkPrice(price: number, { lowestPrice, highestPrice }: Market): Rejection | undefined {
+  if (!isPrice(price)) return new Rejection(RejectionCode.BadPrice, price);
+  if (price < lowestPrice) return new Rejection(RejectionCode.OutsidePriceBand, lowestPrice);
+  if (price > highestPrice) return new Rejection(RejectionCode.OutsidePriceBand, highestPrice);
+  return undefined;
 }
 
 /**
- * @param least amount that is compared with the market's minimum;
+ * @param least amount that is compared with the market's minimum
  * @param most amount that is compared with its maximum
  */
-export function allowNotional(least: number, most: number, market: Market, refusals: Refusals): boolean {
-  const { minimumNotional, maximumNotional } = market.rules;
-  if (least >= minimumNotional && most <= maximumNotional) return true;
-  if (refusals.isBracketLeg === true) return true;
-  const bound = least < minimumNotional ? minimumNotional : maximumNotional;
-  return refuse(refusals, RejectionCode.BadNotional, bound);
+export function checkNotional(least: number, most: number, { rules }: Market): Rejection | undefined {
+  if (least < rules.minimumNotional) return new Rejection(RejectionCode.BadNotional, rules.minimumNotional);
+  if (most > rules.maximumNotional) return new Rejection(RejectionCode.BadNotional, rules.maximumNotional);
+  return undefined;
 }
 
-export function refuse(refusals: Refusals, code: number, value?: number): false {
-  refusals.reject(code, value);
-  return false;
+/** Checks that time in force, expiry and post-only fit together. */
+export function checkTimeInForce(
+  { expiresAtUs, postOnly, timeInForce }: OrderRequest,
+  context: Context,
+): Rejection | undefined {
+  if (postOnly && !isResting(timeInForce)) return new Rejection(RejectionCode.BadTimeInForce, timeInForce);
+  if (expiresAtUs === undefined && timeInForce !== TimeInForce.GoodTillDate) return undefined;
+  return checkExpiry(timeInForce, expiresAtUs ?? 0, context);
+}
+
+export function checkExpiry(
+  timeInForce: TimeInForce,
+  expiresAtUs: number,
+  { now }: Context,
+): Rejection | undefined {
+  const isValid = timeInForce === TimeInForce.GoodTillDate && expiresAtUs > now;
+  return isValid ? undefined : new Rejection(RejectionCode.BadExpiry, now);
 }

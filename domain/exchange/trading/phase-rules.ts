@@ -1,28 +1,27 @@
-import { type Decoder, MarketPhase, OrderType, RejectionCode } from "../exchange-messages.ts";
+import { MarketPhase, OrderType, RejectionCode } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
-import { waitsIn } from "./conditional-rules.ts";
-import { isResting, type Refusals, refuse } from "./order-rules.ts";
+import { isResting } from "../orders/order.ts";
+import type { OrderRequest } from "../orders/order-request.ts";
+import { Rejection } from "../rejection.ts";
+import { willWait } from "./conditional-rules.ts";
 
 const { Closed, Halted, LimitOnly, Open, PostOnly } = MarketPhase;
 
-/**
- * True if a market accepts a new order in its phase. Cold: open markets without additional rules skip this
- * check.
- */
-export function allowInPhase(message: Decoder<"PlaceOrder">, market: Market, refusals: Refusals): boolean {
+/** Checks that a market accepts a new order in its phase. */
+export function checkPhase(request: OrderRequest, market: Market): Rejection | undefined {
   const { phase } = market;
-  if (!allowChanges(market, refusals)) return false;
-  if (phase === Open || waitsIn(market, message)) return true;
-  const rests = isResting(message.timeInForce);
-  if (phase === LimitOnly ? message.type === OrderType.Limit : rests) return true;
-  // An auction accepts only those market orders that are for auctions alone.
-  if (phase !== PostOnly && phase !== LimitOnly && message.hasValidFor) return true;
-  return refuse(refusals, RejectionCode.NotInThisPhase, phase);
+  const isAccepted = phase === Open || willWait(request, market) || mayEnterIn(phase, request);
+  return checkOpen(market) ?? (isAccepted ? undefined : new Rejection(RejectionCode.NotInThisPhase, phase));
 }
 
-/** True if orders may be placed and changed at all. */
-export function allowChanges(market: Market, refusals: Refusals): boolean {
-  if (market.phase === Halted) return refuse(refusals, RejectionCode.MarketHalted);
-  if (market.phase !== Closed) return true;
-  return refuse(refusals, RejectionCode.MarketClosed, market.hours.next?.opensAtUs);
+/** Checks that orders may be placed and amended at all. */
+export function checkOpen({ hours, phase }: Market): Rejection | undefined {
+  if (phase === Halted) return new Rejection(RejectionCode.MarketHalted);
+  return phase === Closed ? new Rejection(RejectionCode.MarketClosed, hours.next?.opensAtUs) : undefined;
+}
+
+function mayEnterIn(phase: MarketPhase, { timeInForce, type, validFor }: OrderRequest): boolean {
+  if (phase === LimitOnly) return type === OrderType.Limit;
+  // An auction accepts only those market orders that are for auctions alone.
+  return isResting(timeInForce) || (phase !== PostOnly && validFor !== undefined);
 }

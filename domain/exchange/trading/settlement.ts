@@ -1,124 +1,115 @@
 import { AMOUNT_MAX, type Accounts } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
-import type { AccountTerms } from "../orders/account-terms.ts";
-import { chargeFee, worstFee } from "../orders/fees.ts";
+import { RejectionCode, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
-import { BUY } from "../markets/order-book.ts";
-import type { OrderPool } from "../orders/order-pool.ts";
+import type { AccountTerms } from "../orders/account-terms.ts";
+import { chargeOrder, worstFee } from "../orders/fees.ts";
+import type { Order } from "../orders/order.ts";
+import { Rejection } from "../rejection.ts";
 
-// V8 folds a module's own constants into its code, but loads exported and imported ones each time.
-const buy: number = BUY;
-const amountMax: number = AMOUNT_MAX;
-
-// Indices in `lastFill`.
-export const MAKER_FEE = 1;
-export const TAKER_FEE = 2;
+/** A trade between two orders. Amounts are minor units of the quote asset; a negative fee is a rebate. */
+export interface Match {
+  readonly maker: Order;
+  readonly taker: Order;
+  readonly price: number;
+  readonly quantity: number;
+  readonly notional: number;
+  readonly makerFee: number;
+  readonly takerFee: number;
+}
 
 /**
  * Holds, pays and releases the money and lots of orders. A buy holds quote money for price, quantity and the
- * worst case of the fee; a sell holds the lots that it offers. `HELD` of an order is the rest of its hold, so
- * the held balance of an account is the sum over its open orders (and the holds of other services). Hot path.
+ * worst case of the fee; a sell holds the lots that it offers. `order.held` is the rest of its hold, so
+ * the held balance of an account is the sum over its open orders (and the holds of other services).
  */
 export class Settlement {
-  private readonly accounts: Accounts;
-  private readonly pool: OrderPool;
-  private readonly terms: AccountTerms;
-  /** Notional, maker's fee and taker's fee of the last fill, in minor units of the quote asset. */
-  readonly lastFill: Float64Array = new Float64Array(3);
+  constructor(
+    private readonly accounts: Accounts,
+    private readonly terms: AccountTerms,
+  ) {}
 
-  constructor(accounts: Accounts, pool: OrderPool, terms: AccountTerms) {
-    this.terms = terms;
-    this.accounts = accounts;
-    this.pool = pool;
+  /** Pays a trade: lots to the buyer, their price to the seller, both fees to the fee account. */
+  settle(maker: Order, taker: Order, price: number, quantity: number, market: Market): Match {
+    const { rules } = market;
+    const notional = market.notionalOf(price, quantity);
+    const makerFeePpm = this.terms.makerFeePpm(maker.accountId, rules);
+    const takerFeePpm = this.terms.takerFeePpm(taker.accountId, rules);
+    const makerFee = chargeOrder(maker, notional, makerFeePpm);
+    const takerFee = chargeOrder(taker, notional, takerFeePpm);
+
+    const takerBuys = taker.side === Side.Buy;
+    const buyer = takerBuys ? taker : maker;
+    const seller = takerBuys ? maker : taker;
+    const sellerFee = takerBuys ? makerFee : takerFee;
+    this.pay(seller, buyer.accountId, rules.baseAssetId, quantity * rules.lotSize);
+    this.pay(buyer, seller.accountId, rules.quoteAssetId, notional - sellerFee);
+    if (makerFee + takerFee > 0) this.pay(buyer, rules.feeAccountId, rules.quoteAssetId, makerFee + takerFee);
+    return { maker, taker, price, quantity, notional, makerFee, takerFee };
   }
 
   /** Returns the amount that an order must hold; a result above AMOUNT_MAX is out of range. */
-  needOf(accountId: number, market: Market, side: number, notional: number, quantity: number): number {
-    const { rules } = market;
-    if (side !== buy) return quantity * rules.lotSize;
-    if (notional > amountMax) return notional;
-    let ratePpm = rules.makerFeePpm > rules.takerFeePpm ? rules.makerFeePpm : rules.takerFeePpm;
-    if (this.terms.hasFees) ratePpm = this.terms.highestFeePpm(accountId, rules);
-    return notional + worstFee(notional, ratePpm);
+  needOf(accountId: number, { rules }: Market, side: number, notional: number, quantity: number): number {
+    if (side !== Side.Buy) return quantity * rules.lotSize;
+    if (notional > AMOUNT_MAX) return notional;
+    return notional + worstFee(notional, this.terms.highestFeePpm(accountId, rules));
   }
 
   /** Returns the amount that an open order must hold for some of its lots; one at market counts at its trigger price. */
-  needFor(slot: number, market: Market, lots: number): number {
-    const { pool } = this;
-    const notional = market.notionalOf(pool.price(slot) || pool.terms.triggerPrice(slot), lots);
-    return this.needOf(pool.account(slot), market, pool.side(slot), notional, lots);
+  needFor(
+    order: Order,
+    market: Market,
+    lots: number,
+    price: number = order.price || order.triggerPriceTicks,
+  ): number {
+    return this.needOf(order.accountId, market, order.side, market.notionalOf(price, lots), lots);
   }
 
-  /** @returns 0, or the rejection code of the accounts */
-  hold(slot: number, market: Market, amount: number): number {
-    const code = this.accounts.hold(this.pool.account(slot), this.assetOf(slot, market), amount);
-    if (code === 0) this.pool.setHeld(slot, this.pool.held(slot) + amount);
-    return code;
+  /** Returns the free balance from which an order would pay. */
+  freeFor({ accountId, side }: Pick<Order, "accountId" | "side">, market: Market): number {
+    return this.accounts.freeOf(accountId, market.assetPaidBy(side));
   }
 
-  /** Releases the part of an open order's hold that the rest does not need. */
-  trim(slot: number, market: Market): void {
-    const pool = this.pool;
-    const quantity = pool.openLots(slot);
-    const notional = market.notionalOf(pool.price(slot), quantity);
-    const need = this.needOf(pool.account(slot), market, pool.side(slot), notional, quantity);
-    this.keep(slot, market, need);
+  /** Raises the hold of an order, or of a request that is about to become one, to an amount. */
+  cover(order: Holder, market: Market, need: number): Rejection | undefined {
+    if (need > AMOUNT_MAX) return new Rejection(RejectionCode.AmountOutOfRange);
+    if (need <= order.held) return undefined;
+    const code = this.accounts.hold(order.accountId, market.assetPaidBy(order.side), need - order.held);
+    if (code !== 0) return new Rejection(code, this.freeFor(order, market));
+    order.held = need;
+    return undefined;
   }
 
-  /** Releases the whole hold of an order. */
-  release(slot: number, market: Market): void {
-    this.keep(slot, market, 0);
-  }
-
-  /**
-   * Pays a match: lots to the buyer, their price to the seller, both fees to the fee account. The amounts
-   * stay in `lastFill`.
-   */
-  fill(market: Market, maker: number, taker: number, price: number, quantity: number): void {
-    const { accounts, pool, lastFill, terms } = this;
-    const { rules } = market;
-    const makerBuys = pool.side(maker) === buy;
-    const buyer = makerBuys ? maker : taker;
-    const seller = makerBuys ? taker : maker;
-    const buyerAccount = pool.account(buyer);
-    const sellerAccount = pool.account(seller);
-    const notional = market.notionalOf(price, quantity);
-    const makerFeePpm = terms.hasFees ? terms.makerFeePpm(pool.account(maker), rules) : rules.makerFeePpm;
-    const takerFeePpm = terms.hasFees ? terms.takerFeePpm(pool.account(taker), rules) : rules.takerFeePpm;
-    const makerFee = chargeFee(pool, maker, notional, makerFeePpm);
-    const takerFee = chargeFee(pool, taker, notional, takerFeePpm);
-    const buyerFee = makerBuys ? makerFee : takerFee;
-    const fees = makerFee + takerFee;
-    const lots = quantity * rules.lotSize;
-    const proceeds = notional - (fees - buyerFee);
-
-    let code = accounts.settle(sellerAccount, buyerAccount, rules.baseAssetId, lots);
-    invariant(code === 0);
-    code = accounts.settle(buyerAccount, sellerAccount, rules.quoteAssetId, proceeds);
-    invariant(code === 0);
-    if (fees > 0) {
-      code = accounts.settle(buyerAccount, rules.feeAccountId, rules.quoteAssetId, fees);
-      invariant(code === 0);
-    }
-    pool.setHeld(buyer, pool.held(buyer) - (notional + buyerFee));
-    pool.setHeld(seller, pool.held(seller) - lots);
-    lastFill[0] = notional;
-    lastFill[1] = makerFee;
-    lastFill[2] = takerFee;
+  /** Raises it as far as the account's free balance goes. */
+  coverPartly(order: Order, market: Market, need: number): void {
+    const rejection = this.cover(order, market, Math.min(need, order.held + this.freeFor(order, market)));
+    invariant(rejection === undefined);
   }
 
   /** Releases the hold of an order beyond an amount. */
-  keep(slot: number, market: Market, need: number): void {
-    const { pool } = this;
-    const excess = pool.held(slot) - need;
+  keep(order: Holder, market: Market, need: number): void {
+    const excess = order.held - need;
     if (excess <= 0) return; // A fee that was rounded up has used a unit of the rest's hold.
-    const code = this.accounts.release(pool.account(slot), this.assetOf(slot, market), excess);
+    const code = this.accounts.release(order.accountId, market.assetPaidBy(order.side), excess);
     invariant(code === 0);
-    pool.setHeld(slot, need);
+    order.held = need;
   }
 
-  /** Returns the asset that an order pays with. */
-  assetOf(slot: number, market: Market): number {
-    return this.pool.side(slot) === buy ? market.rules.quoteAssetId : market.rules.baseAssetId;
+  /** Releases the part of an open order's hold that the rest does not need. */
+  trim(order: Order, market: Market): void {
+    this.keep(order, market, this.needFor(order, market, order.openLots, order.price));
+  }
+
+  /** Releases the whole hold of an order. */
+  release(order: Holder, market: Market): void {
+    this.keep(order, market, 0);
+  }
+
+  private pay(from: Order, toAccountId: number, assetId: number, amount: number): void {
+    const code = this.accounts.settle(from.accountId, toAccountId, assetId, amount);
+    invariant(code === 0);
+    from.held -= amount;
   }
 }
+
+type Holder = Pick<Order, "accountId" | "side" | "held">;

@@ -1,21 +1,19 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { Extensions } from "../../contract/services/extensions/extensions.ts";
-import { ExtensionFees } from "../extensions/extension-fees.ts";
 import { OrderHooks } from "../extensions/order-hooks.ts";
 import { AccountTerms } from "../orders/account-terms.ts";
 import { BalanceEvents } from "./balance-events.ts";
 import { CallAuctions } from "./call-auctions.ts";
 import type { Connection } from "../commands/connections.ts";
 import type { ExchangeLimits } from "../exchange-limits.ts";
-import { type CancelReason, OrderStatus } from "../exchange-messages.ts";
+import { type CancelReason, RejectionCode } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import { MarketData } from "../output/market-data.ts";
 import { MarketPhases } from "./market-phases.ts";
 import { Markets } from "../markets/markets.ts";
 import { Matching } from "./matching.ts";
 import { OrderEvents } from "../output/order-events.ts";
-import { statusOf } from "../orders/order-flags.ts";
 import { OrderExecution } from "./order-execution.ts";
 import { RecentTrades } from "../output/recent-trades.ts";
 import { OrderRules } from "./order-rules.ts";
@@ -23,6 +21,11 @@ import { Orders } from "../orders/orders.ts";
 import { Settlement } from "./settlement.ts";
 import { TriggeredOrders } from "./triggered-orders.ts";
 import { AlgoOrders } from "../algo-orders/algo-orders.ts";
+import { invariant } from "../../contract/values/invariant.ts";
+import type { Order } from "../orders/order.ts";
+import { Rejection } from "../rejection.ts";
+import { OrderLifecycle } from "./order-lifecycle.ts";
+import { SelfTrades } from "./self-trades.ts";
 
 /** Parts of the exchange that all code for orders shares. */
 export class Trading {
@@ -40,12 +43,14 @@ export class Trading {
   readonly settlement: Settlement;
   readonly events: OrderEvents;
   readonly data: MarketData = new MarketData();
-  readonly matching: Matching;
-  readonly execution: OrderExecution;
+  readonly execution: OrderExecution = new OrderExecution(this);
+  readonly matching: Matching = new Matching(this);
+  readonly selfTrades: SelfTrades = new SelfTrades(this);
+  readonly lifecycle: OrderLifecycle = new OrderLifecycle(this);
   readonly phases: MarketPhases = new MarketPhases(this);
   readonly auctions: CallAuctions = new CallAuctions(this);
   readonly balances: BalanceEvents = new BalanceEvents(this);
-  private readonly triggered: TriggeredOrders;
+  private readonly triggered = new TriggeredOrders(this);
 
   constructor(accounts: Accounts, limits: ExchangeLimits, extensions: Extensions = new Extensions()) {
     this.limits = limits;
@@ -54,55 +59,37 @@ export class Trading {
     this.terms = new AccountTerms(memory);
     this.orders = new Orders(limits, memory);
     const { pool } = this.orders;
-    this.hooks = new OrderHooks(extensions, pool, limits.customOrdersMax);
+    this.hooks = new OrderHooks(extensions, limits.customOrdersMax);
     this.algoOrders = new AlgoOrders(pool, limits.workedOrdersMax);
     this.markets = new Markets(limits, pool, memory);
     accounts.keepAssets?.((assetId) => this.markets.usesAsset(assetId));
-    this.trades = new RecentTrades(pool, limits.tradesMax, memory);
+    this.trades = new RecentTrades(limits.tradesMax, memory);
     this.rules = new OrderRules(this.orders, limits, accounts, this.terms, this.markets);
-    this.settlement = new Settlement(accounts, pool, this.terms);
-    this.events = new OrderEvents(pool, this.hooks.customFields);
-    this.matching = new Matching(
-      this.orders,
-      this.settlement,
-      this.events,
-      this.data,
-      this.terms,
-      this.trades,
-      limits.matchesMax,
-      this.hooks,
-      new ExtensionFees(accounts, pool, this.hooks),
-    );
-    this.execution = new OrderExecution(
-      pool,
-      this.matching,
-      this.settlement,
-      this.events,
-      (market, context) => this.phases.interrupt(market, context),
-    );
-    this.triggered = new TriggeredOrders(this);
+    this.settlement = new Settlement(accounts, this.terms);
+    this.events = new OrderEvents(this.hooks.customFields);
+  }
+
+  findMarket(marketId: number): Market | Rejection {
+    return this.markets.find(marketId) ?? new Rejection(RejectionCode.UnknownMarket, marketId);
+  }
+
+  marketOf(order: Order): Market {
+    const market = this.markets.find(order.marketId);
+    invariant(market !== undefined); // A market is delisted only after its last order.
+    return market;
   }
 
   /** Lists the markets in which an account has open orders, by id. */
   marketsOf(accountId: number): Market[] {
-    const { pool } = this.orders;
-    const ids = new Set<number>();
-    for (let slot = this.orders.firstOpenOf(accountId); slot !== 0; slot = pool.accountNext(slot)) {
-      ids.add(pool.market(slot));
-    }
-    return [...ids].sort((one, other) => one - other).map((id) => this.markets.find(id)!);
+    const markets = new Set(this.orders.openOf(accountId).map((order) => this.marketOf(order)));
+    return [...markets].sort((one, other) => one.id - other.id);
   }
 
-  /**
-   * Cancels an open order, and publishes the change of its price level. An order that waits is in no book.
-   */
-  cancel(slot: number, market: Market, reason: CancelReason, context: Context): void {
-    const { pool } = this.orders;
-    const price = pool.price(slot);
-    const side = pool.side(slot);
-    const isInBook = statusOf(pool.flags(slot)) !== OrderStatus.Waiting;
-    this.matching.cancel(slot, market, reason, context);
-    if (isInBook) this.data.levelChanged(market, side, price, context);
+  /** Cancels an open order, and publishes the change of its price level. */
+  cancel(order: Order, market: Market, reason: CancelReason, context: Context): void {
+    const { isWaiting, price, side } = order;
+    this.lifecycle.cancel(order, market, reason, context);
+    if (!isWaiting) this.data.levelChanged(market, side, price, context);
   }
 
   /**

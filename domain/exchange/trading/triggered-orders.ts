@@ -1,40 +1,31 @@
 import type { Context } from "../../contract/context.ts";
+import { InnerContext } from "../commands/inner-context.ts";
 import {
   CancelReason,
   encoders,
   MarketPhase,
   OrderStatus,
   OrderType,
+  RejectionCode,
+  Side,
   TimeInForce,
 } from "../exchange-messages.ts";
-import { InnerContext } from "../commands/inner-context.ts";
-import { limitPriceOf } from "../extensions/hook-subjects.ts";
-import { withoutFee } from "./conditional-rules.ts";
-import { BracketLegs } from "./bracket-legs.ts";
 import { PHASED_TRIGGERS, STANDING_PRICE } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
-import { BUY } from "../markets/order-book.ts";
-import {
-  isPostOnly,
-  selfTradePreventionOf,
-  timeInForceOf,
-  typeOf,
-  withStatus,
-} from "../orders/order-flags.ts";
-import { isResting } from "./order-rules.ts";
+import { observeTrades } from "../markets/trigger-prices.ts";
+import { withoutFee } from "../orders/fees.ts";
+import { isResting, type Order } from "../orders/order.ts";
+import { Rejection } from "../rejection.ts";
+import { BracketLegs } from "./bracket-legs.ts";
+import { checkLimitOrder, checkPrice, costAt, type OrderCost } from "./order-rules.ts";
 import type { Trading } from "./trading.ts";
 
-/**
- * Admits triggered orders one after the other, when the command that triggered them has finished its own
- * order.
- */
+/** Admits triggered orders one after the other, when the command that triggered them has finished its own order. */
 export class TriggeredOrders {
-  private readonly trading: Trading;
   private readonly legs: BracketLegs;
   private readonly triggersGoOn = new encoders.TriggersGoOn();
 
-  constructor(trading: Trading) {
-    this.trading = trading;
+  constructor(private readonly trading: Trading) {
     this.legs = new BracketLegs(trading);
   }
 
@@ -47,177 +38,131 @@ export class TriggeredOrders {
     const { limits, matching } = this.trading;
     this.settleLinks(market, context);
     for (let count = 0; ; count++) {
-      lookAtBook(market);
+      // The best prices trigger nothing unless the market trades continuously.
+      if (market.phase === MarketPhase.Open) market.triggers!.onBook(market);
       const next = nextOf(market, context);
       if (next === undefined) return;
       if (count === limits.triggeredMax || 2 * matching.matchesCount > limits.matchesMax) {
         this.triggersGoOn.schedule(context, context.now, market.id);
         return;
       }
-      this.letIn(next, market, context);
+      this.enter(next, market, context);
       this.settleLinks(market, context);
     }
   }
 
-  /**
-   * Cancels orders whose alternative has traded, lets orders that waited for another one wait for their own
-   * trigger, and adjusts bracket legs to the bought quantity.
-   */
+  /** Carries out what `LinkedOrders` has queued. An order may have been closed for another reason meanwhile. */
   private settleLinks(market: Market, context: Context): void {
-    const { pool } = this.trading.orders;
     const triggers = market.triggers!;
-    const { changed, ended, released, unprotected } = triggers;
-    while (triggers.hasLinks) {
-      for (const [slot, lots] of changed) {
-        changed.delete(slot);
-        this.legs.follow(slot, lots, market, context);
+    const { toCancel, toProtect, toRelease, toResize } = triggers.links;
+    while (triggers.links.hasWork) {
+      for (const [leg, change] of toResize) {
+        toResize.delete(leg);
+        if (!leg.isClosed) this.legs.resize(leg, change, market, context);
       }
-      for (const bracket of unprotected) {
-        unprotected.delete(bracket);
+      for (const bracket of toProtect) {
+        toProtect.delete(bracket);
         this.legs.protectAgain(bracket, market, context);
       }
-      for (let slot = ended.shift(); slot !== undefined; slot = ended.shift()) {
-        if (pool.market(slot) === 0) continue; // The order was closed for another reason.
-        this.trading.cancel(slot, market, CancelReason.Linked, context);
+      for (let order = toCancel.shift(); order !== undefined; order = toCancel.shift()) {
+        if (!order.isClosed) this.trading.cancel(order, market, CancelReason.Linked, context);
       }
-      for (const slot of released.splice(0)) {
-        if (pool.market(slot) === 0) continue;
-        triggers.release(slot, market);
-        if (context.version >= STANDING_PRICE) pool.terms.set(slot, "waitsFrom", market.tradeId);
+      for (const order of toRelease.splice(0)) {
+        if (order.isClosed) continue;
+        triggers.release(order, market);
+        if (context.version >= STANDING_PRICE) order.waitsFrom = market.tradeId;
       }
     }
   }
 
-  private letIn(slot: number, market: Market, context: Context): void {
-    const { events, execution, matching, orders, rules } = this.trading;
-    const { pool } = orders;
-    matching.withdraw(slot, market, context);
-    if (pool.terms.trigger(slot) > 0) {
-      if (pool.terms.isBracketLeg(slot)) market.triggers!.endEntry(slot); // Otherwise the order would meet the entry in the book.
-      market.triggers!.part(slot);
-      this.settleLinks(market, context); // The alternative releases its hold.
+  private enter(order: Order, market: Market, context: Context): void {
+    const { events, execution, lifecycle } = this.trading;
+    const { links } = market.triggers!;
+    lifecycle.withdraw(order, market, context);
+    if (order.trigger !== undefined) {
+      if (order.isBracketLeg) links.cancelEntry(order); // Otherwise the order would meet the entry in the book.
+      links.cancelPartner(order);
+      this.settleLinks(market, context); // The partner releases its hold.
     }
-    let status: OrderStatus = pool.executed(slot) > 0 ? OrderStatus.PartlyFilled : OrderStatus.Open;
-    pool.setFlags(slot, withStatus(pool.flags(slot), status));
-    events.triggered(slot, context);
-    status = OrderStatus.Cancelled;
-    const isOwned = !pool.terms.isBracketLeg(slot) || this.sellsWhatIsOwned(slot, market);
-    if (
-      isOwned &&
-      this.isAllowed(slot, market, context) &&
-      this.holdsEnough(slot, market) &&
-      this.passesHooks(slot, market, context)
-    ) {
-      status = execution.run(slot, market, rules.limit, context);
-    } else {
-      events.cancelled(slot, CancelReason.Refused, context);
-      pool.setRemaining(slot, 0);
+    order.status = order.executed > 0 ? OrderStatus.PartlyFilled : OrderStatus.Open;
+    events.triggered(order, context);
+
+    const cost = this.admit(order, market, context);
+    if (cost instanceof Rejection) {
+      // No client awaits an answer: the command is another trader's, and goes on.
+      lifecycle.markCancelled(order, CancelReason.Refused, context);
+      return lifecycle.close(order, market, OrderStatus.Cancelled, context);
     }
-    if (status === OrderStatus.Waiting) {
-      market.triggers!.goByTrades(slot, market.lastPrice);
-      this.legs.waitAgain(slot, market, context);
-    }
-    if (status === OrderStatus.Filled || status === OrderStatus.Cancelled) {
-      matching.close(slot, market, status, context);
-    }
+    const { status } = execution.execute(order, market, cost.limit, context);
+    if (status !== OrderStatus.Waiting) return lifecycle.closeIfDone(order, market, status, context);
+    observeTrades(order, market.lastPrice);
+    this.legs.waitAgain(order, market, context);
   }
 
-  /**
-   * Reduces a bracket leg to the lots that the account still owns, because another order may have sold some.
-   * @returns false if there are none
-   */
-  private sellsWhatIsOwned(slot: number, { rules }: Market): boolean {
-    const { accounts, orders } = this.trading;
-    const { pool } = orders;
-    if (pool.side(slot) === BUY) return true;
-    const owned = pool.held(slot) + accounts.freeOf(pool.account(slot), rules.baseAssetId);
-    const lots = Math.min(pool.remaining(slot), Math.floor(owned / rules.lotSize));
-    const bracket = pool.brackets.of(pool.idOf(slot));
-    if (bracket !== undefined && pool.terms.partner(slot) === 0) bracket.sold += pool.remaining(slot) - lots;
-    if (lots === 0) return false;
-    pool.setQuantity(slot, pool.executed(slot) + lots);
-    pool.setRemaining(slot, lots);
-    return true;
+  /** Applies the rules for a new order, fits the order to its account's balance, and holds its amount. */
+  private admit(order: Order, market: Market, context: Context): OrderCost | Rejection {
+    const { rules, settlement } = this.trading;
+    const cost =
+      this.legs.fitToBalance(order, market) ??
+      rules.checkSuspension(order.accountId) ??
+      rules.checkPosition(order, order.remaining, market) ??
+      (order.type === OrderType.Limit
+        ? this.costAtLimit(order, market, context)
+        : this.fitToMarket(order, market, context));
+    if (cost instanceof Rejection) return cost;
+    const need = settlement.needOf(order.accountId, market, order.side, cost.notional, cost.lots);
+    return settlement.cover(order, market, need) ?? this.askExtensions(order, cost, market, context) ?? cost;
   }
 
-  /** Checks the rules that apply to a new order. */
-  private isAllowed(slot: number, market: Market, { version }: Context): boolean {
-    const { accounts, orders, rules } = this.trading;
-    const { pool } = orders;
-    const flags = pool.flags(slot);
-    const accountId = pool.account(slot);
-    const side = pool.side(slot);
-    const quantity = pool.remaining(slot);
-    const refusals = { version, reject: () => undefined, isBracketLeg: pool.terms.isBracketLeg(slot) };
-    if (accounts.isSuspended(accountId)) return false;
-    if (!rules.allowPosition(accountId, side, quantity, market, refusals)) return false;
-    if (typeOf(flags) === OrderType.Limit) {
-      const price = pool.price(slot);
-      return (
-        rules.allowLimitOrder(price, quantity, market, refusals) &&
-        (!isResting(timeInForceOf(flags) as TimeInForce) ||
-          rules.allowRest(accountId, side, price, isPostOnly(flags), market, refusals))
-      );
-    }
+  private costAtLimit(order: Order, market: Market, context: Context): OrderCost | Rejection {
+    const { price, remaining, timeInForce } = order;
+    return (
+      (order.isBracketLeg ? checkPrice(price, market) : checkLimitOrder(price, remaining, market)) ??
+      (isResting(timeInForce) ? this.trading.rules.checkResting(order, price, market, context) : undefined) ??
+      costAt(price, remaining, market)
+    );
+  }
+
+  /** Gives a market order its price in an auction. Otherwise a buy takes as much as its account's money pays for. */
+  private fitToMarket(order: Order, market: Market, context: Context): OrderCost | Rejection {
+    const { rules, settlement, terms } = this.trading;
     if (market.book.isCalled) {
-      if (!rules.allowInAuction(accountId, side, quantity, market, refusals)) return false;
-      pool.setPrice(slot, rules.limit);
-      return true;
+      const cost = rules.costInAuction(order, order.remaining, market, context);
+      if (!(cost instanceof Rejection)) order.price = cost.limit;
+      return cost;
     }
-    const money = pool.held(slot) + accounts.freeOf(accountId, market.rules.quoteAssetId);
-    const spend =
-      side === BUY ? withoutFee(money, this.trading.terms.highestFeePpm(accountId, market.rules)) : Infinity;
-    const skipped = rules.skippedBy(accountId, selfTradePreventionOf(flags));
-    if (!rules.allowMarketOrder(side, quantity, skipped, spend, market, refusals)) return false;
-    if (rules.lots < quantity && rules.isSpent) {
-      // The order buys as much as its account's money pays for.
-      if (rules.lots === 0 || timeInForceOf(flags) === TimeInForce.FillOrKill) return false;
-      pool.setQuantity(slot, rules.lots);
-      pool.setRemaining(slot, rules.lots);
+    const money = order.held + settlement.freeFor(order, market);
+    const ratePpm = terms.highestFeePpm(order.accountId, market.rules);
+    const spend = order.side === Side.Buy ? withoutFee(money, ratePpm) : Infinity;
+    const sweep = rules.costAtMarket(order, order.remaining, spend, market);
+    if (sweep instanceof Rejection || !sweep.isSpent) return sweep;
+    if (sweep.lots === 0 || order.timeInForce === TimeInForce.FillOrKill) {
+      return new Rejection(RejectionCode.InsufficientFunds, money);
     }
-    return true;
+    order.quantity = sweep.lots;
+    order.remaining = sweep.lots;
+    return sweep;
   }
 
-  /** Asks the extensions. The command that has triggered the order is another trader's, and goes on. */
-  private passesHooks(slot: number, market: Market, context: Context): boolean {
-    const { hooks, orders, rules } = this.trading;
-    if (!hooks.beforeOrder.isUsed) return true;
-    const { pool } = orders;
-    const terms = {
-      priceTicks: limitPriceOf(pool, slot),
-      quantityLots: pool.openLots(slot),
-      notional: rules.notional,
-    };
-    const accountId = pool.account(slot);
-    const inner = new InnerContext().begin(context, this.trading.accounts.ownerOf(accountId));
-    if (hooks.allowOpen("trigger", slot, terms, market, inner)) return true;
-    this.trading.events.extended.rejected(slot, inner.rejection, hooks.beforeOrder.refusal!, context);
-    return false;
-  }
-
-  /** Holds the additional amount that the order needs. @returns false if the account has too little */
-  private holdsEnough(slot: number, market: Market): boolean {
-    const { orders, rules, settlement } = this.trading;
-    const { pool } = orders;
-    const more =
-      settlement.needOf(pool.account(slot), market, pool.side(slot), rules.notional, rules.lots) -
-      pool.held(slot);
-    return more <= 0 || settlement.hold(slot, market, more) === 0;
+  private askExtensions(
+    order: Order,
+    { notional }: OrderCost,
+    market: Market,
+    context: Context,
+  ): Rejection | undefined {
+    const { accounts, events, hooks } = this.trading;
+    if (!hooks.beforeOrder.isUsed) return undefined;
+    const terms = { priceTicks: order.limitPrice, quantityLots: order.openLots, notional };
+    const asOwner = new InnerContext().begin(context, accounts.ownerOf(order.accountId));
+    const rejection = hooks.checkOpen("trigger", order, terms, market, asOwner);
+    if (rejection !== undefined) events.rejected(order, rejection, context);
+    return rejection;
   }
 }
 
-/** Lets the best prices trigger orders. Prices of a market that does not trade continuously trigger nothing. */
-function lookAtBook(market: Market): void {
-  if (market.phase !== MarketPhase.Open || !market.triggers!.watchesBook) return;
-  market.triggers!.onBook(market);
-}
-
-/**
- * Returns the slot of the order that enters the market next: in the closing auction the orders for it, and
- * triggered orders in a phase that accepts them.
- */
-function nextOf({ phase, triggers }: Market, { version }: Context): number | undefined {
-  const { closing, due } = triggers!;
-  if (phase === MarketPhase.ClosingAuction && closing.length > 0) return closing[0];
-  return phase === MarketPhase.Open || version >= PHASED_TRIGGERS ? due.firstIn(phase) : undefined;
+/** Returns the order that enters next: in the closing auction the orders for it, and triggered orders in a phase that accepts them. */
+function nextOf({ phase, triggers }: Market, { version }: Context): Order | undefined {
+  const { forClosing } = triggers!;
+  if (phase === MarketPhase.ClosingAuction && forClosing.size > 0) return forClosing.first;
+  return phase === MarketPhase.Open || version >= PHASED_TRIGGERS ? triggers!.nextDue(phase) : undefined;
 }

@@ -2,7 +2,8 @@
 import { closePage, nextPrice, openBlock } from "./exchange";
 import { orderAt, places, slotOf } from "./memory";
 import { isBuy, marketOf } from "./orders";
-import { Level, Market, Order } from "./records";
+import { Order } from "./order-records";
+import { Level, Market } from "./records";
 
 export const NO_BID = 0;
 export const NO_OFFER = 0x7fff_ffff;

@@ -15,8 +15,9 @@ import { AMOUNT_MAX, needOf } from "./fees";
 import { BEFORE_ORDER, isHooked } from "./hooks";
 import { close, detailsAdded, forgetOpen, rest } from "./matching";
 import { detailsOf, marketAt, orderAt, ownerOf, pool, slotOf, tradeCounters, turn } from "./memory";
-import { beforeChange, idOf, isBuy, isDetailed, isRestingKind, marketOf, slotIn } from "./orders";
-import { Command, Market, Order } from "./records";
+import { beforeChange, idOf, isBuy, isRestingKind, marketOf, slotIn } from "./orders";
+import { Order } from "./order-records";
+import { Command, Market } from "./records";
 import { allowsLimitOrder, isBandResting, isPlainMarket, isPlainOrder, mayTrade, meetsOthers } from "./rules";
 import { hold, keep, release } from "./settlement";
 
@@ -28,7 +29,7 @@ export function cancel(message: CancelOrder, command: Command): bool {
   const marketId = marketOf(order);
   const market = marketAt(marketId);
   const price = order.price;
-  const side = order.flags & 1;
+  const side = order.side;
   const isOwner = ownerOf(order.account) == command.principal;
   fetchLevel(market, price);
   replyCancelled(order);
@@ -51,8 +52,8 @@ export function amend(message: AmendOrder, command: Command): bool {
   const market = marketAt(marketId);
   const price = message.hasPriceTicks ? message.priceTicks : order.price;
   const quantity = message.quantityLots;
-  const remaining = quantity - (isDetailed(order) ? detailsOf(order).executed : 0);
-  if (!isBandResting(market) || !isRestingKind(order.flags)) return false;
+  const remaining = quantity - (order.isDetailed ? detailsOf(order).executed : 0);
+  if (!isBandResting(market) || !isRestingKind(order)) return false;
   if (!allowsLimitOrder(market, price, quantity) || remaining <= 0) return false;
   if (price == order.price && quantity <= order.quantity) reduce(order, market, quantity);
   else if (!replace(order, market, price, quantity, remaining)) return false;
@@ -72,7 +73,7 @@ function reduce(order: Order, market: Market, quantity: i32): void {
   }
   publishAmended(order, true);
   replyAmended(order, true);
-  if (less > 0) publishLevel(market, marketOf(order), order.flags & 1, order.price);
+  if (less > 0) publishLevel(market, marketOf(order), order.side, order.price);
 }
 
 /** Gives an order another price or a larger quantity, behind all other orders of that price. */
@@ -89,7 +90,7 @@ function replace(order: Order, market: Market, price: i32, quantity: i32, remain
   order.held += more;
   removeFromBook(order, market);
   forgetOpen(order);
-  publishLevel(market, marketOf(order), order.flags & 1, order.price);
+  publishLevel(market, marketOf(order), order.side, order.price);
   detailsAdded(order);
   order.price = price;
   order.quantity = quantity;

@@ -1,7 +1,8 @@
 // Index of open orders by client order id, as `ClientOrderIds` explains it.
 import { mayRemember } from "./closed-orders";
 import { accountAt, idCounters, orderAt, places, slotOf } from "./memory";
-import { IdCell, Order } from "./records";
+import { Order } from "./order-records";
+import { IdCell } from "./records";
 
 function cellAt(number: i32): IdCell {
   return changetype<IdCell>(places.clientOrderIds + (number << 3));

@@ -10,8 +10,9 @@ import {
   turn,
   UNCOPIED_CLOSED_ORDERS,
 } from "./memory";
-import { copyDetails, hasHighMarket, hasTerms, isDetailed } from "./orders";
-import { ClosedOrder, ClosedRing, Details, Order } from "./records";
+import { copyDetails, hasHighMarket } from "./orders";
+import { ClosedOrder, Details, Order } from "./order-records";
+import { ClosedRing } from "./records";
 
 function recordAt(number: i32): ClosedOrder {
   return changetype<ClosedOrder>(places.closedOrders + (number << 6));
@@ -56,7 +57,7 @@ function nextNumberOf(ring: ClosedRing): i32 {
 
 /** Remembers an order that closes. @returns false, with nothing done, if its account needs a larger ring */
 export function remember(order: Order): bool {
-  if (hasTerms(order) || <u32>order.account >= <u32>closedCounters().accountsEnd) return false;
+  if (order.hasTerms || <u32>order.account >= <u32>closedCounters().accountsEnd) return false;
   const ring = ringOf(order.account);
   const last = ring.size - 1;
   if (!mayRememberMore(ring)) ring.oldest = (ring.oldest + 1) & last;
@@ -70,8 +71,8 @@ export function remember(order: Order): bool {
   store<u16>(places.closedHashes + (number << 1), hashOf(<i64>order.clientOrderId));
   copyOrder(order, recordAt(number));
   const details = changetype<Details>(places.closedDetails + (number << 6));
-  if (isDetailed(order)) copyDetails(detailsOf(order), details);
-  if (hasHighMarket(order)) details.market = detailsOf(order).market;
+  if (order.isDetailed) copyDetails(detailsOf(order), details);
+  if (hasHighMarket(order)) details.highMarket = detailsOf(order).highMarket;
   return true;
 }
 
@@ -85,14 +86,14 @@ function mayRememberMore(ring: ClosedRing): bool {
 }
 
 function copyOrder(order: Order, copy: ClosedOrder): void {
-  copy.placedAt = placedAt(order);
+  copy.openedAt = placedAt(order);
   copy.price = order.price;
   copy.account = order.account;
-  copy.flags = order.flags;
+  copy.bits = order.bits;
   copy.generation = order.generation;
   copy.quantity = order.quantity;
-  copy.slot = slotOf(order);
-  copy.reason = order.accountPrevious;
+  copy.openSlot = slotOf(order);
+  copy.closeReason = order.accountPrevious;
   copy.clientOrderId = order.clientOrderId;
   copy.closedAt = turn().now;
   copy.sequence = nextSequence();

@@ -3,8 +3,9 @@ import { hasPageAt, levelAt, NO_BID, NO_OFFER, quantityAt } from "./book";
 import { checksumOf } from "./exchange";
 import { notionalOf } from "./fees";
 import { detailsOf, incoming, tradeAt, tradeCounters, turn } from "./memory";
-import { addDetails, copyDetails, idOf, isDetailed, marketOf, setFirstStatus, statusOf } from "./orders";
-import { Market, Order } from "./records";
+import { addDetails, copyDetails, idOf, marketOf } from "./orders";
+import { Order } from "./order-records";
+import { Market } from "./records";
 import {
   AmendConfirmed,
   BookChecked,
@@ -37,11 +38,11 @@ export function publishAccepted(order: Order): void {
   identify(event, order);
   if (order.price != 0) event.priceTicks = order.price;
   event.quantityLots = order.quantity;
-  event.side = order.flags & 1;
-  event.type = (order.flags >> 1) & 7;
-  event.timeInForce = (order.flags >> 4) & 7;
-  event.selfTradePrevention = (order.flags >> 7) & 7;
-  event.postOnly = (order.flags >> 10) & 1;
+  event.side = order.side;
+  event.type = order.type;
+  event.timeInForce = order.timeInForce;
+  event.selfTradePrevention = order.selfTradePrevention;
+  event.postOnly = <i32>order.postOnly;
 }
 
 export function publishAmended(order: Order, keptPriority: bool): void {
@@ -70,7 +71,7 @@ export function publishFilled(
   event.priceTicks = price;
   event.quantityLots = quantity;
   event.remainingLots = order.remaining;
-  event.side = order.flags & 1;
+  event.side = order.side;
   event.liquidity = liquidity;
   event.timeUs = <i64>turn().now;
 }
@@ -151,8 +152,8 @@ export function publishTop(market: Market, marketId: i32): void {
 /** Replies that an order was placed, with its trades, and remembers the reply for a repeated command. */
 export function replyPlaced(order: Order, market: Market, status: i32): void {
   const details = incoming();
-  setFirstStatus(order, status);
-  if (isDetailed(order) || order.remaining != order.quantity) {
+  order.firstStatus = status;
+  if (order.isDetailed || order.remaining != order.quantity) {
     addDetails(order, details);
     details.firstExecuted = details.executed;
     details.firstRemaining = order.remaining;
@@ -168,7 +169,7 @@ export function replyPlaced(order: Order, market: Market, status: i32): void {
   message.remainingLots = order.remaining;
   message.status = status;
   if (status == OrderStatus.Cancelled) message.reason = order.accountPrevious - 1;
-  if (!isDetailed(order)) return;
+  if (!order.isDetailed) return;
   message.quoteAmount = <i64>details.notional;
   message.executedLots = details.executed;
   message.feeAmount = <i64>details.fee;
@@ -191,7 +192,7 @@ export function replyCancelled(order: Order): void {
   const message = CancelConfirmed.reply();
   message.orderId = idOf(order);
   message.cancelledLots = order.remaining;
-  message.executedLots = isDetailed(order) ? detailsOf(order).executed : 0;
+  message.executedLots = order.isDetailed ? detailsOf(order).executed : 0;
 }
 
 /** Replies that an order was amended without a trade. */
@@ -200,8 +201,8 @@ export function replyAmended(order: Order, keptPriority: bool): void {
   message.orderId = idOf(order);
   message.priceTicks = order.price;
   message.quantityLots = order.quantity;
-  message.executedLots = isDetailed(order) ? detailsOf(order).executed : 0;
+  message.executedLots = order.isDetailed ? detailsOf(order).executed : 0;
   message.remainingLots = order.remaining;
-  message.status = statusOf(order);
+  message.status = order.status;
   message.keptPriority = keptPriority ? 1 : 0;
 }

@@ -1,6 +1,7 @@
 // Fees and holds, as `orders/fees.ts` and `Settlement` explain them. All steps are exact for amounts below 2^53.
 import { placedAt, pool } from "./memory";
-import { Details, Market, Order } from "./records";
+import { Details, Order } from "./order-records";
+import { Market } from "./records";
 import { makerFeePpm, takerFeePpm } from "./terms";
 
 const MILLION: f64 = 1_000_000;

@@ -41,17 +41,14 @@ import {
   beforeChange,
   copyDetails,
   giveSlot,
-  holdsPage,
   idOf,
   isBuy,
-  isDetailed,
   isRestingKind,
   openOrder,
-  setStatus,
-  statusOf,
   unlinkOrder,
 } from "./orders";
-import { Details, Market, Order } from "./records";
+import { Details, Order } from "./order-records";
+import { Market } from "./records";
 import { isPlainOrder } from "./rules";
 import { keep, settle } from "./settlement";
 import { areTogether, makerFeePpm, takerFeePpm } from "./terms";
@@ -62,9 +59,9 @@ export function trade(order: Order, market: Market, marketId: i32, limit: i32): 
   const isWhole = match(order, market, marketId, limit);
   let status: i32 = OrderStatus.Filled;
   if (order.remaining > 0) {
-    if (isWhole && isRestingKind(order.flags)) {
+    if (isWhole && isRestingKind(order)) {
       rest(order, market, marketId);
-      status = statusOf(order);
+      status = order.status;
     } else {
       publishCancelled(order, isWhole ? CancelReason.ImmediateOrCancel : CancelReason.MatchLimit);
       order.remaining = 0;
@@ -73,7 +70,7 @@ export function trade(order: Order, market: Market, marketId: i32, limit: i32): 
   }
   replyPlaced(order, market, status);
   if (status >= OrderStatus.Filled) {
-    if (isHooked(AFTER_CLOSE) && isDetailed(order)) copyDetails(incoming(), detailsOf(order));
+    if (isHooked(AFTER_CLOSE) && order.isDetailed) copyDetails(incoming(), detailsOf(order));
     close(order, market, status);
   }
   if (turn().tellsBalances != 0 && tradeCounters().ofOrder > 0) publishBalances(marketId);
@@ -111,7 +108,7 @@ export function meetsPlainOnly(
 
 /** Trades an order with the other side. @returns false if it met as many orders as one command may */
 function match(taker: Order, market: Market, marketId: i32, limit: i32): bool {
-  const side = taker.flags & 1;
+  const side = taker.side;
   let touched = 0; // Price of the changed level that is not yet published.
   let matches = 0;
   let isWhole = true;
@@ -139,7 +136,7 @@ function exchange(taker: Order, maker: Order, market: Market, marketId: i32, pri
   const notional = notionalOf(market, price, quantity);
   const isFilled = quantity == maker.remaining;
   // The exchange forgets most orders after one trade. Writing their details would only be a cache miss.
-  const isForgotten = isFilled && !isDetailed(maker) && maker.clientOrderId == 0 && !isHooked(AFTER_CLOSE);
+  const isForgotten = isFilled && !maker.isDetailed && maker.clientOrderId == 0 && !isHooked(AFTER_CLOSE);
   const makerRate = makerFeePpm(maker.account, market);
   const makerFee = isForgotten
     ? feeOf(notional, makerRate, isRoundedUp(maker))
@@ -162,7 +159,7 @@ function exchange(taker: Order, maker: Order, market: Market, marketId: i32, pri
   if (market.hasBand != 0 && price != market.bandMiddle && market.bandMovesAt == Infinity) {
     market.bandMovesAt = turn().now + turn().bandRestsUs;
   }
-  publishTrade(market, marketId, price, quantity, taker.flags & 1);
+  publishTrade(market, marketId, price, quantity, taker.side);
   publishFilled(maker, market, Liquidity.Maker, price, quantity, notional, makerFee);
   publishFilled(taker, market, Liquidity.Taker, price, quantity, notional, takerFee);
   noteTrade(taker, maker, market, marketId, price, quantity, makerFee, takerFee);
@@ -182,7 +179,7 @@ function addExecuted(order: Order, details: Details, quantity: i32, notional: f6
   details.executed += quantity;
   details.notional += notional;
   order.remaining -= quantity;
-  setStatus(order, OrderStatus.PartlyFilled);
+  order.status = OrderStatus.PartlyFilled;
 }
 
 /** Notes a trade for the reply, and for operators. */
@@ -210,7 +207,7 @@ function noteTrade(
   trade.quantity = quantity;
   trade.makerAccount = maker.account;
   trade.takerAccount = taker.account;
-  trade.takerSide = taker.flags & 1;
+  trade.takerSide = taker.side;
   trade.id = market.tradeId;
   trade.makerFee = makerFee;
   trade.takerFee = takerFee;
@@ -220,7 +217,7 @@ function noteTrade(
 
 /** Puts the rest of an order into the book, and releases what it need not hold after its trades. */
 export function rest(order: Order, market: Market, marketId: i32): void {
-  if (isDetailed(order)) {
+  if (order.isDetailed) {
     keep(order, market, needOf(order.account, market, isBuy(order), order.price, order.remaining));
   }
   const isFirst = !hasPageAt(market, order.price); // Its own trades may have emptied the page.
@@ -228,21 +225,21 @@ export function rest(order: Order, market: Market, marketId: i32): void {
   addToBook(order, market);
   if (isFirst) holdPage(slotOf(order));
   openOrder(order);
-  publishLevel(market, marketId, order.flags & 1, order.price);
+  publishLevel(market, marketId, order.side, order.price);
 }
 
 /** Removes an order that is in no book from the open ones. */
 export function forgetOpen(order: Order): void {
   unlinkOrder(order);
-  if (holdsPage(order)) leavePage(slotOf(order));
-  if (isDetailed(order) && detailsOf(order).expiresAt != 0) forgetExpiry(slotOf(order));
+  if (order.holdsPage) leavePage(slotOf(order));
+  if (order.isDetailed && detailsOf(order).expiresAt != 0) forgetExpiry(slotOf(order));
 }
 
 /** Closes an order that is in no book, and releases its hold. */
 export function close(order: Order, market: Market, status: i32): void {
   order.remaining = 0;
   if (status != OrderStatus.Cancelled) order.accountPrevious = 0;
-  setStatus(order, status);
+  order.status = status;
   keep(order, market, 0);
   if (isHooked(AFTER_CLOSE)) afterClose(slotOf(order), status);
   if (order.clientOrderId != 0) {

@@ -1,13 +1,12 @@
 // Finds records in the memory that TypeScript has laid out.
+import { Details, Order } from "./order-records";
 import {
   Account,
   Balance,
   ClosedCounters,
   Command,
-  Details,
   IdCounters,
   Market,
-  Order,
   Places,
   PoolCounters,
   Trade,

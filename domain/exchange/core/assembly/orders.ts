@@ -11,16 +11,9 @@ import {
   UNCOPIED_ORDERS,
 } from "./memory";
 import { saveOrder } from "./exchange";
-import { PlaceOrder } from "./core-messages";
-import { Details, Order } from "./records";
+import { PlaceOrder, Side, TimeInForce } from "./core-messages";
+import { Details, Order } from "./order-records";
 
-// Flags of an order; see order-flags.ts.
-const STATUS_SHIFT = 11;
-const FIRST_STATUS_SHIFT = 14;
-const HOLDS_PAGE = 1 << 17;
-const HAS_TERMS = 1 << 19;
-const DETAILED = 1 << 21;
-const MARKET_SHIFT = 22;
 /** Stands in the flags for this market id and all higher ones, which are in the details. */
 const HIGH_MARKET = 1_023;
 
@@ -30,51 +23,33 @@ export function beforeChange(slot: i32): void {
 }
 
 export function isBuy(order: Order): bool {
-  return (order.flags & 1) == 0;
+  return order.side == Side.Buy;
 }
 
-/** True if the rest of an order with these flags enters the book; false if it is cancelled. */
-export function isRestingKind(flags: i32): bool {
-  return ((flags >> 4) & 7) == 0;
+/** True if the rest of an order enters the book; false if it is cancelled. */
+export function isRestingKind(order: Order): bool {
+  return order.timeInForce == TimeInForce.GoodTillCancelled;
 }
 
 /** Writes the flags and the market of a new order. */
 export function setFlags(order: Order, message: PlaceOrder): void {
-  const kind = message.side | (message.type << 1) | (message.timeInForce << 4);
   const market = min(message.marketId, HIGH_MARKET);
-  order.flags =
-    kind | (message.selfTradePrevention << 7) | (message.postOnly << 10) | (market << MARKET_SHIFT);
-  if (market == HIGH_MARKET) detailsOf(order).market = message.marketId;
-}
-
-/** True if the order is a stop, an iceberg or linked, or has other later terms. */
-export function hasTerms(order: Order): bool {
-  return (order.flags & HAS_TERMS) != 0;
+  order.bits = 0;
+  order.side = message.side;
+  order.type = message.type;
+  order.timeInForce = message.timeInForce;
+  order.selfTradePrevention = message.selfTradePrevention;
+  order.postOnly = message.postOnly != 0;
+  order.lowMarket = market;
+  if (market == HIGH_MARKET) detailsOf(order).highMarket = message.marketId;
 }
 
 export function hasHighMarket(order: Order): bool {
-  return order.flags >>> MARKET_SHIFT == HIGH_MARKET;
+  return order.lowMarket == HIGH_MARKET;
 }
 
 export function marketOf(order: Order): i32 {
-  return hasHighMarket(order) ? detailsOf(order).market : order.flags >>> MARKET_SHIFT;
-}
-
-export function statusOf(order: Order): i32 {
-  return (order.flags >> STATUS_SHIFT) & 7;
-}
-
-export function setStatus(order: Order, status: i32): void {
-  order.flags = (order.flags & ~(7 << STATUS_SHIFT)) | (status << STATUS_SHIFT);
-}
-
-export function setFirstStatus(order: Order, status: i32): void {
-  order.flags = (order.flags & ~(7 << FIRST_STATUS_SHIFT)) | (status << FIRST_STATUS_SHIFT);
-}
-
-/** True if the order's account is charged for its page of prices. */
-export function holdsPage(order: Order): bool {
-  return (order.flags & HOLDS_PAGE) != 0;
+  return hasHighMarket(order) ? detailsOf(order).highMarket : order.lowMarket;
 }
 
 /** Order id: the generation, and 24 bits for the slot. */
@@ -87,15 +62,10 @@ export function slotIn(orderId: i64): i32 {
   return <i32>orderId & 0xff_ffff;
 }
 
-/** True if the order was executed or amended since it was placed. */
-export function isDetailed(order: Order): bool {
-  return (order.flags & DETAILED) != 0;
-}
-
 /** Begins the details of an order, which until then follow from its other fields. */
 export function addDetails(order: Order, details: Details): void {
-  if (isDetailed(order)) return;
-  order.flags |= DETAILED;
+  if (order.isDetailed) return;
+  order.isDetailed = true;
   details.executed = 0;
   details.feeResidual = 0;
   details.firstPrice = order.price;
@@ -108,9 +78,9 @@ export function addDetails(order: Order, details: Details): void {
   details.expiresAt = 0;
 }
 
-/** Copies all details but the market. */
+/** Copies the details, without the extras that follow them. */
 export function copyDetails(from: Details, to: Details): void {
-  for (let at = 0; at < 56; at += 8) {
+  for (let at = 0; at < <i32>offsetof<Details>("askedHash"); at += 8) {
     store<i64>(changetype<usize>(to) + at, load<i64>(changetype<usize>(from) + at));
   }
 }
@@ -166,7 +136,7 @@ export function takeSlot(): Order {
 
 /** Frees the slot of a closed order, unless its generations are used up. */
 export function giveSlot(order: Order): void {
-  order.flags = 0;
+  order.bits = 0;
   const counters = pool();
   if (order.generation >= counters.generationEnd) return;
   store<i32>(places.free + (counters.freeCount << 2), slotOf(order));

@@ -20,8 +20,9 @@ import {
   tradeCounters,
   turn,
 } from "./memory";
-import { hasTerms, isBuy, isDetailed, marketOf, slotIn } from "./orders";
-import { Command, Market, Order } from "./records";
+import { isBuy, marketOf, slotIn } from "./orders";
+import { Order } from "./order-records";
+import { Command, Market } from "./records";
 
 /** Three lists of so many words fit at `READ_AHEAD`. A command has at most one entry in each. */
 const COMMANDS_MAX = 32;
@@ -147,13 +148,13 @@ function readAccount(message: PlaceOrder): i32 {
 
 /** Reads an order's neighbours, level and balance. */
 function readAround(order: Order): i32 {
-  if (marketOf(order) == 0 || hasTerms(order)) return 0;
+  if (marketOf(order) == 0 || order.hasTerms) return 0;
   const market = marketAt(marketOf(order));
   if (!hasLevel(market, order.price)) return 0;
   let words = readLevel(market, order.price) ^ readBalance(order.account, market, isBuy(order));
   words ^= orderAt(order.next).next ^ orderAt(order.previous).next;
   words ^= orderAt(order.accountNext).next ^ orderAt(order.accountPrevious).next;
-  if (isDetailed(order)) words ^= detailsOf(order).executed;
+  if (order.isDetailed) words ^= detailsOf(order).executed;
   return words;
 }
 

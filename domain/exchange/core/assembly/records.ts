@@ -1,42 +1,5 @@
 // Records as they lie in the exchange's memory. TypeScript reads and writes the same bytes through the classes
-// that the comments name. An amount is an f64 that holds an integer below 2^53.
-
-/** Order as it was placed: one cache line. `OrderFields` */
-@unmanaged
-export class Order {
-  next: i32;
-  previous: i32;
-  price: i32;
-  remaining: i32;
-  account: i32;
-  flags: i32;
-  generation: i32;
-  quantity: i32;
-  accountNext: i32;
-  /** Reason of the cancellation plus 1, of an order in no list. */
-  accountPrevious: i32;
-  clientOrderId: f64;
-  held: f64;
-  sequence: f64;
-}
-
-/** Later figures of an order that was executed or amended. `OrderFields` */
-@unmanaged
-export class Details {
-  executed: i32;
-  feeResidual: i32;
-  firstPrice: i32;
-  firstQuantity: i32;
-  firstExecuted: i32;
-  firstRemaining: i32;
-  fee: f64;
-  notional: f64;
-  firstNotional: f64;
-  expiresAt: f64;
-  unused: i32;
-  /** Market id that is too large for the flags. It is set even if the order has no other details. */
-  market: i32;
-}
+// that the comments name. An amount is an f64 that holds an integer below 2^53. Those of orders are generated.
 
 /** Place of an order in the index of client order ids; slot 0 for none. `ClientOrderIds` */
 @unmanaged
@@ -51,24 +14,6 @@ export class IdCounters {
   count: i32;
   /** Number of cells, which is a power of two, minus 1. */
   mask: i32;
-}
-
-/** Copy of a closed order. `ClosedRecords` */
-@unmanaged
-export class ClosedOrder {
-  placedAt: f64;
-  price: i32;
-  unused: i32;
-  account: i32;
-  flags: i32;
-  generation: i32;
-  quantity: i32;
-  slot: i32;
-  /** Reason of the cancellation plus 1. */
-  reason: i32;
-  clientOrderId: f64;
-  closedAt: f64;
-  sequence: f64;
 }
 
 /** Records of an account's closed orders. `ClosedOrders` */

@@ -3,8 +3,8 @@ import { hasCustomFields, hasDueOrders, hasEmptyTerms } from "./exchange";
 import { notionalOf } from "./fees";
 import { FEE, isHooked } from "./hooks";
 import { hasHadOrders, isSuspended, ownerOf, slotOf, turn } from "./memory";
-import { hasTerms } from "./orders";
-import { Command, Market, Order } from "./records";
+import { Order } from "./order-records";
+import { Command, Market } from "./records";
 
 /** Bit of `Role.Operator`. */
 const OPERATOR = 4;
@@ -24,7 +24,7 @@ export function isPlainMarket(market: Market, marketId: i32): bool {
 
 export function isPlainOrder(order: Order): bool {
   if (turn().hasCustomOrders != 0 && hasCustomFields(slotOf(order))) return false;
-  return !hasTerms(order) || hasEmptyTerms(slotOf(order));
+  return !order.hasTerms || hasEmptyTerms(slotOf(order));
 }
 
 /** True if the price band need not move before an order is checked. */

@@ -3,7 +3,8 @@ import { giveRow, saveBalances } from "./exchange";
 import { AMOUNT_MAX } from "./fees";
 import { balanceOf, UNCOPIED_BALANCES } from "./memory";
 import { isBuy } from "./orders";
-import { Market, Order } from "./records";
+import { Order } from "./order-records";
+import { Market } from "./records";
 
 /** True while a snapshot has yet to copy balances, which must then be saved before they change; see `SlotCopier`. */
 function isCopying(): bool {

@@ -1,20 +1,4 @@
-/**
- * The bits of an order's FLAGS, so that matching reads one word of an order:
- *
- *     0       side: 0 buy, 1 sell (see order-book.ts)
- *     1..3    type
- *     4..6    time in force
- *     7..9    self-trade prevention
- *    10       post-only
- *    11..13   status
- *    14..16   status as first answered
- *    17       its account is charged for its page of prices (see `Orders.holdPage`)
- *    18       its expiry was amended
- *    19       it has further terms (see order-terms.ts)
- *    20       it is a side of its account's quote
- *
- * The values are those of the contract's enums. Version 1 stores them closer together: see `legacy/old-state.ts`.
- */
+// An order's flags as one number, as snapshots store them: for the conversion to version 1, and for released programs.
 const STATUS_SHIFT = 11;
 const STATUS_MASK = 7 << STATUS_SHIFT;
 const FIRST_STATUS_SHIFT = 14;

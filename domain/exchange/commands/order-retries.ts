@@ -1,0 +1,41 @@
+import type { Context } from "../../contract/context.ts";
+import { RejectionCode } from "../exchange-messages.ts";
+import { type KnownOrder, RememberedOrder } from "../orders/order.ts";
+import type { OrderRequest } from "../orders/order-request.ts";
+import { retryHashOf } from "../orders/requested-terms.ts";
+import { type PlacedReply, repeatedReplyTo } from "../output/order-answers.ts";
+import { Rejection } from "../rejection.ts";
+import type { Trading } from "../trading/trading.ts";
+
+/**
+ * Looks up the client order id of a request. Changes nothing.
+ * @returns the first reply for a retry, a rejection if another order has the id, and undefined for a new order
+ */
+export function replyToRetry(
+  trading: Trading,
+  request: OrderRequest,
+  context: Context,
+): PlacedReply | Rejection | undefined {
+  const { accountId, clientOrderId, reusesClientOrderId } = request;
+  if (clientOrderId === undefined) return undefined;
+  if (clientOrderId === 0) return new Rejection(RejectionCode.BadOrderReference, 0);
+  const earlier = trading.orders.byClientOrderId(accountId, clientOrderId, context);
+  if (earlier === undefined || (reusesClientOrderId && earlier instanceof RememberedOrder)) return undefined;
+  if (!repeats(request, earlier)) return new Rejection(RejectionCode.ClientOrderIdTaken, earlier.id);
+  return repeatedReplyTo(trading, earlier, context);
+}
+
+function repeats(request: OrderRequest, order: KnownOrder): boolean {
+  return (
+    order.marketId === request.marketId &&
+    order.side === request.side &&
+    order.type === request.type &&
+    order.timeInForce === request.timeInForce &&
+    order.selfTradePrevention === request.selfTradePrevention &&
+    order.postOnly === request.postOnly &&
+    order.firstPrice === (request.priceTicks ?? 0) &&
+    (order.firstQuantity === request.quantityLots || request.quoteAmount !== undefined) &&
+    (order.expiresAt === (request.expiresAtUs ?? 0) || order.isExpiryMoved) &&
+    order.retryHash === retryHashOf(request)
+  );
+}

@@ -1,0 +1,107 @@
+// Generated from orders/order-record.ts by `npm run generate`. Do not edit.
+import type { OrderStatus, OrderType, SelfTradePrevention, Side, TimeInForce } from "../exchange-messages.ts";
+import type { OrderStorage } from "./order-storage.ts";
+
+export class OrderView<Storage extends OrderStorage = OrderStorage> {
+  declare protected readonly storage: Storage;
+  /** Place in the storage. Only the pool and the books use it. */
+  declare readonly slot: number;
+
+  constructor(storage: Storage, slot: number) {
+    this.storage = storage;
+    this.slot = slot;
+  }
+
+  /** Exchange's id of the order. */
+  get id(): number { return this.storage.idOf(this.slot); }
+  /** Id of the account. */
+  get accountId(): number { return this.storage.account(this.slot); }
+  /** Id of the market. */
+  get marketId(): number { return this.storage.market(this.slot); }
+  /** Cluster time of the placement in microseconds; 0 in version 1. */
+  get placedAt(): number { return this.storage.placedAt(this.slot); }
+  /** Limit price in ticks; 0 for a market order outside an auction. */
+  get price(): number { return this.storage.price(this.slot); }
+  set price(value: number) { this.storage.setPrice(this.slot, value); }
+  /** Open lots, without those that an iceberg hides. */
+  get remaining(): number { return this.storage.remaining(this.slot); }
+  set remaining(value: number) { this.storage.setRemaining(this.slot, value); }
+  /** Total lots, as placed or last amended. */
+  get quantity(): number { return this.storage.quantity(this.slot); }
+  set quantity(value: number) { this.storage.setQuantity(this.slot, value); }
+  /** Client's id of the order; 0 for none. */
+  get clientOrderId(): number { return this.storage.clientOrderId(this.slot); }
+  set clientOrderId(value: number) { this.storage.setClientOrderId(this.slot, value); }
+  /** Minor units on hold: of the quote asset for a buy, else of the base asset. */
+  get held(): number { return this.storage.held(this.slot); }
+  set held(value: number) { this.storage.setHeld(this.slot, value); }
+  /** Time priority, lowest first. Closing gives an order a new sequence. */
+  get sequence(): number { return this.storage.sequence(this.slot); }
+  set sequence(value: number) { this.storage.setSequence(this.slot, value); }
+  /** Executed lots. */
+  get executed(): number { return this.storage.executed(this.slot); }
+  set executed(value: number) { this.storage.setExecuted(this.slot, value); }
+  /** Rounding difference of the fees, in millionths of a minor unit. */
+  get feeResidual(): number { return this.storage.feeResidual(this.slot); }
+  set feeResidual(value: number) { this.storage.setFeeResidual(this.slot, value); }
+  /** Price in the first request, which a retry repeats. */
+  get firstPrice(): number { return this.storage.firstPrice(this.slot); }
+  set firstPrice(value: number) { this.storage.setFirstPrice(this.slot, value); }
+  /** Quantity in the first request. */
+  get firstQuantity(): number { return this.storage.firstQuantity(this.slot); }
+  set firstQuantity(value: number) { this.storage.setFirstQuantity(this.slot, value); }
+  /** Executed lots in the first reply, which a retry gets again. */
+  get firstExecuted(): number { return this.storage.firstExecuted(this.slot); }
+  set firstExecuted(value: number) { this.storage.setFirstExecuted(this.slot, value); }
+  /** Open lots in the first reply. */
+  get firstRemaining(): number { return this.storage.firstRemaining(this.slot); }
+  set firstRemaining(value: number) { this.storage.setFirstRemaining(this.slot, value); }
+  /** Fees paid, in minor units of the quote asset. */
+  get fee(): number { return this.storage.fee(this.slot); }
+  set fee(value: number) { this.storage.setFee(this.slot, value); }
+  /** Price times quantity of its fills, in minor units of the quote asset. */
+  get notional(): number { return this.storage.notional(this.slot); }
+  set notional(value: number) { this.storage.setNotional(this.slot, value); }
+  /** Notional in the first reply. */
+  get firstNotional(): number { return this.storage.firstNotional(this.slot); }
+  set firstNotional(value: number) { this.storage.setFirstNotional(this.slot, value); }
+  /** Cluster time of the expiry in microseconds; 0 for none. */
+  get expiresAt(): number { return this.storage.expiresAt(this.slot); }
+  set expiresAt(value: number) { this.storage.setExpiresAt(this.slot, value); }
+  /** Buy or sell. */
+  get side(): Side { return this.storage.side(this.slot); }
+  set side(value: Side) { this.storage.setSide(this.slot, value); }
+  /** Limit or market. */
+  get type(): OrderType { return this.storage.type(this.slot); }
+  set type(value: OrderType) { this.storage.setType(this.slot, value); }
+  /** GTC, IOC, FOK or GTD. */
+  get timeInForce(): TimeInForce { return this.storage.timeInForce(this.slot); }
+  set timeInForce(value: TimeInForce) { this.storage.setTimeInForce(this.slot, value); }
+  /** Applies when the order is the taker. */
+  get selfTradePrevention(): SelfTradePrevention { return this.storage.selfTradePrevention(this.slot); }
+  set selfTradePrevention(value: SelfTradePrevention) { this.storage.setSelfTradePrevention(this.slot, value); }
+  /** True if the order may only be a maker. */
+  get postOnly(): boolean { return this.storage.postOnly(this.slot); }
+  set postOnly(value: boolean) { this.storage.setPostOnly(this.slot, value); }
+  /** Current status. */
+  get status(): OrderStatus { return this.storage.status(this.slot); }
+  set status(value: OrderStatus) { this.storage.setStatus(this.slot, value); }
+  /** Status in the first reply. */
+  get firstStatus(): OrderStatus { return this.storage.firstStatus(this.slot); }
+  set firstStatus(value: OrderStatus) { this.storage.setFirstStatus(this.slot, value); }
+  /** True if its account is charged for its page of prices. */
+  get holdsPage(): boolean { return this.storage.holdsPage(this.slot); }
+  set holdsPage(value: boolean) { this.storage.setHoldsPage(this.slot, value); }
+  /** True if the expiry is not that of the first request. */
+  get isExpiryMoved(): boolean { return this.storage.isExpiryMoved(this.slot); }
+  set isExpiryMoved(value: boolean) { this.storage.setIsExpiryMoved(this.slot, value); }
+  /** True if it has a record of terms; see order-terms.ts. */
+  get hasTerms(): boolean { return this.storage.hasTerms(this.slot); }
+  set hasTerms(value: boolean) { this.storage.setHasTerms(this.slot, value); }
+  /** True for a side of its account's quote. */
+  get isQuote(): boolean { return this.storage.isQuote(this.slot); }
+  set isQuote(value: boolean) { this.storage.setIsQuote(this.slot, value); }
+  /** True if it has traded, was amended or has an expiry. */
+  get isDetailed(): boolean { return this.storage.isDetailed(this.slot); }
+  set isDetailed(value: boolean) { this.storage.setIsDetailed(this.slot, value); }
+}

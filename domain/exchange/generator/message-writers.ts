@@ -1,0 +1,90 @@
+import type { Contract } from "../../contract/contract.ts";
+import { inVersion } from "../../contract/generator/compiled-messages.ts";
+import { contractSchema } from "../../contract/wire/schema/contract-schema.ts";
+import type { FixedLayout } from "../../contract/wire/schema/fixed-layouts.ts";
+import type { Field, Group, Message } from "../../contract/wire/schema/schema.ts";
+
+const HEADER_BYTES = 8;
+const GROUP_HEADER_BYTES = 4;
+
+/**
+ * Generates a function for each reply or event, which writes the fields of the layout's version at literal offsets, without
+ * range checks. Until that version is active, it uses the ordinary encoder.
+ */
+export function messageWritersSource(contract: Contract, layouts: readonly FixedLayout[]): string {
+  const { messages } = contractSchema(contract);
+  const writers = layouts.map(({ message, version }) =>
+    writerOf(
+      contract,
+      inVersion(
+        messages.find(({ name }) => name === message)!,
+        version,
+      ),
+      version,
+    ),
+  );
+  return `// Generated from the contract "${contract.name}" by \`npm run generate\`. Do not edit.
+import type { Context } from "../../contract/context.ts";
+import { encoders, type Message } from "../exchange-messages.ts";
+${writers.join("")}`;
+}
+
+function writerOf(contract: Contract, message: Message, version: number): string {
+  const { blockLength, doc, fields, groups, id, name } = message;
+  const [verb, output] = name in contract.events ? ["publish", "events"] : ["reply", "replies"];
+  const group = groups.at(0);
+  const end = HEADER_BYTES + blockLength;
+  const length = group ? `${end + GROUP_HEADER_BYTES} + ${group.blockLength} * entries.length` : end;
+  const encode = `new encoders.${name}().${verb}(context).set(message as Message<"${name}">)`;
+  const statements = [
+    ...(version > 1 ? [`if (context.version < ${version}) return void ${encode};`] : []),
+    ...(group ? [`const entries = message.${group.name} ?? [];`] : []),
+    `const output = context.${output};`,
+    `const at = output.claim(${length});`,
+    "const { view } = output;",
+    `view.setUint32(at, ${blockLength | (id << 16)}, true);`,
+    `view.setUint32(at + 4, ${contract.schemaId | (version << 16)}, true);`,
+    ...(end % 4 === 0 ? [] : [`view.setUint32(at + ${end - (end % 4)}, 0, true); // Padding.`]),
+    ...fields.flatMap((field) => storesOf(field, "message", "at", HEADER_BYTES)),
+    ...(group ? groupStores(group, end) : []),
+  ];
+  const known = [...fields, ...groups].map((part) => `"${part.name}"`).join(" | ");
+  return `
+/** ${doc} */
+export function ${verb}${name}(context: Context, message: Pick<Message<"${name}">, ${known}>): void {
+${statements.map((statement) => `  ${statement}\n`).join("")}}
+`;
+}
+
+function groupStores({ blockLength, fields }: Group, offset: number): string[] {
+  return [
+    `view.setUint32(at + ${offset}, ${blockLength} | (entries.length << 16), true);`,
+    `let entryAt = at + ${offset + GROUP_HEADER_BYTES};`,
+    "for (const entry of entries) {",
+    ...fields.flatMap((field) => storesOf(field, "entry", "entryAt", 0)).map((store) => `  ${store}`),
+    `  entryAt += ${blockLength};`,
+    "}",
+  ];
+}
+
+/** An absent value has all bits set. */
+function storesOf(
+  { name, offset, presence, type }: Field,
+  owner: string,
+  at: string,
+  origin: number,
+): string[] {
+  const value = `${owner}.${name}`;
+  const store = (bits: number, more: number, stored: string): string => {
+    const bytes = presence === "optional" ? `${value} === undefined ? -1 : ${stored}` : stored;
+    return `view.setUint${bits}(${at} + ${origin + offset + more}, ${bytes}${bits > 8 ? ", true" : ""});`;
+  };
+  if (type.kind === "composite" || !type.primitive.startsWith("uint")) {
+    throw new Error(`a generated writer has no type for the field ${name}; use the ordinary encoder`);
+  }
+  const bits = Number(type.primitive.slice("uint".length));
+  if (bits === 64) return [store(32, 0, value), store(32, 4, `${value} / ${2 ** 32}`)];
+  return [
+    store(bits, 0, type.kind === "enum" && type.semanticType === "Boolean" ? `${value} ? 1 : 0` : value),
+  ];
+}
