@@ -162,7 +162,7 @@ export class Amendments {
   }
 
   /** Changes price, quantity and trigger. The order waits without a break, so that a position is never without its stop. */
-  changeWaiting(
+  private changeWaiting(
     amendment: Amendment,
     message: Decoder<"AmendOrder">,
     context: Context,
@@ -217,7 +217,7 @@ export class Amendments {
   }
 
   /** The last check. @param held amount that the order held before, and holds again if an extension rejects */
-  askExtensions(
+  private askExtensions(
     order: Order,
     price: number,
     remaining: number,

@@ -52,7 +52,7 @@ export class OrderEntry {
   private execute(order: Order, { cost, market }: Admission, context: Context): PlacedReply {
     const { trading } = this;
     const execution = trading.execution.execute(order, market, cost.limit, context);
-    const reply = send(firstReplyTo(trading, order, execution, market, context), context);
+    const reply = send(firstReplyTo(trading.trades, order, execution, market, context), context);
     trading.lifecycle.closeIfDone(order, market, execution.status, context);
     trading.finish(market, context);
     return reply;
@@ -60,7 +60,7 @@ export class OrderEntry {
 
   private wait(order: Order, { links, market }: Admission, context: Context): PlacedReply {
     const waiting = { status: OrderStatus.Waiting, tradeCount: 0 };
-    const reply = send(firstReplyTo(this.trading, order, waiting, market, context), context);
+    const reply = send(firstReplyTo(this.trading.trades, order, waiting, market, context), context);
     if (links.parentLots > 0) {
       market.triggers!.links.release(order, links.parentLots);
       this.trading.finish(market, context);

@@ -12,17 +12,19 @@ import type { Trading } from "../trading/trading.ts";
  * @returns the first reply for a retry, a rejection if another order has the id, and undefined for a new order
  */
 export function replyToRetry(
-  trading: Trading,
+  { hooks, markets, orders, terms, trades }: Trading,
   request: OrderRequest,
   context: Context,
 ): PlacedReply | Rejection | undefined {
   const { accountId, clientOrderId, reusesClientOrderId } = request;
   if (clientOrderId === undefined) return undefined;
   if (clientOrderId === 0) return new Rejection(RejectionCode.BadOrderReference, 0);
-  const earlier = trading.orders.byClientOrderId(accountId, clientOrderId, context);
+  const earlier = orders.byClientOrderId(accountId, clientOrderId, context);
   if (earlier === undefined || (reusesClientOrderId && earlier instanceof RememberedOrder)) return undefined;
   if (!repeats(request, earlier)) return new Rejection(RejectionCode.ClientOrderIdTaken, earlier.id);
-  return repeatedReplyTo(trading, earlier, context);
+  const market = markets.find(earlier.marketId);
+  const ratePpm = hooks.fee.isUsed ? undefined : market && terms.takerFeePpm(accountId, market.rules);
+  return repeatedReplyTo(trades, earlier, ratePpm, market, context);
 }
 
 function repeats(request: OrderRequest, order: KnownOrder): boolean {

@@ -15,7 +15,7 @@ export interface OrderRequest extends Readonly<Message<"PlaceOrder">> {
   readonly exits?: BracketExits | undefined;
 }
 
-export function readRequest(message: Decoder<"PlaceOrder">, context: Context): OrderRequest {
+export function readRequest(message: Decoder<"PlaceOrder">, context: Pick<Context, "version">): OrderRequest {
   if (message.view.getUint16(message.offset, true) > PLAIN_ORDER_BYTES) {
     return requestOf("place", message.toObject(), context);
   }
@@ -41,7 +41,7 @@ export function readRequest(message: Decoder<"PlaceOrder">, context: Context): O
 export function requestOf(
   cause: OrderCause,
   order: Message<"PlaceOrder">,
-  { version }: Context,
+  { version }: Pick<Context, "version">,
 ): OrderRequest {
   const request = { cause, hasTerms: true, ...order, customFields: order.customFields ?? "" };
   // A message may be longer than its version says. Members that do not know a term yet ignore those bytes.

@@ -41,7 +41,7 @@ export function termsOf(order: Order): RequestedTerms {
   if (!order.hasTerms) return {};
   const shown = present(order);
   const activationPrice = order.trailsFromPriceTicks;
-  if (activationPrice > 0) shown.triggerPriceTicks = undefined; // It does not trail yet.
+  if (activationPrice > 0) delete shown.triggerPriceTicks; // It does not trail yet.
   if (activationPrice < 0) shown.trailsFromPriceTicks = -activationPrice;
   return shown;
 }

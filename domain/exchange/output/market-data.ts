@@ -69,7 +69,7 @@ export class MarketData {
     this.publishOrder(order, 0, false, market, context);
   }
 
-  protected publishOrder(
+  private publishOrder(
     order: Order,
     quantityLots: number,
     isLast: boolean,

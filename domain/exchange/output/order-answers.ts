@@ -5,14 +5,14 @@ import type { Market } from "../markets/market.ts";
 import { feeOf, roundsFeesUp } from "../orders/fees.ts";
 import type { KnownOrder, Order } from "../orders/order.ts";
 import type { Execution } from "../trading/order-execution.ts";
-import type { Trading } from "../trading/trading.ts";
 import { type FillList, listFills, NO_FILLS } from "./order-fills.ts";
+import type { RecentTrades } from "./recent-trades.ts";
 
 export type PlacedReply = Message<"OrderPlaced"> & FillList;
 
 /** Makes the reply to a new order, and notes its figures in the order. */
 export function firstReplyTo(
-  { trades }: Pick<Trading, "trades">,
+  trades: RecentTrades,
   order: Order,
   { status, tradeCount }: Execution,
   market: Market,
@@ -28,23 +28,27 @@ export function firstReplyTo(
   return replyOf(order, order.fee, listFills(trades, tradeCount, tradeCount, market, context));
 }
 
-/** Makes the first reply again, without its trades if they are no longer remembered. */
+/**
+ * Makes the first reply again, without its trades if they are no longer remembered.
+ * @param ratePpm rate of the fee that was charged then; undefined if an extension sets the fees
+ * @param market undefined if it is delisted
+ */
 export function repeatedReplyTo(
-  { hooks, markets, terms, trades }: Trading,
+  trades: RecentTrades,
   order: KnownOrder,
+  ratePpm: number | undefined,
+  market: Market | undefined,
   context: Context,
 ): PlacedReply {
-  const market = markets.find(order.marketId);
   const hasTradedSince = order.executed !== order.firstExecuted;
-  if (market === undefined || order.firstExecuted === 0)
+  if (market === undefined || order.firstExecuted === 0) {
     return replyOf(order, hasTradedSince ? 0 : order.fee, NO_FILLS);
+  }
   const { age, count } = trades.firstOf(order.id, order.firstExecuted);
   let fee = 0;
   if (!hasTradedSince) fee = order.fee;
-  else if (hooks.fee.isUsed) {
-    for (let nth = 0; nth < count; nth++) fee += Math.max(0, trades.at(age - nth).takerFee);
-  } else
-    fee = feeOf(order.firstNotional, terms.takerFeePpm(order.accountId, market.rules), roundsFeesUp(order));
+  else if (ratePpm !== undefined) fee = feeOf(order.firstNotional, ratePpm, roundsFeesUp(order));
+  else for (let nth = 0; nth < count; nth++) fee += Math.max(0, trades.at(age - nth).takerFee);
   return replyOf(order, fee, listFills(trades, age, count, market, context));
 }
 

@@ -121,7 +121,7 @@ export class OrderLifecycle {
   }
 
   /** Adds an order to the open ones of its account, and sets a timer if it expires. */
-  list(order: Order, context: Context): void {
+  private list(order: Order, context: Context): void {
     const { orders } = this.trading;
     orders.open(order);
     if (order.expiresAt === 0) return;
@@ -130,7 +130,7 @@ export class OrderLifecycle {
   }
 
   /** Reverses `list` for an order that has left the book or the triggers. */
-  unlist(order: Order, market: Market, context: Context): void {
+  private unlist(order: Order, market: Market, context: Context): void {
     const { orders } = this.trading;
     orders.unlink(order);
     if (order.holdsPage) orders.leavePage(order, market.book.orderNear(order.price));

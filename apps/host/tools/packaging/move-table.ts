@@ -47,6 +47,7 @@ export class MoveTable {
   /** Rows of single names come first. */
   readonly #rows: readonly Row[];
   readonly #present: Surface;
+  readonly #wrapped: ReadonlySet<string>;
   readonly #used = new Set<Row>();
 
   constructor(moves: Moves, present: Surface) {
@@ -54,6 +55,10 @@ export class MoveTable {
     const rank = ({ name }: Row): number => (name === undefined ? 2 : Number(name === "*"));
     this.#rows = rows.toSorted((one, other) => rank(one) - rank(other));
     this.#present = present;
+    const wrappers = rows.filter(
+      ({ target }) => typeof target === "string" && target.includes("/legacy/released/"),
+    );
+    this.#wrapped = new Set(wrappers.map(({ key }) => key));
   }
 
   /** Lists the present modules that a former one has become; itself if it still exists. */
@@ -74,7 +79,7 @@ export class MoveTable {
   find(former: FormerExport, seen: readonly string[] = []): Whereabouts | undefined {
     const { module, name } = former;
     const kind = this.#present.get(module)?.get(name);
-    if (kind === "value" || kind === former.kind) return { module, name };
+    if ((kind === "value" || kind === former.kind) && !this.#isWrapped(module, name)) return { module, name };
     if (seen.includes(`${module}#${name}`)) return undefined;
     for (const [row, target] of this.#matches(module, name)) {
       const follow = (next: string): Whereabouts | undefined => {
@@ -95,6 +100,11 @@ export class MoveTable {
   /** Lists the rows that no search so far has needed. */
   unusedRows(): string[] {
     return this.#rows.filter((row) => !this.#used.has(row)).map(({ key }) => key);
+  }
+
+  /** True if the name is still there with another signature, and a row leads to a wrapper that has the released one. */
+  #isWrapped(module: string, name: string): boolean {
+    return this.#wrapped.has(`${module}#${name}`);
   }
 
   *#matches(module: string, name: string | undefined): Iterable<readonly [Row, string[] | Derivation]> {

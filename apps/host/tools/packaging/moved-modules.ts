@@ -19,6 +19,7 @@ const ofDemoApplication = (member: string): Moves[string] =>
     `<<exchange/application#application>>.${member}`,
     `NonNullable<<<host/application#Application>>["${member}"]>`,
   );
+const wrapped = (module: string): string => `domain/exchange/legacy/released/${module}`;
 const keysOf = (fields: string): Moves[string] =>
   value(`Object.keys(<<${fields}>>)`, `readonly (keyof typeof <<${fields}>>)[]`);
 const systemMessage: Moves[string] = ({ name }) => ({
@@ -43,7 +44,8 @@ const frameEncoder = (frame: string, parameters: string): Moves[string] => {
  *     "host/links#parse": "deprecated/host/links"         what nothing else uses any more: see apps/deprecated
  *
  * A target may be a former name itself, so rows stay as they are when their target moves again. Rows count only for
- * what a module no longer has, and the first one that leads somewhere wins.
+ * what a module no longer has, and the first one that leads somewhere wins. The exception is a row into
+ * `legacy/released/`, whose wrapper replaces an export that has another signature now.
  */
 export const movedModules: Moves = {
   "test-kit/tested#highestVersion": "host/application#versionOf",
@@ -789,6 +791,50 @@ export const movedModules: Moves = {
   "test-kit/models/order-book-model#BookState": "deprecated/book-model/book-orders",
   "test-kit/simulator/raft/*": "deprecated/raft-simulator/*",
   "test-kit/simulator/world/simulated-snapshots#SnapshotCounts": "deprecated/cluster/types",
+
+  // The exchange's rules, which take an `Order` and return their results.
+  "domain/exchange/orders/order-flags": "domain/exchange/legacy/order-flags",
+  "domain/exchange/orders/order-fields#rowNames": "domain/exchange/orders/order-record",
+  "domain/exchange/orders/order-pool#SLOTS_MAX": "domain/exchange/orders/order-fields",
+  "domain/exchange/markets/triggers#risesFor": "domain/exchange/markets/trigger-prices",
+  "domain/exchange/trading/conditional-rules#isPrice": "domain/exchange/trading/order-rules",
+  "domain/exchange/trading/conditional-rules#withoutFee": "domain/exchange/orders/fees",
+  "domain/exchange/trading/order-rules#isResting": "domain/exchange/orders/order",
+  "domain/exchange/trading/leg-placement#{ClientIds, LegIds}": "domain/exchange/orders/brackets",
+  "domain/exchange/orders/order-conditions": wrapped("orders"),
+  "domain/exchange/orders/fees#{chargeFee, isRoundedUp}": wrapped("orders"),
+  "domain/exchange/orders/order-terms#{OrderTerms, TermName, termNames, termNames3}": wrapped("orders"),
+  "domain/exchange/orders/order-pool#OrderPool": wrapped("orders"),
+  "domain/exchange/orders/closed-records#ClosedRecords": wrapped("orders"),
+  "domain/exchange/orders/orders#Orders": wrapped("orders"),
+  "domain/exchange/trading/conditional-rules#{ConditionalRules, laterTriggerPriceOf, waitsIn}":
+    wrapped("rules"),
+  "domain/exchange/trading/market-sweep#MarketSweep": wrapped("rules"),
+  "domain/exchange/trading/order-rules#{OrderRules, allowNotional, allowTime, refuse}": wrapped("rules"),
+  "domain/exchange/trading/phase-rules#{allowChanges, allowInPhase}": wrapped("rules"),
+  "domain/exchange/trading/order-rules#Refusals": wrapped("wrapping"),
+  "domain/exchange/output/message-layout#LAYOUT": wrapped("output"),
+  "domain/exchange/output/market-data#MarketData": wrapped("output"),
+  "domain/exchange/output/order-answers#OrderAnswers": wrapped("output"),
+  "domain/exchange/output/order-events#OrderEvents": wrapped("output"),
+  "domain/exchange/output/order-fills#{FILL_BYTES, fillsOf, tellFills}": wrapped("output"),
+  "domain/exchange/output/recent-trades#RecentTrades": wrapped("output"),
+  "domain/exchange/markets/triggers#{Triggers, triggersOf, watchedPrice}": wrapped("triggers"),
+  "domain/exchange/exchange-service#Exchange": wrapped("trading"),
+  "domain/exchange/markets/auction-price#findAuctionPrice": wrapped("trading"),
+  "domain/exchange/trading/bracket-legs#BracketLegs": wrapped("trading"),
+  "domain/exchange/trading/leg-placement#LegPlacement": wrapped("trading"),
+  "domain/exchange/trading/matching#{Matching, NOT_ENDED}": wrapped("trading"),
+  "domain/exchange/trading/order-execution#OrderExecution": wrapped("trading"),
+  "domain/exchange/trading/settlement#{MAKER_FEE, Settlement, TAKER_FEE}": wrapped("trading"),
+  "domain/exchange/trading/trading#Trading": wrapped("trading"),
+  "domain/exchange/commands/{further-hold, order-changes, waiting-changes}": wrapped("commands"),
+  "domain/exchange/commands/bracket-orders#BracketOrders": wrapped("commands"),
+  "domain/exchange/commands/inner-orders#InnerOrders": wrapped("commands"),
+  "domain/exchange/commands/order-check#OrderCheck": wrapped("commands"),
+  "domain/exchange/commands/order-entry#{OrderEntry, OrdersBehind}": wrapped("commands"),
+  "domain/exchange/commands/order-links#OrderLinks": wrapped("commands"),
+  "domain/exchange/exchange-queries#ExchangeQueries": wrapped("commands"),
 
   // Declarations and the determinism guard.
   "test-kit/machine/determinism-guard": "host/dev/determinism-guard",

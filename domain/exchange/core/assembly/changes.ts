@@ -1,4 +1,5 @@
-// Changes of open orders, as `OrderChanges` in TypeScript makes them. A function returns false if it has changed nothing.
+// Changes of open orders, as `Amendments` and `Cancellations` in TypeScript make them.
+// A function returns false if it has changed nothing.
 import { fetchLevel, isNearOthers, levelAt, removeFromBook } from "./book";
 import { slotOfId } from "./client-order-ids";
 import { AmendOrder, CancelOrder, CancelReason, OrderStatus } from "./core-messages";

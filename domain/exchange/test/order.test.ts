@@ -1,0 +1,44 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { inspect } from "node:util";
+import { expect, test } from "vitest";
+import { exchangeContract } from "../exchange-contract.ts";
+import { Trigger } from "../exchange-messages.ts";
+import type { Order } from "../orders/order.ts";
+import { alice, bob, ExchangeScenario, orderIdOf } from "./exchange-scenario.ts";
+
+function opened(): { exchange: ExchangeScenario; find: (orderId: number) => Order } {
+  const exchange = new ExchangeScenario().withFunds(100_000);
+  exchange.scenario.activate(exchangeContract.version);
+  return { exchange, find: (orderId) => exchange.exchange.trading.orders.pool.byId(orderId)! };
+}
+
+test("a debugger shows an order's side, lots, price, status and terms", () => {
+  const { exchange, find } = opened();
+  const order = find(orderIdOf(exchange.sell(alice, 10, 1_010, { visibleLots: 5 })));
+  exchange.buy(bob, 4, 1_010);
+  expect(String(order)).toBe("Order 16777217: Sell 6 of 10 at 1010, PartlyFilled");
+  expect(inspect(order)).toMatch(/side: 'Sell',.*price: 1010,.*visibleLots: 5,\s+hiddenLots: 5/s);
+  exchange.buy(bob, 6, 1_010);
+  expect(String(order)).toBe("Order 16777217: closed");
+});
+
+test("an order has none of the terms of the one whose memory it reuses", () => {
+  const { exchange, find } = opened();
+  const stop = find(
+    orderIdOf(exchange.buy(alice, 10, 100, { trigger: Trigger.Stop, triggerPriceTicks: 99, visibleLots: 5 })),
+  );
+  exchange.by(alice, "CancelOrder", { orderId: stop.id });
+  const plain = find(orderIdOf(exchange.buy(alice, 10, 100)));
+  expect([plain.slot, plain.trigger, plain.visibleLots]).toEqual([stop.slot, undefined, 0]);
+  plain.isParent = true;
+  expect([plain.trigger, plain.visibleLots]).toEqual([undefined, 0]);
+});
+
+test("no rule uses an order's slot", () => {
+  const files = ["algo-orders", "commands", "extensions", "trading"].flatMap((folder) => {
+    const path = join(import.meta.dirname, "..", folder);
+    return readdirSync(path).map((name) => join(path, name));
+  });
+  expect(files.filter((file) => /\.slot\b|\(slot\b/.test(readFileSync(file, "utf8")))).toEqual([]);
+});
