@@ -56,7 +56,7 @@ function placeFlags(): PlacedFlag[] {
   return Object.entries(record.flags).map(([name, flag]) => {
     end += flag.bits;
     if (end > 32) throw noRoom(name);
-    return { ...flag, name, shift: end - flag.bits, mask: 2 ** flag.bits - 1 };
+    return { ...flag, name, shift: end - flag.bits, mask: (1 << flag.bits) - 1 };
   });
 }
 

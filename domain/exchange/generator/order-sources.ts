@@ -45,7 +45,7 @@ ${ENUMS_IMPORT}
 
 export const LINE_WORDS = ${LINE_BYTES / 4};
 /** Flags that snapshots store. */
-export const STORED_FLAGS = ${2 ** flag("isDetailed").shift - 1};
+export const STORED_FLAGS = ${(1 << flag("isDetailed").shift) - 1};
 /** Stands in the flags for this market id and all higher ones. */
 export const HIGH_MARKET = ${flag("lowMarket").mask};
 
