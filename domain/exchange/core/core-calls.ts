@@ -1,13 +1,11 @@
 import type { Ledger } from "../../accounts/ledger.ts";
 import type { Context } from "../../contract/context.ts";
-import type { FieldDefinition } from "../../contract/contract.ts";
-import { pascal } from "../../contract/wire/schema/names.ts";
 import { NO_CUSTOM_VALUES } from "../../contract/values/custom-values.ts";
 import { type Decoder, decoders, type OrderStatus, type Side } from "../exchange-messages.ts";
 import { incomingOrder } from "../extensions/hook-subjects.ts";
 import { bookChecksum } from "../markets/book-checksum.ts";
 import type { Market } from "../markets/market.ts";
-import { exchangeCommands } from "../messages/exchange-commands.ts";
+import { LATER_FIELDS } from "../orders/order-request.ts";
 import type { Trading } from "../trading/trading.ts";
 import type { RareFunctions } from "./core.ts";
 import { Order } from "../orders/order.ts";
@@ -66,9 +64,7 @@ function rareCalls(trading: Trading, core: RunningCore): RareFunctions {
 /** Later fields that leave an order plain. A field that a later version adds is not among them until it is listed. */
 const namingFields = ["clientOrderName", "clientOrderNote", "reusesClientOrderId", "customFields"];
 /** Members of a decoder that tell whether the other later fields are there. */
-const conditionTests = Object.entries<FieldDefinition>(exchangeCommands.PlaceOrder.fields)
-  .filter(([name, { since = 1 }]) => since > 1 && !namingFields.includes(name))
-  .map(([name]) => `has${pascal(name)}` as keyof Decoder<"PlaceOrder">);
+const conditionTests = LATER_FIELDS.filter(({ name }) => !namingFields.includes(name)).map(({ has }) => has);
 
 function termsCalls({ events, hooks, markets, orders: { pool } }: Trading, core: RunningCore): RareFunctions {
   const decoder = new decoders.PlaceOrder();

@@ -34,9 +34,8 @@ export class ClosedRecords extends OrderFields {
 
   move(from: number, to: number): void {
     this.copier.beforeChange(to);
-    for (const ints of [this.ints, this.detailInts]) {
-      ints.copyWithin(to * LINE_WORDS, from * LINE_WORDS, (from + 1) * LINE_WORDS);
-    }
+    this.ints.copyWithin(to * LINE_WORDS, from * LINE_WORDS, (from + 1) * LINE_WORDS);
+    this.detailInts.copyWithin(to * LINE_WORDS, from * LINE_WORDS, (from + 1) * LINE_WORDS);
   }
 
   override idSlot(record: number): number {

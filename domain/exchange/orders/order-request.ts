@@ -1,4 +1,7 @@
 import type { Context } from "../../contract/context.ts";
+import type { FieldDefinition } from "../../contract/contract.ts";
+import { pascal } from "../../contract/wire/schema/names.ts";
+import { exchangeCommands } from "../messages/exchange-commands.ts";
 import type { Decoder, Message } from "../exchange-messages.ts";
 import type { OrderCause } from "../extensions/exchange-hooks.ts";
 import { PLAIN_ORDER_BYTES } from "../output/message-layout.ts";
@@ -15,14 +18,21 @@ export interface OrderRequest extends Readonly<Message<"PlaceOrder">> {
   readonly exits?: BracketExits | undefined;
 }
 
-export function readRequest(message: Decoder<"PlaceOrder">, context: Pick<Context, "version">): OrderRequest {
-  if (message.view.getUint16(message.offset, true) > PLAIN_ORDER_BYTES) {
-    return requestOf("place", message.toObject(), context);
-  }
-  // The core reads no further than these fields of version 1, so neither do the classes.
-  return {
+type Member = keyof Decoder<"PlaceOrder">;
+
+/** Fields that `PlaceOrder` has gained since version 1, each with the member of its decoder that is false if it is absent. */
+export const LATER_FIELDS: readonly { readonly name: Member; readonly has: Member }[] =
+  Object.entries<FieldDefinition>(exchangeCommands.PlaceOrder.fields)
+    .filter(([, { since = 1 }]) => since > 1)
+    .map(([name]) => ({ name: name as Member, has: `has${pascal(name)}` as Member }));
+
+export function readRequest(
+  message: Decoder<"PlaceOrder">,
+  { version }: Pick<Context, "version">,
+): OrderRequest {
+  const request: OrderRequest & Record<string, unknown> = {
     cause: "place",
-    hasTerms: false,
+    hasTerms: message.view.getUint16(message.offset, true) > PLAIN_ORDER_BYTES,
     accountId: message.accountId,
     marketId: message.marketId,
     side: message.side,
@@ -36,6 +46,10 @@ export function readRequest(message: Decoder<"PlaceOrder">, context: Pick<Contex
     expiresAtUs: message.hasExpiresAtUs ? message.expiresAtUs : undefined,
     customFields: "",
   };
+  if (!request.hasTerms) return request; // The core reads no further either.
+  for (const { name, has } of LATER_FIELDS)
+    if (message[has] !== false) request[name as string] = message[name];
+  return withoutInactiveTerms(request, version);
 }
 
 export function requestOf(
@@ -43,9 +57,16 @@ export function requestOf(
   order: Message<"PlaceOrder">,
   { version }: Pick<Context, "version">,
 ): OrderRequest {
-  const request = { cause, hasTerms: true, ...order, customFields: order.customFields ?? "" };
-  // A message may be longer than its version says. Members that do not know a term yet ignore those bytes.
-  for (const { name, since } of terms.added)
+  return withoutInactiveTerms(
+    { cause, hasTerms: true, ...order, customFields: order.customFields ?? "" },
+    version,
+  );
+}
+
+/** A message may be longer than its version says. Members that do not know a term yet ignore those bytes, so all must. */
+function withoutInactiveTerms(request: OrderRequest, version: number): OrderRequest {
+  for (const { name, since } of terms.added) {
     if (since > version) Object.assign(request, { [name]: undefined });
+  }
   return request;
 }

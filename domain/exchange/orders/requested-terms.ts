@@ -22,9 +22,10 @@ export function checkTerms(
   const checked = { side, type, timeInForce, postOnly, priceTicks, quantityLots };
   const given = "cause" in order ? order : termsOf(order);
   for (const term of terms.requested) {
+    if (term.check === undefined) continue;
     const value = valueOf(given, term);
     if (value === undefined || value === false) continue;
-    const result = term.check?.(Number(value), checked) ?? true;
+    const result = term.check(Number(value), checked);
     if (result !== true) return new Rejection(RejectionCode[result]);
   }
   return undefined;

@@ -31,8 +31,11 @@ export interface TermDefinition {
   readonly check?: (value: number, order: CheckedOrder) => true | keyof typeof exchangeRejections;
 }
 
-export interface Term extends TermDefinition {
+export interface Term {
   readonly name: string;
+  readonly since: number;
+  readonly field: TermDefinition["field"];
+  readonly check: TermDefinition["check"];
   readonly storedAs: string;
   readonly kind: "number" | "bool" | "enum" | "order";
   /**
@@ -69,7 +72,17 @@ export class TermTable<const Table extends Readonly<Record<string, TermDefinitio
       const isAdded = definition.since > 3;
       const word = isAdded ? end + (end % 2) : end;
       end = word + (isAdded ? 2 : 1);
-      return { name, storedAs: name, kind: kindOf(definition), isAdded, word, ...definition };
+      const { check, field, storedAs = name } = definition;
+      return {
+        name,
+        since: definition.since,
+        field,
+        check,
+        storedAs,
+        kind: kindOf(definition),
+        isAdded,
+        word,
+      };
     });
     this.requested = this.all.filter(({ field }) => field !== undefined);
     this.added = this.requested.filter(({ isAdded }) => isAdded);

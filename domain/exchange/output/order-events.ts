@@ -20,6 +20,16 @@ import type { Match } from "../trading/settlement.ts";
  * an event with later ones takes the ordinary encoder.
  */
 export class OrderEvents {
+  private readonly orderNamed = new encoders.OrderNamed();
+  private readonly orderNoted = new encoders.OrderNoted();
+  private readonly orderAccepted = new encoders.OrderAccepted();
+  private readonly orderFilled = new encoders.OrderFilled();
+  private readonly orderExpired = new encoders.OrderExpired();
+  private readonly orderWaits = new encoders.OrderWaits();
+  private readonly orderTriggered = new encoders.OrderTriggered();
+  private readonly orderRejected = new encoders.OrderRejected();
+  private readonly selfTradePrevented = new encoders.SelfTradePrevented();
+
   constructor(private readonly customFields: OrderCustomFields) {}
 
   /** Publishes the client's name and note for the order that is accepted next, if the request has them. */
@@ -31,9 +41,9 @@ export class OrderEvents {
     const { clientOrderName: name, clientOrderNote: note } = request;
     if (name !== undefined && order.clientOrderId !== 0) {
       const { accountId, clientOrderId } = order;
-      new encoders.OrderNamed().publish(context).set({ accountId, clientOrderId, name });
+      this.orderNamed.publish(context).set({ accountId, clientOrderId, name });
     }
-    if (note !== undefined) new encoders.OrderNoted().publish(context).set({ note, ...idsOf(order) });
+    if (note !== undefined) this.orderNoted.publish(context).set({ note, ...idsOf(order) });
   }
 
   accepted(order: Order, context: Context): void {
@@ -53,7 +63,7 @@ export class OrderEvents {
       customFields: this.customFields.textOf(order),
     };
     if (event.customFields === "" && !hasAddedTerms(order)) return publishOrderAccepted(context, event);
-    new encoders.OrderAccepted().publish(context).set({ ...event, ...termsOf(order) });
+    this.orderAccepted.publish(context).set(Object.assign(event, termsOf(order)));
   }
 
   /** Publishes one side of the market's last trade. */
@@ -77,7 +87,7 @@ export class OrderEvents {
       customFields: this.customFields.textOf(order),
     };
     if (event.customFields === "" && event.feeAmount >= 0) return publishOrderFilled(context, event);
-    new encoders.OrderFilled().publish(context).set({ ...event, ...feeFields(event.feeAmount) });
+    this.orderFilled.publish(context).set(Object.assign(event, feeFields(event.feeAmount)));
   }
 
   /** Call it while the order still has its open quantity. */
@@ -94,7 +104,7 @@ export class OrderEvents {
 
   /** Call it while the order still has its open quantity. */
   expired(order: Order, context: Context): void {
-    new encoders.OrderExpired().publish(context).set({ cancelledLots: order.openLots, ...idsOf(order) });
+    this.orderExpired.publish(context).set({ cancelledLots: order.openLots, ...idsOf(order) });
   }
 
   amended(order: Order, keptPriority: boolean, context: Context): void {
@@ -112,18 +122,18 @@ export class OrderEvents {
 
   /** Publishes, after `accepted`, the conditions for which the order waits. */
   waits(order: Order, context: Context): void {
-    new encoders.OrderWaits().publish(context).set({ ...idsOf(order), ...termsOf(order) });
+    this.orderWaits.publish(context).set(Object.assign(idsOf(order), termsOf(order)));
   }
 
   triggered(order: Order, context: Context): void {
     const { triggerPriceTicks } = order;
-    new encoders.OrderTriggered().publish(context).set({ triggerPriceTicks, ...idsOf(order) });
+    this.orderTriggered.publish(context).set({ triggerPriceTicks, ...idsOf(order) });
   }
 
   /** Publishes an extension's rejection of a triggered order, for which no client awaits an answer. */
   rejected(order: Order, { code, name, value }: ExtensionRejection, context: Context): void {
     const rejection = { rejection: code, value, code: upperSnake(name) };
-    new encoders.OrderRejected().publish(context).set({ ...idsOf(order), ...rejection });
+    this.orderRejected.publish(context).set({ ...idsOf(order), ...rejection });
   }
 
   /** Publishes that two orders of one account have matched without a trade, with the open lots that they will have. */
@@ -135,7 +145,7 @@ export class OrderEvents {
     restingRemainingLots: number,
     context: Context,
   ): void {
-    new encoders.SelfTradePrevented().publish(context).set({
+    this.selfTradePrevented.publish(context).set({
       accountId: taker.accountId,
       marketId: taker.marketId,
       orderId: taker.id,
