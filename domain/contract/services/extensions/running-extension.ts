@@ -37,7 +37,7 @@ export class RunningExtension implements OptionalService, HookOwner {
   private isPending = false;
   private readonly turn: ActingTurn;
   /** Calls of after-hooks that the product may only be rehearsing. */
-  private readonly told: ((context: Context) => void)[] = [];
+  private readonly afterHookCalls: ((context: Context) => void)[] = [];
   private readonly ofProduct: Extensions;
 
   constructor(
@@ -84,7 +84,9 @@ export class RunningExtension implements OptionalService, HookOwner {
     const call: HookHandler["call"] =
       this.acts && isAfterHook(hook)
         ? (subject) =>
-            void this.told.push((context) => this.turn.run(hook, handle, subject, context, undefined))
+            void this.afterHookCalls.push((context) =>
+              this.turn.run(hook, handle, subject, context, undefined),
+            )
         : (subject, context, mayReject) => this.call(handle, subject, context, mayReject);
     return { extension: this, call };
   }
@@ -121,7 +123,7 @@ export class RunningExtension implements OptionalService, HookOwner {
   }
 
   keep(context: Context): void {
-    if (this.told.length > 0) this.deferTold(context);
+    if (this.afterHookCalls.length > 0) this.deferAfterHooks(context);
     if (!this.isPending) return;
     this.isPending = false;
     const { turn } = this;
@@ -131,14 +133,14 @@ export class RunningExtension implements OptionalService, HookOwner {
   }
 
   drop(): void {
-    if (this.told.length > 0) this.told.length = 0;
+    if (this.afterHookCalls.length > 0) this.afterHookCalls.length = 0;
     if (!this.isPending) return;
     this.isPending = false;
     this.turn.drop();
   }
 
-  private deferTold(context: Context): void {
-    for (const run of this.told.splice(0)) {
+  private deferAfterHooks(context: Context): void {
+    for (const run of this.afterHookCalls.splice(0)) {
       this.ofProduct.defer(context, (later) => later.asService!(this.numbers.schemaId, run));
     }
   }
