@@ -1,9 +1,9 @@
 import type { BoxOffice } from "./office/box-office.ts";
-import { noSection } from "./office/office-change.ts";
 import { holdAmount } from "./prices/seat-price.ts";
 import { type Show, noSeat } from "./halls/show.ts";
 import { TicketFlag } from "./tickets/ticket-table.ts";
 import { HoldStatus, SeatState, TicketStatus } from "./ticketing-messages.ts";
+import { noSection } from "./holds/places.ts";
 
 /** Totals of one show, calculated from its holds and tickets. */
 interface Claims {

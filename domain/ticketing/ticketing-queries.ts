@@ -1,7 +1,6 @@
 import { type Context, Role } from "../contract/context.ts";
 import type { Chart } from "./halls/chart.ts";
 import { noSlot } from "./holds/hold-table.ts";
-import { noSection } from "./office/office-change.ts";
 import { nameSeat, seatNameOf } from "./seating/seat-names.ts";
 import { holdFee, seatPrice } from "./prices/seat-price.ts";
 import { taxIn } from "./prices/share.ts";
@@ -21,6 +20,7 @@ import { door } from "./ticketing-roles.ts";
 import { DOOR_READS_TICKETS, HOLD_FEES } from "./ticketing-versions.ts";
 import type { Office } from "./office/office.ts";
 import { TicketFlag } from "./tickets/ticket-table.ts";
+import { noSection } from "./holds/places.ts";
 
 const ticketReaders: number = door | Role.Viewer;
 

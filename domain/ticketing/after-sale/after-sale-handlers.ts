@@ -13,6 +13,9 @@ import { selectTickets } from "./ticket-selection.ts";
 import { placeOf } from "../extensions/hook-subjects.ts";
 import { payResale } from "../legacy/account-money.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, reject } from "../office/refusal.ts";
+import type { Buyer } from "../office/permissions.ts";
+import { checkResaleUntilClosed } from "../legacy/closed-resale.ts";
 
 const listMax = 100;
 
@@ -28,7 +31,6 @@ export class AfterSaleHandlers {
       | "offers"
       | "ticketCosts"
       | "charges"
-      | "change"
       | "permissions"
       | "receipts"
       | "invoiceHandlers"
@@ -49,14 +51,11 @@ export class AfterSaleHandlers {
     const { keptAmount = 0, tickets } = command.toObject();
     const selected = selectTickets(this.office, tickets, false, context);
     if (selected === undefined) return undefined;
-    const { refunds, change, events } = this.office;
-    const code = refunds.return(selected.ticketIds, keptAmount, context);
-    if (code !== 0) {
-      context.reject(code, change.refusedValue);
-      return undefined;
-    }
-    refunds.reply(selected.ticketIds[0], selected.ticketIds.length, context);
-    events.refund(context);
+    const { refunds, events } = this.office;
+    const refund = refunds.return(selected.ticketIds, keptAmount, context);
+    if (refund instanceof Refusal) return reject(refund, context);
+    refunds.reply(refund, context);
+    events.refund(refund, context);
     return selected.show;
   }
 
@@ -78,7 +77,7 @@ export class AfterSaleHandlers {
     const orderId = this.office.placement.open(toAccountId, show.terms.id, context);
     const moved = { accountId: toAccountId, ticketCount, amount: 0, orderId: orderId || undefined };
     new encoders.TicketsMoved().reply(context).set(moved);
-    for (const ticketId of selected.ticketIds) this.hand(ticketId, toAccountId, orderId, 0, context);
+    for (const ticketId of selected.ticketIds) this.transfer(ticketId, toAccountId, orderId, 0, context);
     if (orderId !== 0) this.office.emailHandlers.newCodes(selected.ticketIds, context);
   }
 
@@ -98,25 +97,27 @@ export class AfterSaleHandlers {
   /** Sells an offered ticket. The buyer pays the holder; the payee of the show keeps its money. */
   onBuyOffer(command: Decoder<"BuyOffer">, context: Context): void {
     const { ticketId, accountId, price, cardToken = "", isByCard = false } = command.toObject();
-    const { accounts, checks, change, shows, tickets, offers, payments, hooks } = this.office;
-    if (change.isRefused(checks.owner(accountId, context), context)) return;
+    const { accounts, checks, permissions, shows, tickets, offers, payments, hooks } = this.office;
+    const notOwner = permissions.checkOwner(accountId, context);
+    if (notOwner) return reject(notOwner, context);
     const offered = offers.get(ticketId) ?? 0;
     if (offered === 0 || offered !== price) return context.reject(RejectionCode.NotOffered, offered);
     if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
     const show = shows.get(tickets.showOf(ticketId))!;
-    const refused = checks.customer(show, accountId, 1, context);
-    if (refused !== 0 && refused !== RejectionCode.SaleClosed) {
-      return context.reject(refused, change.refusedValue);
-    }
+    const buyer = permissions.authorize(accountId, show, context);
+    if (buyer instanceof Refusal) return reject(buyer, context);
+    const refusal = checkResaleUntilClosed(checks, show, buyer, context);
+    if (refusal) return reject(refusal, context);
     const { assetId } = show.terms;
     const isCovered = accounts.freeOf(accountId, assetId) >= price;
-    const isRequested = context.version >= REFUND_METHODS && !isCovered && !checks.isForVenue;
+    const isRequested = context.version >= REFUND_METHODS && !isCovered && !buyer.isForVenue;
     const underWay = isRequested ? payments.underWayForTicket(ticketId, accountId) : undefined;
     if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
-    if (change.isRefused(this.approveResale(show, ticketId, accountId, price, context), context)) return;
+    const veto = this.approveResale(show, ticketId, buyer, price, context);
+    if (veto) return reject(veto, context);
     if (context.version < REFUND_METHODS) {
       const isPaid = payResale(this.office, show, { ticketId, accountId, price }, context);
-      return isPaid ? this.hand(ticketId, accountId, 0, price, context) : undefined;
+      return isPaid ? this.transfer(ticketId, accountId, 0, price, context) : undefined;
     }
     hooks.keep(context);
     const orderId = this.office.placement.open(accountId, show.terms.id, context);
@@ -136,18 +137,18 @@ export class AfterSaleHandlers {
   private approveResale(
     show: Show,
     ticketId: number,
-    accountId: number,
+    buyer: Buyer,
     price: number,
     context: Context,
-  ): number {
-    const { hooks, tickets, checks } = this.office;
-    if (!hooks.reviewsHolds) return 0;
+  ): Refusal | undefined {
+    const { hooks, tickets } = this.office;
+    if (!hooks.reviewsHolds) return undefined;
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
     const places = [placeOf(show, page.seat[at], page.section[at], page.priceType[at], price)];
     const hold = {
       show,
-      accountId,
-      isByOffice: checks.isForVenue,
+      accountId: buyer.accountId,
+      isByOffice: buyer.isForVenue,
       places,
       previousCount: 0,
       customFields: "",
@@ -180,7 +181,7 @@ export class AfterSaleHandlers {
     const show = shows.get(tickets.showOf(ticketId));
     const isOffered = offers.get(ticketId) === paid.amount && !this.isUsed(ticketId);
     if (show === undefined || !isOffered || show.phase === SalePhase.Cancelled) return false;
-    if (money.collect(show, paid) !== 0) return false;
+    if (money.collect(show, paid) instanceof Refusal) return false;
     // A payment from before version 4 has no order yet.
     const orderId = paid.orderId || this.office.placement.open(paid.accountId, show.terms.id, context);
     const charge = { ...paid, orderId };
@@ -196,14 +197,15 @@ export class AfterSaleHandlers {
       const isOwnCard = part.way === RefundWay.Card && part.accountId === sellerId;
       return isOwnCard ? part : { ...part, ...onAccount };
     });
-    invariant(money.payBack(show, proceeds, 0, context) === 0); // The payee has just received the money.
+    const repayment = money.payBack(show, proceeds, 0, context);
+    invariant(!(repayment instanceof Refusal)); // The payee has just received the money.
     charges.add(ticketId, charge);
     tickets.notePaymentMethod(ticketId, charge.way, charge.paymentId);
     events.charged(charge, show, context);
-    events.paidBack(show, context);
+    events.paidBack(show, repayment, context);
     this.office.invoiceHandlers.credit(receipts.changed(show, [proceeds], true, context), context);
     receipts.changed(show, [[charge]], false, context);
-    this.hand(ticketId, charge.accountId, orderId, charge.amount, context);
+    this.transfer(ticketId, charge.accountId, orderId, charge.amount, context);
     emailHandlers.newCodes([ticketId], context);
     return true;
   }
@@ -229,7 +231,7 @@ export class AfterSaleHandlers {
   }
 
   /** Gives a ticket to another account. Its old codes are void. @param price 0 for a gift */
-  private hand(
+  private transfer(
     ticketId: number,
     toAccountId: number,
     orderId: number,

@@ -1,25 +1,26 @@
 import type { Context } from "../../contract/context.ts";
-import { noSection } from "../office/office-change.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
-import { exchangedDifferences, readPlaces, type WantedPlaces } from "./exchanged-price.ts";
+import { parsePlaces, priceExchange, type WantedPlaces } from "./exchanged-price.ts";
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, reject } from "../office/refusal.ts";
+import { noSection } from "../holds/places.ts";
 
 /** Answers what an exchange would cost now, so that a customer knows the difference before it is paid. */
 export function quoteExchange(
-  office: Pick<Office, "tickets" | "records" | "change" | "checks" | "hooks" | "shows" | "permissions">,
+  office: Pick<Office, "tickets" | "records" | "hooks" | "shows" | "permissions">,
   query: Decoder<"ExchangePrice">,
   context: Context,
 ): void {
   const { showId, tickets, ...places } = query.toObject();
-  const { change, shows } = office;
+  const { shows } = office;
   const selected = selectTickets(office, tickets, true, context);
   if (selected === undefined) return;
   const show = shows.get(showId);
   if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
-  const wanted = readPlaces(show, places, change, context);
-  if (wanted === undefined) return context.reject(change.refusedCode, change.refusedValue);
+  const wanted = parsePlaces(show, places, context);
+  if (wanted instanceof Refusal) return reject(wanted, context);
   const { area, seats } = wanted;
   if (area === noSection) {
     const isForAll = seats.length === selected.ticketIds.length;
@@ -30,26 +31,28 @@ export function quoteExchange(
     return context.reject(RejectionCode.UnknownSection, area + 1);
   }
   const prices = quotedPrices(office, selected, wanted, context);
-  const differences = prices && exchangedDifferences(office, selected, { ...wanted, prices }, context);
-  if (differences === undefined) return context.reject(change.refusedCode, change.refusedValue);
-  const difference = differences.reduce((sum, one) => sum + one, 0);
+  if (prices instanceof Refusal) return reject(prices, context);
+  const priced = priceExchange(office, selected, { ...wanted, prices }, context);
+  if (priced instanceof Refusal) return reject(priced, context);
+  const { difference } = priced;
   const amounts = { paidAmount: Math.max(0, difference), refundedAmount: Math.max(0, -difference) };
   new encoders.ExchangePriceDetails().reply(context).set(amounts);
 }
 
-/** Asks extensions for the prices, and changes nothing. @returns undefined after a rejection: `change` has the reason */
+/** Asks extensions for the prices, and changes nothing. */
 function quotedPrices(
-  office: Pick<Office, "tickets" | "records" | "change" | "checks" | "hooks" | "shows" | "permissions">,
+  office: Pick<Office, "tickets" | "records" | "hooks" | "shows" | "permissions">,
   selected: SelectedTickets,
   wanted: WantedPlaces,
   context: Context,
-): number[] | undefined {
-  const { hooks, checks } = office;
+): number[] | Refusal {
+  const { hooks, permissions } = office;
   if (!hooks.setsPrices) return [];
-  if (checks.owner(selected.accountId, context) !== 0) return undefined;
-  checks.notePayee(wanted.show, selected.accountId, context);
-  const draft = exchangeDraft(office, selected, wanted, context);
-  const prices = draft && hooks.prices(draft, context);
+  const buyer = permissions.authorize(selected.accountId, wanted.show, context);
+  if (buyer instanceof Refusal) return buyer;
+  const draft = exchangeDraft(office, selected, wanted, buyer, context);
+  if (draft instanceof Refusal) return draft;
+  const prices = hooks.prices(draft, context);
   hooks.drop();
   return prices;
 }

@@ -1,17 +1,18 @@
 import type { Context } from "../../contract/context.ts";
-import { noSection, type OfficeChange } from "../office/office-change.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { partOf } from "../prices/share.ts";
 import type { PriceList } from "../prices/tariff.ts";
-import { readSeatNames } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import type { TicketPage } from "../tickets/ticket-table.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
 import type { SelectedTickets } from "./ticket-selection.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, refuse } from "../office/refusal.ts";
+import { noSection } from "../holds/places.ts";
+import { parseSeatNames } from "../seating/seat-names.ts";
 
-interface NamedPlaces {
+export interface NamedPlaces {
   readonly sectionNumber?: number | undefined;
   readonly seats: readonly { readonly seat: number }[];
   readonly seatNames?: string | undefined;
@@ -28,42 +29,44 @@ export interface WantedPlaces {
   readonly prices?: readonly number[];
 }
 
-/** Reads the places that a request names. @returns undefined if a name is unclear: `change` has the reason */
-export function readPlaces(
-  show: Show,
-  { sectionNumber, seats, seatNames }: NamedPlaces,
-  change: OfficeChange,
-  { version }: Context,
-): WantedPlaces | undefined {
-  const picked = seats.map(({ seat }) => seat);
-  if (readSeatNames(show.plan.chart, seatNames, picked, change, version) !== 0) return undefined;
-  const area = sectionNumber === undefined ? noSection : sectionNumber - 1;
-  return { show, area, seats: Int32Array.from(picked).sort() };
+/** An exchange with what it costs. Amounts are below 0 if the new places are cheaper. */
+export interface PricedExchange {
+  readonly selected: SelectedTickets;
+  readonly wanted: WantedPlaces;
+  /** Price difference of each ticket. */
+  readonly differences: readonly number[];
+  /** Their sum. */
+  readonly difference: number;
 }
 
-/**
- * Calculates what each ticket costs more at another place, below 0 if it costs less. Fees stay.
- *
- * @returns undefined if a ticket's price type has no price there: `change` has the reason
- */
-export function exchangedDifferences(
-  { change, tickets }: Pick<Office, "tickets" | "change">,
-  { ticketIds, show: from }: SelectedTickets,
+/** Reads the places that a request names. */
+export function parsePlaces(
+  show: Show,
+  { sectionNumber, seats, seatNames }: NamedPlaces,
+  { version }: Context,
+): WantedPlaces | Refusal {
+  const named = parseSeatNames(show.plan.chart, seatNames, version);
+  if (named instanceof Refusal) return named;
+  const area = sectionNumber === undefined ? noSection : sectionNumber - 1;
+  return { show, area, seats: Int32Array.from([...seats.map(({ seat }) => seat), ...named]).sort() };
+}
+
+/** Calculates what tickets cost more at other places. Fees stay. */
+export function priceExchange(
+  { tickets }: Pick<Office, "tickets">,
+  selected: SelectedTickets,
   wanted: WantedPlaces,
   context: Context,
-): number[] | undefined {
+): PricedExchange | Refusal {
   const differences: number[] = [];
-  for (const [nth, ticketId] of ticketIds.entries()) {
+  for (const [nth, ticketId] of selected.ticketIds.entries()) {
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
-    const { price } = exchangedPrice(from, page, at, wanted, nth, context);
-    if (price < 0) {
-      change.refuse(RejectionCode.UnknownPriceType, page.priceType[at]);
-      return undefined;
-    }
+    const { price } = exchangedPrice(selected.show, page, at, wanted, nth, context);
+    if (price < 0) return refuse(RejectionCode.UnknownPriceType, page.priceType[at]);
     differences.push((wanted.prices?.[nth] ?? price) - (page.price[at] - page.fee[at]));
   }
-  return differences;
+  return { selected, wanted, differences, difference: differences.reduce((sum, one) => sum + one, 0) };
 }
 
 /**

@@ -7,6 +7,7 @@ import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
 import { ORDER_LEDGER, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
 import { creditLinesMax } from "./books-part.ts";
+import { Refusal, reject } from "../office/refusal.ts";
 
 const listMax = 500;
 
@@ -20,7 +21,6 @@ export class InvoiceHandlers {
       Office,
       | "holds"
       | "payments"
-      | "change"
       | "events"
       | "holdLifecycle"
       | "paymentRequests"
@@ -34,18 +34,19 @@ export class InvoiceHandlers {
 
   onWriteInvoice(command: Decoder<"WriteInvoice">, context: Context): void {
     const { holdId, others, payBy, recipient } = command.toObject();
-    const { change, holds, holdLifecycle, paymentRequests, payments, events } = this.office;
+    const { holds, holdLifecycle, paymentRequests, payments, events } = this.office;
     if (recipient.trim() === "") return context.reject(RejectionCode.NameEmpty);
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
-    if (asked === undefined) return;
+    if (asked instanceof Refusal) return reject(asked, context);
     const payees = holdIds.map((id) => holds.showAt(holds.find(id)).terms.payeeAccountId);
     const other = payees.findIndex((payee) => payee !== payees[0]);
     if (other > 0) return context.reject(RejectionCode.NotPaidTogether, holdIds[other]);
     for (const id of holdIds) {
-      if (change.isRefused(holdLifecycle.reserveHold(id, payBy, context), context)) return;
-      events.hold(change.slot, context);
-      this.office.reservationNotices.planReminder(change.slot, context);
+      const hold = holdLifecycle.reserveHold(id, payBy, context);
+      if (hold instanceof Refusal) return reject(hold, context);
+      events.hold(hold.slot, context);
+      this.office.reservationNotices.planReminder(hold.slot, context);
     }
     const invoiceNumber = payments.invoiceNumbers.next(payees[0]);
     const invoice = paymentRequests.add({

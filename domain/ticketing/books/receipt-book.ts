@@ -10,6 +10,8 @@ import { BOOKS, ORDER_LEDGER } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 import { type Deposit, methodOf } from "../ledger/deposits.ts";
 import { sharesWithFeesFirst } from "../legacy/before-ledger.ts";
+import type { Purchase } from "../tickets/till.ts";
+import type { RefundResult } from "../tickets/ticket-refunds.ts";
 
 type Payer = Pick<Charge, "accountId" | "orderId">;
 
@@ -31,49 +33,40 @@ interface TicketLine {
 /** Issues a numbered receipt for each amount that an account takes or gives back for tickets. Hot path. */
 export class ReceiptBook {
   private readonly issued = new encoders.ReceiptIssued();
-  /** Payer of the purchase in `change`; one object, so that a purchase allocates nothing. */
-  private readonly buyer = { accountId: 0, orderId: 0 };
 
   constructor(
-    private readonly office: Pick<
-      Office,
-      "holds" | "tickets" | "payments" | "change" | "charges" | "invoiceHandlers"
-    >,
+    private readonly office: Pick<Office, "tickets" | "payments" | "charges" | "invoiceHandlers">,
   ) {}
 
-  /** Issues the receipts of the purchase in `change`. */
-  purchase(context: Context): void {
+  /** Issues the receipts of a purchase. */
+  purchase(purchase: Purchase, context: Context): void {
     if (context.version < BOOKS) return;
-    const { change, holds, tickets } = this.office;
-    const { slot, show, paidAmount, paidFee } = change;
-    const first = holds.firstTicketId[slot];
-    if (this.office.charges.byTicket.has(first)) {
-      return this.mixedPurchase(first, holds.count[slot], show, context);
-    }
+    const { tickets, charges } = this.office;
+    const { show, firstTicketId: first, ticketCount, amount, fee } = purchase;
+    if (charges.byTicket.has(first)) return this.mixedPurchase(first, ticketCount, show, context);
     const paymentId = tickets.pageOf(first).paymentId[tickets.rowOf(first)];
     const way = this.paymentMethodOf(tickets.refundMethodOf(first), paymentId);
-    const { buyer } = this;
-    buyer.accountId = holds.accountId[slot];
-    buyer.orderId = change.orderId;
-    const tax = this.taxOfTickets(first, holds.count[slot], show);
-    this.issue(show, buyer, way, paidAmount - paidFee, tax, false, 0, context);
-    this.issueForFee(show, buyer, way, paidFee, false, context);
+    const tax = this.taxOfTickets(first, ticketCount, show);
+    this.issue(show, purchase, way, amount - fee, tax, false, 0, context);
+    this.issueForFee(show, purchase, way, fee, false, context);
   }
 
-  /** Issues the receipts of the returned tickets in `change`, also if the venue keeps the whole price. */
-  returned(show: Show, context: Context): void {
+  /** Issues the receipts of returned tickets, also if the venue keeps the whole price. */
+  returned({ show, tickets: refunded, repayment, method }: RefundResult, context: Context): void {
     if (context.version < BOOKS) return;
-    const { change, tickets } = this.office;
+    const { tickets } = this.office;
     const { taxPpm } = show.terms;
     let kept = 0;
-    const lines = change.refunded.map(({ ticketId, charges = [] }) => {
+    const lines = refunded.map(({ ticketId, charges = [] }) => {
       const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
       kept += page.keptAmount[at];
       const tax = taxIn(page.price[at] - page.fee[at], taxPpm) - taxIn(earnedWith(page, at), taxPpm);
-      return { charges, tax, fee: change.paidFee === 0 ? 0 : page.fee[at] };
+      return { charges, tax, fee: repayment.fee === 0 ? 0 : page.fee[at] };
     });
     const shares =
-      context.version < ORDER_LEDGER ? sharesWithFeesFirst(change, totalOf(lines, "tax")) : sharesOf(lines);
+      context.version < ORDER_LEDGER
+        ? sharesWithFeesFirst(repayment, totalOf(lines, "tax"))
+        : sharesOf(lines);
     this.issueShares(show, shares, true, kept, context);
     for (const orderId of new Set(shares.map(({ payer }) => payer.orderId))) {
       const own = shares.filter(({ payer }) => payer.orderId === orderId);
@@ -86,15 +79,15 @@ export class ReceiptBook {
       this.office.invoiceHandlers.credit([{ ...line, orderId, feeAmount, taxPpm, taxAmount }], context);
     }
     if (shares.length > 0) return;
-    const [{ ticketId }] = change.refunded;
+    const [{ ticketId }] = refunded;
     const payer = { accountId: tickets.accountOf(ticketId), orderId: tickets.orderOf(ticketId) };
-    this.issue(show, payer, this.paymentMethodOf(change.refundMethod, 0), 0, 0, true, kept, context);
+    this.issue(show, payer, this.paymentMethodOf(method, 0), 0, 0, true, kept, context);
   }
 
-  /** Sums the refund in `change` by payment method, as its receipts do. The clerk pays by these. */
-  refundParts(): { readonly way: PaymentWay; readonly amount: number }[] {
+  /** Sums a refund by payment method, as its receipts do. The clerk pays by these. */
+  refundParts(charges: readonly Charge[]): { readonly way: PaymentWay; readonly amount: number }[] {
     const sums = new Map<PaymentWay, number>();
-    for (const charge of this.office.change.paidBack) {
+    for (const charge of charges) {
       const method = this.methodOfCharge(charge);
       sums.set(method, (sums.get(method) ?? 0) + charge.amount);
     }

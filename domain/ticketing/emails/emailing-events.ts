@@ -6,6 +6,9 @@ import { ORDER_LEDGER, ORDERS } from "../ticketing-versions.ts";
 import { RefundWay, SalePhase } from "../ticketing-messages.ts";
 import { emailRefundToContact } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
+import type { Purchase } from "../tickets/till.ts";
+import type { Repayment } from "../payments/ticket-money.ts";
+import type { RefundResult } from "../tickets/ticket-refunds.ts";
 
 /** Publishes the changes of a command, and starts the emails and refunds that follow from them. */
 export class EmailingEvents extends OfficeEvents {
@@ -23,52 +26,47 @@ export class EmailingEvents extends OfficeEvents {
     if (deposits.hasPrepaid) prepayments.review(holds.accountId[slot], context);
   }
 
-  override purchase(context: Context): void {
-    super.purchase(context);
-    const { change, holds, emailHandlers } = this.office;
-    const { slot } = change;
-    const tickets = {
-      firstTicketId: holds.firstTicketId[slot],
-      ticketCount: holds.count[slot],
-      orderId: change.orderId,
-    };
-    emailHandlers.note("tickets", holds.accountId[slot], holds.showId[slot], context, tickets);
+  override purchase(purchase: Purchase, context: Context): void {
+    super.purchase(purchase, context);
+    const { show, accountId, firstTicketId, ticketCount, orderId } = purchase;
+    const tickets = { firstTicketId, ticketCount, orderId };
+    this.office.emailHandlers.note("tickets", accountId, show.terms.id, context, tickets);
   }
 
-  override paidBack(show: Show, context: Context): void {
-    super.paidBack(show, context);
-    const { change, refundHandlers } = this.office;
-    for (const { refundId } of change.refundsDue) refundHandlers.start(refundId, context);
+  override paidBack(show: Show, repayment: Repayment, context: Context): void {
+    super.paidBack(show, repayment, context);
+    const { refundHandlers } = this.office;
+    for (const { refundId } of repayment.refundsDue) refundHandlers.start(refundId, context);
     if (context.version < ORDER_LEDGER) return;
-    this.confirmWindowRefunds(show, context);
+    this.confirmWindowRefunds(show, repayment, context);
     // A transfer takes days, and may need the guest's account. The email about a cancellation says so itself.
     if (show.phase === SalePhase.Cancelled) return;
-    for (const { isForOffice, orderId, amount } of change.refundsDue) {
-      const { accountId } = change.paidBack.find((charge) => charge.orderId === orderId)!;
+    for (const { isForOffice, orderId, amount } of repayment.refundsDue) {
+      const { accountId } = repayment.charges.find((charge) => charge.orderId === orderId)!;
       if (isForOffice) {
         this.office.emailHandlers.note("refund-due", accountId, show.terms.id, context, { orderId, amount });
       }
     }
   }
 
-  override refund(context: Context): void {
-    super.refund(context);
-    if (context.version < ORDERS) return emailRefundToContact(this.office, context);
-    const { change, emailHandlers } = this.office;
+  override refund(refund: RefundResult, context: Context): void {
+    super.refund(refund, context);
+    if (context.version < ORDERS) return emailRefundToContact(this.office, refund, context);
+    const { emailHandlers } = this.office;
     // The money goes to the order that paid. A payment service reports when it has paid.
-    for (const charge of change.paidBack) {
+    for (const charge of refund.repayment.charges) {
       const { way, accountId, orderId, amount } = charge;
       if (way !== RefundWay.Account) continue;
       const kind = isPrepaid(charge) ? "prepaid-back" : "money-back";
-      emailHandlers.note(kind, accountId, change.show.terms.id, context, { amount, orderId });
+      emailHandlers.note(kind, accountId, refund.show.terms.id, context, { amount, orderId });
     }
   }
 
   /** Notes one email for each order and method that the clerk has paid. */
-  private confirmWindowRefunds({ terms }: Show, context: Context): void {
-    const { change, emailHandlers } = this.office;
+  private confirmWindowRefunds({ terms }: Show, repayment: Repayment, context: Context): void {
+    const { emailHandlers } = this.office;
     for (const method of [RefundWay.Cash, RefundWay.Terminal]) {
-      const paid = change.paidBack.filter(({ way, amount }) => way === method && amount > 0);
+      const paid = repayment.charges.filter(({ way, amount }) => way === method && amount > 0);
       const kind = method === RefundWay.Cash ? "cash-back" : "money-back";
       for (const orderId of new Set(paid.map((charge) => charge.orderId))) {
         const own = paid.filter((charge) => charge.orderId === orderId);

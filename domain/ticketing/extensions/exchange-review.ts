@@ -2,24 +2,23 @@ import type { Context } from "../../contract/context.ts";
 import { exchangedPrice, type WantedPlaces } from "../after-sale/exchanged-price.ts";
 import type { SelectedTickets } from "../after-sale/ticket-selection.ts";
 import { noSeat } from "../halls/show.ts";
-import { noSection } from "../office/office-change.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { placeOf } from "./hook-subjects.ts";
 import type { HoldDraft } from "./office-hooks.ts";
 import type { Office } from "../office/office.ts";
+import { type Refusal, refuse } from "../office/refusal.ts";
+import { noSection } from "../holds/places.ts";
+import type { Buyer } from "../office/permissions.ts";
 
-/**
- * Drafts the new places of exchanged tickets for extensions, with the answers of the first ticket.
- *
- * @returns undefined if a ticket's price type has no price there: `change` has the reason
- */
+/** Drafts the new places of exchanged tickets for extensions, with the answers of the first ticket. */
 export function exchangeDraft(
-  office: Pick<Office, "tickets" | "records" | "change" | "checks" | "hooks">,
+  office: Pick<Office, "tickets" | "records" | "hooks">,
   selected: SelectedTickets,
   wanted: WantedPlaces,
+  buyer: Buyer,
   context: Context,
-): HoldDraft | undefined {
-  const { tickets, records, change, checks, hooks } = office;
+): HoldDraft | Refusal {
+  const { tickets, records, hooks } = office;
   const { ticketIds, accountId } = selected;
   const { show, area, seats } = wanted;
   const places = ticketIds.map((ticketId, nth) => {
@@ -30,14 +29,13 @@ export function exchangeDraft(
     return placeOf(show, area === noSection ? seats[nth] : noSeat, area, page.priceType[at], price);
   });
   const unpriced = places.find(({ price }) => price < 0);
-  if (unpriced !== undefined) return void change.refuse(RejectionCode.UnknownPriceType, unpriced.priceType);
+  if (unpriced !== undefined) return refuse(RejectionCode.UnknownPriceType, unpriced.priceType);
   const customFields = records.customFieldsOf(tickets.holdOf(ticketIds[0]), accountId);
-  const isByOffice = checks.isForVenue;
   return {
     reason: "exchange",
     show,
     accountId,
-    isByOffice,
+    isByOffice: buyer.isForVenue,
     places,
     previousCount: places.length,
     previousShowId: selected.show.terms.id,

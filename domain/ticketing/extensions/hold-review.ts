@@ -7,16 +7,10 @@ import { holdAmount, type PriceTerms } from "../prices/seat-price.ts";
 import { type HoldExtras, isEmpty } from "./extension-records.ts";
 import { type HeldPlaces, placesOf, withPrices } from "./hook-subjects.ts";
 import type { HoldDraft } from "./office-hooks.ts";
-import type { HoldReason } from "./theatre-hooks.ts";
 import type { Office } from "../office/office.ts";
-
-/** A hold that does not exist yet. */
-export interface NewHold extends HeldPlaces {
-  readonly reason: HoldReason;
-  readonly show: Show;
-  readonly accountId: number;
-  readonly customFields: string;
-}
+import type { Refusal } from "../office/refusal.ts";
+import type { Places } from "../holds/places.ts";
+import type { HoldRequest } from "../holds/hold-lifecycle.ts";
 
 /** Parts of a pending hold that a command changes. */
 export interface HoldChange extends Partial<PriceTerms>, Partial<HeldPlaces> {
@@ -24,12 +18,9 @@ export interface HoldChange extends Partial<PriceTerms>, Partial<HeldPlaces> {
   readonly customFields?: string;
 }
 
-/**
- * Shows extensions a hold before it is placed or changed, and stores their prices with it afterwards. Methods return undefined
- * after a rejection, which `change` explains.
- */
+/** Shows extensions a hold before it is placed or changed, and stores their prices with it afterwards. */
 export class HoldReview {
-  constructor(private readonly office: Pick<Office, "holds" | "tickets" | "checks" | "hooks">) {}
+  constructor(private readonly office: Pick<Office, "holds" | "tickets" | "hooks">) {}
 
   /** True if a change of the hold needs a review. The prices of a removed extension end with the next change. */
   isNeededFor(slot: number): boolean {
@@ -38,15 +29,20 @@ export class HoldReview {
   }
 
   /** @param terms those that replace the voucher's */
-  ofNew(hold: NewHold, context: Context, terms: Partial<PriceTerms> = {}): HoldExtras | undefined {
-    const { show, accountId } = hold;
-    const discount = discountOf(this.office, show, accountId, hold, context.version);
-    const places = placesOf(show, hold, show.tariff.at(context.now), { ...emptyNote, ...discount, ...terms });
-    const isByOffice = this.office.checks.isForVenue;
-    return this.office.hooks.review({ ...hold, isByOffice, places, previousCount: 0 }, context);
+  ofNew(
+    { reason, show, buyer, customFields }: HoldRequest,
+    held: Places,
+    context: Context,
+    terms: Partial<PriceTerms> = {},
+  ): HoldExtras | Refusal {
+    const { accountId, isForVenue: isByOffice } = buyer;
+    const discount = discountOf(this.office, show, accountId, held, context.version);
+    const places = placesOf(show, held, show.tariff.at(context.now), { ...emptyNote, ...discount, ...terms });
+    const draft = { reason, show, accountId, isByOffice, places, previousCount: 0, customFields };
+    return this.office.hooks.review(draft, context);
   }
 
-  ofChange(slot: number, changed: HoldChange, context: Context): HoldExtras | undefined {
+  ofChange(slot: number, changed: HoldChange, context: Context): HoldExtras | Refusal {
     const { holds, hooks } = this.office;
     const show = holds.showAt(slot);
     const next = { ...holds.placesOf(slot), ...holds.noteOf(slot), ...holds.extrasOf(slot), ...changed };
@@ -78,7 +74,7 @@ export class HoldReview {
       prices,
     );
     const hold = { show, accountId, isByOffice: false, places, previousCount: 0, customFields };
-    return hooks.approve({ reason: "latePayment", ...hold }, context) === 0;
+    return hooks.approve({ reason: "latePayment", ...hold }, context) === undefined;
   }
 
   /** Gives a hold the result of its review, and keeps the changes of the extensions. */

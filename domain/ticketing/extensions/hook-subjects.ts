@@ -1,9 +1,9 @@
 import { noSeat, type Show } from "../halls/show.ts";
-import { noSection } from "../office/office-change.ts";
 import { categoryOf, officePrice, type PriceTerms } from "../prices/seat-price.ts";
 import { normalPriceType } from "../prices/tariff.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import type { Place, ShowFacts } from "./theatre-hooks.ts";
+import { noSection } from "../holds/places.ts";
 
 /** Seats of a hold, or its number of places in a general-admission area. */
 export interface HeldPlaces {

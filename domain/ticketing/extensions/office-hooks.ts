@@ -20,6 +20,7 @@ import type {
   WantedHold,
 } from "./theatre-hooks.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, refuse } from "../office/refusal.ts";
 
 /** A hold as it would be after a command. Extensions see it before anything changes. */
 export interface HoldDraft {
@@ -35,8 +36,8 @@ export interface HoldDraft {
 }
 
 /**
- * Calls the hooks of extensions. A rejection is noted in `change` and not sent, because a waiting list or a late payment goes
- * on after it. After consent, the caller ends with `keep`, or with `drop` if the office rejects the command itself.
+ * Calls the hooks of extensions. After consent, the caller ends with `keep`, or with `drop` if the office rejects the
+ * command itself.
  */
 export class OfficeHooks {
   readonly fields: CustomFields;
@@ -46,16 +47,11 @@ export class OfficeHooks {
   private readonly afterSale: Hook<Sale>;
   private readonly beforeRefund: Hook<Refund>;
   private readonly afterRefund: Hook<Refund>;
-  /** Takes the place of a context, for rejections. */
-  private readonly noting: Pick<Context, "reject">;
 
   constructor(
-    private readonly office: Pick<
-      Office,
-      "extensions" | "holds" | "deposits" | "tickets" | "records" | "change"
-    >,
+    private readonly office: Pick<Office, "extensions" | "holds" | "deposits" | "tickets" | "records">,
   ) {
-    const { extensions, change } = office;
+    const { extensions } = office;
     this.fields = extensions.customFieldsOf("theatre");
     this.beforeHold = extensions.hook("beforeHold");
     this.ticketPrice = extensions.hook<PricedTicket>("ticketPrice", {
@@ -67,7 +63,6 @@ export class OfficeHooks {
     this.afterSale = extensions.hook("afterSale");
     this.beforeRefund = extensions.hook("beforeRefund");
     this.afterRefund = extensions.hook("afterRefund");
-    this.noting = { reject: (code, value) => void change.refuse(code, value) };
   }
 
   /** True if an extension has a say in holds. Without one, callers make no draft. */
@@ -79,45 +74,49 @@ export class OfficeHooks {
     return this.ticketPrice.isUsed;
   }
 
-  /** Checks the answers of a request; required ones may follow later. @returns the text to store, or undefined */
-  admit(customFields: string): string | undefined {
-    return this.fields.admit(customFields, RejectionCode.UndeclaredCustomField, this.noting, false);
+  /** Checks the answers of a request; required ones may follow later. @returns the text to store */
+  admit(customFields: string): string | Refusal {
+    const catcher = new RefusalCatcher();
+    return (
+      this.fields.admit(customFields, RejectionCode.UndeclaredCustomField, catcher, false) ?? catcher.refusal!
+    );
   }
 
-  /** Asks for the prices of a hold, and then for consent. @returns undefined after a rejection */
-  review(draft: HoldDraft, context: Context): HoldExtras | undefined {
+  /** Asks for the prices of a hold, and then for consent. */
+  review(draft: HoldDraft, context: Context): HoldExtras | Refusal {
     const prices = this.prices(draft, context);
-    if (prices === undefined) return undefined;
-    const code = this.approve({ ...draft, places: withPrices(draft.places, prices) }, context);
-    return code === 0 ? { prices, customFields: draft.customFields } : undefined;
+    if (prices instanceof Refusal) return prices;
+    const refusal = this.approve({ ...draft, places: withPrices(draft.places, prices) }, context);
+    return refusal ?? { prices, customFields: draft.customFields };
   }
 
-  /** @returns a price for each place, or none without the hook; undefined after a rejection */
-  prices(draft: HoldDraft, context: Context): number[] | undefined {
+  /** @returns a price for each place, or none without the hook */
+  prices(draft: HoldDraft, context: Context): number[] | Refusal {
     if (!this.ticketPrice.isUsed) return [];
     const prices: number[] = [];
     for (const [index, place] of draft.places.entries()) {
       const ticket = { ...holdFactsOf(draft), ...place, index, ticketCount: draft.places.length };
-      if (!this.ticketPrice.ask(ticket, context, this.noting)) return undefined;
+      const refusal = ask(this.ticketPrice, ticket, context);
+      if (refusal) return refusal;
       prices.push(ticket.price);
     }
     return prices;
   }
 
-  /** Asks for consent to places whose prices are final. @returns 0, or the rejection code */
-  approve(draft: HoldDraft, context: Context): number {
-    if (!this.beforeHold.isUsed) return 0;
+  /** Asks for consent to places whose prices are final. */
+  approve(draft: HoldDraft, context: Context): Refusal | undefined {
+    if (!this.beforeHold.isUsed) return undefined;
     const { places: tickets, previousCount, previousShowId } = draft;
     const hold = { ...holdFactsOf(draft), tickets, previousCount, previousShowId };
-    return this.beforeHold.ask(hold, context, this.noting) ? 0 : this.office.change.refusedCode;
+    return ask(this.beforeHold, hold, context);
   }
 
-  /** @returns the account that prepays a checkout, or 0; undefined after a rejection */
+  /** @returns the account that prepays a checkout, or 0 */
   prepaidAccountOf(
     { accountId, assetId, amount }: Pick<Checkout, "accountId" | "assetId" | "amount">,
     slots: readonly number[],
     context: Context,
-  ): number | undefined {
+  ): number | Refusal {
     if (!this.prepaidAccount.isUsed || context.version < ORDER_LEDGER) return 0;
     const { holds, deposits } = this.office;
     const isPartlyPrepaid = deposits.of(holds.noteOf(slots[0]).orderId).some(isPrepaid);
@@ -132,14 +131,19 @@ export class OfficeHooks {
       isPartlyPrepaid,
       prepaidAccountId: 0,
     };
-    return this.prepaidAccount.ask(checkout, context, this.noting) ? checkout.prepaidAccountId : undefined;
+    return ask(this.prepaidAccount, checkout, context) ?? checkout.prepaidAccountId;
   }
 
-  /** Asks for consent to a refund, unless the show is cancelled. @returns 0, or the rejection code */
-  approveRefund(show: Show, ticketIds: readonly number[], amountOf: () => number, context: Context): number {
-    if (!this.beforeRefund.isUsed || show.phase === SalePhase.Cancelled) return 0;
+  /** Asks for consent to a refund, unless the show is cancelled. */
+  approveRefund(
+    show: Show,
+    ticketIds: readonly number[],
+    amountOf: () => number,
+    context: Context,
+  ): Refusal | undefined {
+    if (!this.beforeRefund.isUsed || show.phase === SalePhase.Cancelled) return undefined;
     const refund = this.refundOf(show, ticketIds, amountOf());
-    return this.beforeRefund.ask(refund, context, this.noting) ? 0 : this.office.change.refusedCode;
+    return ask(this.beforeRefund, refund, context);
   }
 
   keep(context: Context): void {
@@ -201,6 +205,24 @@ export class OfficeHooks {
       customFields: customValuesOf(records.customFieldsOf(holdId[at], accountId[at])),
     };
   }
+}
+
+/** Stands in for the context during one call, because hooks and custom fields would send their rejection. */
+class RefusalCatcher {
+  refusal: Refusal | undefined;
+
+  reject(code: number, value?: number): void {
+    this.refusal = refuse(code, value);
+  }
+}
+
+function ask<Subject extends object>(
+  hook: Hook<Subject>,
+  subject: Subject,
+  context: Context,
+): Refusal | undefined {
+  const catcher = new RefusalCatcher();
+  return hook.ask(subject, context, catcher) ? undefined : catcher.refusal;
 }
 
 function holdFactsOf({ reason, show, accountId, holdId, isByOffice, customFields }: HoldDraft) {

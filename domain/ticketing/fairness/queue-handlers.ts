@@ -5,6 +5,7 @@ import { holdDurationUsMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { WaitingRoom } from "./waiting-room.ts";
 import type { Office } from "../office/office.ts";
+import { reject } from "../office/refusal.ts";
 
 const second = 1_000_000;
 /** Number of admission steps in a second. */
@@ -20,7 +21,7 @@ export class QueueHandlers {
   private readonly moved = new encoders.QueueMoved();
   private readonly admits = new encoders.QueueAdmits();
 
-  constructor(private readonly office: Pick<Office, "shows" | "change" | "permissions" | "checks">) {}
+  constructor(private readonly office: Pick<Office, "shows" | "permissions">) {}
 
   onOpenQueue(command: Decoder<"OpenQueue">, context: Context): void {
     const { showId, ...terms } = command.toObject();
@@ -47,8 +48,9 @@ export class QueueHandlers {
   }
 
   onJoinQueue({ showId, accountId }: Decoder<"JoinQueue">, context: Context): void {
-    const { checks, change, shows } = this.office;
-    if (change.isRefused(checks.owner(accountId, context), context)) return;
+    const { permissions, shows } = this.office;
+    const refusal = permissions.checkOwner(accountId, context);
+    if (refusal) return reject(refusal, context);
     const queue = this.find(showId, context);
     if (queue === undefined) return;
     queue.join(shows.get(showId)!.customerOf(accountId));

@@ -5,13 +5,14 @@ import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts"
 import { LAPSED_VOUCHERS } from "../ticketing-versions.ts";
 import type { Voucher } from "./vouchers.ts";
 import type { Office } from "../office/office.ts";
+import { reject } from "../office/refusal.ts";
 
 const million = 1_000_000;
 const listMax = 500;
 
 /** Manages vouchers, which customers enter as codes. */
 export class VoucherHandlers {
-  constructor(private readonly office: Pick<Office, "shows" | "change" | "permissions" | "checks">) {}
+  constructor(private readonly office: Pick<Office, "shows" | "permissions">) {}
 
   onCreateVoucher(command: Decoder<"CreateVoucher">, context: Context): void {
     const { showId, code: typed, discountPpm = 0, allocation = 0, ...terms } = command.toObject();
@@ -67,8 +68,9 @@ export class VoucherHandlers {
 
   /** Applies a voucher to a customer. It replaces the customer's earlier voucher for the show. */
   onUseVoucher({ showId, accountId, code: typed }: Decoder<"UseVoucher">, context: Context): void {
-    const { checks, shows, change } = this.office;
-    if (change.isRefused(checks.owner(accountId, context), context)) return;
+    const { permissions, shows } = this.office;
+    const refusal = permissions.checkOwner(accountId, context);
+    if (refusal) return reject(refusal, context);
     const show = shows.get(showId);
     const voucher = show?.vouchers.byCode.get(plain(typed));
     const isThere = voucher !== undefined && !voucher.isWithdrawn;

@@ -1,11 +1,11 @@
 import type { HeldPlaces } from "../extensions/hook-subjects.ts";
 import type { Show } from "../halls/show.ts";
-import { noSection } from "../office/office-change.ts";
 import type { PriceTerms } from "../prices/seat-price.ts";
 import { SeatState } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
 import type { Voucher } from "./vouchers.ts";
 import type { Office } from "../office/office.ts";
+import { noSection } from "../holds/places.ts";
 
 type Discount = Omit<PriceTerms, "priceTypes">;
 

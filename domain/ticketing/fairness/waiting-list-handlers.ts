@@ -6,6 +6,8 @@ import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-m
 import { UNPAID_SEATS_RETURN } from "../ticketing-versions.ts";
 import type { WaitingParty } from "./waiting-list.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, reject } from "../office/refusal.ts";
+import type { HoldResult } from "../holds/hold-lifecycle.ts";
 
 /** Shortest time for which an offer lasts, whatever the show's hold duration is. */
 const offerUs = 3_600_000_000;
@@ -24,7 +26,6 @@ export class WaitingListHandlers {
       | "accounts"
       | "shows"
       | "holds"
-      | "change"
       | "permissions"
       | "emailHandlers"
       | "events"
@@ -40,14 +41,13 @@ export class WaitingListHandlers {
    */
   onJoinWaitingList(command: Decoder<"JoinWaitingList">, context: Context): void {
     const { showId, accountId, seatCount, category = 0, wheelchairCount = 0 } = command.toObject();
-    const { checks, shows, change } = this.office;
+    const { checks, shows, permissions } = this.office;
     const show = shows.get(showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
-    const refused =
-      checks.owner(accountId, context) ||
-      checks.customer(show, accountId, seatCount, context) ||
-      checks.admission(show, accountId, context);
-    if (change.isRefused(refused, context)) return;
+    const buyer = permissions.authorize(accountId, show, context);
+    if (buyer instanceof Refusal) return reject(buyer, context);
+    const refusal = checks.sale(show, buyer, seatCount, context) ?? checks.admission(show, buyer, context);
+    if (refusal) return reject(refusal, context);
     if (hasBegun(show, context)) return context.reject(RejectionCode.SaleClosed);
     const isSold = category === 0 || show.tariff.lists[0].listed.some((price) => price.category === category);
     if (!isSold) return context.reject(RejectionCode.CategoryOutOfRange, category);
@@ -93,20 +93,19 @@ export class WaitingListHandlers {
           return holds;
         }
         // A party that an extension rejects keeps its place, and the next one gets the seats.
-        const code = holdLifecycle.holdForParty(show, party, context);
-        if (code === 0) holds.set(party.accountId, this.offer(show, party, context));
-        else if (code === RejectionCode.SoldOut) unmet.add(party);
+        const hold = holdLifecycle.holdForParty(show, party, context);
+        if (!(hold instanceof Refusal)) holds.set(party.accountId, this.offer(hold, party, context));
+        else if (hold.code === RejectionCode.SoldOut) unmet.add(party);
       }
     }
     return holds;
   }
 
   /** Publishes the offer for a party. @returns the hold */
-  private offer(show: Show, { accountId }: WaitingParty, context: Context): number {
-    const { holds, change, events, deadlines, emailHandlers } = this.office;
-    const { slot } = change;
+  private offer({ slot, show, changed }: HoldResult, { accountId }: WaitingParty, context: Context): number {
+    const { holds, events, deadlines, emailHandlers } = this.office;
     show.waiting.remove(accountId);
-    events.seats(context);
+    events.seats(show, changed, context);
     deadlines.keepUntil(slot, context.now + offerUs, context);
     events.hold(slot, context);
     const holdId = holds.id[slot];

@@ -6,7 +6,7 @@ import { proofUsMax } from "../fairness/proofs.ts";
 import type { SeatingPlan } from "./seating-plan.ts";
 import { checkFee, type GivenPrice, listPrices } from "../prices/listed-prices.ts";
 import { PriceList, type ServiceFee, Tariff } from "../prices/tariff.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
+import { Refusal, refuse } from "../office/refusal.ts";
 import { Show, type ShowTerms } from "./show.ts";
 import { IdSet } from "../shows/id-set.ts";
 import { isSlip } from "../shows/typed-time.ts";
@@ -63,7 +63,7 @@ export class Catalogue {
     const refused = this.checkTerms(terms, { now, version }) ?? checkFee(fee);
     if (refused !== undefined) return refused;
     const listed = listPrices(chart, prices, version);
-    if (!Array.isArray(listed)) return listed as Refusal;
+    if (listed instanceof Refusal) return listed;
     const show = new Show(terms, this.plans.get(chartId)!, new Tariff(), this.accounts);
     show.tariff.lists.push(new PriceList(0, listed, fee));
     show.phase = now >= terms.onSaleAt ? SalePhase.OnSale : SalePhase.Announced;

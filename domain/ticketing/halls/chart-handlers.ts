@@ -2,7 +2,7 @@ import { type Context, Role } from "../../contract/context.ts";
 import { mayAdd } from "../../contract/values/shares.ts";
 import { ChartBuilder } from "./chart-builder.ts";
 import type { Chart } from "./chart.ts";
-import type { Refusal } from "../office/refusal.ts";
+import { Refusal, reject } from "../office/refusal.ts";
 import { readHallText } from "../seating/hall-text.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { ORGANISERS_HALLS, SHARES } from "../ticketing-versions.ts";
@@ -30,9 +30,10 @@ export class ChartHandlers {
     if (!this.allowNew(context)) return;
     const { chartId, name, plan } = command.toObject();
     const sections = readHallText(plan, context.version);
-    const refusal = Array.isArray(sections)
-      ? this.builder.buildChart({ chartId, name, focalX: 0, focalY: 0, sections }, context)
-      : (sections as Refusal);
+    const refusal =
+      sections instanceof Refusal
+        ? sections
+        : this.builder.buildChart({ chartId, name, focalX: 0, focalY: 0, sections }, context);
     this.answerNew(refusal, chartId, context);
   }
 
@@ -92,7 +93,7 @@ export class ChartHandlers {
   }
 
   private answer(refusal: Refusal | undefined, chartId: number, context: Context): void {
-    if (refusal !== undefined) return context.reject(refusal.code, refusal.value);
+    if (refusal !== undefined) return reject(refusal, context);
     const chart = this.office.catalogue.charts.get(chartId) as Chart;
     const changed = new encoders.ChartChanged().reply(context);
     changed.chartId = chartId;

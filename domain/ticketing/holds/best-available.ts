@@ -3,7 +3,7 @@ import { type Show, noSeat } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { SeatState, Together } from "../ticketing-messages.ts";
 
-/** Seats that a customer asks for. The object is mutable, so that one serves every command. */
+/** Seats that a customer asks for. */
 export interface SeatRequest {
   count: number;
   /** Index of the section, or -1 for any. */

@@ -1,12 +1,12 @@
 import { StoredRows } from "../../contract/services/state/stored-columns.ts";
 import { type StatePart, wants } from "../../contract/services/state/stored-state.ts";
 import { noSeat } from "../halls/show.ts";
-import { noSection } from "../office/office-change.ts";
 import { ticketFields, TicketFlag, type TicketsCopy } from "../tickets/ticket-table.ts";
 import { HoldStatus, TicketStatus } from "../ticketing-messages.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { WIDER_STATE } from "../ticketing-versions.ts";
 import { holdFields, type HoldsCopy, storedNote } from "./hold-table.ts";
+import { noSection } from "./places.ts";
 
 /** Holds, with their seats while they are pending. */
 export const holdsPart: StatePart<TicketingState> = {

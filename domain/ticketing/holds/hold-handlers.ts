@@ -1,30 +1,24 @@
 import type { Context } from "../../contract/context.ts";
 import type { SeatRequest } from "./best-available.ts";
-import type { Chart } from "../halls/chart.ts";
 import { noSlot } from "./hold-table.ts";
-import { noSection } from "../office/office-change.ts";
 import { seatPrice } from "../prices/seat-price.ts";
 import { notSaid } from "../seating/kept-seats.ts";
-import { nameSeat, readSeatNames } from "../seating/seat-names.ts";
-import { noSeat } from "../halls/show.ts";
+import { nameSeat, parseSeatNames } from "../seating/seat-names.ts";
+import { noSeat, type Show } from "../halls/show.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
-import { type Decoder, encoders, RejectionCode, SeatAttributes, Together } from "../ticketing-messages.ts";
+import { type Decoder, encoders, RejectionCode, SeatAttributes } from "../ticketing-messages.ts";
 import { COUNTED_CHANGES, NAMED_SEATS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, refuse, reject } from "../office/refusal.ts";
+import { areaPlaces, noSection } from "./places.ts";
+import type { HoldRequest, HoldResult } from "./hold-lifecycle.ts";
+import { sortAscending } from "./seat-lists.ts";
 
 /**
  * Handles the commands that place, change and buy holds. `HoldLifecycle` and the till decide; this class reads the
- * commands and replies. Hot path.
+ * commands, replies and publishes the results.
  */
 export class HoldHandlers {
-  private readonly picked: Int32Array = new Int32Array(seatsPerHoldMax);
-  private readonly request: SeatRequest = {
-    count: 0,
-    section: noSection,
-    category: 0,
-    attributesAllowed: 0,
-    together: Together.Row,
-  };
   private readonly holdPlaced = new encoders.HoldPlaced();
   private readonly holdExtended = new encoders.HoldExtended();
   private readonly holdReleased = new encoders.HoldReleased();
@@ -35,7 +29,7 @@ export class HoldHandlers {
       Office,
       | "shows"
       | "holds"
-      | "change"
+      | "permissions"
       | "emailHandlers"
       | "events"
       | "outageWatch"
@@ -51,31 +45,16 @@ export class HoldHandlers {
   ) {}
 
   onHoldSeats(command: Decoder<"HoldSeats">, context: Context): void {
-    const { picked } = this;
-    const { holdLifecycle, shows, events } = this.office;
-    const { showId, accountId } = command;
+    const { holdLifecycle, shows } = this.office;
+    const seats = readSeats(command, shows.get(command.showId), context);
+    if (seats instanceof Refusal) return reject(seats, context);
+    const request = this.readRequest(command, context);
+    if (request instanceof Refusal) return reject(request, context);
     const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : notSaid;
-    const chart = shows.get(showId)?.plan.chart;
-    const count = this.readSeats(command, chart, context);
-    if (count < 0) return;
-    const customFields = this.admit(command.customFields, context);
-    if (customFields === undefined) return;
-    const code = holdLifecycle.holdSeats(
-      showId,
-      accountId,
-      picked,
-      count,
-      wheelchairs,
-      customFields,
-      context,
-    );
-    this.answerHold(code, context);
-    if (code !== 0) return;
-    for (const { slot } of holdLifecycle.ownSeats.givers) events.hold(slot, context);
+    this.answerHold(holdLifecycle.holdSeats(request, seats, wheelchairs, context), context);
   }
 
   onHoldBestAvailable(command: Decoder<"HoldBestAvailable">, context: Context): void {
-    const { request } = this;
     const { sectionNumber, category, attributesAllowed } = command;
     if (command.hasSectionNumber && sectionNumber === 0) {
       return context.reject(RejectionCode.UnknownSection, sectionNumber);
@@ -83,59 +62,47 @@ export class HoldHandlers {
     if (command.hasCategory && (category === 0 || category > categoriesMax)) {
       return context.reject(RejectionCode.CategoryOutOfRange, category);
     }
-    request.count = command.seatCount;
-    request.section = command.hasSectionNumber ? sectionNumber - 1 : noSection;
-    request.category = command.hasCategory ? category : 0;
-    request.attributesAllowed = attributesAllowed;
-    request.together = command.together;
+    const request = this.readRequest(command, context);
+    if (request instanceof Refusal) return reject(request, context);
+    const wanted: SeatRequest = {
+      count: command.seatCount,
+      section: command.hasSectionNumber ? sectionNumber - 1 : noSection,
+      category: command.hasCategory ? category : 0,
+      attributesAllowed,
+      together: command.together,
+    };
     // A party that accepts wheelchair places without a number of wheelchairs counts as one with a wheelchair.
     const asked = (attributesAllowed & SeatAttributes.Accessible) === 0 ? 0 : 1;
     const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : asked;
-    const { showId, accountId } = command;
-    const customFields = this.admit(command.customFields, context);
-    if (customFields === undefined) return;
-    this.answerHold(
-      this.office.holdLifecycle.holdBestAvailable(
-        showId,
-        accountId,
-        request,
-        wheelchairs,
-        customFields,
-        context,
-      ),
-      context,
-    );
+    const hold = this.office.holdLifecycle.holdBestAvailable(request, wanted, wheelchairs, context);
+    this.answerHold(hold, context);
   }
 
   onHoldPlaces(command: Decoder<"HoldPlaces">, context: Context): void {
-    const { showId, accountId, sectionNumber, seatCount } = command;
-    const area = sectionNumber - 1;
-    const customFields = this.admit(command.customFields, context);
-    if (customFields === undefined) return;
-    this.answerHold(
-      this.office.holdLifecycle.holdPlaces(showId, accountId, area, seatCount, customFields, context),
-      context,
-    );
+    const request = this.readRequest(command, context);
+    if (request instanceof Refusal) return reject(request, context);
+    const places = areaPlaces(command.sectionNumber - 1, command.seatCount);
+    this.answerHold(this.office.holdLifecycle.holdPlaces(request, places, context), context);
   }
 
   onExchangeHold(command: Decoder<"ExchangeHold">, context: Context): void {
-    const { picked } = this;
-    const { holdChanges, holds, shows, waitingListHandlers, change } = this.office;
+    const hold = this.exchangeHold(command, context);
+    this.answerHold(hold, context);
+    if (!(hold instanceof Refusal)) this.office.waitingListHandlers.offerFreed(hold.show, context);
+  }
+
+  private exchangeHold(command: Decoder<"ExchangeHold">, context: Context): HoldResult | Refusal {
+    const { holdChanges, holds, shows } = this.office;
     const { holdId } = command;
     const slot = holds.find(holdId);
-    const chart = slot === noSlot ? undefined : shows.get(holds.showId[slot])?.plan.chart;
-    const count = this.readSeats(command, chart, context);
-    if (count < 0) return;
-    const isCounted = context.version >= COUNTED_CHANGES && count === 0 && slot !== noSlot;
-    const isGeneralAdmission = isCounted && holds.area[slot] !== noSection;
-    const wanted = command.hasSeatCount ? command.seatCount : holds.count[slot] - 1;
-    const code = isGeneralAdmission
-      ? holdChanges.exchangePlaces(holdId, wanted, context)
-      : isCounted && command.hasSeatCount
-        ? holdChanges.keepSeats(holdId, wanted, context)
-        : holdChanges.exchangeSeats(holdId, picked, count, context);
-    this.answerHold(code, context);
-    if (code === 0) waitingListHandlers.offerFreed(change.show, context);
+    const seats = readSeats(command, slot === noSlot ? undefined : shows.get(holds.showId[slot]), context);
+    if (seats instanceof Refusal) return seats;
+    if (context.version >= COUNTED_CHANGES && seats.length === 0 && slot !== noSlot) {
+      const count = command.hasSeatCount ? command.seatCount : holds.count[slot] - 1;
+      if (holds.area[slot] !== noSection) return holdChanges.exchangePlaces(holdId, count, context);
+      if (command.hasSeatCount) return holdChanges.keepSeats(holdId, count, context);
+    }
+    return holdChanges.exchangeSeats(holdId, seats, context);
   }
 
   onChoosePriceTypes(command: Decoder<"ChoosePriceTypes">, context: Context): void {
@@ -149,74 +116,73 @@ export class HoldHandlers {
   }
 
   onExtendHold(command: Decoder<"ExtendHold">, context: Context): void {
-    const { change, holdLifecycle, holds, events } = this.office;
+    const { holdLifecycle, holds, events } = this.office;
     const { holdId } = command;
-    if (change.isRefused(holdLifecycle.extendHold(holdId, context), context)) return;
+    const hold = holdLifecycle.extendHold(holdId, context);
+    if (hold instanceof Refusal) return reject(hold, context);
     const extended = this.holdExtended.reply(context);
     extended.holdId = holdId;
-    extended.deadline = holds.deadline[change.slot];
-    events.hold(change.slot, context);
+    extended.deadline = holds.deadline[hold.slot];
+    events.hold(hold.slot, context);
   }
 
   onReserveHold(command: Decoder<"ReserveHold">, context: Context): void {
     const { holdId } = command;
-    const { holdLifecycle, change, holds, events, emailHandlers } = this.office;
-    const code = holdLifecycle.reserveHold(holdId, command.hasPayBy ? command.payBy : 0, context);
-    if (change.isRefused(code, context)) return;
-    this.holdExtended.reply(context).set({ holdId, deadline: holds.deadline[change.slot] });
-    events.hold(change.slot, context);
-    this.office.reservationNotices.planReminder(change.slot, context);
-    if (!this.office.placement.reserve(change.slot, context)) emailHandlers.seatsHeld(change.slot, context);
+    const { holdLifecycle, holds, events, emailHandlers } = this.office;
+    const hold = holdLifecycle.reserveHold(holdId, command.hasPayBy ? command.payBy : 0, context);
+    if (hold instanceof Refusal) return reject(hold, context);
+    this.holdExtended.reply(context).set({ holdId, deadline: holds.deadline[hold.slot] });
+    events.hold(hold.slot, context);
+    this.office.reservationNotices.planReminder(hold.slot, context);
+    if (!this.office.placement.reserve(hold.slot, context)) emailHandlers.seatsHeld(hold.slot, context);
   }
 
   onReleaseHold(command: Decoder<"ReleaseHold">, context: Context): void {
-    const { change, holdLifecycle, events, waitingListHandlers } = this.office;
+    const { holdLifecycle, events, waitingListHandlers } = this.office;
     const { holdId } = command;
     const orderId = this.office.reservationNotices.orderOf(this.office.holds.find(holdId), context);
-    if (change.isRefused(holdLifecycle.releaseHold(holdId, context), context)) return;
+    const hold = holdLifecycle.releaseHold(holdId, context);
+    if (hold instanceof Refusal) return reject(hold, context);
     this.holdReleased.reply(context).holdId = holdId;
-    events.seats(context);
-    events.hold(change.slot, context);
-    this.office.reservationNotices.ended(change.slot, orderId, context);
-    waitingListHandlers.offerFreed(change.show, context);
+    events.holdAndSeats(hold, context);
+    this.office.reservationNotices.ended(hold.slot, orderId, context);
+    waitingListHandlers.offerFreed(hold.show, context);
   }
 
-  onBuyHold(command: Decoder<"BuyHold">, context: Context): void {
-    const { holds, change, till, events } = this.office;
-    const { holdId } = command;
-    if (change.isRefused(till.buyHold(holdId, context), context)) return;
-    const { slot } = change;
+  onBuyHold({ holdId }: Decoder<"BuyHold">, context: Context): void {
+    const { till, events } = this.office;
+    const purchase = till.buyHold(holdId, context);
+    if (purchase instanceof Refusal) return reject(purchase, context);
     const bought = this.holdBought.reply(context);
     bought.holdId = holdId;
-    bought.firstTicketId = holds.firstTicketId[slot];
-    bought.amount = change.paidAmount;
-    bought.ticketCount = holds.count[slot];
-    if (change.orderId !== 0) bought.orderId = change.orderId;
-    events.purchase(context);
+    bought.firstTicketId = purchase.firstTicketId;
+    bought.amount = purchase.amount;
+    bought.ticketCount = purchase.ticketCount;
+    if (purchase.orderId !== 0) bought.orderId = purchase.orderId;
+    events.purchase(purchase, context);
   }
 
-  onRefundTickets(command: Decoder<"RefundTickets">, context: Context): void {
-    const { change, refunds, events, waitingListHandlers } = this.office;
-    const { ticketId, ticketCount } = command;
-    if (change.isRefused(refunds.refundTickets(ticketId, ticketCount, context), context)) return;
-    refunds.reply(ticketId, ticketCount, context);
-    events.refund(context);
-    waitingListHandlers.offerFreed(change.show, context);
+  onRefundTickets({ ticketId, ticketCount }: Decoder<"RefundTickets">, context: Context): void {
+    const { refunds, events, waitingListHandlers } = this.office;
+    const refund = refunds.refundTickets(ticketId, ticketCount, context);
+    if (refund instanceof Refusal) return reject(refund, context);
+    refunds.reply(refund, context);
+    events.refund(refund, context);
+    waitingListHandlers.offerFreed(refund.show, context);
   }
 
   onHoldEnds(timer: Decoder<"HoldEnds">, context: Context): void {
-    const { holdLifecycle, holds, outageWatch, events, change, waitingListHandlers } = this.office;
+    const { holdLifecycle, holds, outageWatch, events, waitingListHandlers } = this.office;
     const slot = holds.find(timer.key);
     if (outageWatch.mayKeep(slot, context)) {
       outageWatch.keep(slot, context);
       return events.hold(slot, context);
     }
     const orderId = this.office.reservationNotices.orderOf(slot, context);
-    holdLifecycle.timeOutHold(timer.key, context);
-    events.seats(context);
-    events.hold(change.slot, context);
+    const hold = holdLifecycle.timeOutHold(timer.key, context);
+    events.holdAndSeats(hold, context);
     this.office.reservationNotices.ended(slot, orderId, context);
-    waitingListHandlers.offerFreed(change.show, context);
+    waitingListHandlers.offerFreed(hold.show, context);
   }
 
   onOutageWatch(_timer: Decoder<"OutageWatch">, context: Context): void {
@@ -224,43 +190,24 @@ export class HoldHandlers {
     for (const slot of outageWatch.look(context)) events.hold(slot, context);
   }
 
-  /**
-   * Reads the chosen seats, given by index or name, into `picked`. @returns their number, or -1 if the
-   * command was rejected
-   */
-  private readSeats(
-    command: Decoder<"HoldSeats"> | Decoder<"ExchangeHold">,
-    chart: Chart | undefined,
+  /** Reads the fields that all commands for a new hold share, and authorizes the caller. */
+  private readRequest(
+    command: Decoder<"HoldSeats"> | Decoder<"HoldBestAvailable"> | Decoder<"HoldPlaces">,
     context: Context,
-  ): number {
-    const { picked } = this;
-    const { seats } = command;
-    let count = 0;
-    while (seats.next()) picked[count++] = seats.seat; // An index above 2^31 becomes negative, which is unknown, too.
-    if (count > 0 || context.version < NAMED_SEATS || chart === undefined) return count;
-    const named: number[] = [];
-    const { change } = this.office;
-    const code = readSeatNames(chart, command.seatNames, named, change, context.version);
-    if (code === 0 && named.length <= seatsPerHoldMax) {
-      picked.set(named);
-      return named.length;
-    }
-    context.reject(code || RejectionCode.CountOutOfRange, code === 0 ? named.length : change.refusedValue);
-    return -1;
+  ): HoldRequest | Refusal {
+    const { hooks, shows, permissions } = this.office;
+    const customFields = hooks.admit(command.customFields);
+    if (customFields instanceof Refusal) return customFields;
+    const show = shows.get(command.showId);
+    if (show === undefined) return refuse(RejectionCode.UnknownShow, command.showId);
+    const buyer = permissions.authorize(command.accountId, show, context);
+    return buyer instanceof Refusal ? buyer : { reason: "hold", show, buyer, customFields };
   }
 
-  /** Checks the answers of a new hold. @returns undefined if the command was rejected */
-  private admit(given: string, context: Context): string | undefined {
-    const { hooks, change } = this.office;
-    const customFields = hooks.admit(given);
-    if (customFields === undefined) context.reject(change.refusedCode, change.refusedValue);
-    return customFields;
-  }
-
-  private answerHold(code: number, context: Context): void {
-    const { holds, change, events } = this.office;
-    if (change.isRefused(code, context)) return;
-    const { slot, show } = change;
+  private answerHold(hold: HoldResult | Refusal, context: Context): void {
+    const { holds, events } = this.office;
+    if (hold instanceof Refusal) return reject(hold, context);
+    const { slot, show } = hold;
     const placed = this.holdPlaced.reply(context);
     placed.holdId = holds.id[slot];
     placed.showId = holds.showId[slot];
@@ -277,7 +224,23 @@ export class HoldHandlers {
       seats.price = seatPrice(show, holds, slot, nth++, seat);
       if (context.version >= NAMED_SEATS) nameSeat(show.plan.chart, seat, seats);
     }
-    events.seats(context);
-    events.hold(change.slot, context);
+    events.holdAndSeats(hold, context);
   }
+}
+
+/** Reads the chosen seats, given by index or else by name. @returns them in ascending order */
+function readSeats(
+  command: Decoder<"HoldSeats"> | Decoder<"ExchangeHold">,
+  show: Show | undefined,
+  { version }: Context,
+): Int32Array | Refusal {
+  const given = command.seats;
+  const seats = new Int32Array(given.count);
+  for (let nth = 0; given.next(); nth++) seats[nth] = given.seat; // An index above 2^31 becomes negative, which is unknown, too.
+  sortAscending(seats, seats.length);
+  if (seats.length > 0 || version < NAMED_SEATS || show === undefined) return seats;
+  const named = parseSeatNames(show.plan.chart, command.seatNames, version);
+  if (named instanceof Refusal) return named;
+  if (named.length > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, named.length);
+  return Int32Array.from(named).sort();
 }

@@ -20,7 +20,7 @@ import { noSeat, type Show } from "../halls/show.ts";
 import { HoldStatus } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS, ORDERS, WIDER_STATE } from "../ticketing-versions.ts";
 import { type HoldExtras, isEmpty, noExtras } from "../extensions/extension-records.ts";
-import type { HeldPlaces } from "../extensions/hook-subjects.ts";
+import { areaPlaces, noSection, type Places, seatPlaces } from "./places.ts";
 
 /** Marks a missing slot: the hold is unknown, or was forgotten after its end. */
 export const noSlot = -1;
@@ -201,11 +201,12 @@ export class HoldTable extends tableOf(allFields) {
     else this.extras.set(this.id[slot], extras);
   }
 
-  /** Lists the places of a pending hold. Cold path. */
-  placesOf(slot: number): HeldPlaces & { readonly seats: Int32Array } {
+  /** Lists the places of a pending hold. */
+  placesOf(slot: number): Places {
+    if (this.area[slot] !== noSection) return areaPlaces(this.area[slot], this.count[slot]);
     const seats = new Int32Array(this.count[slot]);
-    const seatCount = this.showAt(slot).listSeats(this.firstSeat[slot], seats);
-    return { area: this.area[slot], seats: seats.subarray(0, seatCount), count: this.count[slot] };
+    this.showAt(slot).listSeats(this.firstSeat[slot], seats);
+    return seatPlaces(seats);
   }
 
   /** Takes the slot of a hold from a snapshot. The caller fills in the columns. */

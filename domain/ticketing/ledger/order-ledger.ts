@@ -5,6 +5,7 @@ import { type Charge, divide, isPrepaid, sumOf } from "../payments/ticket-charge
 import { showsPerSeriesMax } from "../ticketing-limits.ts";
 import { OrderStep, PaymentStatus, type PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import { BY_TRANSFER, type Deposit } from "./deposits.ts";
+import type { Purchase } from "../tickets/till.ts";
 
 /** Most deposits of one order. A payment that completes the order is always taken. */
 export const depositsMax = 50;
@@ -51,7 +52,6 @@ export class OrderLedger {
       | "payments"
       | "deposits"
       | "prepayments"
-      | "change"
       | "charges"
       | "records"
       | "till"
@@ -128,7 +128,7 @@ export class OrderLedger {
     return this.office.deposits.of(orderId).length < depositsMax;
   }
 
-  /** Books money for reserved seats without an invoice, which `checkHolds` has accepted. */
+  /** Books money for reserved seats without an invoice, which `checkPurchase` has accepted. */
   payHolds(orderId: number, slots: readonly number[], received: Received, context: Context): void {
     const { holds } = this.office;
     const { id: showId, payeeAccountId, assetId } = holds.showAt(slots[0]).terms;
@@ -137,7 +137,7 @@ export class OrderLedger {
     const isEnough = this.depositedBy(orderId) + paid.amount >= this.priceOf(slots);
     if (isEnough) this.sell(slots, paid, context);
     else this.deposit(paid, context);
-    if (!isPrepaid(paid)) this.tell(paid, isEnough, context);
+    if (!isPrepaid(paid)) this.emailBuyer(paid, isEnough, context);
   }
 
   /**
@@ -165,7 +165,7 @@ export class OrderLedger {
     if (isLate) invoiceHandlers.cancel({ ...invoice, reference }, context, PaymentStatus.Refunded);
     if (isEnough) records.payments.delete(invoice.paymentId);
     else if (!isOpen(invoice)) this.settleTransfers(invoice, context);
-    this.tell(paid, slots !== undefined, context);
+    this.emailBuyer(paid, slots !== undefined, context);
     return isLate;
   }
 
@@ -176,7 +176,7 @@ export class OrderLedger {
       reference,
     };
     this.sell(slots, paid, context);
-    this.tell(paid, true, context);
+    this.emailBuyer(paid, true, context);
   }
 
   deposit(paid: Deposit, context: Context): void {
@@ -259,21 +259,21 @@ export class OrderLedger {
       const { taken, rest } = divide(funds, holds.amount[slot]);
       funds = rest;
       placement.assign(slot, orderId);
-      this.issue(slot, taken.length === 0 ? [{ ...last, amount: 0 }] : taken, context);
-      events.purchase(context);
-      this.office.change.paidBy = undefined;
+      const purchase = this.issue(slot, taken.length === 0 ? [{ ...last, amount: 0 }] : taken, context);
+      events.purchase(purchase, context);
     }
     for (const surplus of funds) this.deposit({ ...surplus, transferId: 0 }, context);
   }
 
   /** Issues the tickets of a hold. With several methods, each ticket notes its share, so that a refund goes back the same way. */
-  private issue(slot: number, paid: readonly Deposit[], context: Context): void {
-    const { holds, tickets, charges, till, change, prepayments } = this.office;
+  private issue(slot: number, paid: readonly Deposit[], context: Context): Purchase {
+    const { holds, tickets, charges, till, prepayments } = this.office;
     const [{ way, paymentId }] = paid;
     prepayments.spend(paid);
-    till.sellOutside(slot, paymentId, way === RefundWay.Terminal, context);
-    if (paid.some(isPrepaid)) change.paidBy = paid;
-    else if (paid.every((each) => each.way === way && each.paymentId === paymentId)) return;
+    const purchase = till.sellOutside(slot, paymentId, way === RefundWay.Terminal, context);
+    const hasPrepaid = paid.some(isPrepaid);
+    if (!hasPrepaid && paid.every((each) => each.way === way && each.paymentId === paymentId))
+      return purchase;
     let funds = paid.map(chargeOf);
     for (let nth = 0; nth < holds.count[slot]; nth++) {
       const ticketId = holds.firstTicketId[slot] + nth;
@@ -282,10 +282,15 @@ export class OrderLedger {
       if (way === RefundWay.Account) tickets.notePaymentMethod(ticketId, way, 0);
       funds = rest;
     }
+    return hasPrepaid ? { ...purchase, charges: paid } : purchase;
   }
 
   /** Tells the buyer of money that has not, or not all, become tickets. */
-  private tell({ orderId, accountId, showId, amount }: Deposit, isSold: boolean, context: Context): void {
+  private emailBuyer(
+    { orderId, accountId, showId, amount }: Deposit,
+    isSold: boolean,
+    context: Context,
+  ): void {
     const isOwed = this.surplusOf(orderId).length > 0;
     if (isSold && !isOwed) return;
     this.office.emailHandlers.note(isOwed ? "refund-due" : "part-paid", accountId, showId, context, {

@@ -3,11 +3,13 @@ import type { Context } from "../../contract/context.ts";
 import { isExtensionPrincipal } from "../../contract/services/extensions/extension-numbers.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Office } from "../office/office.ts";
-import { checkHolds } from "../payments/held-together.ts";
+import { checkPurchase } from "../payments/held-together.ts";
 import { isPrepaid, payingAccountOf, prepaidReference, sumOf } from "../payments/ticket-charges.ts";
 import { type Decoder, encoders, PaymentWay, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { Deposit } from "./deposits.ts";
 import type { Received } from "./order-ledger.ts";
+import { Refusal, refuse, reject } from "../office/refusal.ts";
+import type { Checkout } from "../extensions/theatre-hooks.ts";
 
 /**
  * Pays orders from accounts that extensions own, such as those of gift cards. Cold path.
@@ -18,21 +20,18 @@ import type { Received } from "./order-ledger.ts";
  */
 export class Prepayments {
   constructor(
-    private readonly office: Pick<
-      Office,
-      "accounts" | "change" | "deposits" | "ledger" | "holds" | "hooks" | "checks"
-    >,
+    private readonly office: Pick<Office, "accounts" | "deposits" | "ledger" | "holds" | "hooks" | "checks">,
   ) {}
 
-  /** @returns 0 if the account can pay the amount; else a `RejectionCode` with its value in `change` */
-  check(accountId: number, assetId: number, amount: number): number {
-    const { accounts, change } = this.office;
+  /** Checks that the account can prepay the amount. */
+  check(accountId: number, assetId: number, amount: number): Refusal | undefined {
+    const { accounts } = this.office;
     if (!isExtensionPrincipal(accounts.ownerOf(accountId))) {
-      return change.refuse(RejectionCode.NotOwner, accountId);
+      return refuse(RejectionCode.NotOwner, accountId);
     }
-    if (accounts.isSuspended(accountId)) return change.refuse(RejectionCode.AccountSuspended, accountId);
+    if (accounts.isSuspended(accountId)) return refuse(RejectionCode.AccountSuspended, accountId);
     const free = accounts.freeOf(accountId, assetId);
-    return amount <= free ? 0 : change.refuse(RejectionCode.InsufficientFunds, free);
+    return amount <= free ? undefined : refuse(RejectionCode.InsufficientFunds, free);
   }
 
   /** Holds an amount that `check` has accepted. */
@@ -52,31 +51,36 @@ export class Prepayments {
 
   /** Foretells what `RequestPayment` would find prepaid. */
   onPrepayment(query: Decoder<"Prepayment">, context: Context): void {
-    const { accounts, change, deposits, holds, hooks } = this.office;
+    const { accounts, deposits, holds, hooks } = this.office;
     const holdIds = query.toObject().holds.map(({ holdId }) => holdId);
-    if (change.isRefused(checkHolds(this.office, holdIds, context), context)) return;
+    const refusal = checkPurchase(this.office, holdIds, context);
+    if (refusal) return reject(refusal, context);
     const slots = holdIds.map((holdId) => holds.find(holdId));
     const { assetId } = holds.showAt(slots[0]).terms;
     const amount = slots.reduce((sum, slot) => sum + holds.amount[slot], 0);
-    const accountId = hooks.prepaidAccountOf(
+    const accountId = this.findAccount(
       { accountId: holds.accountId[slots[0]], assetId, amount },
       slots,
       context,
     );
     hooks.drop();
-    if (change.isRefused(this.checkNamed(accountId, assetId), context)) return;
+    if (accountId instanceof Refusal) return reject(accountId, context);
     const earlier = deposits
       .of(holds.noteOf(slots[0]).orderId)
       .filter((paid) => isPrepaid(paid) && (accountId === 0 || payingAccountOf(paid) === accountId));
-    const balance = sumOf(earlier) + (accountId === 0 ? 0 : accounts.freeOf(accountId!, assetId));
+    const balance = sumOf(earlier) + (accountId === 0 ? 0 : accounts.freeOf(accountId, assetId));
     new encoders.PrepaymentDetails().reply(context).set({ balance });
   }
 
-  /** Checks the result of `prepaidAccountOf`. */
-  checkNamed(accountId: number | undefined, assetId: number): number {
-    return accountId === undefined
-      ? this.office.change.refusedCode
-      : accountId && this.check(accountId, assetId, 0);
+  /** Asks extensions which account prepays a checkout. The caller keeps or drops their changes. @returns 0 for none */
+  findAccount(
+    checkout: Pick<Checkout, "accountId" | "assetId" | "amount">,
+    slots: readonly number[],
+    context: Context,
+  ): number | Refusal {
+    const accountId = this.office.hooks.prepaidAccountOf(checkout, slots, context);
+    if (accountId instanceof Refusal || accountId === 0) return accountId;
+    return this.check(accountId, checkout.assetId, 0) ?? accountId;
   }
 
   /** Notes that a customer's orders may need less than they have prepaid. */

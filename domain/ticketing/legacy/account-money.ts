@@ -2,81 +2,85 @@
 import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { invariant } from "../../contract/values/invariant.ts";
-import { exchangedDifferences, type WantedPlaces } from "../after-sale/exchanged-price.ts";
-import type { SelectedTickets } from "../after-sale/ticket-selection.ts";
 import type { Show } from "../halls/show.ts";
 import type { Office } from "../office/office.ts";
-import type { OfficeChange } from "../office/office-change.ts";
 import type { OfficeEvents } from "../office/office-events.ts";
 import { encoders, RefundWay, RejectionCode } from "../ticketing-messages.ts";
-import type { RefundTerms } from "../tickets/ticket-refunds.ts";
+import type { RefundedMoney, RefundedTicket, RefundResult, RefundTerms } from "../tickets/ticket-refunds.ts";
+import { type Refusal, refuse } from "../office/refusal.ts";
+import type { Buyer } from "../office/permissions.ts";
+import type { RefundShare } from "./ticket-costs.ts";
+import type { DueRefund } from "../payments/payment-book.ts";
+import type { PricedExchange } from "../after-sale/exchanged-price.ts";
+import type { ExchangeSettlement } from "../after-sale/exchange-settlement.ts";
 
 /** Pays a refund. Money of resold tickets goes through the account of the last holder. */
 export function refundThroughHolder(
-  office: Pick<Office, "accounts" | "shows" | "tickets" | "payments" | "ticketCosts" | "change">,
+  office: Pick<Office, "accounts" | "shows" | "tickets" | "payments" | "ticketCosts">,
   ticketIds: readonly number[],
   { keptAmount, isFeeRefunded }: RefundTerms,
-): number {
-  const { tickets, accounts, change, shows, ticketCosts } = office;
+): RefundedMoney | Refusal {
+  const { tickets, accounts, shows, ticketCosts } = office;
   const [first] = ticketIds;
   const { payeeAccountId, feeAccountId, assetId } = shows.get(tickets.showOf(first))!.terms;
   const accountId = tickets.accountOf(first);
-  const isPaidOutside = change.refundMethod !== RefundWay.Account;
-  change.refundShares.length = 0;
-  change.paidFee = 0;
-  change.paidAmount = 0;
+  const method = tickets.refundMethodOf(first);
+  const isPaidOutside = method !== RefundWay.Account;
+  const refunded: RefundedTicket[] = [];
+  const allShares: RefundShare[] = [];
+  let fee = 0;
+  let total = 0;
   for (const ticketId of ticketIds) {
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const refundable = page.price[at] - (isFeeRefunded ? 0 : page.fee[at]);
     const { amount, shares } = ticketCosts.refundOf(ticketId, refundable, keptAmount);
-    change.refunded.push({ ticketId, amount, paymentId: page.paymentId[at] });
-    if (!isPaidOutside) change.refundShares.push(...shares);
-    if (isFeeRefunded) change.paidFee += page.fee[at];
-    change.paidAmount += amount;
+    refunded.push({ ticketId, amount, paymentId: page.paymentId[at] });
+    if (!isPaidOutside) allShares.push(...shares);
+    if (isFeeRefunded) fee += page.fee[at];
+    total += amount;
   }
-  change.isPaidOutside = isPaidOutside;
   const to = isPaidOutside ? EXTERNAL_ACCOUNT : accountId;
-  const price = change.paidAmount - change.paidFee;
+  const price = total - fee;
   const code = price === 0 ? 0 : accounts.transfer(payeeAccountId, to, assetId, price);
   if (code === AccountsRejection.InsufficientFunds) {
-    return change.refuse(RejectionCode.RefundNotCovered, accounts.freeOf(payeeAccountId, assetId));
+    return refuse(RejectionCode.RefundNotCovered, accounts.freeOf(payeeAccountId, assetId));
   }
-  if (code !== 0) return change.refuse(code);
-  const charged = change.paidFee === 0 ? 0 : accounts.transfer(feeAccountId, to, assetId, change.paidFee);
+  if (code !== 0) return refuse(code);
+  const charged = fee === 0 ? 0 : accounts.transfer(feeAccountId, to, assetId, fee);
   if (charged !== 0) {
     if (price > 0) accounts.transfer(to, payeeAccountId, assetId, price);
-    return change.refuse(RejectionCode.RefundNotCovered, accounts.freeOf(feeAccountId, assetId));
+    return refuse(RejectionCode.RefundNotCovered, accounts.freeOf(feeAccountId, assetId));
   }
-  for (const { accountId: earlierId, amount } of change.refundShares) {
+  for (const { accountId: earlierId, amount } of allShares) {
     invariant(accounts.transfer(accountId, earlierId, assetId, amount) === 0); // The holder has just received the money.
   }
-  addCardRefunds(office);
-  return 0;
+  const repayment = { charges: [], fee, refundsDue: addCardRefunds(office, refunded) };
+  return { tickets: refunded, amount: total, method, repayment, shares: allShares };
 }
 
 /** Publishes the money of such a refund. */
 export function publishRefundThroughHolder(
   events: OfficeEvents,
-  change: OfficeChange,
-  holderId: number,
+  { show, accountId, amount, method, repayment, shares = [] }: RefundResult,
   context: Context,
 ): void {
-  events.payment(holderId, true, context);
-  for (const { accountId, amount } of change.refundShares) {
-    events.paid(accountId, holderId, amount, true, context);
-  }
-  for (const due of change.refundsDue) new encoders.RefundDue().publish(context).set(due);
+  const flow = { accountId, amount, isRefund: true, isOutside: method !== RefundWay.Account };
+  events.payment(show, flow, repayment.fee, context);
+  for (const share of shares) events.paid(show, { ...flow, ...share }, accountId, context);
+  for (const due of repayment.refundsDue) new encoders.RefundDue().publish(context).set(due);
 }
 
 /** Adds the refunds that payment services have to pay. */
-function addCardRefunds(office: Pick<Office, "change" | "payments">): void {
-  const { change, payments } = office;
+function addCardRefunds(
+  { payments }: Pick<Office, "payments">,
+  refunded: readonly RefundedTicket[],
+): DueRefund[] {
   const amounts = new Map<number, number>();
-  for (const { paymentId, amount } of change.refunded) {
+  for (const { paymentId, amount } of refunded) {
     if (paymentId !== 0) amounts.set(paymentId, (amounts.get(paymentId) ?? 0) + amount);
   }
-  change.refundsDue = [...amounts].map(([paymentId, amount]) => {
+  return [...amounts].map(([paymentId, amount]) => {
     return payments.giveBack(paymentId, amount, payments.get(paymentId)!.reference);
   });
 }
@@ -85,35 +89,33 @@ function addCardRefunds(office: Pick<Office, "change" | "payments">): void {
  * Pays or refunds the difference between the old and the new prices. If the office exchanges tickets that
  * were paid at the window, the money changes hands there. Fees stay.
  */
-export function settleExchange(
-  office: Pick<Office, "accounts" | "tickets" | "change" | "checks">,
-  selected: SelectedTickets,
-  wanted: WantedPlaces,
+export function settleThroughHolder(
+  { accounts, tickets, events }: Pick<Office, "accounts" | "tickets" | "events">,
+  { selected, wanted, differences, difference }: PricedExchange,
+  { accountId, isForVenue }: Buyer,
   context: Context,
-): number {
-  const { ticketIds, accountId, show: from } = selected;
-  const { accounts, change, checks, tickets } = office;
-  const { payeeAccountId, assetId } = from.terms;
-  const differences = exchangedDifferences(office, selected, wanted, context);
-  if (differences === undefined) return change.refusedCode;
-  const difference = differences.reduce((sum, one) => sum + one, 0);
-  change.paidAmount = difference;
-  change.paidFee = 0;
-  change.isPaidOutside =
-    checks.isForVenue &&
+): ExchangeSettlement | Refusal {
+  const { payeeAccountId, assetId } = selected.show.terms;
+  const isOutside =
+    isForVenue &&
     [RefundWay.Cash, RefundWay.Terminal].some((way) => {
-      return ticketIds.every((id) => tickets.refundMethodOf(id) === way);
+      return selected.ticketIds.every((id) => tickets.refundMethodOf(id) === way);
     });
-  if (difference === 0) return 0;
-  const holder = change.isPaidOutside ? EXTERNAL_ACCOUNT : accountId;
-  if (difference > 0) {
-    const code = accounts.transfer(holder, payeeAccountId, assetId, difference);
-    return code === 0 ? 0 : change.refuse(code, accounts.freeOf(holder, assetId));
+  const holder = isOutside ? EXTERNAL_ACCOUNT : accountId;
+  const [amount, isRefund] = [Math.abs(difference), difference < 0];
+  const [from, to] = isRefund ? [payeeAccountId, holder] : [holder, payeeAccountId];
+  const code = amount === 0 ? 0 : accounts.transfer(from, to, assetId, amount);
+  if (code !== 0)
+    return refuse(isRefund ? RejectionCode.RefundNotCovered : code, accounts.freeOf(from, assetId));
+  for (const [nth, ticketId] of selected.ticketIds.entries()) {
+    // The payment leaves memory together with its show.
+    const isChanged = wanted.show !== selected.show || differences[nth] !== 0;
+    if (isChanged && !isOutside) tickets.notePaidByAccount(ticketId);
   }
-  const code = accounts.transfer(payeeAccountId, holder, assetId, -difference);
-  return code === 0
-    ? 0
-    : change.refuse(RejectionCode.RefundNotCovered, accounts.freeOf(payeeAccountId, assetId));
+  return {
+    paidBack: [],
+    publish: () => events.payment(wanted.show, { accountId, amount, isRefund, isOutside }, 0, context),
+  };
 }
 
 /** Pays the holder of an offered ticket, and answers the command. @returns false if it is rejected */

@@ -3,12 +3,12 @@ import type { Assignments, Part } from "../bank/assignments.ts";
 import type { Transfer } from "../bank/transfer-book.ts";
 import type { Share } from "../books/receipt-book.ts";
 import { depositFor, type Unpaid } from "../ledger/order-ledger.ts";
-import type { OfficeChange } from "../office/office-change.ts";
 import type { Office } from "../office/office.ts";
 import type { Payment } from "../payments/payment-book.ts";
 import { divideAmong } from "../prices/share.ts";
 import { PaymentStatus, PaymentWay } from "../ticketing-messages.ts";
 import { BY_TRANSFER } from "../ledger/deposits.ts";
+import type { Repayment } from "../payments/ticket-money.ts";
 
 // Money of unpaid orders in version 4, where an order was paid at once and only a transfer knew of its part payments.
 
@@ -96,9 +96,9 @@ export class PromisedParts implements Assignments {
 }
 
 /** Divides a refund among its receipts with all fees on the first tickets, which therefore matched no sale. */
-export function sharesWithFeesFirst({ paidBack, paidFee }: OfficeChange, tax: number): Share[] {
-  let feeLeft = paidFee;
-  const shares = paidBack.map((payer) => {
+export function sharesWithFeesFirst(repayment: Repayment, tax: number): Share[] {
+  let feeLeft = repayment.fee;
+  const shares = repayment.charges.map((payer) => {
     const fee = Math.min(feeLeft, payer.amount);
     feeLeft -= fee;
     return { payer, fee, amount: payer.amount - fee };

@@ -2,6 +2,8 @@
 import type { Context } from "../../contract/context.ts";
 import type { Office } from "../office/office.ts";
 import { ORDERS } from "../ticketing-versions.ts";
+import type { RefundResult } from "../tickets/ticket-refunds.ts";
+import { RefundWay } from "../ticketing-messages.ts";
 
 /** Accounts of one address whose tickets are sent again: each browser of a guest has one. */
 const accountsOfEmailMax = 5;
@@ -51,11 +53,12 @@ export function sendTicketsToContacts(
 }
 
 export function emailRefundToContact(
-  office: Pick<Office, "tickets" | "change" | "emailHandlers">,
+  { emailHandlers }: Pick<Office, "emailHandlers">,
+  { show, accountId, amount, method, repayment }: RefundResult,
   context: Context,
 ): void {
-  const { change, tickets, emailHandlers } = office;
-  if (change.isPaidOutside || change.paidAmount === 0) return;
-  const accountId = tickets.accountOf(change.refunded[0].ticketId);
-  emailHandlers.note("money-back", accountId, change.show.terms.id, context, { amount: change.paidAmount });
+  // Of a refund by several methods, the last one decided.
+  const way = repayment.charges.at(-1)?.way ?? method;
+  if (way !== RefundWay.Account || amount === 0) return;
+  emailHandlers.note("money-back", accountId, show.terms.id, context, { amount });
 }

@@ -1,11 +1,15 @@
 import type { Chart } from "../halls/chart.ts";
 import type { Show } from "../halls/show.ts";
 import { BestAvailable, type SeatRequest } from "../holds/best-available.ts";
-import type { OfficeChange } from "../office/office-change.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
+import { type Refusal, refuse } from "../office/refusal.ts";
 
 /** The `SeatFinder` of version 1: it finds a block in one row, and to it every free seat suits every party. */
 export class OneRowFinder extends BestAvailable {
+  choose(show: Show, request: SeatRequest): Int32Array | undefined {
+    return this.find(show, request) ? this.seats.slice(0, request.count) : undefined;
+  }
+
   countFree(show: Show, { section }: SeatRequest): number {
     return section < 0 ? show.freeCount : show.sectionFree[section];
   }
@@ -20,16 +24,17 @@ const unclear = -1;
 const indexes = new WeakMap<Chart, ReadonlyMap<string, number>>();
 
 /** Reads names by the rules before `SEAT_RANGES`. */
-export function readSingleNames(chart: Chart, names: string, seats: number[], change: OfficeChange): number {
+export function readSingleNames(chart: Chart, names: string): number[] | Refusal {
+  const seats: number[] = [];
   const index = indexes.get(chart) ?? indexOf(chart);
   const given = names.split(/[,;\n]/).filter((name) => plainSeatName(name) !== "");
   for (const [at, name] of given.entries()) {
     const seat = index.get(wordsOf(name)) ?? index.get(plainSeatName(name));
-    if (seat === undefined) return change.refuse(RejectionCode.UnknownSeatName, at + 1);
-    if (seat === unclear) return change.refuse(RejectionCode.SeatNameUnclear, at + 1);
+    if (seat === undefined) return refuse(RejectionCode.UnknownSeatName, at + 1);
+    if (seat === unclear) return refuse(RejectionCode.SeatNameUnclear, at + 1);
     seats.push(seat);
   }
-  return 0;
+  return seats;
 }
 
 function indexOf(chart: Chart): ReadonlyMap<string, number> {

@@ -14,7 +14,6 @@ import { SiteContent } from "../site/site-content.ts";
 import { Proofs } from "../fairness/proofs.ts";
 import { Contacts } from "../customers/contacts.ts";
 import { EmailBook } from "../emails/email-book.ts";
-import { OfficeChange } from "./office-change.ts";
 import { ExtensionRecords } from "../extensions/extension-records.ts";
 import { OrderBook } from "../orders/order-book.ts";
 import { KeyLinks } from "../customers/key-links.ts";
@@ -47,8 +46,6 @@ export class BoxOffice {
   readonly keyLinks: KeyLinks = new KeyLinks();
   readonly emails: EmailBook;
   readonly records: ExtensionRecords = new ExtensionRecords();
-  /** Result of the last command, or the reason of its refusal. */
-  readonly change: OfficeChange = new OfficeChange();
 
   constructor(
     readonly catalogue: Catalogue,

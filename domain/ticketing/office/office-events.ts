@@ -1,6 +1,5 @@
 import type { Context } from "../../contract/context.ts";
 import { publishRefundThroughHolder } from "../legacy/account-money.ts";
-import { noSection } from "./office-change.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { nameSeat } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
@@ -15,18 +14,29 @@ import {
 import { type Charge, payingAccountOf } from "../payments/ticket-charges.ts";
 import { GUEST_NAMES, NAMED_SEATS, PAYMENT_EVENTS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "./office.ts";
+import { type ChangedPlaces, noSection } from "../holds/places.ts";
+import type { HoldResult } from "../holds/hold-lifecycle.ts";
+import type { Purchase } from "../tickets/till.ts";
+import type { Repayment } from "../payments/ticket-money.ts";
+import type { RefundResult } from "../tickets/ticket-refunds.ts";
 
 /** Calculates `showSectionId`, as the contract defines it. */
 export function showSectionIdOf(showId: number, section: number): number {
   return showId * 1_000 + section + 1;
 }
 
-export type EventParts = Pick<
-  Office,
-  "holds" | "tickets" | "change" | "receipts" | "records" | "hooks" | "timeline"
->;
+export type EventParts = Pick<Office, "holds" | "tickets" | "receipts" | "records" | "hooks" | "timeline">;
 
-/** Publishes the changes of a command from `change`. Hot path. */
+/** Money that a customer pays or gets back, in minor units. */
+export interface MoneyFlow {
+  readonly accountId: number;
+  readonly amount: number;
+  readonly isRefund: boolean;
+  /** True if the money comes from outside or goes there, through a payment service or as cash. */
+  readonly isOutside: boolean;
+}
+
+/** Publishes the results of commands. */
 export class OfficeEvents {
   private readonly saleChanged = new encoders.SaleChanged();
   private readonly seatsChanged = new encoders.SeatsChanged();
@@ -51,8 +61,8 @@ export class OfficeEvents {
   /**
    * Publishes one event for each section with changed seats. Adjacent seats with the same state form one run.
    */
-  seats(context: Context): void {
-    const { seats, count, area, show } = this.office.change;
+  seats(show: Show, { area, seats }: ChangedPlaces, context: Context): void {
+    const count = seats.length;
     if (area !== noSection) this.beginSeats(show, area, context);
     let i = 0;
     while (i < count) {
@@ -74,6 +84,12 @@ export class OfficeEvents {
     }
   }
 
+  holdAndSeats({ slot, show, changed, sources }: HoldResult, context: Context): void {
+    this.seats(show, changed, context);
+    this.hold(slot, context);
+    if (sources !== undefined) for (const source of sources) this.hold(source.slot, context);
+  }
+
   hold(slot: number, context: Context): void {
     const { holds } = this.office;
     const changed = this.holdChanged.publish(context);
@@ -93,51 +109,40 @@ export class OfficeEvents {
   }
 
   /** Publishes the purchase of a hold, and reports it to extensions. */
-  purchase(context: Context): void {
-    const { holds, change, receipts, records, hooks } = this.office;
-    const { slot } = change;
-    this.seats(context);
-    this.hold(slot, context);
+  purchase(purchase: Purchase, context: Context): void {
+    const { receipts, records, hooks, timeline } = this.office;
+    const { show, holdId, accountId, firstTicketId, ticketCount, amount, fee, isOutside, charges } = purchase;
+    this.holdAndSeats(purchase, context);
     const issued = this.ticketsIssued.publish(context);
-    issued.accountId = holds.accountId[slot];
-    issued.holdId = holds.id[slot];
-    issued.showId = holds.showId[slot];
-    issued.firstTicketId = holds.firstTicketId[slot];
-    issued.amount = change.paidAmount;
-    issued.ticketCount = holds.count[slot];
-    if (change.paidBy === undefined) this.payment(holds.accountId[slot], false, context);
-    else this.eachCharge(change.show, change.paidBy, false, context);
-    receipts.purchase(context);
-    this.places(holds.firstTicketId[slot], holds.count[slot], context);
-    this.office.timeline.ofTickets(holds.firstTicketId[slot], holds.count[slot], OrderStep.Issued, context);
-    const purchase = records.purchases.size === 0 ? undefined : records.purchases.get(holds.id[slot]);
-    if (purchase !== undefined) {
-      this.fieldsChanged.publish(context).set({ holdId: holds.id[slot], ...purchase });
-    }
-    hooks.purchased(change.show, holds.firstTicketId[slot], holds.count[slot], change.paidAmount, context);
+    issued.accountId = accountId;
+    issued.holdId = holdId;
+    issued.showId = show.terms.id;
+    issued.firstTicketId = firstTicketId;
+    issued.amount = amount;
+    issued.ticketCount = ticketCount;
+    if (charges !== undefined) this.eachCharge(show, charges, fee, false, context);
+    else this.payment(show, { accountId, amount, isRefund: false, isOutside }, fee, context);
+    receipts.purchase(purchase, context);
+    this.places(show, firstTicketId, ticketCount, context);
+    timeline.ofTickets(firstTicketId, ticketCount, OrderStep.Issued, context);
+    const answers = records.purchases.size === 0 ? undefined : records.purchases.get(holdId);
+    if (answers !== undefined) this.fieldsChanged.publish(context).set({ holdId, ...answers });
+    hooks.purchased(show, firstTicketId, ticketCount, amount, context);
   }
 
   /** Publishes the refund of tickets of one account, and reports it to extensions. */
-  refund(context: Context): void {
-    const { change, hooks } = this.office;
-    this.publishRefund(context);
-    for (const { ticketId } of change.refunded) {
-      this.office.timeline.ofTickets(ticketId, 1, OrderStep.Returned, context);
-    }
-    hooks.refunded(
-      change.show,
-      change.refunded.map(({ ticketId }) => ticketId),
-      change.paidAmount,
-      context,
-    );
+  refund(refund: RefundResult, context: Context): void {
+    const { hooks, timeline } = this.office;
+    const ticketIds = refund.tickets.map(({ ticketId }) => ticketId);
+    this.publishRefund(refund, context);
+    for (const ticketId of ticketIds) timeline.ofTickets(ticketId, 1, OrderStep.Returned, context);
+    hooks.refunded(refund.show, ticketIds, refund.amount, context);
   }
 
   /** Publishes one event for each run of consecutive ids, and those of the money. */
-  private publishRefund(context: Context): void {
-    const { tickets, change, receipts } = this.office;
-    const { refunded: all, show } = change;
-    const accountId = tickets.accountOf(all[0].ticketId);
-    this.seats(context);
+  private publishRefund(refund: RefundResult, context: Context): void {
+    const { tickets: all, show, accountId } = refund;
+    this.seats(show, refund.freed, context);
     for (let at = 0; at < all.length;) {
       const first = at;
       let amount = 0;
@@ -150,81 +155,81 @@ export class OfficeEvents {
       refunded.amount = amount;
       refunded.ticketCount = at - first;
     }
-    if (context.version < REFUND_METHODS) return publishRefundThroughHolder(this, change, accountId, context);
-    this.paidBack(show, context);
-    receipts.returned(show, context);
+    if (context.version < REFUND_METHODS) return publishRefundThroughHolder(this, refund, context);
+    this.paidBack(show, refund.repayment, context);
+    this.office.receipts.returned(refund, context);
   }
 
   /** Publishes the amounts that customers got back, each with its payment method. */
-  paidBack(show: Show, context: Context): void {
-    const { change } = this.office;
-    this.eachCharge(show, change.paidBack, true, context);
-    for (const due of change.refundsDue) if (!due.isForOffice) this.refundDue.publish(context).set(due);
+  paidBack(show: Show, { charges, fee, refundsDue }: Repayment, context: Context): void {
+    this.eachCharge(show, charges, fee, true, context);
+    for (const due of refundsDue) if (!due.isForOffice) this.refundDue.publish(context).set(due);
   }
 
-  private eachCharge(show: Show, charges: readonly Charge[], isRefund: boolean, context: Context): void {
-    const { change } = this.office;
-    const { payeeAccountId, feeAccountId } = show.terms;
-    let feeLeft = change.paidFee;
+  /** @param fee booking fee in the charges; the earliest ones bear it */
+  private eachCharge(
+    show: Show,
+    charges: readonly Charge[],
+    fee: number,
+    isRefund: boolean,
+    context: Context,
+  ): void {
+    let feeLeft = fee;
     for (const charge of charges) {
-      const fee = Math.min(feeLeft, charge.amount);
-      feeLeft -= fee;
-      change.show = show;
-      change.isPaidOutside = charge.way !== RefundWay.Account;
-      this.paid(payingAccountOf(charge), payeeAccountId, charge.amount - fee, isRefund, context);
-      this.paid(payingAccountOf(charge), feeAccountId, fee, isRefund, context);
+      const { amount, way } = charge;
+      const ownFee = Math.min(feeLeft, amount);
+      feeLeft -= ownFee;
+      const isOutside = way !== RefundWay.Account;
+      this.payment(
+        show,
+        { accountId: payingAccountOf(charge), amount, isRefund, isOutside },
+        ownFee,
+        context,
+      );
     }
   }
 
   /** Publishes a payment for a changed ticket. */
   charged({ way, accountId, amount }: Charge, show: Show, context: Context): void {
-    const { change } = this.office;
-    change.show = show;
-    change.isPaidOutside = way !== RefundWay.Account;
-    this.paid(accountId, show.terms.payeeAccountId, amount, false, context);
+    const isOutside = way !== RefundWay.Account;
+    this.payment(show, { accountId, amount, isRefund: false, isOutside }, 0, context);
   }
 
-  /** Publishes a payment or refund of the customer, with one event for each account on the other side. */
-  payment(accountId: number, isRefund: boolean, context: Context): void {
-    const { paidAmount, paidFee, show } = this.office.change;
+  /** Publishes a customer's payment or refund: one event for the price, and one for the booking fee in its amount. */
+  payment(show: Show, flow: MoneyFlow, fee: number, context: Context): void {
     if (context.version < PAYMENT_EVENTS) return;
     const { payeeAccountId, feeAccountId } = show.terms;
-    this.paid(accountId, payeeAccountId, paidAmount - paidFee, isRefund, context);
-    this.paid(accountId, feeAccountId, paidFee, isRefund, context);
+    this.paid(show, { ...flow, amount: flow.amount - fee }, payeeAccountId, context);
+    this.paid(show, { ...flow, amount: fee }, feeAccountId, context);
   }
 
-  /** Publishes a payment between two accounts for a resold ticket. */
+  /** Publishes a payment between two accounts, for a resale or a settlement. */
   paidBetween(accountId: number, sellerId: number, amount: number, show: Show, context: Context): void {
-    const { change } = this.office;
-    change.show = show;
-    change.isPaidOutside = false;
-    this.paid(accountId, sellerId, amount, false, context);
+    this.paid(show, { accountId, amount, isRefund: false, isOutside: false }, sellerId, context);
   }
 
-  paid(accountId: number, payeeAccountId: number, amount: number, isRefund: boolean, context: Context): void {
-    if (amount === 0) return;
-    const { isPaidOutside, show } = this.office.change;
-    const { id, assetId } = show.terms;
+  paid({ terms }: Show, flow: MoneyFlow, payeeAccountId: number, context: Context): void {
+    if (flow.amount === 0) return;
     const paid = this.ticketsPaid.publish(context);
-    paid.accountId = accountId;
-    paid.showId = id;
+    paid.accountId = flow.accountId;
+    paid.showId = terms.id;
     paid.payeeAccountId = payeeAccountId;
-    paid.assetId = assetId;
-    paid.amount = amount;
-    paid.isRefund = isRefund;
-    paid.isOutside = isPaidOutside;
+    paid.assetId = terms.assetId;
+    paid.amount = flow.amount;
+    paid.isRefund = flow.isRefund;
+    paid.isOutside = flow.isOutside;
   }
 
   /** Publishes the places of new or exchanged tickets of one purchase. */
-  places(firstTicketId: number, ticketCount: number, context: Context): void {
+  places(show: Show, firstTicketId: number, ticketCount: number, context: Context): void {
     if (context.version < NAMED_SEATS) return;
-    const { tickets, change } = this.office;
-    const { plan } = change.show;
+    const { tickets } = this.office;
+    const { plan } = show;
     const purchase = tickets.pageOf(firstTicketId);
     const printed = this.ticketPlaces.publish(context);
     printed.accountId = purchase.accountId[tickets.rowOf(firstTicketId)];
     printed.holdId = purchase.holdId[tickets.rowOf(firstTicketId)];
-    printed.showId = change.show.terms.id;
+    printed.showId = show.terms.id;
     printed.firstTicketId = firstTicketId;
     const { places } = printed;
     for (let ticketId = firstTicketId; ticketId < firstTicketId + ticketCount; ticketId++) {
@@ -234,7 +239,7 @@ export class OfficeEvents {
       places.add();
       places.sectionNumber = page.section[at] + 1;
       places.price = page.price[at];
-      places.category = categoryOf(change.show, seat, page.section[at]);
+      places.category = categoryOf(show, seat, page.section[at]);
       if (seat === noSeat) continue;
       places.seat = seat;
       nameSeat(plan.chart, seat, places);

@@ -3,7 +3,15 @@ import { type Context, Role } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { CLERKS_RUN_NO_SHOWS, ORGANISERS } from "../ticketing-versions.ts";
+import { CLERKS_RUN_NO_SHOWS, ORGANISERS, OWNERS_SELL } from "../ticketing-versions.ts";
+import { type Refusal, refuse } from "./refusal.ts";
+
+/** The account that gets seats, with the caller's rights in this request. */
+export interface Buyer {
+  readonly accountId: number;
+  /** True if staff sell on the venue's behalf, which the rules for customers do not restrict. */
+  readonly isForVenue: boolean;
+}
 
 /** Decides what a caller may do with a show or an account. */
 export class Permissions {
@@ -48,6 +56,22 @@ export class Permissions {
   mayRead(accountId: number, context: Context): number {
     const roles = isOffice(context) ? context.roles | Role.Operator : context.roles;
     return this.accounts.authorize(accountId, context.principalId, roles);
+  }
+
+  /** Checks that the caller may act for the account. */
+  checkOwner(accountId: number, context: Context): Refusal | undefined {
+    const code = this.mayRead(accountId, context);
+    return code === 0 ? undefined : refuse(code, accountId);
+  }
+
+  /**
+   * Checks that the caller may buy for the account. Staff that use their own account are customers, unless the show pays
+   * that account: the box office holds seats with it, and in a small theatre its owner is the clerk.
+   */
+  authorize(accountId: number, show: Show, context: Context): Buyer | Refusal {
+    const isPayee = accountId === show.terms.payeeAccountId && context.version >= OWNERS_SELL;
+    const isForVenue = isOffice(context) && (isPayee || !this.isOwn(accountId, context));
+    return this.checkOwner(accountId, context) ?? { accountId, isForVenue };
   }
 
   isOwn(accountId: number, { principalId }: Context): boolean {

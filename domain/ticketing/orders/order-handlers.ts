@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { DAY_US } from "../../contract/values/wall-clock.ts";
 import { noSeat } from "../halls/show.ts";
-import { checkHolds } from "../payments/held-together.ts";
+import { checkPurchase } from "../payments/held-together.ts";
 import { taxIn } from "../prices/share.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import {
@@ -23,6 +23,7 @@ import { ORDER_LEDGER } from "../ticketing-versions.ts";
 import { payWholeOrder } from "../legacy/before-ledger.ts";
 import { depositsMax, paymentMax, type Unpaid } from "../ledger/order-ledger.ts";
 import { BY_TRANSFER } from "../ledger/deposits.ts";
+import { type Refusal, refuse, reject } from "../office/refusal.ts";
 
 /** Handles the office's commands for one order, and the queries of orders. Cold path. */
 export class OrderHandlers {
@@ -36,7 +37,6 @@ export class OrderHandlers {
       | "charges"
       | "receipts"
       | "orders"
-      | "change"
       | "checks"
       | "permissions"
       | "timeline"
@@ -96,11 +96,12 @@ export class OrderHandlers {
   onPayOrder(command: Decoder<"PayOrder">, context: Context): void {
     const paid = command.toObject();
     const { orderId, way, amount } = paid;
-    const { change, ledger, transfers, paymentHandlers } = this.office;
+    const { ledger, transfers, paymentHandlers } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     const unpaid = ledger.unpaidOf(orderId, accountId);
-    if (change.isRefused(this.checkPayment(paid, unpaid, context), context)) return;
+    const refusal = this.checkPayment(paid, unpaid, context);
+    if (refusal) return reject(refusal, context);
     new encoders.OrderUpdated().reply(context).orderId = orderId;
     const { slots, payment } = unpaid;
     if (payment?.invoiceNumber === 0 && amount === unpaid.dueAmount) {
@@ -130,9 +131,7 @@ export class OrderHandlers {
     if (payment?.invoiceNumber === 0) paymentHandlers.abandon(payment, context);
     else if (payment !== undefined) invoiceHandlers.cancel(payment, context);
     for (const slot of slots) {
-      holdLifecycle.voidHold(slot, context);
-      events.seats(context);
-      events.hold(slot, context);
+      events.holdAndSeats(holdLifecycle.voidHold(slot, context), context);
       this.office.waitingListHandlers.offerFreed(holds.showAt(slot), context);
     }
     this.office.emailHandlers.note("order-cancelled", accountId, showId, context, { orderId });
@@ -184,13 +183,12 @@ export class OrderHandlers {
     new encoders.BuyerOrderList().reply(context).set({ orders: orderIds.map((id) => ({ orderId: id })) });
   }
 
-  /** @returns 0, or a `RejectionCode` with its value in `change` */
   private checkPayment(
     paid: Message<"PayOrder">,
     { slots, payment, dueAmount }: Unpaid,
     context: Context,
-  ): number {
-    const { accounts, holds, change, ledger, prepayments } = this.office;
+  ): Refusal | undefined {
+    const { accounts, holds, ledger, prepayments } = this.office;
     const { orderId, way, amount, prepaidAccountId } = paid;
     const invoice = payment !== undefined && payment.invoiceNumber > 0 ? payment : undefined;
     const isTransfer = way === PaymentWay.Transfer && invoice !== undefined;
@@ -198,28 +196,27 @@ export class OrderHandlers {
       prepaidAccountId === undefined
         ? isTransfer || way === PaymentWay.Cash || way === PaymentWay.Terminal
         : way === PaymentWay.Prepaid && accounts.ownerOf(prepaidAccountId) === context.principalId;
-    if (!isFit) return change.refuse(RejectionCode.PaymentWayUnfit);
+    if (!isFit) return refuse(RejectionCode.PaymentWayUnfit);
     const isWhole = invoice === undefined || invoice.places.length === slots.length;
-    if (!isTransfer && (slots.length === 0 || !isWhole)) return change.refuse(RejectionCode.NothingToPay);
+    if (!isTransfer && (slots.length === 0 || !isWhole)) return refuse(RejectionCode.NothingToPay);
     if ((paid.dueAmount ?? dueAmount) !== dueAmount) {
-      return change.refuse(RejectionCode.PriceChanged, dueAmount);
+      return refuse(RejectionCode.PriceChanged, dueAmount);
     }
     if (amount !== dueAmount) {
       // The box office gives change. A transfer has arrived as it is.
       const mayDiffer = context.version >= ORDER_LEDGER && (isTransfer || amount < dueAmount);
-      if (!mayDiffer) return change.refuse(RejectionCode.PriceChanged, dueAmount);
-      if (amount === 0 || amount > paymentMax) return change.refuse(RejectionCode.AmountOutOfRange, amount);
-      if (!ledger.hasRoom(orderId)) return change.refuse(RejectionCode.LimitReached, depositsMax);
+      if (!mayDiffer) return refuse(RejectionCode.PriceChanged, dueAmount);
+      if (amount === 0 || amount > paymentMax) return refuse(RejectionCode.AmountOutOfRange, amount);
+      if (!ledger.hasRoom(orderId)) return refuse(RejectionCode.LimitReached, depositsMax);
     }
-    if (isTransfer) return 0;
+    if (isTransfer) return undefined;
     if (payment?.status === PaymentStatus.Authorised) {
-      return change.refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
+      return refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
     const holdIds = slots.map((slot) => holds.id[slot]);
-    const code = checkHolds(this.office, holdIds, context);
-    return code !== 0 || prepaidAccountId === undefined
-      ? code
-      : prepayments.check(prepaidAccountId, this.assetOf(slots), amount);
+    const refusal = checkPurchase(this.office, holdIds, context);
+    if (refusal || prepaidAccountId === undefined) return refusal;
+    return prepayments.check(prepaidAccountId, this.assetOf(slots), amount);
   }
 
   private assetOf(slots: readonly number[]): number {

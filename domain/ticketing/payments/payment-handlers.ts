@@ -11,13 +11,15 @@ import {
   RejectionCode,
   SalePhase,
 } from "../ticketing-messages.ts";
-import { checkHolds } from "./held-together.ts";
+import { checkPurchase } from "./held-together.ts";
 import { isCaptured, isCardPayment, isOpen, isSettledBy, type Payment } from "./payment-book.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 import { nameIn } from "../orders/order-placement.ts";
 import { CHECKED_REFUNDS } from "../ticketing-versions.ts";
 import { nameGuest } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, reject } from "../office/refusal.ts";
+import type { Purchase } from "../tickets/till.ts";
 
 const listMax = 500;
 /**
@@ -41,7 +43,6 @@ export class PaymentHandlers {
       | "holds"
       | "payments"
       | "guests"
-      | "change"
       | "permissions"
       | "refundHandlers"
       | "events"
@@ -63,17 +64,15 @@ export class PaymentHandlers {
   ) {}
 
   onBuyHolds(command: Decoder<"BuyHolds">, context: Context): void {
-    const { till, change, holds, events } = this.office;
+    const { till, events } = this.office;
     const holdIds = command.toObject().holds.map(({ holdId }) => holdId);
-    const code = checkHolds(this.office, holdIds, context) || till.reserveAll(holdIds, context);
-    if (change.isRefused(code, context)) return;
+    const refusal = checkPurchase(this.office, holdIds, context) ?? till.reserveAll(holdIds, context);
+    if (refusal) return reject(refusal, context);
     this.office.placement.join(holdIds, "", context);
     const purchases = holdIds.map((holdId) => {
-      till.buyReserved(holdId, context);
-      events.purchase(context);
-      const slot = holds.find(holdId);
-      const firstTicketId = holds.firstTicketId[slot];
-      return { holdId, firstTicketId, ticketCount: holds.count[slot], amount: change.paidAmount };
+      const purchase = till.buyReserved(holdId, context);
+      events.purchase(purchase, context);
+      return purchase;
     });
     const amount = purchases.reduce((sum, purchase) => sum + purchase.amount, 0);
     new encoders.HoldsBought().reply(context).set({ amount, purchases });
@@ -82,33 +81,36 @@ export class PaymentHandlers {
   onSellHold(command: Decoder<"SellHold">, context: Context): void {
     const { holdId, isByCard = false, guestName, others } = command.toObject();
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
-    const { change, holds } = this.office;
-    if (change.isRefused(checkHolds(this.office, holdIds, context), context)) return;
+    const { holds } = this.office;
+    const refusal = checkPurchase(this.office, holdIds, context);
+    if (refusal) return reject(refusal, context);
     const sold = this.sellAtWindow(holdIds, isByCard, guestName, context);
     const firstTicketId = holds.firstTicketId[holds.find(holdId)];
-    const orderId = change.orderId || undefined;
+    const orderId = sold.orderId || undefined;
     new encoders.HoldBought().reply(context).set({ holdId, firstTicketId, ...sold, orderId });
   }
 
-  /** Sells holds that `checkHolds` has accepted, for cash or at the terminal. */
+  /** Sells holds that `checkPurchase` has accepted, for cash or at the terminal. */
   sellAtWindow(
     holdIds: readonly number[],
     isByCard: boolean,
     guestName: string,
     context: Context,
-  ): { readonly amount: number; readonly ticketCount: number } {
-    const { change, holds, placement } = this.office;
+  ): Pick<Purchase, "amount" | "ticketCount" | "orderId"> {
+    const { holds, placement } = this.office;
     placement.join(holdIds, guestName, context);
     let amount = 0;
     let ticketCount = 0;
+    let orderId = 0;
     for (const sold of holdIds) {
       const slot = holds.find(sold);
-      this.sell(slot, 0, isByCard, context);
+      const purchase = this.sell(slot, 0, isByCard, context);
       nameGuest(this.office, slot, guestName, context);
-      amount += change.paidAmount;
-      ticketCount += holds.count[slot];
+      amount += purchase.amount;
+      ticketCount += purchase.ticketCount;
+      orderId = purchase.orderId;
     }
-    return { amount, ticketCount };
+    return { amount, ticketCount, orderId };
   }
 
   /** Ends an open card payment. Money that still arrives for it is refunded once its seats are sold. */
@@ -118,17 +120,20 @@ export class PaymentHandlers {
 
   onRequestPayment(command: Decoder<"RequestPayment">, context: Context): void {
     const { holdId, cardToken = "", others } = command.toObject();
-    const { holds, change, hooks, ledger, payments, prepayments, paymentRequests } = this.office;
+    const { holds, hooks, ledger, payments, prepayments, paymentRequests } = this.office;
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
-    if (asked === undefined) return;
+    if (asked instanceof Refusal) return reject(asked, context);
     const slots = holdIds.map((id) => holds.find(id));
-    const prepaidId = hooks.prepaidAccountOf(asked, slots, context);
-    if (change.isRefused(prepayments.checkNamed(prepaidId, asked.assetId), context)) return hooks.drop();
+    const prepaidId = prepayments.findAccount(asked, slots, context);
+    if (prepaidId instanceof Refusal) {
+      hooks.drop();
+      return reject(prepaidId, context);
+    }
     hooks.keep(context);
     const deadline = Math.min(...slots.map((slot) => holds.deadline[slot]));
     const orderId = this.office.placement.checkOut(holdIds, "", context);
-    const isPaid = prepaidId !== 0 && this.prepay(orderId, slots, prepaidId!, asked.assetId, context);
+    const isPaid = prepaidId !== 0 && this.prepay(orderId, slots, prepaidId, asked.assetId, context);
     const amount = isPaid ? 0 : ledger.dueFor(orderId, slots) || asked.amount;
     const payment = paymentRequests.add({ ...asked, amount, cardToken, orderId });
     new encoders.PaymentRequested()
@@ -323,10 +328,11 @@ export class PaymentHandlers {
     return slots;
   }
 
-  private sell(slot: number, paymentId: number, isByTerminal: boolean, context: Context): void {
+  private sell(slot: number, paymentId: number, isByTerminal: boolean, context: Context): Purchase {
     const { till, events } = this.office;
-    till.sellOutside(slot, paymentId, isByTerminal, context);
-    events.purchase(context);
+    const purchase = till.sellOutside(slot, paymentId, isByTerminal, context);
+    events.purchase(purchase, context);
+    return purchase;
   }
 }
 

@@ -2,10 +2,11 @@ import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { encoders, OrderStep, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { ORDERS } from "../ticketing-versions.ts";
-import { checkHolds } from "./held-together.ts";
+import { checkPurchase } from "./held-together.ts";
 import { noPlaces, type PaidPlaces, type Payment } from "./payment-book.ts";
 import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
 import type { Office } from "../office/office.ts";
+import { type Refusal, refuse } from "../office/refusal.ts";
 
 type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToken" | "places" | "orderId"> &
   Partial<
@@ -20,14 +21,15 @@ export class PaymentRequests {
   constructor(
     private readonly office: Pick<
       Office,
-      "holds" | "payments" | "change" | "checks" | "records" | "orders" | "timeline" | "paymentChecks"
+      "holds" | "payments" | "checks" | "records" | "orders" | "timeline" | "paymentChecks"
     >,
   ) {}
 
-  /** Checks that one payment can buy the holds. @returns its terms; undefined if the command is rejected */
-  ask(holdIds: readonly number[], context: Context): Omit<AskedPayment, "cardToken" | "orderId"> | undefined {
-    const { holds, payments, change } = this.office;
-    if (change.isRefused(checkHolds(this.office, holdIds, context), context)) return undefined;
+  /** Checks that one payment can buy the holds. @returns its terms */
+  ask(holdIds: readonly number[], context: Context): Omit<AskedPayment, "cardToken" | "orderId"> | Refusal {
+    const { holds, payments } = this.office;
+    const refusal = checkPurchase(this.office, holdIds, context);
+    if (refusal) return refusal;
     const slots = holdIds.map((id) => holds.find(id));
     const accountId = holds.accountId[slots[0]];
     const { assetId } = holds.showAt(slots[0]).terms;
@@ -38,11 +40,10 @@ export class PaymentRequests {
     const places = slots.map((slot) => this.placesOf(slot, context));
     const amount = places.reduce((sum, place) => sum + place.amount, 0);
     const isPayable = amount > 0 && amount <= AMOUNT_MAX;
-    if (other !== undefined) context.reject(RejectionCode.NotPaidTogether, holds.id[other]);
-    else if (underWay !== undefined) context.reject(RejectionCode.PaymentUnderWay, underWay);
-    else if (!isPayable) context.reject(RejectionCode.AmountOutOfRange, Math.min(amount, AMOUNT_MAX));
-    else return { accountId, assetId, amount, places };
-    return undefined;
+    if (other !== undefined) return refuse(RejectionCode.NotPaidTogether, holds.id[other]);
+    if (underWay !== undefined) return refuse(RejectionCode.PaymentUnderWay, underWay);
+    if (!isPayable) return refuse(RejectionCode.AmountOutOfRange, Math.min(amount, AMOUNT_MAX));
+    return { accountId, assetId, amount, places };
   }
 
   /** Adds a payment, which `announce` then publishes to the payment service. */
@@ -81,7 +82,6 @@ export class PaymentRequests {
 
   private placesOf(slot: number, { version }: Context): PaidPlaces {
     const { holds } = this.office;
-    const seats = new Int32Array(holds.count[slot]);
     const show = holds.showAt(slot);
     const { priceTypes, discountPpm, discountedCount, discountedSeats } = holds.noteOf(slot);
     return {
@@ -92,7 +92,7 @@ export class PaymentRequests {
       area: holds.area[slot],
       placeCount: holds.count[slot],
       priceList: holds.priceList[slot],
-      seats: [...seats.subarray(0, show.listSeats(holds.firstSeat[slot], seats))],
+      seats: [...holds.placesOf(slot).seats],
       priceTypes,
       discountPpm,
       discountedCount,

@@ -6,36 +6,47 @@ import { RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { DueRefund } from "./payment-book.ts";
 import { type Charge, isPrepaid, payingAccountOf, sumOf } from "./ticket-charges.ts";
 import type { Office } from "../office/office.ts";
+import { type Refusal, refuse } from "../office/refusal.ts";
+
+/** Money that has gone back to customers. */
+export interface Repayment {
+  /** Empty before version 3. */
+  readonly charges: readonly Charge[];
+  /** Booking fee in their sum. */
+  readonly fee: number;
+  /** Refunds that payment services or the office now have to pay. */
+  readonly refundsDue: readonly DueRefund[];
+}
 
 /**
- * Moves money for tickets after their sale. Each amount goes back by the method of its payment. Methods return 0 on
- * success; otherwise they return a `RejectionCode`, explain it in `change`, and move nothing.
+ * Moves money for tickets after their sale. Each amount goes back by the method of its payment. A method that returns a
+ * `Refusal` has moved nothing.
  */
 export class TicketMoney {
-  constructor(private readonly office: Pick<Office, "accounts" | "payments" | "change" | "settlement">) {}
+  constructor(private readonly office: Pick<Office, "accounts" | "payments" | "settlement">) {}
 
   /** Pays the payee of a show. */
-  collect({ terms }: Show, { way, accountId, amount }: Charge): number {
-    const { accounts, change } = this.office;
+  collect({ terms }: Show, { way, accountId, amount }: Charge): Refusal | undefined {
+    const { accounts } = this.office;
     const { payeeAccountId, assetId } = terms;
     const from = way === RefundWay.Account ? accountId : EXTERNAL_ACCOUNT;
     const code = amount === 0 ? 0 : accounts.transfer(from, payeeAccountId, assetId, amount);
-    return code === 0 ? 0 : change.refuse(code, accounts.freeOf(from, assetId));
+    return code === 0 ? undefined : refuse(code, accounts.freeOf(from, assetId));
   }
 
   /** Pays customers back. @param fee part of the sum that the account of the booking fees pays */
-  payBack(show: Show, charges: readonly Charge[], fee: number, context: Context): number {
-    const { accounts, change, settlement } = this.office;
+  payBack(show: Show, charges: readonly Charge[], fee: number, context: Context): Repayment | Refusal {
+    const { accounts, settlement } = this.office;
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
     const price = sumOf(charges) - fee;
     const ofPayee = feeAccountId === payeeAccountId ? price + fee : price;
     const isFeeCovered = ofPayee > price || accounts.freeOf(feeAccountId, assetId) >= fee;
     if (!isFeeCovered) {
-      return change.refuse(RejectionCode.RefundNotCovered, accounts.freeOf(feeAccountId, assetId));
+      return refuse(RejectionCode.RefundNotCovered, accounts.freeOf(feeAccountId, assetId));
     }
     settlement.cover(show, ofPayee, context);
     const free = accounts.freeOf(payeeAccountId, assetId);
-    if (free < ofPayee) return change.refuse(RejectionCode.RefundNotCovered, free);
+    if (free < ofPayee) return refuse(RejectionCode.RefundNotCovered, free);
     this.move(payeeAccountId, EXTERNAL_ACCOUNT, assetId, price);
     this.move(feeAccountId, EXTERNAL_ACCOUNT, assetId, fee);
     for (const charge of charges) {
@@ -44,10 +55,7 @@ export class TicketMoney {
       this.move(EXTERNAL_ACCOUNT, payingAccountOf(charge), assetId, amount);
       if (!isPrepaid(charge)) accounts.owed.add(accountId, assetId, amount);
     }
-    change.paidBack = charges;
-    change.paidFee = fee;
-    change.refundsDue = this.dueOf(show, charges);
-    return 0;
+    return { charges, fee, refundsDue: this.dueOf(show, charges) };
   }
 
   private move(from: number, to: number, assetId: number, amount: number): void {

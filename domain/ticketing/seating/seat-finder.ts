@@ -17,6 +17,11 @@ export class SeatFinder {
   private readonly sideBySide = new BestAvailable();
   private readonly divided = new DividedParty();
 
+  /** @returns the best seats, in ascending order; undefined if the party cannot be seated */
+  choose(show: Show, request: SeatRequest, wheelchairs: number): Int32Array | undefined {
+    return this.find(show, request, wheelchairs) ? this.seats.slice(0, request.count) : undefined;
+  }
+
   /** Searches for the seats. @returns true if `seats` has `request.count` of them */
   find(show: Show, request: SeatRequest, wheelchairs: number): boolean {
     if (wheelchairs > 0) return this.findWithWheelchairs(show, request, wheelchairs);

@@ -1,41 +1,28 @@
 import type { Chart } from "../halls/chart.ts";
 import { readSingleNames } from "../legacy/old-seating.ts";
-import type { OfficeChange } from "../office/office-change.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { SEAT_RANGES } from "../ticketing-versions.ts";
 import { SeatReader } from "./seat-reader.ts";
+import { type Refusal, refuse } from "../office/refusal.ts";
 
 /** Readers of sealed charts, which never change. */
 const readers = new WeakMap<Chart, SeatReader>();
 
-/**
- * Reads the seats that a command names, with `SeatReader`.
- *
- * @param seats receives their indexes
- * @returns 0, or a `RejectionCode` with its value in `change`
- */
-export function readSeatNames(
+/** Finds the indexes of the seats that a request names, in the order of the names. */
+export function parseSeatNames(
   chart: Chart,
   names: string | undefined,
-  seats: number[],
-  change: OfficeChange,
   version: number,
-): number {
-  if (names === undefined || names === "") return 0;
-  if (version < SEAT_RANGES) return readSingleNames(chart, names, seats, change);
+): readonly number[] | Refusal {
+  if (names === undefined || names === "") return [];
+  if (version < SEAT_RANGES) return readSingleNames(chart, names);
   const reader = readers.get(chart) ?? new SeatReader(chart);
   readers.set(chart, reader);
   const found = reader.read(names, seatsPerHoldMax + 1);
-  if ("reason" in found) {
-    const isUnclear = found.reason === "unclear";
-    return change.refuse(
-      isUnclear ? RejectionCode.SeatNameUnclear : RejectionCode.UnknownSeatName,
-      found.nth,
-    );
-  }
-  seats.push(...found);
-  return 0;
+  if (!("reason" in found)) return found;
+  const isUnclear = found.reason === "unclear";
+  return refuse(isUnclear ? RejectionCode.SeatNameUnclear : RejectionCode.UnknownSeatName, found.nth);
 }
 
 /** Row and seat name, as tickets print them. */

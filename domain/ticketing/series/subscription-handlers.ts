@@ -1,10 +1,8 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSection } from "../office/office-change.ts";
 import { holdAmount, type PriceTerms } from "../prices/seat-price.ts";
 import { notSaid } from "../seating/kept-seats.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
-import { readSeatNames } from "../seating/seat-names.ts";
 import { Show } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import {
@@ -19,14 +17,14 @@ import { type Series, showsOf } from "./series-handlers.ts";
 import type { HoldExtras } from "../extensions/extension-records.ts";
 import { feeOf } from "../prices/tariff.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, refuse, reject } from "../office/refusal.ts";
+import { areaPlaces, noSection, type Places, seatPlaces } from "../holds/places.ts";
+import type { Buyer } from "../office/permissions.ts";
+import type { HoldRequest } from "../holds/hold-lifecycle.ts";
+import { parseSeatNames } from "../seating/seat-names.ts";
 
 /** Places that a subscription holds in each show. */
-interface Places {
-  /** Index of the general-admission area, or `noSection`. */
-  readonly area: number;
-  readonly count: number;
-  /** Indexes of the seats in ascending order; empty in a general-admission area. */
-  readonly seats: Int32Array;
+interface SeriesPlaces extends Places {
   /** Number of wheelchairs in the party, or `notSaid`. */
   readonly wheelchairs: number;
 }
@@ -42,8 +40,7 @@ export class SubscriptionHandlers {
       | "shows"
       | "holds"
       | "series"
-      | "change"
-      | "checks"
+      | "permissions"
       | "events"
       | "holdLifecycle"
       | "hooks"
@@ -54,7 +51,7 @@ export class SubscriptionHandlers {
   /** Holds the places in each show, or in none. */
   onHoldSeries(command: Decoder<"HoldSeries">, context: Context): void {
     const request = command.toObject();
-    const { change, shows: all, hooks, review } = this.office;
+    const { shows: all, hooks, review } = this.office;
     const series = this.office.series.get(request.seriesId);
     if (series === undefined) return context.reject(RejectionCode.UnknownSeries, request.seriesId);
     const shows = showsOf(series, all, context.version).filter(
@@ -62,41 +59,38 @@ export class SubscriptionHandlers {
     );
     if (shows.length === 0) return context.reject(RejectionCode.SaleClosed);
     const customFields = hooks.admit(command.customFields);
-    if (customFields === undefined) return context.reject(change.refusedCode, change.refusedValue);
+    if (customFields instanceof Refusal) return reject(customFields, context);
     const places = this.choose(shows, request, context.version);
-    const extras =
-      places &&
-      (hooks.reviewsHolds
-        ? this.reviewEach(shows, { ...request, customFields }, series, places, context)
-        : []);
-    const slots = extras && this.holdEach(shows, request.accountId, places!, context);
-    if (slots === undefined) {
-      hooks.drop();
-      return context.reject(change.refusedCode, change.refusedValue);
-    }
-    for (const [nth, each] of extras!.entries()) review.apply(slots[nth], each, context);
-    this.join(slots, series, places!.count, context);
+    if (places instanceof Refusal) return reject(places, context);
+    const extras = this.reviewEach(shows, { ...request, customFields }, series, places, context);
+    if (extras instanceof Refusal) return this.abort(extras, context);
+    const slots = this.holdEach(shows, request.accountId, places, context);
+    if (slots instanceof Refusal) return this.abort(slots, context);
+    for (const [nth, each] of extras.entries()) review.apply(slots[nth], each, context);
+    this.join(slots, series, places, context);
     this.answer(slots, request, context);
   }
 
-  /** Chooses the places. @returns undefined if the command was rejected */
+  /** Rejects a subscription to some of whose holds extensions may have consented. */
+  private abort(refusal: Refusal, context: Context): void {
+    this.office.hooks.drop();
+    reject(refusal, context);
+  }
+
   private choose(
     shows: readonly Show[],
     request: Message<"HoldSeries">,
     version: number,
-  ): Places | undefined {
-    const { change } = this.office;
-    const refuse = (code: number, value?: number): undefined => void change.refuse(code, value);
+  ): SeriesPlaces | Refusal {
     const { sectionNumber = 0, seatCount = 0, wheelchairCount: wheelchairs = notSaid, seatNames } = request;
     const { plan } = shows[0];
     const section = sectionNumber - 1;
     if (sectionNumber > plan.sectionCount) return refuse(RejectionCode.UnknownSection, sectionNumber);
     if (seatCount > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, seatCount);
-    if (plan.sectionCapacity[section] > 0) {
-      return { area: section, count: seatCount, seats: new Int32Array(0), wheelchairs };
-    }
-    const seats = request.seats.map(({ seat }) => seat);
-    if (readSeatNames(plan.chart, seatNames, seats, change, version) !== 0) return undefined;
+    if (plan.sectionCapacity[section] > 0) return { ...areaPlaces(section, seatCount), wheelchairs };
+    const named = parseSeatNames(plan.chart, seatNames, version);
+    if (named instanceof Refusal) return named;
+    const seats = [...request.seats.map(({ seat }) => seat), ...named];
     if (seats.length === 0 && seatCount > 0) {
       const best = {
         count: seatCount,
@@ -106,14 +100,14 @@ export class SubscriptionHandlers {
         together: Together.Section,
       };
       const common = this.commonTo(shows);
-      const isFound = this.finder.find(common, best, Math.max(0, wheelchairs));
-      if (!isFound) return refuse(RejectionCode.NotTogether, common.freeCount);
-      seats.push(...this.finder.seats.subarray(0, seatCount));
+      const found = this.finder.choose(common, best, Math.max(0, wheelchairs));
+      if (found === undefined) return refuse(RejectionCode.NotTogether, common.freeCount);
+      seats.push(...found);
     }
     if (seats.length > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, seats.length);
     const taken = seats.find((seat) => shows.some(({ state }) => state[seat] === SeatState.Held));
     if (taken !== undefined) return refuse(RejectionCode.SeatTaken, taken);
-    return { area: noSection, count: seats.length, seats: Int32Array.from(seats).sort(), wheelchairs };
+    return { ...seatPlaces(Int32Array.from(seats).sort()), wheelchairs };
   }
 
   /** Creates a show in which only those seats are free that are free in all shows. */
@@ -131,84 +125,78 @@ export class SubscriptionHandlers {
     return common;
   }
 
-  /** Shows extensions the holds of all shows, before any is placed. @returns undefined if one was rejected */
+  /** Shows extensions the holds of all shows, before any is placed. */
   private reviewEach(
     shows: readonly Show[],
     request: Message<"HoldSeries">,
     series: Series,
-    places: Places,
+    places: SeriesPlaces,
     context: Context,
-  ): HoldExtras[] | undefined {
-    const { review, change } = this.office;
+  ): HoldExtras[] | Refusal {
+    const { review, hooks } = this.office;
+    if (!hooks.reviewsHolds) return [];
     const { accountId, customFields = "" } = request;
     const all: HoldExtras[] = [];
     let amount = 0;
     for (const show of shows) {
-      if (this.check(show, accountId, places, context) !== 0) return undefined;
-      const hold = { ...places, reason: "subscription", show, accountId, customFields } as const;
-      const extras = review.ofNew(hold, context, discountOf(series, places.count));
-      if (extras === undefined) return undefined;
+      const buyer = this.check(show, accountId, places, context);
+      if (buyer instanceof Refusal) return buyer;
+      const hold: HoldRequest = { reason: "subscription", show, buyer, customFields };
+      const extras = review.ofNew(hold, places, context, discountOf(series, places.count));
+      if (extras instanceof Refusal) return extras;
       const { fee } = show.tariff.lists[show.tariff.at(context.now)];
       amount += extras.prices.reduce((sum, price) => sum + price + feeOf(price, fee), 0);
       all.push(extras);
     }
-    return amount <= AMOUNT_MAX ? all : void change.refuse(RejectionCode.AmountOutOfRange);
+    return amount <= AMOUNT_MAX ? all : refuse(RejectionCode.AmountOutOfRange);
   }
 
-  private check(
-    show: Show,
-    accountId: number,
-    { area, count, seats, wheelchairs }: Places,
-    context: Context,
-  ): number {
-    const { checks, holdLifecycle } = this.office;
-    return (
-      checks.owner(accountId, context) ||
-      (area === noSection
-        ? holdLifecycle.checkSeats(show, accountId, seats, count, wheelchairs, context)
-        : holdLifecycle.checkPlaces(show, accountId, area, count, context))
-    );
+  /** Checks that the account may hold the places in one show. */
+  private check(show: Show, accountId: number, places: SeriesPlaces, context: Context): Buyer | Refusal {
+    const { permissions, holdLifecycle } = this.office;
+    const buyer = permissions.authorize(accountId, show, context);
+    if (buyer instanceof Refusal) return buyer;
+    const refusal =
+      places.area === noSection
+        ? holdLifecycle.checkSeats(show, buyer, places.seats, places.wheelchairs, context)
+        : holdLifecycle.checkPlaces(show, buyer, places, context);
+    return refusal ?? buyer;
   }
 
-  /**
-   * Holds the places in each show. @returns the slots of the holds; undefined if one was rejected, and then
-   * no hold remains
-   */
+  /** Holds the places in each show. After a refusal, no hold remains. @returns the slots of the holds */
   private holdEach(
     shows: readonly Show[],
     accountId: number,
-    places: Places,
+    places: SeriesPlaces,
     context: Context,
-  ): number[] | undefined {
-    const { holdLifecycle, holds, change } = this.office;
+  ): number[] | Refusal {
+    const { holdLifecycle, holds } = this.office;
     const slots: number[] = [];
+    const undo = (refusal: Refusal): Refusal => {
+      for (const slot of slots) holdLifecycle.voidHold(slot, context);
+      return refusal;
+    };
     let amount = 0;
     for (const show of shows) {
-      const refused = this.check(show, accountId, places, context);
-      if (refused === 0) {
-        holdLifecycle.placeAny(show, accountId, places.area, places.seats, places.count, context);
-        slots.push(change.slot);
-        amount += holds.amount[change.slot];
-      }
-      if (refused === 0 && amount <= AMOUNT_MAX) continue;
-      const [code, value] = refused === 0 ? [RejectionCode.AmountOutOfRange] : [refused, change.refusedValue];
-      for (const slot of slots) holdLifecycle.voidHold(slot, context);
-      change.refuse(code, value);
-      return undefined;
+      const buyer = this.check(show, accountId, places, context);
+      if (buyer instanceof Refusal) return undo(buyer);
+      const { slot } = holdLifecycle.place(show, buyer, places, context);
+      slots.push(slot);
+      amount += holds.amount[slot];
+      if (amount > AMOUNT_MAX) return undo(refuse(RejectionCode.AmountOutOfRange));
     }
     return slots;
   }
 
   /** Joins the holds to a subscription, which has a discount and must be bought as a whole. */
-  private join(slots: readonly number[], series: Series, count: number, context: Context): void {
-    const { holdLifecycle, holds, events } = this.office;
+  private join(slots: readonly number[], series: Series, places: Places, context: Context): void {
+    const { holds, events } = this.office;
     const terms = { subscriptionId: holds.id[slots[0]], subscriptionCount: slots.length };
-    const discount = discountOf(series, count);
+    const discount = discountOf(series, places.count);
     for (const slot of slots) {
       holds.changeNote(slot, { ...terms, ...discount });
       holds.amount[slot] = holdAmount(holds.showAt(slot), holds, slot);
-      holdLifecycle.describe(slot);
-      events.seats(context);
+      events.seats(holds.showAt(slot), places, context);
       events.hold(slot, context);
     }
   }

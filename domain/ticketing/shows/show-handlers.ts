@@ -1,9 +1,8 @@
 import { type Context, Role } from "../../contract/context.ts";
 import { checkFee, listPrices } from "../prices/listed-prices.ts";
 import { PriceList, priceListsMax } from "../prices/tariff.ts";
-import type { Refusal } from "../office/refusal.ts";
+import { Refusal, refuse, reject } from "../office/refusal.ts";
 import type { Show, ShowTerms } from "../halls/show.ts";
-import { readSeatNames } from "../seating/seat-names.ts";
 import { listed } from "../ticketing-queries.ts";
 import { generalAdmissionPlacesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import {
@@ -17,6 +16,8 @@ import {
 import { repeatShow } from "./show-repeats.ts";
 import { LIMITS_BY_CUSTOMER, MOVED_SHOWS, PLANNED_ENDS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
+import { areaPlaces, seatPlaces } from "../holds/places.ts";
+import { parseSeatNames } from "../seating/seat-names.ts";
 
 const stateOf: Readonly<Record<SeatUse, SeatState>> = {
   [SeatUse.Everyone]: SeatState.Free,
@@ -58,12 +59,6 @@ function movedEnd(before: ShowTerms, given: Partial<ShowTerms>, { now }: Context
   return { saleEndsAt: Math.max(end, Math.min(now, startsAt)) };
 }
 
-function refuseIn(context: Context): (code: number, value?: number) => undefined {
-  return (code, value) => {
-    context.reject(code, value);
-  };
-}
-
 /** Announces and changes shows. Cold path. */
 export class ShowHandlers {
   constructor(
@@ -71,7 +66,6 @@ export class ShowHandlers {
       Office,
       | "catalogue"
       | "holds"
-      | "change"
       | "permissions"
       | "emailHandlers"
       | "events"
@@ -108,7 +102,7 @@ export class ShowHandlers {
     if (show === undefined) return;
     for (let date = 0; date < request.dates.length; date++) showArchive.makeRoom(context);
     const repeated = repeatShow(catalogue, show, request, context);
-    if (!Array.isArray(repeated)) return context.reject(repeated.code, repeated.value);
+    if (repeated instanceof Refusal) return reject(repeated, context);
     new encoders.ShowList().reply(context).set({ isLast: true, shows: repeated.map(listed) });
     const { bands } = this.office.settings;
     for (const one of repeated) {
@@ -173,7 +167,7 @@ export class ShowHandlers {
     const { lists } = show.tariff;
     const { fee } = lists[show.tariff.at(context.now)];
     const listed = listPrices(show.plan.chart, prices, context.version);
-    if (!Array.isArray(listed)) return this.answer(listed as Refusal, showId, context);
+    if (listed instanceof Refusal) return reject(listed, context);
     if (lists.length === priceListsMax) return context.reject(RejectionCode.LimitReached, priceListsMax);
     const changed = { amount: feeAmount ?? fee.amount, ppm: feePpm ?? fee.ppm };
     const refused = checkFee(changed);
@@ -190,48 +184,42 @@ export class ShowHandlers {
     { showId, sectionNumber, capacity }: Decoder<"ChangeCapacity">,
     context: Context,
   ): Show | undefined {
-    const refuse = refuseIn(context);
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
     const area = sectionNumber - 1;
     if (!(show.plan.sectionCapacity[area] > 0)) {
-      return refuse(RejectionCode.UnknownSection, sectionNumber);
+      return reject(refuse(RejectionCode.UnknownSection, sectionNumber), context);
     }
     const taken = show.generalAdmissionHeld[area] + show.generalAdmissionSold[area];
-    if (capacity < taken) return refuse(RejectionCode.SeatsInUse, taken);
-    if (capacity > generalAdmissionPlacesMax) return refuse(RejectionCode.CapacityOutOfRange, capacity);
+    if (capacity < taken) return reject(refuse(RejectionCode.SeatsInUse, taken), context);
+    if (capacity > generalAdmissionPlacesMax)
+      return reject(refuse(RejectionCode.CapacityOutOfRange, capacity), context);
     show.changeCapacity(area, capacity);
-    const { change, events } = this.office;
-    change.show = show;
-    change.area = area;
-    change.count = 0;
     this.answer(undefined, showId, context);
-    events.seats(context);
+    this.office.events.seats(show, areaPlaces(area, capacity), context);
     return show;
   }
 
   assignSeats(command: Decoder<"AssignSeats">, context: Context): Show | undefined {
-    const refuse = refuseIn(context);
     const { showId, seatUse, allocation = 0, seats: given, seatNames } = command.toObject();
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
-    const { change, events } = this.office;
-    const seats = given.map(({ seat }) => seat);
-    const unread = readSeatNames(show.plan.chart, seatNames, seats, change, context.version);
-    if (unread !== 0) return refuse(unread, change.refusedValue);
-    seats.sort((a, b) => a - b);
-    if (seats.length > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, seats.length);
-    if (seats.length === 0) return refuse(RejectionCode.NoSeats);
+    const named = parseSeatNames(show.plan.chart, seatNames, context.version);
+    if (named instanceof Refusal) return reject(named, context);
+    const seats = [...given.map(({ seat }) => seat), ...named].sort((a, b) => a - b);
+    if (seats.length > seatsPerHoldMax)
+      return reject(refuse(RejectionCode.CountOutOfRange, seats.length), context);
+    if (seats.length === 0) return reject(refuse(RejectionCode.NoSeats), context);
     const unknown = seats.find((seat) => seat >= show.plan.seatCount);
-    if (unknown !== undefined) return refuse(RejectionCode.UnknownSeat, unknown);
+    if (unknown !== undefined) return reject(refuse(RejectionCode.UnknownSeat, unknown), context);
     const repeated = seats.find((seat, at) => seats[at - 1] === seat);
-    if (repeated !== undefined) return refuse(RejectionCode.SeatRepeated, repeated);
+    if (repeated !== undefined) return reject(refuse(RejectionCode.SeatRepeated, repeated), context);
     const inUse = seats.find((seat) => show.owner[seat] !== 0);
-    if (inUse !== undefined) return refuse(RejectionCode.SeatsInUse, inUse);
-    show.assignSeats(Int32Array.from(seats), stateOf[seatUse], allocation);
-    this.changed(show, seats);
+    if (inUse !== undefined) return reject(refuse(RejectionCode.SeatsInUse, inUse), context);
+    const places = seatPlaces(Int32Array.from(seats));
+    show.assignSeats(places.seats, stateOf[seatUse], allocation);
     this.answer(undefined, showId, context);
-    events.seats(context);
+    this.office.events.seats(show, places, context);
     return show;
   }
 
@@ -248,13 +236,13 @@ export class ShowHandlers {
     if (context.version >= MOVED_SHOWS) show.waiting.clear();
     this.answer(undefined, showId, context);
     invoiceHandlers.cancelOfShow(showId, context);
-    this.goOnCancelling(show, context);
+    this.continueCancelling(show, context);
     showArchive.plan(show, context);
   }
 
   onRefundsGoOn({ key }: Decoder<"RefundsGoOn">, context: Context): void {
     const show = this.office.catalogue.shows.get(key);
-    if (show !== undefined) this.goOnCancelling(show, context);
+    if (show !== undefined) this.continueCancelling(show, context);
   }
 
   onSaleBegins({ key }: Decoder<"SaleBegins">, context: Context): void {
@@ -274,13 +262,11 @@ export class ShowHandlers {
     showArchive.plan(show, context);
   }
 
-  private goOnCancelling(show: Show, context: Context): void {
-    const { holds, holdLifecycle, change, events, showRefunds } = this.office;
+  private continueCancelling(show: Show, context: Context): void {
+    const { holds, holdLifecycle, events, showRefunds } = this.office;
     const slots = holds.pendingOf("showId", show.terms.id, holdsPerStep);
     for (const slot of slots) {
-      holdLifecycle.voidHold(slot, context);
-      events.seats(context);
-      events.hold(change.slot, context);
+      events.holdAndSeats(holdLifecycle.voidHold(slot, context), context);
     }
     const isNext = slots.length < holdsPerStep;
     const nextAt = isNext ? showRefunds.refundSome(show, context) : context.now + stepUs;
@@ -304,17 +290,9 @@ export class ShowHandlers {
     return undefined;
   }
 
-  private changed(show: Show, seats: readonly number[]): void {
-    const { change } = this.office;
-    change.show = show;
-    change.seats.set(seats);
-    change.count = seats.length;
-    change.area = -1;
-  }
-
   private answer(refusal: Refusal | undefined, showId: number, context: Context): void {
     const { catalogue, events } = this.office;
-    if (refusal !== undefined) return context.reject(refusal.code, refusal.value);
+    if (refusal !== undefined) return reject(refusal, context);
     const show = catalogue.shows.get(showId)!;
     const changed = new encoders.ShowChanged().reply(context);
     changed.showId = showId;

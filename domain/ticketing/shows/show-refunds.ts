@@ -3,6 +3,7 @@ import type { Show } from "../halls/show.ts";
 import { TicketStatus } from "../ticketing-messages.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal } from "../office/refusal.ts";
 
 /** Most tickets that one step refunds. */
 const stepMax = 100;
@@ -33,9 +34,9 @@ export class ShowRefunds {
       if (tickets.statusOf(id) === TicketStatus.Valid && !isAtWindow) valid.push(id);
     }
     for (const ticketIds of this.byOrder(valid.slice(0, stepMax))) {
-      const code = refunds.refund(ticketIds, { keptAmount: 0, isFeeRefunded: true }, context);
-      if (code !== 0) return context.now + retryUs;
-      events.refund(context);
+      const refund = refunds.refund(ticketIds, { keptAmount: 0, isFeeRefunded: true }, context);
+      if (refund instanceof Refusal) return context.now + retryUs;
+      events.refund(refund, context);
       this.doneUpTo.set(showId, ticketIds.at(-1)!);
     }
     if (valid.length <= stepMax) this.doneUpTo.delete(showId);

@@ -1,6 +1,4 @@
 import type { Context } from "../../contract/context.ts";
-import { cashIn, noSection } from "../office/office-change.ts";
-import { sortAscending } from "../holds/seat-lists.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { type Charge, sumOf } from "../payments/ticket-charges.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
@@ -15,6 +13,11 @@ import {
 import { TicketFlag, ticketTime } from "./ticket-table.ts";
 import { refundThroughHolder } from "../legacy/account-money.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, refuse } from "../office/refusal.ts";
+import type { ChangedPlaces } from "../holds/places.ts";
+import type { Repayment } from "../payments/ticket-money.ts";
+import { placesOfTickets } from "./ticket-places.ts";
+import type { RefundShare } from "../legacy/ticket-costs.ts";
 
 export interface RefundTerms {
   /** Amount that the payee keeps of each price. */
@@ -22,7 +25,34 @@ export interface RefundTerms {
   readonly isFeeRefunded: boolean;
 }
 
-/** Refunds tickets and frees their seats. Methods answer as those of `Till` do. Cold path. */
+export interface RefundedTicket {
+  readonly ticketId: number;
+  readonly amount: number;
+  /** External payment of the refund; 0 without one. */
+  readonly paymentId: number;
+  /** Parts of the amount, the earliest first; absent before version 3. */
+  readonly charges?: readonly Charge[];
+}
+
+export interface RefundedMoney {
+  readonly tickets: readonly RefundedTicket[];
+  /** Sum of the tickets, in minor units. */
+  readonly amount: number;
+  /** Payment method that the reply names. */
+  readonly method: RefundWay;
+  readonly repayment: Repayment;
+  /** Parts for earlier holders, before version 3. */
+  readonly shares?: readonly RefundShare[];
+}
+
+/** Refunded tickets of one account and show. */
+export interface RefundResult extends RefundedMoney {
+  readonly show: Show;
+  readonly accountId: number;
+  readonly freed: ChangedPlaces;
+}
+
+/** Refunds tickets and frees their seats. A method that returns a `Refusal` has changed nothing. */
 export class TicketRefunds {
   constructor(
     private readonly office: Pick<
@@ -34,7 +64,6 @@ export class TicketRefunds {
       | "offers"
       | "ticketCosts"
       | "charges"
-      | "change"
       | "permissions"
       | "money"
       | "hooks"
@@ -43,24 +72,24 @@ export class TicketRefunds {
   ) {}
 
   /** Refunds `count` tickets of one purchase, from `firstTicketId` on. */
-  refundTickets(firstTicketId: number, count: number, context: Context): number {
-    const { tickets, change, shows, permissions } = this.office;
+  refundTickets(firstTicketId: number, count: number, context: Context): RefundResult | Refusal {
+    const { tickets, shows, permissions } = this.office;
     const countMax = context.version >= LARGER_VENUES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
-    if (count < 1 || count > countMax) return change.refuse(RejectionCode.CountOutOfRange, count);
+    if (count < 1 || count > countMax) return refuse(RejectionCode.CountOutOfRange, count);
     const show = shows.get(tickets.showOf(firstTicketId));
-    if (!permissions.maySell(show, context)) return change.refuse(RejectionCode.Forbidden);
+    if (!permissions.maySell(show, context)) return refuse(RejectionCode.Forbidden);
     const ticketIds = Array.from({ length: count }, (_, at) => firstTicketId + at);
     const holdId = show === undefined ? 0 : tickets.holdOf(firstTicketId);
     for (const ticketId of ticketIds) {
-      if (!tickets.has(ticketId)) return change.refuse(RejectionCode.UnknownTicket, ticketId);
+      if (!tickets.has(ticketId)) return refuse(RejectionCode.UnknownTicket, ticketId);
       // Tickets that were given to another account or exchanged for another show need a refund of their own.
       const isAlike =
         tickets.holdOf(ticketId) === holdId &&
         tickets.showOf(ticketId) === tickets.showOf(firstTicketId) &&
         tickets.accountOf(ticketId) === tickets.accountOf(firstTicketId);
-      if (!isAlike) return change.refuse(RejectionCode.NotOnePurchase, ticketId);
+      if (!isAlike) return refuse(RejectionCode.NotOnePurchase, ticketId);
       if (tickets.statusOf(ticketId) === TicketStatus.Refunded) {
-        return change.refuse(RejectionCode.TicketRefunded, ticketId);
+        return refuse(RejectionCode.TicketRefunded, ticketId);
       }
     }
     return this.return(ticketIds, 0, context);
@@ -70,12 +99,12 @@ export class TicketRefunds {
    * Takes back valid tickets at the request of a customer. Those of a cancelled show are refunded in full, also
    * of guests that are inside.
    */
-  return(ticketIds: readonly number[], keptAmount: number, context: Context): number {
-    const { tickets, change, shows } = this.office;
+  return(ticketIds: readonly number[], keptAmount: number, context: Context): RefundResult | Refusal {
+    const { tickets, shows } = this.office;
     const isCancelled = shows.get(tickets.showOf(ticketIds[0]))!.phase === SalePhase.Cancelled;
     const inside = ticketIds.find((id) => (tickets.flagsOf(id) & TicketFlag.Inside) !== 0);
     if (inside !== undefined && !isCancelled && context.version >= NO_REFUNDS_INSIDE) {
-      return change.refuse(RejectionCode.TicketUsed, inside);
+      return refuse(RejectionCode.TicketUsed, inside);
     }
     const isWhole = isCancelled && context.version >= REFUND_METHODS;
     return this.refund(ticketIds, { keptAmount: isWhole ? 0 : keptAmount, isFeeRefunded: isWhole }, context);
@@ -85,29 +114,41 @@ export class TicketRefunds {
    * Refunds valid tickets of one account and show, all or none. Money goes back to where it came from, so
    * tickets paid from the account and other tickets need separate commands.
    */
-  refund(ticketIds: readonly number[], terms: RefundTerms, context: Context): number {
-    const { tickets, change, shows, hooks } = this.office;
+  refund(ticketIds: readonly number[], terms: RefundTerms, context: Context): RefundResult | Refusal {
+    const { tickets, shows, hooks } = this.office;
     const [first] = ticketIds;
     const show = shows.get(tickets.showOf(first))!;
     const way = tickets.refundMethodOf(first);
     const other = ticketIds.find((id) => tickets.refundMethodOf(id) !== way);
-    if (other !== undefined) return change.refuse(RejectionCode.NotOnePurchase, other);
+    if (other !== undefined) return refuse(RejectionCode.NotOnePurchase, other);
     const amountOf = (): number => sumOf(ticketIds.flatMap((ticketId) => this.partsOf(ticketId, terms)));
-    const code =
-      hooks.approveRefund(show, ticketIds, amountOf, context) ||
+    const money =
+      hooks.approveRefund(show, ticketIds, amountOf, context) ??
       this.payBack(show, ticketIds, terms, context);
-    if (code === 0) hooks.keep(context);
-    else hooks.drop();
-    return code;
+    if (money instanceof Refusal) {
+      hooks.drop();
+      return money;
+    }
+    const refund = {
+      ...money,
+      show,
+      accountId: tickets.accountOf(first),
+      freed: placesOfTickets(tickets, ticketIds),
+    };
+    this.cancelTickets(refund, context);
+    hooks.keep(context);
+    return refund;
   }
 
-  /** Answers with the refund in `change`. */
-  reply(ticketId: number, ticketCount: number, context: Context): void {
-    const { change, receipts } = this.office;
-    const refund = { amount: change.paidAmount, way: change.refundMethod, cashAmount: cashIn(change) };
-    new encoders.RefundMade()
-      .reply(context)
-      .set({ ticketId, ticketCount, ...refund, parts: receipts.refundParts() });
+  reply({ tickets, amount, method, repayment }: RefundResult, context: Context): void {
+    new encoders.RefundMade().reply(context).set({
+      ticketId: tickets[0].ticketId,
+      ticketCount: tickets.length,
+      amount,
+      way: method,
+      cashAmount: cashPartOf(repayment.charges, amount),
+      parts: this.office.receipts.refundParts(repayment.charges),
+    });
   }
 
   /** Divides the refund of a ticket among its charges. */
@@ -117,62 +158,58 @@ export class TicketRefunds {
     return charges.refundOf(ticketId, keptFee, keptAmount);
   }
 
-  private payBack(show: Show, ticketIds: readonly number[], terms: RefundTerms, context: Context): number {
-    const { tickets, change, money } = this.office;
-    const accountId = tickets.accountOf(ticketIds[0]);
-    const way = tickets.refundMethodOf(ticketIds[0]);
-    change.refunded.length = 0;
-    change.refundMethod = way;
-    if (context.version < REFUND_METHODS) {
-      const code = refundThroughHolder(this.office, ticketIds, terms);
-      if (code === 0) this.takeBack(show, accountId, ticketIds, context);
-      return code;
-    }
-    const paidBack: Charge[] = [];
+  private payBack(
+    show: Show,
+    ticketIds: readonly number[],
+    terms: RefundTerms,
+    context: Context,
+  ): RefundedMoney | Refusal {
+    if (context.version < REFUND_METHODS) return refundThroughHolder(this.office, ticketIds, terms);
+    const { tickets, money } = this.office;
+    const refunded: RefundedTicket[] = [];
+    const charges: Charge[] = [];
     let fee = 0;
     for (const ticketId of ticketIds) {
       const parts = this.partsOf(ticketId, terms);
-      change.refunded.push({ ticketId, amount: sumOf(parts), paymentId: 0, charges: parts.toReversed() });
-      paidBack.push(...parts);
+      refunded.push({ ticketId, amount: sumOf(parts), paymentId: 0, charges: parts.toReversed() });
+      charges.push(...parts);
       if (terms.isFeeRefunded) fee += tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
     }
-    const code = money.payBack(show, paidBack, fee, context);
-    if (code !== 0) return code;
-    change.paidAmount = sumOf(paidBack);
+    const repayment = money.payBack(show, charges, fee, context);
+    if (repayment instanceof Refusal) return repayment;
     // A reply names the method of what is not cash. Tickets of a purchase with several methods all name the first one.
-    const named = paidBack.find((charge) => charge.way !== RefundWay.Cash) ?? paidBack.at(0);
-    if (context.version >= ORDER_LEDGER) change.refundMethod = named?.way ?? way;
-    change.isPaidOutside = way !== RefundWay.Account;
-    this.takeBack(show, accountId, ticketIds, context);
-    return 0;
+    const named = charges.find(({ way }) => way !== RefundWay.Cash) ?? charges.at(0);
+    const isNamed = named !== undefined && context.version >= ORDER_LEDGER;
+    const method = isNamed ? named.way : tickets.refundMethodOf(ticketIds[0]);
+    return { tickets: refunded, amount: sumOf(charges), method, repayment };
   }
 
   /** Restores the seats of refunded tickets to their state before the hold. */
-  private takeBack(show: Show, accountId: number, ticketIds: readonly number[], context: Context): void {
+  private cancelTickets({ show, accountId, tickets: refunded, freed }: RefundResult, context: Context): void {
     const { version } = context;
-    const { tickets, change, offers, ticketCosts, charges } = this.office;
-    change.show = show;
-    change.count = 0;
-    change.area = noSection;
+    const { tickets, offers, ticketCosts, charges } = this.office;
     let counted = 0;
-    for (const [nth, ticketId] of ticketIds.entries()) {
+    for (const { ticketId, amount } of refunded) {
       const page = tickets.pageOf(ticketId);
       const at = tickets.rowOf(ticketId);
       tickets.cancel(ticketId, ticketTime(context));
-      if (version >= KEPT_AMOUNTS) page.keptAmount[at] = page.price[at] - change.refunded[nth].amount;
+      if (version >= KEPT_AMOUNTS) page.keptAmount[at] = page.price[at] - amount;
       offers.delete(ticketId);
       ticketCosts.byTicket.delete(ticketId);
       charges.byTicket.delete(ticketId);
       if ((page.flags[at] & TicketFlag.ByOffice) === 0) counted++;
-      if (page.seat[at] !== noSeat) change.seats[change.count++] = page.seat[at];
-      else {
-        change.area = page.section[at];
-        show.generalAdmissionSold[change.area]--;
-        show.sectionFree[change.area]++;
+      if (page.seat[at] === noSeat) {
+        show.generalAdmissionSold[page.section[at]]--;
+        show.sectionFree[page.section[at]]++;
       }
     }
-    sortAscending(change.seats, change.count);
-    show.freeSeats(change.seats, change.count);
+    show.freeSeats(freed.seats, freed.seats.length);
     if (counted > 0) show.countSeats(accountId, -counted);
   }
+}
+
+/** Calculates the part of a refund that the box office pays in cash; undefined if that is all or nothing. */
+export function cashPartOf(charges: readonly Charge[], total: number): number | undefined {
+  const amount = sumOf(charges.filter(({ way }) => way === RefundWay.Cash));
+  return amount === 0 || amount === total ? undefined : amount;
 }

@@ -1,7 +1,7 @@
 import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSection } from "../office/office-change.ts";
+import { noSection, type Places } from "../holds/places.ts";
 import { categoryOf, holdFee, officePrice, seatFee, seatPrice } from "../prices/seat-price.ts";
 import { normalPriceType } from "../prices/tariff.ts";
 import { noSeat, type Show } from "../halls/show.ts";
@@ -9,83 +9,95 @@ import { TicketFlag, ticketTime } from "./ticket-table.ts";
 import { encoders, HoldStatus, RejectionCode } from "../ticketing-messages.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
+import { Refusal, refuse } from "../office/refusal.ts";
+import type { PendingHold } from "../holds/hold-checks.ts";
+import type { HoldResult } from "../holds/hold-lifecycle.ts";
+import type { Charge } from "../payments/ticket-charges.ts";
 
-/**
- * Moves money for purchases. Methods return 0 on success. Otherwise they return a `RejectionCode`, possibly of the
- * accounts, explain it in `change`, and change nothing else. Hot path: no allocation.
- */
+/** A hold that has become tickets. */
+export interface Purchase extends HoldResult {
+  readonly holdId: number;
+  readonly accountId: number;
+  /** 0 before version 4. */
+  readonly orderId: number;
+  /** The tickets have consecutive ids. */
+  readonly firstTicketId: number;
+  readonly ticketCount: number;
+  /** In minor units, with the booking fee. */
+  readonly amount: number;
+  readonly fee: number;
+  /** True if the money came through a payment service or as cash. */
+  readonly isOutside: boolean;
+  /** Parts of the amount, if one of them was prepaid. */
+  readonly charges?: readonly Charge[];
+}
+
+/** Takes the money for holds, and issues their tickets. A method that returns a `Refusal` has changed nothing. */
 export class Till {
   private readonly holdEnds = new encoders.HoldEnds();
 
   constructor(
     private readonly office: Pick<
       Office,
-      "accounts" | "limits" | "holds" | "tickets" | "change" | "checks" | "records" | "placement"
+      "accounts" | "limits" | "holds" | "tickets" | "checks" | "records" | "placement"
     >,
   ) {}
 
   /** Buys a hold. The money and the seats change hands in one step, or the hold stays pending. */
-  buyHold(holdId: number, context: Context): number {
-    const { change, holds } = this.office;
-    const refused = this.reserve(holdId, 0, context);
-    if (refused !== 0) return refused;
-    const { subscriptionId } = holds.noteOf(change.slot);
-    if (subscriptionId !== 0) {
-      this.unreserve(holdId);
-      return change.refuse(RejectionCode.BoughtTogether, subscriptionId);
-    }
-    const unsettled = this.settle(holds.find(holdId));
-    if (unsettled !== 0) {
-      this.unreserve(holdId);
-      return change.refuse(unsettled);
-    }
-    this.issueTickets(holds.find(holdId), context);
-    return 0;
+  buyHold(holdId: number, context: Context): Purchase | Refusal {
+    const hold = this.reserve(holdId, 0, context);
+    if (hold instanceof Refusal) return hold;
+    const { subscriptionId } = this.office.holds.noteOf(hold.slot);
+    const refusal =
+      subscriptionId === 0 ? this.settle(hold.slot) : refuse(RejectionCode.BoughtTogether, subscriptionId);
+    if (refusal) this.unreserve(holdId);
+    return refusal ?? this.issueTickets(hold.slot, context);
   }
 
   /**
    * Reserves the money for a hold; `unreserve` releases it.
    * @param ticketCount number of tickets of other holds in the same purchase
    */
-  reserve(holdId: number, ticketCount: number, context: Context): number {
-    const { holds, accounts, checks, change, tickets, limits } = this.office;
-    const found = checks.buyable(holdId, context);
-    if (found !== 0) return found;
-    const { slot, show } = change;
-    const accountId = holds.accountId[slot];
-    if (accounts.isSuspended(accountId)) return change.refuse(RejectionCode.AccountSuspended, accountId);
+  reserve(holdId: number, ticketCount: number, context: Context): PendingHold | Refusal {
+    const { holds, accounts, checks, tickets, limits } = this.office;
+    const hold = checks.buyable(holdId, context);
+    if (hold instanceof Refusal) return hold;
+    const { slot, show, buyer } = hold;
+    const { accountId } = buyer;
+    const refusal = checks.account(buyer);
+    if (refusal) return refusal;
     if (tickets.count + ticketCount + holds.count[slot] > limits.ticketsMax) {
-      return change.refuse(RejectionCode.LimitReached, limits.ticketsMax);
+      return refuse(RejectionCode.LimitReached, limits.ticketsMax);
     }
     const { assetId } = show.terms;
     const amount = holds.amount[slot];
-    const refused = amount === 0 ? 0 : accounts.hold(accountId, assetId, amount);
-    if (refused === 0) return 0;
+    const code = amount === 0 ? 0 : accounts.hold(accountId, assetId, amount);
+    if (code === 0) return hold;
     const free =
-      refused === AccountsRejection.InsufficientFunds ? accounts.freeOf(accountId, assetId) : undefined;
-    return change.refuse(refused, free);
+      code === AccountsRejection.InsufficientFunds ? accounts.freeOf(accountId, assetId) : undefined;
+    return refuse(code, free);
   }
 
   /** Reserves the money for several holds, or for none. */
-  reserveAll(holdIds: readonly number[], context: Context): number {
+  reserveAll(holdIds: readonly number[], context: Context): Refusal | undefined {
     const { holds } = this.office;
     let ticketCount = 0;
     for (const [at, holdId] of holdIds.entries()) {
-      const code = this.reserve(holdId, ticketCount, context);
-      if (code !== 0) {
+      const hold = this.reserve(holdId, ticketCount, context);
+      if (hold instanceof Refusal) {
         for (const reserved of holdIds.slice(0, at)) this.unreserve(reserved);
-        return code;
+        return hold;
       }
-      ticketCount += holds.count[holds.find(holdId)];
+      ticketCount += holds.count[hold.slot];
     }
-    return 0;
+    return undefined;
   }
 
   /** Buys a hold whose money `reserveAll` has reserved. */
-  buyReserved(holdId: number, context: Context): void {
+  buyReserved(holdId: number, context: Context): Purchase {
     const slot = this.office.holds.find(holdId);
-    invariant(this.settle(slot) === 0); // The payee exists, and the money is reserved.
-    this.issueTickets(slot, context);
+    invariant(this.settle(slot) === undefined); // The payee exists, and the money is reserved.
+    return this.issueTickets(slot, context);
   }
 
   unreserve(holdId: number): void {
@@ -95,7 +107,7 @@ export class Till {
   }
 
   /** Pays with the money that `reserve` has set aside, completely or not at all. */
-  private settle(slot: number): number {
+  private settle(slot: number): Refusal | undefined {
     const { holds, accounts } = this.office;
     const show = holds.showAt(slot);
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
@@ -105,39 +117,35 @@ export class Till {
     const code = amount === 0 ? 0 : accounts.settle(accountId, payeeAccountId, assetId, amount - fee);
     // The payment to the payee succeeded, so the money for the fee is reserved, too.
     if (code === 0 && fee > 0) invariant(accounts.settle(accountId, feeAccountId, assetId, fee) === 0);
-    return code;
+    return code === 0 ? undefined : refuse(code);
   }
 
   /** Issues the tickets of a pending hold. The caller handles the money. */
-  issueTickets(slot: number, context: Context): void {
-    const { holds, tickets, change } = this.office;
+  issueTickets(slot: number, context: Context): Purchase {
+    const { holds, tickets } = this.office;
     const show = holds.showAt(slot);
     const holdId = holds.id[slot];
-    const count = holds.count[slot];
-    const area = holds.area[slot];
+    const accountId = holds.accountId[slot];
+    const places = holds.placesOf(slot);
+    const { area, seats, count } = places;
     const { priceTypes, subscriptionId, discountPpm } = holds.noteOf(slot);
     const isSubscription = subscriptionId !== 0 && discountPpm > 0 && context.version >= ORDERS;
-    change.orderId = this.office.placement.ofHold(slot, context);
+    const orderId = this.office.placement.ofHold(slot, context);
     this.holdEnds.cancel(context, holdId);
-    change.slot = slot;
-    change.show = show;
-    change.area = area;
-    change.count = show.listSeats(holds.firstSeat[slot], change.seats);
-    change.paidAmount = holds.amount[slot];
-    change.isPaidOutside = false;
-    change.paidFee = 0;
-    holds.firstTicketId[slot] = tickets.lastId + 1;
+    const firstTicketId = tickets.lastId + 1;
+    holds.firstTicketId[slot] = firstTicketId;
+    let totalFee = 0;
     for (let i = 0; i < count; i++) {
-      const seat = area === noSection ? change.seats[i] : noSeat;
+      const seat = area === noSection ? seats[i] : noSeat;
       const priceType = priceTypes[i] ?? normalPriceType;
       const fee = seatFee(show, holds, slot, i, seat);
       const ticketId = tickets.issue(ticketTime(context));
       const page = tickets.pageOf(ticketId);
       const row = tickets.rowOf(ticketId);
       page.showId[row] = show.terms.id;
-      page.accountId[row] = holds.accountId[slot];
+      page.accountId[row] = accountId;
       page.holdId[row] = holdId;
-      page.orderId[row] = change.orderId;
+      page.orderId[row] = orderId;
       page.seat[row] = seat;
       page.section[row] = seat === noSeat ? area : show.sectionOf(seat);
       page.price[row] = seatPrice(show, holds, slot, i, seat);
@@ -146,25 +154,39 @@ export class Till {
       page.priceList[row] = holds.priceList[slot];
       page.flags[row] = holds.byOffice[slot] === 1 ? TicketFlag.ByOffice : 0;
       if (isSubscription) page.flags[row] |= TicketFlag.Subscription;
-      change.paidFee += fee;
+      totalFee += fee;
       if (seat !== noSeat) show.sellSeat(seat, ticketId);
     }
-    if (holds.extras.size > 0) this.keepExtras(show, slot);
+    if (holds.extras.size > 0) this.keepExtras(show, slot, places);
     holds.end(slot, HoldStatus.Posted);
-    if (area === noSection) return;
-    show.generalAdmissionHeld[area] -= count;
-    show.generalAdmissionSold[area] += count;
+    if (area !== noSection) {
+      show.generalAdmissionHeld[area] -= count;
+      show.generalAdmissionSold[area] += count;
+    }
+    return {
+      slot,
+      show,
+      changed: places,
+      holdId,
+      accountId,
+      orderId,
+      firstTicketId,
+      ticketCount: count,
+      amount: holds.amount[slot],
+      fee: totalFee,
+      isOutside: false,
+    };
   }
 
   /** Moves the prices and answers from extensions to the new tickets of a hold. */
-  private keepExtras(show: Show, slot: number): void {
-    const { holds, records, change } = this.office;
+  private keepExtras(show: Show, slot: number, { area, seats }: Places): void {
+    const { holds, records } = this.office;
     const { prices, customFields } = holds.extrasOf(slot);
     const accountId = holds.accountId[slot];
     const list = show.tariff.lists[holds.priceList[slot]];
     for (const [nth, price] of prices.entries()) {
-      const seat = change.area === noSection ? change.seats[nth] : noSeat;
-      const own = officePrice(list, categoryOf(show, seat, change.area), holds.noteOf(slot), nth, seat);
+      const seat = area === noSection ? seats[nth] : noSeat;
+      const own = officePrice(list, categoryOf(show, seat, area), holds.noteOf(slot), nth, seat);
       records.notePrice(holds.firstTicketId[slot] + nth, own, price);
     }
     if (customFields === "") return;
@@ -173,8 +195,8 @@ export class Till {
   }
 
   /** Sells a hold for money from outside: cash, or a payment through a payment service. */
-  sellOutside(slot: number, paymentId: number, isByTerminal: boolean, context: Context): void {
-    const { holds, accounts, tickets, change } = this.office;
+  sellOutside(slot: number, paymentId: number, isByTerminal: boolean, context: Context): Purchase {
+    const { holds, accounts, tickets } = this.office;
     const show = holds.showAt(slot);
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
     const fee = holdFee(show, holds, slot);
@@ -182,8 +204,7 @@ export class Till {
     const paid = price === 0 ? 0 : accounts.transfer(EXTERNAL_ACCOUNT, payeeAccountId, assetId, price);
     const charged = fee === 0 ? 0 : accounts.transfer(EXTERNAL_ACCOUNT, feeAccountId, assetId, fee);
     invariant(paid === 0 && charged === 0); // The total of an asset stays far below its limit.
-    this.issueTickets(slot, context);
-    change.isPaidOutside = true;
+    const purchase = this.issueTickets(slot, context);
     const first = holds.firstTicketId[slot];
     for (let ticketId = first; ticketId < first + holds.count[slot]; ticketId++) {
       const page = tickets.pageOf(ticketId);
@@ -191,5 +212,6 @@ export class Till {
         TicketFlag.PaidOutside | (isByTerminal ? TicketFlag.ByTerminal : 0);
       page.paymentId[tickets.rowOf(ticketId)] = paymentId;
     }
+    return { ...purchase, isOutside: true };
   }
 }

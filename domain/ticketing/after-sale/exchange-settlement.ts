@@ -1,0 +1,52 @@
+import type { Context } from "../../contract/context.ts";
+import type { Office } from "../office/office.ts";
+import { type Charge, divide, rebook } from "../payments/ticket-charges.ts";
+import { Refusal } from "../office/refusal.ts";
+import type { PricedExchange } from "./exchanged-price.ts";
+
+/** The money of an exchange, which has moved. */
+export interface ExchangeSettlement {
+  readonly paidBack: readonly Charge[];
+  /** Publishes its events and receipts, which follow those of the seats. */
+  readonly publish: () => void;
+}
+
+/**
+ * Collects the price difference of an exchange, or pays it back by the methods of the earlier payments.
+ *
+ * @param source method of an additional payment
+ */
+export function settleExchange(
+  office: Pick<Office, "tickets" | "charges" | "money" | "events" | "receipts" | "invoiceHandlers">,
+  { selected, wanted, differences, difference }: PricedExchange,
+  source: Charge,
+  context: Context,
+): ExchangeSettlement | Refusal {
+  const { tickets, charges, money, events, receipts, invoiceHandlers } = office;
+  const { ticketIds, show: from } = selected;
+  const before = ticketIds.map((id) => charges.of(id));
+  const { booked, paidBack } = rebook(before, differences, { ...source, orderId: 0 });
+  const surcharge = { ...source, amount: Math.max(0, difference) };
+  const refusal = money.collect(from, surcharge);
+  if (refusal) return refusal;
+  const isRepaid = difference <= 0 && paidBack.length > 0;
+  const repayment = isRepaid ? money.payBack(from, paidBack, 0, context) : undefined;
+  if (repayment instanceof Refusal) return repayment;
+  // The order of each ticket pays its own part of the difference.
+  const after = ticketIds.map((id, nth) =>
+    booked[nth].map((charge) => ({ ...charge, orderId: charge.orderId || tickets.orderOf(id) })),
+  );
+  for (const [nth, id] of ticketIds.entries()) charges.byTicket.set(id, after[nth]);
+
+  const withoutFees = (all: readonly (readonly Charge[])[]): Charge[][] =>
+    ticketIds.map((id, nth) => divide(all[nth], tickets.pageOf(id).fee[tickets.rowOf(id)]).rest);
+  const publish = (): void => {
+    events.charged(surcharge, wanted.show, context);
+    if (repayment !== undefined) events.paidBack(wanted.show, repayment, context);
+    if (from === wanted.show && differences.every((one) => one === 0)) return;
+    const credited = receipts.changed(from, withoutFees(before), true, context);
+    const charged = receipts.changed(wanted.show, withoutFees(after), false, context);
+    invoiceHandlers.credit([...credited, ...charged], context);
+  };
+  return { paidBack, publish };
+}

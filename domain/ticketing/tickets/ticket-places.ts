@@ -1,0 +1,15 @@
+import { noSeat } from "../halls/show.ts";
+import type { TicketTable } from "./ticket-table.ts";
+import { type ChangedPlaces, noSection } from "../holds/places.ts";
+
+/** Lists the seats of tickets of one show, and the general-admission area of the last ticket without a seat. */
+export function placesOfTickets(tickets: TicketTable, ticketIds: readonly number[]): ChangedPlaces {
+  const seats: number[] = [];
+  let area: number = noSection;
+  for (const ticketId of ticketIds) {
+    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
+    if (page.seat[at] === noSeat) area = page.section[at];
+    else seats.push(page.seat[at]);
+  }
+  return { area, seats: Int32Array.from(seats).sort() };
+}
