@@ -461,6 +461,15 @@ export const movedModules: Moves = {
   "domain/contract/codec/message-text": "domain/contract/wire/codec/message-json",
   "domain/contract/codec/growth#{findGrowth, firstVersion, unicodeSince}": "domain/contract/codec/shape",
   "domain/ticketing/seating/seat-reader#{seatKey, spellingsOf}": "domain/ticketing/seating/seat-keys",
+  "domain/ticketing/office/office-change": "domain/ticketing/legacy/office-change",
+  "domain/ticketing/office/office-change#noSection": "domain/ticketing/holds/places",
+  "domain/ticketing/office/office-change#RefundedTicket": "domain/ticketing/tickets/ticket-refunds",
+  "domain/ticketing/after-sale/exchanged-price#{exchangedDifferences, readPlaces}":
+    "domain/ticketing/legacy/office-change",
+  "domain/ticketing/payments/held-together#checkHolds": "domain/ticketing/legacy/office-change",
+  "domain/ticketing/seating/seat-names#readSeatNames": "domain/ticketing/legacy/office-change",
+  "domain/ticketing/holds/own-seats#OwnSeats": "domain/ticketing/legacy/own-seats",
+  "domain/ticketing/holds/own-seats#Giver": "#SourceHold",
   "domain/ticketing/desk#Desk": () => ({
     value: [
       "class { constructor(office) { this.office = office; } }",
