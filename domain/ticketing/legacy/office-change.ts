@@ -22,6 +22,8 @@ import { noSection } from "../holds/places.ts";
 import { parseSeatNames } from "../seating/seat-names.ts";
 import { cashPartOf, type RefundedTicket } from "../tickets/ticket-refunds.ts";
 
+export { noSection, type RefundedTicket };
+
 /** Result of a command, or the reason of its rejection. The office itself has none: its rules return their results. */
 export class OfficeChange {
   refusedCode = 0;

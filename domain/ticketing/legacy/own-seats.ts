@@ -2,9 +2,11 @@ import type { BoxOffice } from "../office/box-office.ts";
 import { freeOwnSeats, repriceSources, restoreSources, type SourceHold } from "../holds/own-seats.ts";
 import type { Show } from "../halls/show.ts";
 
+export type Giver = SourceHold;
+
 /** The released form of `holds/own-seats.ts`, which remembers its last result. Only old import paths lead here. */
 export class OwnSeats {
-  readonly givers: SourceHold[] = [];
+  readonly givers: Giver[] = [];
 
   constructor(private readonly office: Pick<BoxOffice, "holds" | "payments">) {}
 

@@ -305,7 +305,7 @@ export const movedModules: Moves = {
   "domain/ticketing/{demo-shows, hall-plan, seating-plan, show}": "domain/ticketing/halls/*",
   "domain/ticketing/{best-available, hold-changes, hold-checks, hold-counter, hold-desk, hold-table}":
     "domain/ticketing/holds/*",
-  "domain/ticketing/{outage-watch, own-seats, seat-lists, single-seat-rule}": "domain/ticketing/holds/*",
+  "domain/ticketing/{outage-watch, seat-lists, single-seat-rule}": "domain/ticketing/holds/*",
   "domain/ticketing/{contract-part, ticketing-fields, ticketing-rejections}": "domain/ticketing/messages/*",
   "domain/ticketing/{box-office, office-change, office-events, refusal}": "domain/ticketing/office/*",
   "domain/ticketing/{sold-tickets, ticket-table, till}": "domain/ticketing/tickets/*",
@@ -462,14 +462,12 @@ export const movedModules: Moves = {
   "domain/contract/codec/growth#{findGrowth, firstVersion, unicodeSince}": "domain/contract/codec/shape",
   "domain/ticketing/seating/seat-reader#{seatKey, spellingsOf}": "domain/ticketing/seating/seat-keys",
   "domain/ticketing/office/office-change": "domain/ticketing/legacy/office-change",
-  "domain/ticketing/office/office-change#noSection": "domain/ticketing/holds/places",
-  "domain/ticketing/office/office-change#RefundedTicket": "domain/ticketing/tickets/ticket-refunds",
   "domain/ticketing/after-sale/exchanged-price#{exchangedDifferences, readPlaces}":
     "domain/ticketing/legacy/office-change",
   "domain/ticketing/payments/held-together#checkHolds": "domain/ticketing/legacy/office-change",
   "domain/ticketing/seating/seat-names#readSeatNames": "domain/ticketing/legacy/office-change",
-  "domain/ticketing/holds/own-seats#OwnSeats": "domain/ticketing/legacy/own-seats",
-  "domain/ticketing/holds/own-seats#Giver": "#SourceHold",
+  "domain/ticketing/holds/own-seats#{Giver, OwnSeats}": "domain/ticketing/legacy/own-seats",
+  "domain/ticketing/own-seats": "domain/ticketing/legacy/own-seats",
   "domain/ticketing/desk#Desk": () => ({
     value: [
       "class { constructor(office) { this.office = office; } }",
