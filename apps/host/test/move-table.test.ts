@@ -12,7 +12,7 @@ describe("the table of moves", () => {
     const old = parseSurfaces([released]);
     const { aliases, problems } = planAliases(old, surface, moves);
     const codes = aliases.map((alias) => {
-      const { code } = aliasSources(alias, [...old.get(alias.module)!.keys()], alias.module, surface);
+      const { code } = aliasSources(alias, old.get(alias.module)!, alias.module, surface);
       return [
         alias.module,
         code

@@ -1,6 +1,6 @@
 import { type Alias, REFERENCE } from "./aliases.ts";
 import { isPlace } from "./move-table.ts";
-import { relativeImport, type Surface, writeSurface } from "./surface.ts";
+import { type Exports, relativeImport, type Surface, writeSurface } from "./surface.ts";
 
 const DEPRECATED = "/** @deprecated Import from an entry point: see docs/building/packages.md. */";
 
@@ -10,7 +10,7 @@ const DEPRECATED = "/** @deprecated Import from an entry point: see docs/buildin
  */
 export function aliasSources(
   { successors, exports, used }: Alias,
-  releasedNames: readonly string[],
+  released: Exports,
   file: string,
   present: Surface,
 ): { readonly code: string; readonly types: string } {
@@ -20,14 +20,16 @@ export function aliasSources(
   const code = successors.slice(0, 1).map((successor) => `import "${relativeImport(file, successor)}";`);
   const types = [...code];
   const [module] = successors;
-  const unchanged = releasedNames
+  const unchanged = [...released.keys()]
     .filter((name) => !exports.has(name) && present.get(module)?.has(name))
     .map((name) => [name, { module, name }] as const);
   for (const [name, found] of [...unchanged, ...exports]) {
     if (isPlace(found)) {
       const rest = `${found.name} as ${name} } ${from(found.module)}`;
-      types.push(`export {\n${DEPRECATED}\n${rest}`);
-      if (present.get(found.module)?.get(found.name) === "value") code.push(`export { ${rest}`);
+      // An interface that has become a class stays a type here.
+      const isValue = released.get(name) === "value";
+      types.push(`export ${isValue ? "" : "type "}{\n${DEPRECATED}\n${rest}`);
+      if (isValue) code.push(`export { ${rest}`);
       continue;
     }
     if (found.value !== undefined) {

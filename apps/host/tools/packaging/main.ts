@@ -81,7 +81,7 @@ function writeReleased(module: string, exports: Exports): void {
   // Releases also offered `gateway/client/index` by the name of its folder.
   for (const name of new Set([module, module.replace(/\/index$/, "")])) {
     const file = `${PUBLIC}/${name}`;
-    const { code, types } = aliasSources(alias, [...exports.keys()], file, present);
+    const { code, types } = aliasSources(alias, exports, file, present);
     write(join(output, `${file}.js`), code);
     write(join(output, `${file}.d.ts`), types);
   }
