@@ -27,7 +27,7 @@ import { settingsPart } from "./site/settings-part.ts";
 export const ticketingContract = defineContract({
   name: "ticketing",
   schemaId: 3,
-  version: 5,
+  version: 6,
   firstVersion: 0,
   doc: "A box office: seating charts, shows and their sale, seat holds, and tickets.",
   ...joinParts(

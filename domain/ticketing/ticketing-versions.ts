@@ -152,3 +152,11 @@ export const ASSIGNED_SERIES_IDS = 5;
 export const EMPTY_CELL_AISLES = 5;
 /** The details of a ticket say whether its holder is in the venue. */
 export const DOOR_PRESENCE = 5;
+
+/**
+ * The ticket limit holds however a customer gets a ticket: also by resale after the sale has closed, by a card payment that
+ * arrives later, and from a hold or ticket of the office.
+ */
+export const STRICT_LIMITS = 6;
+/** A rejected change of a show or its sale has no effect, such as an offer to the waiting list. */
+export const REJECTED_SHOW_CHANGES = 6;

@@ -33,7 +33,8 @@ test.skipIf(RELEASE === "").for(["its latest", "an earlier"])(
     onTestFinished(stopProcesses); // These run in reverse order, so the loads stop first.
     const version = versionOf(application);
     const isEarlier = activeVersion === "an earlier";
-    const nodeFlags = new Map([1, 2, 3].map((nodeId) => [nodeId, isEarlier ? beginAt(version - 1) : []]));
+    // The release is at most one version behind this build, so this one is earlier than its latest.
+    const nodeFlags = new Map([1, 2, 3].map((nodeId) => [nodeId, isEarlier ? beginAt(version - 2) : []]));
     const scripts = new Map([1, 2, 3].map((nodeId) => [nodeId, resolve(RELEASE, MAIN)]));
     const cluster = await ClusterProcesses.start(3, {
       application,

@@ -14,7 +14,7 @@ const FORGOTTEN = "unknown";
 export const NOT_KNOWN =
   "the office does not know the payment: a restore has lost it, or its show has left memory";
 const REFUND_CAUSES = {
-  unavailable: "its seats or tickets are no longer available",
+  unavailable: "its seats or tickets are no longer available, or exceed the customer's limit",
   wrongAmount: "it is not the amount requested",
   secondCharge: "another charge has settled the payment",
 };

@@ -7,7 +7,7 @@ import { noSeat, type Show } from "../halls/show.ts";
 import { TicketFlag, ticketTime } from "../tickets/ticket-table.ts";
 import { type Decoder, encoders, RefundWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { RESALE_CAPS, REFUND_METHODS } from "../ticketing-versions.ts";
+import { REFUND_METHODS, RESALE_CAPS, STRICT_LIMITS } from "../ticketing-versions.ts";
 import { quoteExchange } from "./exchange-quote.ts";
 import { selectTickets } from "./ticket-selection.ts";
 import { placeOf } from "../extensions/hook-subjects.ts";
@@ -70,14 +70,13 @@ export class AfterSaleHandlers {
     const ticketCount = selected.ticketIds.length;
     const { show, accountId } = selected;
     const isOther = show.customerOf(accountId) !== show.customerOf(toAccountId);
-    const left = show.seatsLeftFor(toAccountId);
-    if (isOther && ticketCount > left && !isOffice(context)) {
-      return context.reject(RejectionCode.AccountLimit, left);
-    }
+    const recipient = { accountId: toAccountId, isForVenue: isOffice(context) };
+    const refusal = isOther ? this.office.checks.limit(show, recipient, ticketCount) : undefined;
+    if (refusal) return reject(refusal, context);
     const orderId = this.office.placement.open(toAccountId, show.terms.id, context);
     const moved = { accountId: toAccountId, ticketCount, amount: 0, orderId: orderId || undefined };
     new encoders.TicketsMoved().reply(context).set(moved);
-    for (const ticketId of selected.ticketIds) this.transfer(ticketId, toAccountId, orderId, 0, context);
+    for (const ticketId of selected.ticketIds) this.transfer(ticketId, recipient, orderId, 0, context);
     if (orderId !== 0) this.office.emailHandlers.newCodes(selected.ticketIds, context);
   }
 
@@ -106,7 +105,10 @@ export class AfterSaleHandlers {
     const show = shows.get(tickets.showOf(ticketId))!;
     const buyer = permissions.authorize(accountId, show, context);
     if (buyer instanceof Refusal) return reject(buyer, context);
-    const refusal = checkResaleUntilClosed(checks, show, buyer, context);
+    const refusal =
+      context.version >= STRICT_LIMITS
+        ? checks.resale(show, buyer, context)
+        : checkResaleUntilClosed(checks, show, buyer, context);
     if (refusal) return reject(refusal, context);
     const { assetId } = show.terms;
     const isCovered = accounts.freeOf(accountId, assetId) >= price;
@@ -117,7 +119,7 @@ export class AfterSaleHandlers {
     if (veto) return reject(veto, context);
     if (context.version < REFUND_METHODS) {
       const isPaid = payResale(this.office, show, { ticketId, accountId, price }, context);
-      return isPaid ? this.transfer(ticketId, accountId, 0, price, context) : undefined;
+      return isPaid ? this.transfer(ticketId, buyer, 0, price, context) : undefined;
     }
     hooks.keep(context);
     const orderId = this.office.placement.open(accountId, show.terms.id, context);
@@ -130,7 +132,7 @@ export class AfterSaleHandlers {
       .reply(context)
       .set({ accountId, ticketCount: 1, amount: price, orderId: orderId || undefined });
     const charge = { way, accountId, paymentId: 0, reference: "", amount: price, orderId };
-    invariant(this.resell(ticketId, charge, context));
+    invariant(this.resell(ticketId, charge, context, buyer.isForVenue));
   }
 
   /** Asks extensions whether the account may have the place of an offered ticket. Its holder has set the price. */
@@ -174,13 +176,16 @@ export class AfterSaleHandlers {
 
   /**
    * Sells an offered ticket for the price that the customer of the charge pays. The holder gets the money by
-   * the method of its own card payment, or on its account. @returns false if the ticket is no longer for sale
+   * the method of its own card payment, or on its account.
+   * @returns false if the ticket is no longer for sale, or the customer has reached the limit during a card payment
    */
-  resell(ticketId: number, paid: Charge, context: Context): boolean {
+  resell(ticketId: number, paid: Charge, context: Context, isForVenue = false): boolean {
     const { offers, tickets, shows, charges, money, events, receipts, emailHandlers } = this.office;
     const show = shows.get(tickets.showOf(ticketId));
     const isOffered = offers.get(ticketId) === paid.amount && !this.isUsed(ticketId);
     if (show === undefined || !isOffered || show.phase === SalePhase.Cancelled) return false;
+    const buyer = { accountId: paid.accountId, isForVenue };
+    if (this.office.checks.limitAtPayment(show, buyer, 1, context)) return false;
     if (money.collect(show, paid) instanceof Refusal) return false;
     // A payment from before version 4 has no order yet.
     const orderId = paid.orderId || this.office.placement.open(paid.accountId, show.terms.id, context);
@@ -205,7 +210,7 @@ export class AfterSaleHandlers {
     events.paidBack(show, repayment, context);
     this.office.invoiceHandlers.credit(receipts.changed(show, [proceeds], true, context), context);
     receipts.changed(show, [[charge]], false, context);
-    this.transfer(ticketId, charge.accountId, orderId, charge.amount, context);
+    this.transfer(ticketId, buyer, orderId, charge.amount, context);
     emailHandlers.newCodes([ticketId], context);
     return true;
   }
@@ -233,7 +238,7 @@ export class AfterSaleHandlers {
   /** Gives a ticket to another account. Its old codes are void. @param price 0 for a gift */
   private transfer(
     ticketId: number,
-    toAccountId: number,
+    { accountId: toAccountId, isForVenue }: Buyer,
     orderId: number,
     price: number,
     context: Context,
@@ -243,10 +248,11 @@ export class AfterSaleHandlers {
     const at = tickets.rowOf(ticketId);
     const show = shows.get(page.showId[at])!;
     const fromAccountId = page.accountId[at];
-    if ((page.flags[at] & TicketFlag.ByOffice) === 0) {
-      show.countSeats(fromAccountId, -1);
-      show.countSeats(toAccountId, 1);
-    }
+    if ((page.flags[at] & TicketFlag.ByOffice) === 0) show.countSeats(fromAccountId, -1);
+    // The office has exempted its own customer from the limit, not whoever gets the ticket from that customer.
+    const isBetweenCustomers = !isForVenue && show.customerOf(fromAccountId) !== show.customerOf(toAccountId);
+    if (isBetweenCustomers && context.version >= STRICT_LIMITS) page.flags[at] &= ~TicketFlag.ByOffice;
+    if ((page.flags[at] & TicketFlag.ByOffice) === 0) show.countSeats(toAccountId, 1);
     if (context.version >= REFUND_METHODS) charges.keep(ticketId);
     else ticketCosts.handOver(ticketId, fromAccountId, price, page.price[at]);
     this.office.placement.moveTicket(ticketId, orderId, toAccountId, context);

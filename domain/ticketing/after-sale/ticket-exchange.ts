@@ -94,8 +94,9 @@ export class TicketExchange {
     if (settlement instanceof Refusal) {
       this.occupy(selected);
       const mayUseCard = context.version >= REFUND_METHODS && !buyer.isForVenue;
-      if (settlement.code !== RejectionCode.InsufficientFunds || !mayUseCard)
+      if (settlement.code !== RejectionCode.InsufficientFunds || !mayUseCard) {
         return this.abort(settlement, context);
+      }
       this.requestPayment(priced, request.cardToken ?? "", context);
       return undefined;
     }
@@ -240,8 +241,13 @@ export class TicketExchange {
     charge: Charge,
     context: Context,
   ): Refusal | undefined {
-    // The request has passed the rules for customers, and the extensions.
-    const venue = { accountId: selected.accountId, isForVenue: true };
+    const { accountId, ticketIds } = selected;
+    const addedCount = wanted.show === selected.show ? 0 : ticketIds.length;
+    const customer = { accountId, isForVenue: false };
+    const refusal = this.office.checks.limitAtPayment(wanted.show, customer, addedCount, context);
+    if (refusal) return refusal;
+    // The request has passed the other rules for customers, and the extensions.
+    const venue = { accountId, isForVenue: true };
     const priced =
       this.check(selected, wanted, venue, context) ?? priceExchange(this.office, selected, wanted, context);
     if (priced instanceof Refusal) return priced;

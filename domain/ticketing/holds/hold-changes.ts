@@ -6,7 +6,7 @@ import { isWithin, mergeAscending } from "./seat-lists.ts";
 import { noSeat } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
-import { PATIENCE } from "../ticketing-versions.ts";
+import { PATIENCE, STRICT_LIMITS } from "../ticketing-versions.ts";
 import { noSlot } from "./hold-table.ts";
 import type { HoldChange } from "../extensions/hold-review.ts";
 import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
@@ -85,7 +85,9 @@ export class HoldChanges {
     if (area === noSection) return refuse(RejectionCode.NoSeats);
     if (count < 1 || count > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, count);
     const more = count - holds.count[slot];
-    const refusal = more > 0 ? checks.sale(show, buyer, more, context) : undefined;
+    // A hold of the office is not counted, so a customer could otherwise enlarge it again and again.
+    const uncounted = holds.byOffice[slot] === 1 && context.version >= STRICT_LIMITS ? count : more;
+    const refusal = more > 0 ? checks.sale(show, buyer, uncounted, context) : undefined;
     if (refusal) return refusal;
     if (more > show.sectionFree[area]) return refuse(RejectionCode.SoldOut, show.sectionFree[area]);
     holdLifecycle.countSeats(show, slot, -holds.count[slot]);

@@ -12,6 +12,7 @@ import {
   PATIENCE,
   PAYMENTS_FIRST,
   SHARES,
+  STRICT_LIMITS,
   WHEELCHAIR_PLACES,
 } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
@@ -96,6 +97,11 @@ export class HoldChecks {
     return count > left ? refuse(RejectionCode.AccountLimit, left) : undefined;
   }
 
+  /** Checks the limit again when money arrives for places that have not counted against it since the request. */
+  limitAtPayment(show: Show, buyer: Buyer, count: number, { version }: Context): Refusal | undefined {
+    return version >= STRICT_LIMITS ? this.limit(show, buyer, count) : undefined;
+  }
+
   /** Checks that the waiting room has admitted the customer. Only new holds need the admission. */
   admission(show: Show, { accountId, isForVenue }: Buyer, { now }: Context): Refusal | undefined {
     if (show.queue === undefined || isForVenue) return undefined;
@@ -175,8 +181,9 @@ export class HoldChecks {
     if (slot === noSlot) return refuse(RejectionCode.UnknownHold, holdId);
     const refusal = permissions.checkOwner(holds.accountId[slot], context);
     // Before version 2, the rejection disclosed the owner of the hold.
-    if (refusal)
+    if (refusal) {
       return context.version >= DISCREET_REFUSALS ? refuse(RejectionCode.UnknownHold, holdId) : refusal;
+    }
     const status = holds.status[slot];
     if (status === HoldStatus.Posted) return refuse(RejectionCode.HoldPosted, holds.firstTicketId[slot]);
     if (status === HoldStatus.Voided) return refuse(RejectionCode.HoldVoided);
@@ -199,12 +206,14 @@ export class HoldChecks {
   buyable(holdId: number, context: Context): PendingHold | Refusal {
     const { holds, payments, hooks } = this.office;
     const hold = this.pending(holdId, context);
-    if (hold instanceof Refusal || !hooks.reviewsHolds) return hold;
-    // Extensions have seen the hold of an exchange only as that exchange.
+    if (hold instanceof Refusal) return hold;
+    if (context.version < STRICT_LIMITS && !hooks.reviewsHolds) return hold;
+    // The hold of an exchange does not count against the limit, and extensions have seen it only as that exchange.
     const payment = payments.open.get(payments.underWayFor(holdId) ?? 0);
     if (payment !== undefined && payment.exchangedIds.length > 0) {
       return refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
+    if (!hooks.reviewsHolds) return hold;
     const missing = hooks.fields.missingIn(holds.extrasOf(hold.slot).customFields);
     return missing === undefined ? hold : refuse(missing.code);
   }

@@ -5,7 +5,7 @@ import { OneRowFinder } from "../legacy/old-seating.ts";
 import { changedDiscount } from "../fairness/voucher-seats.ts";
 import type { WaitingParty } from "../fairness/waiting-list.ts";
 import { noSlot } from "./hold-table.ts";
-import type { PaidPlaces } from "../payments/payment-book.ts";
+import type { PaidPlaces, Payment } from "../payments/payment-book.ts";
 import { holdAmount } from "../prices/seat-price.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
 import { type Show, noSeat } from "../halls/show.ts";
@@ -275,18 +275,27 @@ export class HoldLifecycle {
 
   /**
    * Holds the places of a late payment again, at its price. The caller keeps or drops the changes of extensions.
-   * @returns the slot, or `noSlot` if the places are not available
+   * @returns the slot, or `noSlot` if the places are not available, or exceed the customer's limit
    */
-  holdAgain(accountId: number, place: PaidPlaces, extras: HoldExtras, context: Context): number {
+  holdAgain(
+    { accountId, invoiceNumber }: Payment,
+    place: PaidPlaces,
+    extras: HoldExtras,
+    context: Context,
+  ): number {
     const { shows, holds, checks, review } = this.office;
     const { area, placeCount: count, priceList, priceTypes } = place;
     const { discountPpm, discountedCount, discountedSeats, subscriptionId } = place;
     const show = shows.get(place.showId);
-    const status = holds.status[holds.find(place.holdId)];
+    const ended = holds.find(place.holdId);
+    const status = holds.status[ended];
     const isReleased = status === HoldStatus.Voided && context.version >= PAYMENTS_FIRST;
     const isOver = status === HoldStatus.Posted || isReleased;
     if (show === undefined || show.phase === SalePhase.Cancelled || isOver) return noSlot;
     if (checks.holdQuota(accountId, context)) return noSlot;
+    // Only the office writes invoices, and their money may come when the table has forgotten the hold.
+    const isForVenue = invoiceNumber > 0 || (ended !== noSlot && holds.byOffice[ended] === 1);
+    if (checks.limitAtPayment(show, { accountId, isForVenue }, count, context)) return noSlot;
     const seats = Int32Array.from(place.seats);
     const areFree = seats.every((seat) => show.state[seat] === SeatState.Free);
     if (!areFree || (area !== noSection && show.sectionFree[area] < count)) return noSlot;

@@ -272,8 +272,9 @@ export class OrderLedger {
     prepayments.spend(paid);
     const purchase = till.sellOutside(slot, paymentId, way === RefundWay.Terminal, context);
     const hasPrepaid = paid.some(isPrepaid);
-    if (!hasPrepaid && paid.every((each) => each.way === way && each.paymentId === paymentId))
+    if (!hasPrepaid && paid.every((each) => each.way === way && each.paymentId === paymentId)) {
       return purchase;
+    }
     let funds = paid.map(chargeOf);
     for (let nth = 0; nth < holds.count[slot]; nth++) {
       const ticketId = holds.firstTicketId[slot] + nth;

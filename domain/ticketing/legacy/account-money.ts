@@ -105,8 +105,9 @@ export function settleThroughHolder(
   const [amount, isRefund] = [Math.abs(difference), difference < 0];
   const [from, to] = isRefund ? [payeeAccountId, holder] : [holder, payeeAccountId];
   const code = amount === 0 ? 0 : accounts.transfer(from, to, assetId, amount);
-  if (code !== 0)
+  if (code !== 0) {
     return refuse(isRefund ? RejectionCode.RefundNotCovered : code, accounts.freeOf(from, assetId));
+  }
   for (const [nth, ticketId] of selected.ticketIds.entries()) {
     // The payment leaves memory together with its show.
     const isChanged = wanted.show !== selected.show || differences[nth] !== 0;

@@ -33,8 +33,8 @@ const captureUs = 600_000_000;
  *
  * Money that a payment service has taken always leads to tickets or to a refund. It buys the seats of its
  * holds. If a hold has ended, the payment buys the same places again at the same price, provided that all of
- * them are still free; otherwise all the money is refunded. A second charge and a wrong amount are refunded,
- * too.
+ * them are still free and within the customer's limit; otherwise all the money is refunded. A second charge and a
+ * wrong amount are refunded, too.
  */
 export class PaymentHandlers {
   constructor(
@@ -302,7 +302,8 @@ export class PaymentHandlers {
    * Holds all places of a payment. @returns the slots of the pending holds; undefined if a place is not
    * available
    */
-  takePlaces({ paymentId, accountId, places }: Payment, context: Context): number[] | undefined {
+  takePlaces(payment: Payment, context: Context): number[] | undefined {
+    const { paymentId, places } = payment;
     const { holds, holdLifecycle, records, hooks } = this.office;
     const slots: number[] = [];
     const heldAgain: number[] = [];
@@ -315,7 +316,7 @@ export class PaymentHandlers {
         continue;
       }
       const extras = records.payments.get(paymentId)?.[nth] ?? noExtras;
-      const slot = isPending ? noSlot : holdLifecycle.holdAgain(accountId, place, extras, context);
+      const slot = isPending ? noSlot : holdLifecycle.holdAgain(payment, place, extras, context);
       if (slot === noSlot) {
         hooks.drop();
         for (const again of heldAgain) holdLifecycle.voidHold(again, context);

@@ -14,7 +14,12 @@ import {
   SeatUse,
 } from "../ticketing-messages.ts";
 import { repeatShow } from "./show-repeats.ts";
-import { LIMITS_BY_CUSTOMER, MOVED_SHOWS, PLANNED_ENDS } from "../ticketing-versions.ts";
+import {
+  LIMITS_BY_CUSTOMER,
+  MOVED_SHOWS,
+  PLANNED_ENDS,
+  REJECTED_SHOW_CHANGES,
+} from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 import { areaPlaces, seatPlaces } from "../holds/places.ts";
 import { parseSeatNames } from "../seating/seat-names.ts";
@@ -117,7 +122,9 @@ export class ShowHandlers {
     const { catalogue, showArchive } = this.office;
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
-    this.answer(catalogue.changeSale(showId, sale, context), showId, context);
+    const refusal = catalogue.changeSale(showId, sale, context);
+    if (refusal && context.version >= REJECTED_SHOW_CHANGES) return reject(refusal, context);
+    this.answer(refusal, showId, context);
     showArchive.plan(show, context);
     return show;
   }
@@ -131,6 +138,7 @@ export class ShowHandlers {
     const moved = context.version >= MOVED_SHOWS ? movedEnd(before, withoutAbsent(given), context) : {};
     const terms = { ...before, ...withoutAbsent(given), ...moved, ...(name === "" ? {} : { name }) };
     const refusal = this.office.catalogue.checkTerms(terms, context, show.terms);
+    if (refusal && context.version >= REJECTED_SHOW_CHANGES) return reject(refusal, context);
     if (refusal === undefined) {
       const hasEnded = show.phase === SalePhase.Closed && isOver(show.terms, context);
       show.terms = terms;
@@ -192,8 +200,9 @@ export class ShowHandlers {
     }
     const taken = show.generalAdmissionHeld[area] + show.generalAdmissionSold[area];
     if (capacity < taken) return reject(refuse(RejectionCode.SeatsInUse, taken), context);
-    if (capacity > generalAdmissionPlacesMax)
+    if (capacity > generalAdmissionPlacesMax) {
       return reject(refuse(RejectionCode.CapacityOutOfRange, capacity), context);
+    }
     show.changeCapacity(area, capacity);
     this.answer(undefined, showId, context);
     this.office.events.seats(show, areaPlaces(area, capacity), context);
@@ -207,8 +216,9 @@ export class ShowHandlers {
     const named = parseSeatNames(show.plan.chart, seatNames, context.version);
     if (named instanceof Refusal) return reject(named, context);
     const seats = [...given.map(({ seat }) => seat), ...named].sort((a, b) => a - b);
-    if (seats.length > seatsPerHoldMax)
+    if (seats.length > seatsPerHoldMax) {
       return reject(refuse(RejectionCode.CountOutOfRange, seats.length), context);
+    }
     if (seats.length === 0) return reject(refuse(RejectionCode.NoSeats), context);
     const unknown = seats.find((seat) => seat >= show.plan.seatCount);
     if (unknown !== undefined) return reject(refuse(RejectionCode.UnknownSeat, unknown), context);

@@ -30,7 +30,7 @@ class Counter {
   readonly receipts: Message[] = [];
   private transferCount = 0;
 
-  constructor(version = 5) {
+  constructor(version = 6) {
     const terms = { startsAt: 30 * DAY_US, taxPpm: 70_000, feeAmount: 50, feeAccountId: payee };
     this.host = drawn([".".repeat(40)], terms, version);
   }

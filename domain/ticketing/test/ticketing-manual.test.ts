@@ -19,7 +19,7 @@ function demo(): BoxOfficeHost {
   const assetId = ledger.createAsset({ code: "USD", decimals: 2 });
   for (let principalId = 1; principalId <= 3; principalId++) ledger.openAccount(principalId);
   ledger.transfer(EXTERNAL_ACCOUNT, 1, assetId, 1_000_000);
-  const host = new BoxOfficeHost({}, ledger).activate(5);
+  const host = new BoxOfficeHost({}, ledger).activate(6);
   for (const command of demoHall({ assetId, payeeAccountId: 3, onSaleAt: 0 })) host.send(command);
   return host;
 }
