@@ -23,7 +23,7 @@ import {
 } from "../ticketing-messages.ts";
 import { noPlaces, type Payment } from "../payments/payment-book.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
-import { REFUND_METHODS } from "../ticketing-versions.ts";
+import { REFUND_METHODS, STRICT_LIMITS } from "../ticketing-versions.ts";
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
 import type { Office } from "../office/office.ts";
@@ -109,7 +109,7 @@ export class TicketExchange {
       refundedAmount: Math.max(0, -priced.difference),
       parts: priced.difference < 0 ? receipts.refundParts(settlement.paidBack) : [],
     });
-    this.move(priced, settlement, context);
+    this.move(priced, buyer, settlement, context);
     return selected.show;
   }
 
@@ -254,7 +254,7 @@ export class TicketExchange {
     if (priced.difference !== charge.amount) return refuse(RejectionCode.PriceChanged);
     const settlement = settleExchange(this.office, priced, charge, context);
     if (settlement instanceof Refusal) return settlement;
-    this.move(priced, settlement, context);
+    this.move(priced, customer, settlement, context);
     return undefined;
   }
 
@@ -336,11 +336,14 @@ export class TicketExchange {
 
   private move(
     { selected, wanted, difference }: PricedExchange,
+    buyer: Buyer,
     settlement: ExchangeSettlement,
     context: Context,
   ): void {
     const { tickets, offers, ticketCosts, charges, events, emailHandlers, records, hooks } = this.office;
     const { show, area, seats } = wanted;
+    // The office has exempted its customer from the limit of one show, not of any show that the customer moves to.
+    const endsExemption = !buyer.isForVenue && show !== selected.show && context.version >= STRICT_LIMITS;
     events.seats(selected.show, placesOfTickets(tickets, selected.ticketIds), context);
     for (const [nth, ticketId] of selected.ticketIds.entries()) {
       const page = tickets.pageOf(ticketId);
@@ -365,6 +368,7 @@ export class TicketExchange {
       page.section[at] = area === noSection ? show.sectionOf(seats[nth]) : area;
       page.price[at] = price + page.fee[at];
       page.priceList[at] = priceList;
+      if (endsExemption) page.flags[at] &= ~TicketFlag.ByOffice;
       tickets.replaceCode(ticketId);
       if (show !== selected.show) selected.show.vouchers.keep(selected.show.customerOf(selected.accountId));
     }

@@ -296,6 +296,20 @@ describe.each([STRICT_LIMITS - 1, STRICT_LIMITS])(
       expect(theatre.annsCount).toBe(isStrict ? limit : limit + 1);
     });
 
+    test.each(["account", "card"])(
+      "the office's tickets count in another show from version 6 on, paid by %s",
+      (method) => {
+        const theatre = new Theatre(version);
+        if (method === "card") theatre.withoutMoney();
+        for (let seat = 0; seat <= limit; seat++) {
+          const tickets = [{ ticketId: theatre.sell(ann, { showId: cheaperShowId }, operator) }];
+          const reply = theatre.send("ExchangeTickets", { showId, tickets, seats: [{ seat }] });
+          if (reply.paymentId !== undefined) theatre.capture(reply);
+        }
+        expect(theatre.annsCount).toBe(isStrict ? limit : limit + 1);
+      },
+    );
+
     test("the office's hold grows only to the limit from version 6 on", () => {
       const theatre = new Theatre(version);
       const holdId = theatre.hold(ann, {}, operator);
