@@ -46,6 +46,11 @@ describe("layers", () => {
     ],
     ["the history knows no feature", /^apps\/host\/history\//, "apps/host/features/"],
     ["only old import paths lead to deprecated code", /^(?!apps\/deprecated\/)/, "apps/deprecated"],
+    [
+      "only old import paths lead to the ticket office's wrappers",
+      /^(?!domain\/ticketing\/(legacy\/released|test)\/)/,
+      "domain/ticketing/legacy/released/",
+    ],
     ["wire formats know no service", /^domain\/contract\/wire\//, "domain/contract/services/"],
   ])("%s", (_, importers, folder) => {
     const own = dependencies.filter(({ from }) => importers.test(from));

@@ -278,7 +278,7 @@ export class HoldLifecycle {
    * @returns the slot, or `noSlot` if the places are not available, or exceed the customer's limit
    */
   holdAgain(
-    { accountId, invoiceNumber }: Payment,
+    { accountId, invoiceNumber }: Pick<Payment, "accountId" | "invoiceNumber">,
     place: PaidPlaces,
     extras: HoldExtras,
     context: Context,

@@ -42,9 +42,13 @@ export class BoxOfficeHost {
   readonly ticketing: Ticketing;
   private readonly scenario: Scenario;
 
-  constructor(limits: Partial<TicketingLimits> = {}, ledger: Ledger = customers()) {
+  constructor(
+    limits: Partial<TicketingLimits> = {},
+    ledger: Ledger = customers(),
+    Service: typeof Ticketing = Ticketing,
+  ) {
     this.ledger = ledger;
-    this.ticketing = new Ticketing(ledger, {
+    this.ticketing = new Service(ledger, {
       ...ticketingLimits,
       holdsMax: 1_024,
       outageUs: Infinity,

@@ -20,6 +20,7 @@ const ofDemoApplication = (member: string): Moves[string] =>
     `NonNullable<<<host/application#Application>>["${member}"]>`,
   );
 const wrapped = (module: string): string => `domain/exchange/legacy/released/${module}`;
+const wrappedOffice = (module: string): string => `domain/ticketing/legacy/released/${module}`;
 const keysOf = (fields: string): Moves[string] =>
   value(`Object.keys(<<${fields}>>)`, `readonly (keyof typeof <<${fields}>>)[]`);
 const systemMessage: Moves[string] = ({ name }) => ({
@@ -461,13 +462,33 @@ export const movedModules: Moves = {
   "domain/contract/codec/message-text": "domain/contract/wire/codec/message-json",
   "domain/contract/codec/growth#{findGrowth, firstVersion, unicodeSince}": "domain/contract/codec/shape",
   "domain/ticketing/seating/seat-reader#{seatKey, spellingsOf}": "domain/ticketing/seating/seat-keys",
-  "domain/ticketing/office/office-change": "domain/ticketing/legacy/office-change",
+  "domain/ticketing/office/office-change": wrappedOffice("office-change"),
   "domain/ticketing/after-sale/exchanged-price#{exchangedDifferences, readPlaces}":
-    "domain/ticketing/legacy/office-change",
-  "domain/ticketing/payments/held-together#checkHolds": "domain/ticketing/legacy/office-change",
-  "domain/ticketing/seating/seat-names#readSeatNames": "domain/ticketing/legacy/office-change",
-  "domain/ticketing/holds/own-seats#{Giver, OwnSeats}": "domain/ticketing/legacy/own-seats",
-  "domain/ticketing/own-seats": "domain/ticketing/legacy/own-seats",
+    wrappedOffice("office-change"),
+  "domain/ticketing/payments/held-together#checkHolds": wrappedOffice("office-change"),
+  "domain/ticketing/seating/seat-names#readSeatNames": wrappedOffice("office-change"),
+  "domain/ticketing/holds/own-seats#{Giver, OwnSeats}": wrappedOffice("own-seats"),
+  "domain/ticketing/own-seats": wrappedOffice("own-seats"),
+  "domain/ticketing/after-sale/after-sale-handlers#AfterSaleHandlers": wrappedOffice("handlers"),
+  "domain/ticketing/after-sale/ticket-exchange#TicketExchange": wrappedOffice("handlers"),
+  "domain/ticketing/books/invoice-handlers#InvoiceHandlers": wrappedOffice("handlers"),
+  "domain/ticketing/fairness/waiting-list-handlers#WaitingListHandlers": wrappedOffice("handlers"),
+  "domain/ticketing/holds/hold-handlers#HoldHandlers": wrappedOffice("handlers"),
+  "domain/ticketing/payments/payment-handlers#PaymentHandlers": wrappedOffice("handlers"),
+  "domain/ticketing/series/subscription-handlers#SubscriptionHandlers": wrappedOffice("handlers"),
+  "domain/ticketing/shows/show-handlers#ShowHandlers": wrappedOffice("handlers"),
+  "domain/ticketing/shows/show-refunds#ShowRefunds": wrappedOffice("handlers"),
+  "domain/ticketing/holds/hold-checks#HoldChecks": wrappedOffice("hold-checks"),
+  "domain/ticketing/holds/hold-changes#HoldChanges": wrappedOffice("holds"),
+  "domain/ticketing/holds/hold-lifecycle#HoldLifecycle": wrappedOffice("holds"),
+  "domain/ticketing/books/receipt-book#ReceiptBook": wrappedOffice("money"),
+  "domain/ticketing/payments/ticket-money#TicketMoney": wrappedOffice("money"),
+  "domain/ticketing/tickets/ticket-refunds#TicketRefunds": wrappedOffice("money"),
+  "domain/ticketing/tickets/till#Till": wrappedOffice("money"),
+  "domain/ticketing/emails/emailing-events#EmailingEvents": wrappedOffice("events"),
+  "domain/ticketing/office/box-office#BoxOffice": wrappedOffice("office"),
+  "domain/ticketing/ticketing-service#Ticketing": wrappedOffice("office"),
+  "domain/ticketing/office/office-events#{EventParts, OfficeEvents}": wrappedOffice("events"),
   "domain/ticketing/desk#Desk": () => ({
     value: [
       "class { constructor(office) { this.office = office; } }",

@@ -1,17 +1,25 @@
-import type { BoxOffice } from "../office/box-office.ts";
-import { freeOwnSeats, repriceSources, restoreSources, type SourceHold } from "../holds/own-seats.ts";
-import type { Show } from "../halls/show.ts";
+import type { BoxOffice } from "../../office/box-office.ts";
+import { freeOwnSeats, repriceSources, restoreSources, type SourceHold } from "../../holds/own-seats.ts";
+import type { Show } from "../../halls/show.ts";
+import { PATIENCE } from "../../ticketing-versions.ts";
 
 export type Giver = SourceHold;
 
-/** The released form of `holds/own-seats.ts`, which remembers its last result. Only old import paths lead here. */
+/** The released form of `holds/own-seats.ts`, which remembers its last result. */
 export class OwnSeats {
   readonly givers: Giver[] = [];
 
   constructor(private readonly office: Pick<BoxOffice, "holds" | "payments">) {}
 
   take(show: Show, accountId: number, seats: Int32Array, count: number, version: number): void {
-    const sources = freeOwnSeats(this.office, show, accountId, seats.subarray(0, count), version);
+    // The caller used to decide whether its version moves seats at all.
+    const sources = freeOwnSeats(
+      this.office,
+      show,
+      accountId,
+      seats.subarray(0, count),
+      Math.max(version, PATIENCE),
+    );
     this.givers.splice(0, Infinity, ...sources);
   }
 

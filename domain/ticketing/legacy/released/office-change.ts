@@ -1,26 +1,27 @@
-// Released exports that report through a shared object. Only old import paths lead here.
-import type { Context } from "../../contract/context.ts";
-import type { RefundShare } from "./ticket-costs.ts";
-import type { Charge } from "../payments/ticket-charges.ts";
-import { noSlot } from "../holds/hold-table.ts";
-import type { DueRefund } from "../payments/payment-book.ts";
-import type { Show } from "../halls/show.ts";
-import { seatsPerHoldMax } from "../ticketing-limits.ts";
-import { RefundWay } from "../ticketing-messages.ts";
+// Released exports that report through a shared object.
+import type { Context } from "../../../contract/context.ts";
+import type { RefundShare } from "../ticket-costs.ts";
+import type { Charge } from "../../payments/ticket-charges.ts";
+import { noSlot } from "../../holds/hold-table.ts";
+import type { DueRefund } from "../../payments/payment-book.ts";
+import type { Show } from "../../halls/show.ts";
+import { seatsPerHoldMax } from "../../ticketing-limits.ts";
+import { RefundWay } from "../../ticketing-messages.ts";
 import {
   type NamedPlaces,
   parsePlaces,
   priceExchange,
   type WantedPlaces,
-} from "../after-sale/exchanged-price.ts";
-import type { SelectedTickets } from "../after-sale/ticket-selection.ts";
-import type { Chart } from "../halls/chart.ts";
-import type { Office } from "../office/office.ts";
-import { checkPurchase } from "../payments/held-together.ts";
-import { Refusal } from "../office/refusal.ts";
-import { noSection } from "../holds/places.ts";
-import { parseSeatNames } from "../seating/seat-names.ts";
-import { cashPartOf, type RefundedTicket } from "../tickets/ticket-refunds.ts";
+} from "../../after-sale/exchanged-price.ts";
+import type { SelectedTickets } from "../../after-sale/ticket-selection.ts";
+import type { Chart } from "../../halls/chart.ts";
+import type { Office } from "../../office/office.ts";
+import { checkPurchase } from "../../payments/held-together.ts";
+import { Refusal } from "../../office/refusal.ts";
+import { noSection } from "../../holds/places.ts";
+import { parseSeatNames } from "../../seating/seat-names.ts";
+import { cashPartOf, type RefundedTicket } from "../../tickets/ticket-refunds.ts";
+import { presentOffice, type ReleasedParts } from "./wrapping.ts";
 
 export { noSection, type RefundedTicket };
 
@@ -58,7 +59,9 @@ export class OfficeChange {
   }
 }
 
-type WithChange<Name extends keyof Office> = Pick<Office, Name> & { readonly change?: OfficeChange };
+type WithChange<Name extends keyof Office> = ReleasedParts<Pick<Office, Name>> & {
+  readonly change?: OfficeChange;
+};
 
 export function cashIn({ paidBack, paidAmount }: OfficeChange): number | undefined {
   return cashPartOf(paidBack, paidAmount);
@@ -101,7 +104,7 @@ export function checkHolds(
   holdIds: readonly number[],
   context: Context,
 ): number {
-  const refusal = checkPurchase(office, holdIds, context);
+  const refusal = checkPurchase(presentOffice(office), holdIds, context);
   unwrap(refusal, office.change);
   return refusal?.code ?? 0;
 }

@@ -1,0 +1,102 @@
+// Copies the results of rules into an `OfficeChange`, and back.
+import type { PendingHold } from "../../holds/hold-checks.ts";
+import type { HoldResult } from "../../holds/hold-lifecycle.ts";
+import type { ChangedPlaces } from "../../holds/places.ts";
+import type { BoxOffice } from "../../office/box-office.ts";
+import { Refusal } from "../../office/refusal.ts";
+import type { Repayment } from "../../payments/ticket-money.ts";
+import { RefundWay } from "../../ticketing-messages.ts";
+import type { RefundResult } from "../../tickets/ticket-refunds.ts";
+import type { Purchase } from "../../tickets/till.ts";
+import type { OfficeChange } from "./office-change.ts";
+import type { HasChange } from "./wrapping.ts";
+
+/** @returns 0, or the rejection code, as do the other `note…` functions */
+export function noteCheck({ change }: HasChange, refusal: Refusal | undefined): number {
+  return refusal ? change.refuse(refusal.code, refusal.value) : 0;
+}
+
+export function noteHold({ change }: HasChange, hold: PendingHold | HoldResult | Refusal): number {
+  if (hold instanceof Refusal) return noteCheck({ change }, hold);
+  change.slot = hold.slot;
+  change.show = hold.show;
+  if ("changed" in hold) setPlaces(change, hold.changed);
+  return 0;
+}
+
+export function notePurchase({ change }: HasChange, purchase: Purchase | Refusal): number {
+  if (purchase instanceof Refusal) return noteCheck({ change }, purchase);
+  change.orderId = purchase.orderId;
+  change.paidAmount = purchase.amount;
+  change.paidFee = purchase.fee;
+  change.isPaidOutside = purchase.isOutside;
+  return noteHold({ change }, purchase);
+}
+
+export function noteRepayment({ change }: HasChange, repayment: Repayment | Refusal): number {
+  if (repayment instanceof Refusal) return noteCheck({ change }, repayment);
+  change.paidBack = repayment.charges;
+  change.paidFee = repayment.fee;
+  change.refundsDue = repayment.refundsDue;
+  return 0;
+}
+
+export function noteRefund(
+  { change, tickets }: HasChange & Pick<BoxOffice, "tickets">,
+  refund: RefundResult | Refusal,
+): number {
+  if (refund instanceof Refusal) return noteCheck({ change }, refund);
+  change.show = refund.show;
+  change.paidAmount = refund.amount;
+  change.refundMethod = refund.method;
+  change.isPaidOutside = tickets.refundMethodOf(refund.tickets[0].ticketId) !== RefundWay.Account;
+  change.refunded.splice(0, Infinity, ...refund.tickets);
+  change.refundShares.splice(0, Infinity, ...(refund.shares ?? []));
+  setPlaces(change, refund.freed);
+  return noteRepayment({ change }, refund.repayment);
+}
+
+export function placesIn({ area, seats, count }: OfficeChange): ChangedPlaces {
+  return { area, seats: seats.slice(0, count) };
+}
+
+export function repaymentIn({ paidBack, paidFee, refundsDue }: OfficeChange): Repayment {
+  return { charges: paidBack, fee: paidFee, refundsDue };
+}
+
+export function purchaseIn({ change, holds }: HasChange & Pick<BoxOffice, "holds">): Purchase {
+  const { slot, show, orderId, paidBy } = change;
+  return {
+    slot,
+    show,
+    changed: placesIn(change),
+    holdId: holds.id[slot],
+    accountId: holds.accountId[slot],
+    orderId,
+    firstTicketId: holds.firstTicketId[slot],
+    ticketCount: holds.count[slot],
+    amount: change.paidAmount,
+    fee: change.paidFee,
+    isOutside: change.isPaidOutside,
+    ...(paidBy && { charges: paidBy }),
+  };
+}
+
+export function refundIn({ change, tickets }: HasChange & Pick<BoxOffice, "tickets">): RefundResult {
+  return {
+    show: change.show,
+    accountId: tickets.accountOf(change.refunded[0].ticketId),
+    freed: placesIn(change),
+    tickets: change.refunded,
+    amount: change.paidAmount,
+    method: change.refundMethod,
+    repayment: repaymentIn(change),
+    shares: change.refundShares,
+  };
+}
+
+function setPlaces(change: OfficeChange, { area, seats }: ChangedPlaces): void {
+  change.area = area;
+  change.seats.set(seats);
+  change.count = seats.length;
+}
