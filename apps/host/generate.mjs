@@ -7,23 +7,29 @@ import { isDeepStrictEqual } from "node:util";
 
 /** Tests whose snapshots are generated schemas and sources. */
 const GENERATORS = ["contract/test/messages", "core-messages", "fix/test/dictionary", "released-modules"];
-/** Tests that compare the compiled core with the TypeScript classes. */
-const CORE_TESTS = ["core-messages", "core-records", "exchange-core", "exchange-oracle", "recorded-logs"];
 /** Lockstep's own projects: a developer's service may be half written. */
 const PROJECTS = ["testing", "web/ui", "client", "trading", "theatre", "exchange"].map(
   (name) => `apps/${name}`,
 );
-const LOGS = "apps/exchange/test/recorded";
-const CORE = "apps/trading/core";
+/** Applications with recorded logs. A fork has deleted some or all of them. */
+const RECORDED = ["apps/exchange", "apps/trading", "apps/theatre"].filter((folder) => existsSync(folder));
 
-/** Steps that can be named, and then run even if nothing is outdated. A fork may have deleted a step's folder. */
+/**
+ * Steps that can be named, and then run even if nothing is outdated.
+ *
+ * @type {{ name: string, update: (isForced: boolean) => Promise<void> | void }[]}
+ */
 const STEPS = [
-  { name: "api", folder: "apps/host", update: updateApiReports },
-  { name: "log", folder: LOGS, update: recordLog },
-  { name: "core", folder: CORE, update: recordCore },
-].filter(({ folder }) => existsSync(folder));
+  { name: "api", update: updateApiReports },
+  { name: "log", update: RECORDED.length > 0 ? recordLogs : recordCounter },
+  ...(existsSync("apps/trading/core") ? [{ name: "core", update: updateCore }] : []),
+];
 
-const named = process.argv.slice(2).join(" ");
+const [named = "", option, ...accepted] = process.argv.slice(2);
+if (option !== undefined && (named !== "core" || option !== "--accept" || accepted.length === 0)) {
+  console.error("the only option is: npm run record:core -- --accept FILE[:LINE]|FOLDER…");
+  process.exit(2);
+}
 const steps = STEPS.filter(({ name }) => named === "" || name === named);
 if (steps.length === 0) {
   console.error(`this clone has no step ${named}; it has: ${STEPS.map(({ name }) => name).join(", ")}`);
@@ -46,30 +52,46 @@ function updateApiReports() {
  *
  * @type {(isForced: boolean) => Promise<void>}
  */
-async function recordLog(isForced) {
+async function recordLogs(isForced) {
   const { versionOf } = await load("apps/host/dist/application.js");
-  const { application } = await load("apps/exchange/dist/application.js");
-  const version = versionOf(application);
-  if (!isForced && existsSync(`${LOGS}/version-${version}.json`)) return;
-  run(["vitest", "run", "recorded-logs"], { RECORD: "1" });
-  console.log(`Recorded the log of version ${version} in ${LOGS}.`);
+  const modules = await Promise.all(RECORDED.map((folder) => load(`${folder}/dist/application.js`)));
+  const versions = modules.map(({ application }) => versionOf(application));
+  for (const [at, folder] of RECORDED.entries()) {
+    const version = versions[at];
+    // A product that the newest version leaves unchanged is still at a released one.
+    const isReplaced = isForced && version === Math.max(...versions);
+    if (!isReplaced && existsSync(`${folder}/test/recorded/version-${version}.json`)) continue;
+    run(["vitest", "run", `${folder}/test/recorded-logs`], { RECORD: "1" });
+    console.log(`Recorded the log of version ${version} in ${folder}/test/recorded.`);
+  }
 }
 
-/** @type {(isForced: boolean) => Promise<void>} */
-async function recordCore(isForced) {
-  const { editedFiles, takeFingerprints } = await load("apps/trading/dist/core/mirrored-code.js");
+/** @type {(isForced: boolean) => void} */
+function recordCounter(isForced) {
+  if (!isForced) return;
+  run(["vitest", "run", "apps/examples/counter"], { RECORD: "1" });
+  console.log("Recorded the log in apps/examples/counter/test.");
+}
+
+/**
+ * A fork may well do without the core, so that is a failure only if this step was named.
+ *
+ * @type {(isForced: boolean) => Promise<void>}
+ */
+async function updateCore(isForced) {
+  const { takeFingerprints } = await load("apps/trading/dist/core/mirrored-code.js");
   const { fingerprints } = await load("apps/trading/dist/core/fingerprints.js");
-  const present = takeFingerprints();
-  if (!isForced && isDeepStrictEqual(present, fingerprints)) return;
-  // Comments and formatting change a fingerprint, but no result.
-  const isSameCode =
-    editedFiles(fingerprints).length === 0 && Object.keys(present).every((file) => file in fingerprints);
-  if (isForced || !isSameCode) {
-    run(["tsc", "-b"]); // Only then does Vitest use the compiled modules, which are several times as fast.
-    run(["vitest", "run", ...CORE_TESTS]);
+  if (!isForced && isDeepStrictEqual(takeFingerprints(), fingerprints)) return;
+  run(["tsc", "-b"]); // Only then does Vitest use the compiled modules, which get the probes.
+  const { recordCore } = await load("apps/trading/dist/core/comparison/record-core.js");
+  const refusal = recordCore(isForced, accepted);
+  if (refusal === undefined) {
+    run(["tsc", "-b", "apps/trading"]);
+    console.log("Recorded the fingerprints in apps/trading/core: nodes run with the compiled core.");
+  } else {
+    console.error(`\n${refusal}`);
+    if (isForced) process.exitCode = 1;
   }
-  run(["node", "apps/trading/dist/core/record-fingerprints.js"]);
-  run(["tsc", "-b", "apps/trading"]);
 }
 
 /** @param {string} path of a compiled module */
@@ -78,7 +100,7 @@ function load(path) {
 }
 
 /**
- * Exits if the command fails. It does not inherit RECORD, with which the core's tests would replace the log that they check.
+ * Exits if the command fails. It does not inherit RECORD, with which tests would replace the logs that they check.
  *
  * @type {(words: string[], variables?: Record<string, string>) => void}
  */

@@ -16,7 +16,7 @@ import { theatre } from "@lockstep/theatre/feature";
 import { expect, test } from "vitest";
 import { recordState, StateRecorder, StateReplayer } from "../../../domain/contract/test/state-record.ts";
 import { application } from "../application.ts";
-import { readRecorded } from "./recorded/recorded-log.ts";
+import { readRecorded } from "../../testing/test/recorded/recorded-log.ts";
 
 type Wrappers = Record<string, (...terms: unknown[]) => unknown>;
 

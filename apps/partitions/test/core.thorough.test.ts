@@ -10,6 +10,7 @@ import {
 import { partitionOfId } from "@lockstep/domain/partitions/partition-numbers";
 import { accepted, ClusterChannel } from "@lockstep/host/cluster-channel";
 import { Random } from "@lockstep/test-kit/drawing/random";
+import { isCoreTested } from "@lockstep/trading/testing/tested-core";
 import { expect, test } from "vitest";
 import { Rig } from "../../../cluster/test/node-rig.ts";
 import { application } from "../application.ts";
@@ -17,7 +18,10 @@ import { Register } from "../register.ts";
 
 const ORDERS = 300;
 
-test("the core executes the second partition's orders, with the ids and the state that the classes give", async () => {
+test("the core executes the second partition's orders, with the ids and the state that the classes give", async ({
+  skip,
+}) => {
+  skip(!isCoreTested);
   const [compiled, classes] = [await trade(true), await trade(false)];
   expect(compiled.inCore).toBeGreaterThan(0.9 * ORDERS);
   expect({ ...compiled, inCore: 0 }).toEqual(classes);

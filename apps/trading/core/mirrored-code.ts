@@ -54,21 +54,25 @@ export function editedFiles(recorded: Fingerprints, read: CompiledReader = readC
 export function editedText(files: readonly string[]): string {
   return (
     `The exchange runs without its compiled core, which would skip the changes in ${files.join(", ")}. ` +
-    "The TypeScript classes execute every command, so your changes apply, but plain orders take longer. " +
-    "To get the core back, move the changes into an extension. Or, if they do not concern plain orders or " +
-    "domain/exchange/core/assembly has them too, run `npm run generate`."
+    "The TypeScript classes execute every command, so your changes apply, but plain orders take more CPU time and " +
+    "peak throughput is lower. `npm run generate` brings the core back, or says what that takes. " +
+    "LOCKSTEP_CORE=none silences this notice."
   );
 }
 
 /** Reads from the build that this module belongs to. */
 export function readCompiled(source: string): string | undefined {
-  const path = join(source === FEATURE ? trading : domain, source.replace(/^(?:apps\/trading|domain)\//, ""));
   try {
-    return readFileSync(path.replace(/\.ts$/, ".js"), "utf8");
+    return readFileSync(compiledPath(source), "utf8");
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
     throw error;
   }
+}
+
+export function compiledPath(source: string): string {
+  const path = join(source === FEATURE ? trading : domain, source.replace(/^(?:apps\/trading|domain)\//, ""));
+  return path.replace(/\.ts$/, ".js");
 }
 
 // This module is in `apps/trading/dist` of a clone, in `dist/trading` of the package, or is run as a source by a test.
@@ -92,7 +96,7 @@ function digestOf(text: string): string {
 }
 
 /** Removes comments, white space and trailing commas. Strings stay as they are. */
-function withoutLayout(code: string): string {
+export function withoutLayout(code: string): string {
   const tokens = /("(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|`[^`]*`?|\\.)|\/\/.*|\/\*[^]*?(?:\*\/|$)|\s+/g;
   return code.replaceAll(tokens, "$1").replaceAll(/,(?=[)\]}])/g, "");
 }

@@ -8,6 +8,8 @@ import {
   readCompiled,
   takeFingerprints,
 } from "../core/mirrored-code.ts";
+import { isCoreTested } from "../testing/tested-core.ts";
+import { readStatements } from "../core/comparison/records.ts";
 
 const present = takeFingerprints();
 const FEES = "domain/exchange/orders/fees.ts";
@@ -17,11 +19,16 @@ function withEdit(file: string, edit: (code: string) => string | undefined): Com
   return (source) => (source === file ? edit(readCompiled(source) ?? "") : readCompiled(source));
 }
 
-test("the core was compared with the present classes, and so nodes run with it", () => {
+test.runIf(isCoreTested)("the core was compared with the present classes", () => {
   const edited = editedFiles(fingerprints);
   expect(edited, editedText(edited)).toEqual([]);
   expect(Object.keys(fingerprints), "Run `npm run generate`.").toEqual(Object.keys(present));
-  expect(application.services(true).filter(({ compiled }) => compiled !== undefined)).toHaveLength(1);
+  expect([...readStatements().keys()], "Run `npm run record:core`.").toEqual(Object.keys(present));
+});
+
+test("nodes run with the core exactly if no mirrored file was edited", () => {
+  const hasCore = application.services(true).some(({ compiled }) => compiled !== undefined);
+  expect(hasCore).toBe(editedFiles(fingerprints).length === 0);
 });
 
 test("the mirrored files include the rules, the ledger, their helpers, the contract and the core itself", () => {
@@ -31,13 +38,10 @@ test("the mirrored files include the rules, the ledger, their helpers, the contr
       "apps/trading/feature.ts",
       "domain/accounts/ledger.ts",
       "domain/contract/values/invariant.ts",
-      "domain/exchange/commands/order-entry.ts",
       "domain/exchange/core/core-code.ts",
       "domain/exchange/exchange-limits.ts",
       "domain/exchange/exchange-service.ts",
       "domain/exchange/messages/exchange-commands.ts",
-      "domain/exchange/trading/matching.ts",
-      "domain/exchange/trading/order-rules.ts",
       "domain/exchange/trading/settlement.ts",
     ]),
   );

@@ -1,6 +1,7 @@
 import { AnyRequest } from "@lockstep/test-kit/drawing/any-request";
 import { Random } from "@lockstep/test-kit/drawing/random";
-import { expect, test, vi } from "vitest";
+import { isCoreTested } from "@lockstep/trading/testing/tested-core";
+import { beforeEach, expect, test, vi } from "vitest";
 import { Ledger } from "../../accounts/ledger.ts";
 import { Role } from "../../contract/context.ts";
 import type { Contract, FieldDefinition, IntegerKind } from "../../contract/contract.ts";
@@ -12,6 +13,10 @@ import { OrderType, SelfTradePrevention, Side, TimeInForce, Trigger } from "../e
 import { Exchange } from "../exchange-service.ts";
 import { alice, bob, carol, ExchangeScenario, MARKET, OPERATOR, type Trader } from "./exchange-scenario.ts";
 import { recordState, SteppedCopy } from "../../contract/test/state-record.ts";
+import { hostedExchange } from "./compiled-exchange.ts";
+import { countCoverage, withCoverage } from "./core-coverage.ts";
+
+beforeEach(({ skip }) => skip(!isCoreTested));
 
 /** A larger number finds more: `CORE_REQUESTS=300000 CORE_SEED=2`. */
 const seed = Number(process.env["CORE_SEED"] ?? 1);
@@ -143,6 +148,7 @@ function readingAhead(hosts: readonly ExchangeScenario[]): readonly ExchangeScen
 function opened(funds: number, isCompiled: boolean, memory?: CoreMemory): ExchangeScenario {
   const market = { makerFeePpm: 100, takerFeePpm: 250, priceBandPpm: 500_000, referencePriceTicks: 1_024 };
   const exchange = new ExchangeScenario(market, undefined, isCompiled, memory);
+  exchange.scenario.replace(withCoverage(hostedExchange(exchange.exchange)));
   exchange.withFunds(funds);
   exchange.scenario.activate(exchangeContract.version);
   return exchange;
@@ -222,6 +228,24 @@ test.each([
     }
   },
 );
+
+// To reach a rule of your own, copy this test. The core declines an account's first orders, and fill-or-kill.
+test("fills of every size cost the same with the core as without it", () => {
+  const hosts = openedBoth(2 ** 51);
+  const { GoodTillCancelled, FillOrKill } = TimeInForce;
+  const order = { ...anyPlainOrder(new Random(seed)), clientOrderId: undefined, postOnly: false };
+  const place = ({ accountId, principalId }: Trader, terms: object): void =>
+    expectSameOutcome(hosts, "PlaceOrder", { ...order, accountId, ...terms }, principalId);
+  for (let quantityLots = 1; quantityLots <= 1_000_000; quantityLots *= 10) {
+    for (const timeInForce of [GoodTillCancelled, FillOrKill]) {
+      place(alice, { side: Side.Sell, quantityLots, timeInForce: GoodTillCancelled });
+      place(bob, { side: Side.Buy, quantityLots, timeInForce });
+      place(alice, { side: Side.Buy, quantityLots, timeInForce: GoodTillCancelled });
+      place(bob, { side: Side.Sell, quantityLots, timeInForce });
+    }
+  }
+  expectSameState(hosts);
+});
 
 test("the command after one that has triggered too many stops admits the rest, with the core as without it", () => {
   const hosts = openedBoth(1_000_000_000);
@@ -353,8 +377,12 @@ function expectSameOutcome(
   principalId: number,
 ): void {
   const role = principalId === OPERATOR ? Role.Operator : Role.Trader;
-  const [outcome, compiled] = hosts.map(({ scenario }) => scenario.as(principalId, role).when(name, fields));
-  expect(compiled, `${name} ${JSON.stringify(fields)} by ${principalId}`).toEqual(outcome);
+  countCoverage(() => {
+    const [outcome, compiled] = hosts.map(({ scenario }) =>
+      scenario.as(principalId, role).when(name, fields),
+    );
+    expect(compiled, `${name} ${JSON.stringify(fields)} by ${principalId}`).toEqual(outcome);
+  });
 }
 
 function expectSameState([plain, compiled]: readonly ExchangeScenario[], when?: string): void {

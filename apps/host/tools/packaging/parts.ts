@@ -11,7 +11,7 @@ export const PLAIN_FOLDERS: readonly string[] = ["partitions", "deprecated"];
 
 /** Sources that only a clone uses, those of the web UI, which are in its bundle, and the core's AssemblyScript. */
 const OF_CLONE =
-  /^page\/|(^|\/)(dist|node_modules|test|assembly|example|starter|fork|tools\/bundle|packaging|fuzz|torture|plays|processes|ticker)\/|^(pack|ui\/bundle)\.ts$|(vite\.config|old-paths-plugin|build-page|page-build|page-sources|manual-build|markdown)\.ts$/;
+  /^page\/|(^|\/)(dist|node_modules|test|assembly|example|starter|fork|core\/comparison|tools\/bundle|packaging|fuzz|torture|plays|processes|ticker)\/|^(pack|ui\/bundle)\.ts$|(vite\.config|old-paths-plugin|build-page|page-build|page-sources|manual-build|markdown)\.ts$/;
 
 /** A package of the clone that becomes a part of the published package. */
 export interface Part {

@@ -5,6 +5,7 @@ import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { InspectorClient } from "../../../cli/test/inspector-client.ts";
 import { application } from "../../application.ts";
+import { isCoreTested } from "../../testing/tested-core.ts";
 
 const CLASSES_RUN = "the TypeScript classes execute every command";
 
@@ -24,7 +25,8 @@ beforeAll(async () => {
 });
 afterAll(stopProcesses);
 
-test("a replay ends in the same state with each choice of --core", async () => {
+test("a replay ends in the same state with each choice of --core", async ({ skip }) => {
+  skip(!isCoreTested);
   const [plain, ...compiled] = await Promise.all(
     ["none", "webassembly", "javascript"].map((core) => replayed(node.directory, "--core", core)),
   );

@@ -11,11 +11,12 @@ import { EPOCH_US } from "../../testing/workloads/exchange-clients.ts";
 import { ExtendedWorkload } from "../../testing/workloads/extended-workload.ts";
 import { allowsPlainOrders } from "../../testing/random-extension.ts";
 import { by, byOperator } from "../../testing/requests.ts";
+import { isCoreTested } from "../../testing/tested-core.ts";
 
 /** A larger number finds more: `EXTENSION_SEEDS=500`. */
 const seeds = Array.from({ length: Number(process.env["EXTENSION_SEEDS"] ?? 6) }, (_, at) => at + 1);
 
-test.each(seeds)(
+test.runIf(isCoreTested).each(seeds)(
   "core and classes agree while random extension %i is added and removed, and across snapshots",
   (seed) => {
     const random = new Random(seed);

@@ -18,6 +18,7 @@ import {
 } from "@lockstep/test-kit/simulator/workloads/accounts-setup";
 import { byOperator } from "../requests.ts";
 import type { WorkloadCommand } from "@lockstep/test-kit/simulator/workloads/workload";
+import { isCoreTested } from "../tested-core.ts";
 
 /** Start time of the simulation's clocks; orders expire within its first minutes. */
 export const EPOCH_US = 1_700_000_000_000_000;
@@ -79,7 +80,7 @@ export class ExchangeClients {
 
   /** Makes the exchange with its core and without it by turns, so that nodes compare the two. */
   protected makeProducts(extensions: Extensions): Service[] {
-    const isCompiled = this.exchangesCount++ % 2 === 0;
+    const isCompiled = this.exchangesCount++ % 2 === 0 && isCoreTested;
     const ledger = new Ledger();
     const memory = isCompiled ? CoreMemory.reserve(CORE_BYTES) : undefined;
     if (memory !== undefined) ledger.moveTo(memory);

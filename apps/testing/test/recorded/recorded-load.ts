@@ -15,9 +15,6 @@ import { accessCodecs } from "@lockstep/domain/access/access-messages";
 import { Role } from "@lockstep/domain/contract/context";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { protocol } from "@lockstep/domain/contract/protocol";
-import { ExchangeWorkload } from "@lockstep/trading/testing/workloads/exchange-workload";
-import { TicketingWorkload } from "@lockstep/theatre/testing/workloads/ticketing-workload";
-import { TradingWorkload } from "@lockstep/trading/testing/workloads/trading-workload";
 import { framesOf } from "../../../../cluster/test/state-machine-batches.ts";
 
 const SEED = 0x10c5;
@@ -36,7 +33,7 @@ interface Client {
 }
 
 /**
- * A day of the exchange and ticket office in a few minutes, the same on every machine: customers, traders and an
+ * A day of an application in a few minutes, the same on every machine: customers, traders and an
  * operator in a few sessions, which repeat commands, lose their sessions and leave gaps; time that passes in small and
  * large steps, so that orders, holds and idempotency keys expire; and commands that the services refuse.
  */
@@ -44,18 +41,16 @@ export class RecordedLoad {
   readonly batches: Batch[] = [];
   private readonly random = new Random(SEED);
   private readonly maker = new BatchMaker();
-  private readonly workloads: readonly Workload[] = [
-    new ExchangeWorkload(),
-    new TradingWorkload(),
-    new TicketingWorkload(),
-  ];
   private readonly clients: Client[] = [];
   private readonly buffer = new MessageBuffer();
   private keys = 0;
   private opened = 0;
 
   /** @param machine new; it applies each batch at once, because later commands depend on earlier replies */
-  constructor(private readonly machine: StateMachine) {
+  constructor(
+    private readonly machine: StateMachine,
+    private readonly workloads: readonly Workload[],
+  ) {
     this.maker.timeUs = EPOCH_US;
   }
 

@@ -1,0 +1,15 @@
+import { join } from "node:path";
+import { testRecordedLogs } from "../../testing/test/recorded/replay-tests.ts";
+import { application } from "../application.ts";
+import { ExchangeWorkload } from "../testing/workloads/exchange-workload.ts";
+import { TradingWorkload } from "../testing/workloads/trading-workload.ts";
+import { coreVariant } from "./core-variant.ts";
+
+// Up to version 5, these are the demo application's logs. This one rejects the other product's commands in them.
+testRecordedLogs({
+  application,
+  folder: join(import.meta.dirname, "recorded"),
+  workloads: [new ExchangeWorkload(), new TradingWorkload()],
+  wanted: ["TradeExecuted", "OrderExpired"],
+  variants: coreVariant(application),
+});
