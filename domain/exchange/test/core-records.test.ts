@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { isCoreTested } from "@lockstep/trading/testing/tested-core";
 import { expect, test } from "vitest";
 import { floatsOf } from "../../contract/memory.ts";
 import { exchangeContract } from "../exchange-contract.ts";
@@ -46,7 +47,10 @@ function recordAt(memory: CoreMemory, record: string, begin: number): Fields {
   );
 }
 
-test("each record of the core has the fields of the classes of the exchange, at the same places", () => {
+test("each record of the core has the fields of the classes of the exchange, at the same places", ({
+  skip,
+}) => {
+  skip(!isCoreTested);
   const rules = { makerFeePpm: 100, takerFeePpm: 250, priceBandPpm: 500_000, referencePriceTicks: 1_000 };
   const amounts = {
     lotSize: 3,

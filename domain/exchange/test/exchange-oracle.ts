@@ -1,3 +1,4 @@
+import { isCoreTested } from "@lockstep/trading/testing/tested-core";
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
 import { accountsContract } from "../../accounts/accounts-contract.ts";
@@ -90,7 +91,7 @@ export class OracleRun {
     otherLimits: Partial<ExchangeLimits> = {},
   ) {
     const limits = (this.limits = { ...smallLimits, ...otherLimits });
-    if (isCompiled) this.ledger.moveTo(new SmallCoreMemory());
+    if (isCompiled && isCoreTested) this.ledger.moveTo(new SmallCoreMemory());
     this.exchange = this.newExchange();
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },

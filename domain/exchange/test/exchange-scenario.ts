@@ -1,3 +1,4 @@
+import { isCoreTested } from "@lockstep/trading/testing/tested-core";
 import { accountsContract } from "../../accounts/accounts-contract.ts";
 import { accountsCodecs } from "../../accounts/accounts-messages.ts";
 import { createAccounts } from "../../accounts/accounts-service.ts";
@@ -68,7 +69,7 @@ export class ExchangeScenario {
     memory?: CoreMemory,
   ) {
     this.ledger = loaded?.ledger ?? new Ledger();
-    if (isCompiled) this.ledger.moveTo(memory ?? new SmallCoreMemory());
+    if (isCompiled && isCoreTested) this.ledger.moveTo(memory ?? new SmallCoreMemory());
     this.exchange = loaded?.exchange ?? new Exchange(this.ledger);
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },
