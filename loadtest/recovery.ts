@@ -12,7 +12,7 @@ import { drawLap } from "./orders/market-orders.ts";
 import { OrderFlow, type TradingVenue } from "./orders/order-flow.ts";
 import { readProcessUsage, residentBytesOf } from "./bench/process-usage.ts";
 import { thousands } from "./bench/report.ts";
-import { RunGenerator } from "./bench/run-generator.ts";
+import { RunGenerator } from "./orders/run-generator.ts";
 import { table } from "./bench/table.ts";
 import { PROJECT } from "./workplace.ts";
 

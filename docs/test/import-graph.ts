@@ -80,6 +80,8 @@ function specifiersOf(path: string): { readonly specifier: string; readonly isLo
 export function layerViolation({ from, to }: Omit<Dependency, "isLoaded">): string | undefined {
   const [own, other] = [layerNameOf(from), layerNameOf(to)];
   if (other === FRAMEWORK || other === own || own === "demo") return undefined;
+  // The load tests of all products are one project, whose references `keep` prunes.
+  if (/^loadtest\/(tsconfig|package)\.json$/.test(from)) return undefined;
   // Every fork keeps the examples, so the framework's tests may run them.
   if (own === FRAMEWORK && from.includes("/test/") && to.startsWith("apps/examples/")) return undefined;
   const usesOf = (name: string): readonly string[] => layers.find((layer) => layer.name === name)?.uses ?? [];

@@ -1,5 +1,6 @@
 import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
-import { openVenue, Target } from "../gateway/http.ts";
+import { openVenue } from "../gateway/http.ts";
+import { posting, Target } from "../bench/http-target.ts";
 import { type Form, PLACE_ORDER_URL } from "../orders/place-order.ts";
 import { Workplace } from "../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
@@ -29,7 +30,12 @@ export async function httpRound({ own, released }: Builds, { form, seconds }: Ht
 async function nodeOf(build: string, form: Form, workplace: Workplace): Promise<Contestant> {
   const cluster = await startCluster(workplace, 1, [], exchangeNodeOf(build));
   const bodies = await openVenue(cluster.client(), CONNECTIONS, form);
-  const target = new Target(build, cluster.programOf(1).pid, cluster.urlOf(1) + PLACE_ORDER_URL, bodies);
+  const target = new Target(
+    build,
+    cluster.programOf(1).pid,
+    cluster.urlOf(1) + PLACE_ORDER_URL,
+    posting(bodies),
+  );
   return {
     async takeTurn() {
       target.reset();

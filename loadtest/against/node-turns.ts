@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { pause } from "@lockstep/test-kit/until";
 import { exchangeNode, extendedNode, keepExtension, startCluster } from "../bench/cluster-processes.ts";
 import { usageDuring } from "../bench/process-usage.ts";
-import { RunGenerator } from "../bench/run-generator.ts";
+import { RunGenerator } from "../orders/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { TaggedFlow } from "../orders/tagged-flow.ts";
 import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";

@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { APPLICATION } from "../bench/cluster-processes.ts";
 import { PROJECT } from "../workplace.ts";
 
 /** Last commit that was released. */
@@ -34,7 +35,7 @@ export async function buildOf(commit: string, onProgress: (what: string) => void
   await run(directory, "npm", ["run", "--if-present", "dependencies"]);
   const projects = [
     "loadtest",
-    "apps/exchange",
+    APPLICATION,
     "apps/cli",
     "apps/client",
     "apps/partitions",
@@ -50,7 +51,7 @@ export async function buildOf(commit: string, onProgress: (what: string) => void
 
 /** False for the first release, which has no client library. */
 export function hasClient(build: string): boolean {
-  return existsSync(join(build, "apps/client"));
+  return ["apps/client", "apps/trading/client"].some((folder) => existsSync(join(build, folder)));
 }
 
 async function commitId(commit: string): Promise<string> {

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { until } from "@lockstep/test-kit/until";
 import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
-import { RunGenerator } from "../bench/run-generator.ts";
+import { RunGenerator } from "../orders/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { sustainedRateOf } from "../binary/sustained.ts";
 import type { FailoverReport } from "../failover/failover.ts";

@@ -1,5 +1,4 @@
 import { InvalidArgumentError } from "commander";
-import type { Mix } from "../orders/market-orders.ts";
 
 /** Parsers of option values, in commander's form. */
 export function integer(least: number, most: number): (text: string) => number {
@@ -31,7 +30,7 @@ export function minutes(text: string): number {
 }
 
 /** Parses `60,30,10`: percentages of adds, cancels and takers. */
-export function mix(text: string): Mix {
+export function mix(text: string): Record<"adds" | "cancels" | "takers", number> {
   const parts = text.split(",");
   const [adds, cancels, takers] = parts.map(Number);
   const isMix = parts.length === 3 && parts.every((part) => /^\d{1,3}$/.test(part));

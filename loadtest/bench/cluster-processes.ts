@@ -1,23 +1,28 @@
-import { mkdtempSync } from "node:fs";
+import { existsSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { type NodeProgram, nodeProgram } from "@lockstep/test-kit/processes/node-program";
 import { READY } from "./server-ready.ts";
-import type { Workplace } from "../workplace.ts";
+import { PROJECT, type Workplace } from "../workplace.ts";
 
 /** Limit that no load test reaches, in requests a second. */
 const RATE_LIMIT = 1_000_000_000;
 
+/** Folder of the application under load: the demo, or what a fork has kept. All of them have accounts. */
+export const APPLICATION: string =
+  ["apps/exchange", "apps/trading", "apps/theatre"].find((folder) => existsSync(join(PROJECT, folder))) ??
+  "apps/testing";
+
 /** Program of real nodes with their gateways. */
 export const exchangeNode: NodeProgram = nodeProgram(
-  "apps/exchange/dist/main.js",
+  `${APPLICATION}/dist/main.js`,
   "--rate-limit",
   `${RATE_LIMIT}`,
 );
 
 /** Makes the same program of another build. @param build path of its compiled checkout */
 export function exchangeNodeOf(build: string): NodeProgram {
-  return { ...exchangeNode, script: join(build, "apps/exchange/dist/main.js") };
+  return { ...exchangeNode, script: join(build, `${APPLICATION}/dist/main.js`) };
 }
 
 /** Program of nodes without a history. */

@@ -7,7 +7,7 @@ import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
 import { milliseconds, thousands } from "../bench/report.ts";
-import { RunGenerator } from "../bench/run-generator.ts";
+import { RunGenerator } from "../orders/run-generator.ts";
 import { table } from "../bench/table.ts";
 import type { OrderFlow } from "../orders/order-flow.ts";
 import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";

@@ -1,11 +1,9 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
-import { until } from "@lockstep/test-kit/until";
-import autocannon from "autocannon";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
-import { measureDiskSync } from "../baselines/disk-sync.ts";
+import { measureDiskSync } from "../bench/disk-sync.ts";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { setUpVenue } from "../orders/venue-setup.ts";
-import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
+import type { LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import {
   BINANCE_ORDER_URL,
@@ -14,8 +12,7 @@ import {
   PLACE_ORDER_URL,
   placeOrderBody,
 } from "../orders/place-order.ts";
-import { mainThreadSeconds } from "../watches/main-thread.ts";
-import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
+import { headers, type HttpMeasurement, posting, Target } from "../bench/http-target.ts";
 import { READY, readyFacts } from "../bench/server-ready.ts";
 import type { NodeProgram } from "@lockstep/test-kit/processes/node-program";
 
@@ -32,25 +29,6 @@ export interface HttpOptions {
   /** Number of rounds. Each server is measured once in a round, so that all see the same machine. */
   readonly rounds: number;
   readonly nodeFlags: readonly string[];
-}
-
-/** Measurement of one server, all rounds together. */
-export interface HttpMeasurement {
-  readonly requests: number;
-  readonly wallSeconds: number;
-  readonly requestsPerSecond: number;
-  /** Latency as the connections measured it. */
-  readonly latencyUs: LatencySummary;
-  /** Latency corrected for the requests that a connection could not send while it waited. */
-  readonly correctedLatencyUs: LatencySummary;
-  /** Number of answers by status. */
-  readonly statuses: Readonly<Record<string, number>>;
-  readonly non2xx: number;
-  /** Connections that failed, and requests without an answer in 10 seconds. */
-  readonly errors: number;
-  readonly serverUsage: ProcessUsage;
-  /** Processor time of the server's main thread, which is a node's core, for a request. */
-  readonly mainThreadUs: number;
 }
 
 export interface HttpReport extends Report<HttpOptions> {
@@ -99,13 +77,18 @@ export async function measureHttp(
   });
   const binanceBodies = SIDES.map((sides) => sides.map((side) => binanceOrderBody("SHARE0-USD", side)));
   const targets = [
-    new Target("the plain route", plain.pid, readyFacts(plain.greeting).url + PLACE_ORDER_URL, bodies),
-    new Target("the bare route", bare.pid, readyFacts(bare.greeting).url + PLACE_ORDER_URL, bodies),
-    new Target("the exchange", pid, url + PLACE_ORDER_URL, bodies),
-    new Target("Binance's route", pid, url + BINANCE_ORDER_URL, binanceBodies),
+    new Target(
+      "the plain route",
+      plain.pid,
+      readyFacts(plain.greeting).url + PLACE_ORDER_URL,
+      posting(bodies),
+    ),
+    new Target("the bare route", bare.pid, readyFacts(bare.greeting).url + PLACE_ORDER_URL, posting(bodies)),
+    new Target("the exchange", pid, url + PLACE_ORDER_URL, posting(bodies)),
+    new Target("Binance's route", pid, url + BINANCE_ORDER_URL, posting(binanceBodies, binanceHeaders)),
     ...(behind === undefined
       ? []
-      : [new Target("the gateways", behind.pid, behind.url + PLACE_ORDER_URL, behind.bodies)]),
+      : [new Target("the gateways", behind.pid, behind.url + PLACE_ORDER_URL, posting(behind.bodies))]),
   ];
   tell(`warming up for ${options.warmupSeconds} s each`);
   for (const target of targets) await target.run(options.connections, options.warmupSeconds);
@@ -185,96 +168,7 @@ async function placeOne(url: string, [body]: readonly string[]): Promise<string>
   return text;
 }
 
-const headers = { "content-type": "application/json", "x-lockstep-key": DEVELOPMENT_KEY };
 const binanceHeaders = {
   "content-type": "application/x-www-form-urlencoded",
   "x-mbx-apikey": DEVELOPMENT_KEY,
 };
-
-/** Server with its measurements so far. */
-export class Target {
-  private readonly latency = new LatencyRecorder();
-  private readonly statuses = new Map<string, number>();
-  private requests = 0;
-  private wallSeconds = 0;
-  private errors = 0;
-  private cpuSeconds = 0;
-  private diskBytes = 0;
-  private threadSeconds = 0;
-
-  constructor(
-    readonly name: string,
-    private readonly pid: number,
-    private readonly url: string,
-    private readonly bodies: readonly (readonly string[])[],
-  ) {}
-
-  async run(connections: number, seconds: number): Promise<void> {
-    let next = 0;
-    const options: autocannon.Options = {
-      url: this.url,
-      connections,
-      duration: seconds,
-      sampleInt: 100,
-      setupClient: (client) => {
-        const bodies = this.bodies[next++ % this.bodies.length];
-        const ownHeaders = this.url.endsWith(BINANCE_ORDER_URL) ? binanceHeaders : headers;
-        client.setRequests(bodies.map((body) => ({ method: "POST", headers: ownHeaders, body })));
-      },
-    };
-    const before = mainThreadSeconds(this.pid);
-    // A run in which the server stalled throughout has measured nothing.
-    const isAnswered = async (): Promise<boolean> => {
-      await this.send(options);
-      return this.requests + this.errors > 0;
-    };
-    const { wallSeconds, usages } = await usageDuring([this.pid], () =>
-      until(isAnswered, "an answer during the measurement", 60),
-    );
-    this.threadSeconds += mainThreadSeconds(this.pid) - before;
-    this.wallSeconds += wallSeconds;
-    this.cpuSeconds += usages[0]?.cpuSeconds ?? 0;
-    this.diskBytes += usages[0]?.diskBytes ?? 0;
-  }
-
-  private send(options: autocannon.Options): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const instance = autocannon(options, (error: unknown, result) => {
-        if (error instanceof Error) return reject(error);
-        this.errors += result.errors;
-        resolve();
-      });
-      instance.on("response", (_client, status, _bytes, responseMs) => {
-        this.requests++;
-        this.latency.record(responseMs * 1_000, 1);
-        this.statuses.set(String(status), (this.statuses.get(String(status)) ?? 0) + 1);
-      });
-    });
-  }
-
-  reset(): void {
-    this.latency.reset();
-    this.statuses.clear();
-    this.requests = this.wallSeconds = this.errors = this.cpuSeconds = this.diskBytes = 0;
-    this.threadSeconds = 0;
-  }
-
-  measurement(connections: number): HttpMeasurement {
-    const { requests, wallSeconds, cpuSeconds, diskBytes } = this;
-    const intervalUs = (wallSeconds * 1_000_000 * connections) / requests;
-    const statuses = Object.fromEntries(this.statuses);
-    const good = Object.entries(statuses).filter(([status]) => status.startsWith("2"));
-    return {
-      requests,
-      wallSeconds,
-      requestsPerSecond: requests / wallSeconds,
-      latencyUs: this.latency.summary(),
-      correctedLatencyUs: this.latency.corrected(intervalUs).summary(),
-      statuses,
-      non2xx: requests - good.reduce((sum, [, count]) => sum + count, 0),
-      errors: this.errors,
-      serverUsage: { cpuSeconds, diskBytes },
-      mainThreadUs: (this.threadSeconds / requests) * 1e6,
-    };
-  }
-}

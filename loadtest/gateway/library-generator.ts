@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
@@ -19,7 +20,9 @@ export interface Library {
 
 /** Imports the client library of a build. @param build path of its compiled checkout */
 export async function libraryOf(build: string): Promise<Library> {
-  return (await import(pathToFileURL(join(build, "apps/client/dist/index.js")).href)) as Library;
+  // A fork has only its product's client.
+  const folder = existsSync(join(build, "apps/client")) ? "apps/client/dist" : "apps/trading/dist/client";
+  return (await import(pathToFileURL(join(build, folder, "index.js")).href)) as Library;
 }
 
 export interface LibraryLoad extends Answers {

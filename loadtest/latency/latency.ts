@@ -3,7 +3,7 @@ import { createConnection } from "node:net";
 import type { RunListener } from "@lockstep/cluster/client/outbound-run";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { exchangeNode, historyOffNode, startCluster } from "../bench/cluster-processes.ts";
-import { refusalOf, RunGenerator, RunOutput } from "../bench/run-generator.ts";
+import { refusalOf, RunGenerator, RunOutput } from "../orders/run-generator.ts";
 import { READY, readyFacts } from "../bench/server-ready.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { drawLap } from "../orders/market-orders.ts";

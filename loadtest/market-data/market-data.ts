@@ -9,7 +9,7 @@ import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
 import { measuredPeriod } from "../bench/measured-period.ts";
-import { RunGenerator, type CommandFlow } from "../bench/run-generator.ts";
+import { RunGenerator, type CommandFlow } from "../orders/run-generator.ts";
 import type { Book } from "./book-copy.ts";
 import { Subscribers, type SubscribersTally } from "./subscribers.ts";
 import { encoders } from "@lockstep/domain/accounts/accounts-messages";

@@ -8,7 +8,7 @@ import {
   encoders as ticketingEncoders,
   TicketingClient,
 } from "@lockstep/domain/ticketing/ticketing-messages";
-import { done, PortChannel } from "../orders/venue-setup.ts";
+import { done, PortChannel } from "../bench/port-channel.ts";
 import { Flood } from "./flood.ts";
 
 export const OPERATOR: Caller = { principalId: 1, roles: Role.Operator };
@@ -56,18 +56,32 @@ export function callerOf(accountId: number): Caller {
   return { principalId: 1_000 + accountId, roles: Role.Trader };
 }
 
-/** Opens a show in an arena, with a queue in which all customers wait, each with money for its party. */
+/** Opens a show in an arena, with a queue in which all customers wait. */
 export async function openArena(
   client: ClusterClient,
-  { sections, customers }: ArenaSize,
+  size: ArenaSize,
   tell: (what: string) => void,
+): Promise<void> {
+  await openShow(client, size);
+  const join = new ticketingEncoders.JoinQueue();
+  tell("the customers join the queue");
+  await openQueue(new PortChannel(client), Date.now() * 1_000 + HOUR_US, 0);
+  await new Flood(client).send(size.customers, (nth, message) => {
+    join.claim(message).set({ showId: SHOW_ID, accountId: accountOf(nth) });
+    return callerOf(accountOf(nth));
+  });
+}
+
+/** Puts a show on sale, and gives each customer money for its party. */
+export async function openShow(
+  client: ClusterClient,
+  { sections, customers }: Pick<ArenaSize, "sections" | "customers">,
 ): Promise<void> {
   const channel = new PortChannel(client);
   const flood = new Flood(client);
   done(await new AccountsClient(channel).createAsset({ code: "EUR", decimals: 2 }));
   const open = new encoders.OpenAccount();
   const deposit = new encoders.Deposit();
-  const join = new ticketingEncoders.JoinQueue();
   await flood.send(FIRST_CUSTOMER + customers - 1, (nth, message) => {
     open.claim(message).ownerPrincipalId = callerOf(PAYEE_ACCOUNT + nth).principalId;
     return OPERATOR;
@@ -92,12 +106,6 @@ export async function openArena(
       name: "The show of the year",
     });
     return OPERATOR;
-  });
-  tell("the customers join the queue");
-  await openQueue(channel, Date.now() * 1_000 + HOUR_US, 0);
-  await flood.send(customers, (nth, message) => {
-    join.claim(message).set({ showId: SHOW_ID, accountId: accountOf(nth) });
-    return callerOf(accountOf(nth));
   });
 }
 

@@ -7,10 +7,10 @@ import { type Message, TicketingClient } from "@lockstep/domain/ticketing/ticket
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { pause } from "@lockstep/test-kit/until";
 import { startCluster } from "../bench/cluster-processes.ts";
-import { done, PortChannel } from "../orders/venue-setup.ts";
+import { done, PortChannel } from "../bench/port-channel.ts";
 import type { LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { xorshift } from "../orders/market-orders.ts";
+import { xorshift } from "../bench/xorshift.ts";
 import { readProcessUsage } from "../bench/process-usage.ts";
 import {
   accountOf,

@@ -1,6 +1,7 @@
 import { BUY, OrderBook, SELL } from "@lockstep/domain/exchange/markets/order-book";
 import { NO_BID, NO_OFFER } from "@lockstep/domain/exchange/markets/price-ladder";
 import { OrderPool } from "@lockstep/domain/exchange/orders/order-pool";
+import { xorshift } from "../bench/xorshift.ts";
 
 export const OrderKind = { Add: 0, Cancel: 1, Take: 2 } as const;
 
@@ -139,15 +140,4 @@ export function drawOrders(
 /** Counts the commands of a kind, from a command on. */
 export function countOf({ kinds, count }: MarketOrders, kind: number, from = 0): number {
   return kinds.subarray(from, count).reduce((sum, each) => (each === kind ? sum + 1 : sum), 0);
-}
-
-/** Makes a random generator of 31 bits: Xorshift. */
-export function xorshift(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state ^= state << 13;
-    state ^= state >>> 17;
-    state ^= state << 5;
-    return state >>> 1;
-  };
 }

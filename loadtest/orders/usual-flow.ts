@@ -1,5 +1,5 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
-import { RunGenerator } from "../bench/run-generator.ts";
+import { RunGenerator } from "./run-generator.ts";
 import { drawLap } from "./market-orders.ts";
 import { OrderFlow } from "./order-flow.ts";
 import { setUpVenue, type VenueSize } from "./venue-setup.ts";

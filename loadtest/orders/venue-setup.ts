@@ -1,15 +1,12 @@
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
-import { Role } from "@lockstep/domain/contract/context";
-import type { ClientChannel } from "@lockstep/domain/contract/service";
-import { type ClusterPort, Outcome } from "@lockstep/domain/contract/cluster-port";
+import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
 import { ExchangeClient } from "@lockstep/domain/exchange/exchange-messages";
+import { done, OPERATOR, PortChannel } from "../bench/port-channel.ts";
 import { REFERENCE_PRICE_TICKS } from "./market-orders.ts";
 import type { TradingVenue } from "./order-flow.ts";
 
 /** Principal that owns the venue's first account; the others follow. */
 export const FIRST_PRINCIPAL_ID = 1_000;
-const OPERATOR = { principalId: 1, roles: Role.Operator };
-const TIMEOUT_MS = 30_000;
 /** Most commands under way while the venue is set up. */
 const COMMANDS_AT_ONCE = 5_000;
 /** Money of each account, or less where so many accounts would have too much together. */
@@ -90,21 +87,6 @@ export async function setUpVenue(port: ClusterPort, size: VenueSize): Promise<Op
   return { marketIds, accountIds, quoteAssetId, feeAccountId };
 }
 
-/** Connects a contract's typed client to the cluster as an operator. */
-export class PortChannel implements ClientChannel {
-  constructor(private readonly port: ClusterPort) {}
-
-  request(_schemaId: number, message: Uint8Array): Promise<Uint8Array> {
-    return new Promise((resolve, reject) => {
-      const onAnswer = (_tag: number, outcome: Outcome, bytes: Uint8Array): void => {
-        if (outcome === Outcome.Replied) resolve(bytes.slice());
-        else reject(new Error(`no answer while the venue is set up: ${new TextDecoder().decode(bytes)}`));
-      };
-      this.port.submit(OPERATOR, message, { timeoutMs: TIMEOUT_MS }, { onAnswer }, 0);
-    });
-  }
-}
-
 async function inPortions<Item, Result>(
   items: readonly Item[],
   send: (item: Item) => Promise<Result>,
@@ -118,14 +100,4 @@ async function inPortions<Item, Result>(
 
 function numbers<Value>(count: number, make: (n: number) => Value): Value[] {
   return Array.from({ length: count }, (_, n) => make(n));
-}
-
-/** @throws Error when the command was rejected: the measurement would not be of the intended load */
-export function done<Reply extends { readonly template: string }>(
-  reply: Reply,
-): Exclude<Reply, { readonly template: "Rejected" }> {
-  if (reply.template === "Rejected") {
-    throw new Error(`a command that sets up the venue was rejected: ${JSON.stringify(reply)}`);
-  }
-  return reply as Exclude<Reply, { readonly template: "Rejected" }>;
 }

@@ -6,7 +6,7 @@ import { setUpVenue } from "../orders/venue-setup.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
-import { RunGenerator } from "../bench/run-generator.ts";
+import { RunGenerator } from "../orders/run-generator.ts";
 import { type BookInSight, OpenPage, type PageUsage } from "./open-page.ts";
 
 export interface PageLoadOptions {

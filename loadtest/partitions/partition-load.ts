@@ -6,7 +6,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
-import { RunGenerator } from "../bench/run-generator.ts";
+import { RunGenerator } from "../orders/run-generator.ts";
 
 /*
  * Orders for one partition, in a process of its own, until it is ended: the address of its node, and the file with the

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { measureDiskSync } from "../baselines/disk-sync.ts";
+import { measureDiskSync } from "../bench/disk-sync.ts";
 import type { LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { Workplace } from "../workplace.ts";

@@ -9,7 +9,7 @@ import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { NodeWatch } from "../watches/node-watch.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
-import { RunGenerator } from "../bench/run-generator.ts";
+import { RunGenerator } from "../orders/run-generator.ts";
 
 export interface SoakOptions {
   readonly minutes: number;

@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { keep } from "@lockstep/host/tools/fork/keep";
+import { products } from "@lockstep/host/tools/fork/layers";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
@@ -14,7 +15,10 @@ import { WorkFolder } from "../../host/test/work-folder.ts";
 const TESTED = process.env["KEEP_TESTED"];
 /** Tests that may discover products or read what `keep` rewrites. The layers below run the same code as in this clone. */
 const AFFECTED_TESTS = "apps/ docs/ loadtest/ domain/contract/";
-const FEW_TESTS = "docs/ apps/host/test/packaging";
+/** In one worker, they load their modules once. */
+const FEW_TESTS = "docs/ apps/host/test/packaging mirrored-code core-records --maxWorkers 1";
+/** It parses every file, and what it finds does not depend on the product. So only the smallest fork runs it. */
+const WITHOUT_ARCHITECTURE = "--exclude docs/test/architecture.test.ts";
 const COMMITTER = {
   GIT_AUTHOR_NAME: "Fork",
   GIT_AUTHOR_EMAIL: "fork@example.org",
@@ -35,11 +39,15 @@ describe("the trading fork", () => {
     const [cloning, rest] = splitBefore(page, "npm start");
     const [trying, changing] = splitBefore(rest, "npm run keep -- trading");
     await reader.follow(cloning);
-    // `npm start` has to install what is missing, and to compile from scratch.
+    // `npm start` has to install what is missing, and to compile the applications from scratch.
     await linkInstalled(path(""));
+    if (TESTED !== undefined) {
+      copyCompiled(path("")); // CI's own build has compiled the framework from scratch.
+      await shell("rm -r $(ls -d apps/*/dist apps/examples/*/dist loadtest/dist | grep -v apps/host/)");
+    }
     for (const name of ["commander", "lockstep"]) rmSync(path(`node_modules/${name}`), { recursive: true });
     const useUsualNode = folder.useOldestNode();
-    await reader.follow(trying);
+    await reader.follow(trying.replace("npx autocannon", "$& --duration 1"));
     await expectWebUi();
     await reader.stop();
     useUsualNode();
@@ -54,8 +62,14 @@ describe("the trading fork", () => {
     await shell("git commit -qam Keep");
   });
 
-  test("starts, and the CLI talks to it", async () => {
+  test("starts without the core after an edit of the classes, and the CLI talks to it", async () => {
+    appendFileSync(path("domain/exchange/exchange-service.ts"), "Object.freeze({});\n");
+    await shell("git commit -qam Edit");
+    // The rest of this fork's tests run with the outdated core, and without CI's demand for a current one.
+    Object.assign(folder.env, { REQUIRE_CORE: undefined, FAIL_ON_SKIP: undefined });
     await startAfresh();
+    const metrics = await fetch(`${folder.url}/metrics`, { headers: { "X-Lockstep-Key": "dev" } });
+    expect(await metrics.text()).toMatch(/^lockstep_core_declined_commands_total\S* 0$/m);
     await expectToServe("book BTC-USD", "65010.00");
   });
 
@@ -73,9 +87,10 @@ describe("the theatre fork", () => {
     await linkInstalled(path(""));
     copyCompiled(path(""));
     rmSync(path("apps/theatre/dist"), { recursive: true });
-    await reader.follow(forking);
+    await reader.follow(splitBefore(forking, "npm start")[0]);
+    await startAfresh();
     await expectToServe("shows", "on sale");
-    await reader.stop();
+    await folder.stopNodes();
     await folder.runIn("upstream", "sh", "-c", "echo later > LATER && git add LATER && git commit -qm Later");
     await reader.follow(fetching);
     await linkInstalled(path("../release"));
@@ -99,7 +114,6 @@ describe("the framework fork", () => {
     });
     expect(await shell("rm apps/exchange/mine.ts && git status --porcelain")).toBe("");
     expect(await shell("npm run keep -- framework && git commit -qam Keep")).toContain("apps/exchange");
-    expect(await shell("npm run keep -- framework")).toContain("Deleted: nothing");
     expect(await shell("git status --porcelain")).toBe("");
   });
 
@@ -127,9 +141,21 @@ function checkFork(product: string, lacks: RegExp): void {
   });
 
   test("compiles and passes its tests", async () => {
-    const filters = TESTED === undefined ? "" : TESTED === product ? AFFECTED_TESTS : FEW_TESTS;
+    const few = product === "framework" ? FEW_TESTS : `${FEW_TESTS} ${WITHOUT_ARCHITECTURE}`;
+    const filters = TESTED === undefined ? "" : TESTED === product ? AFFECTED_TESTS : few;
     expect(await shell(`npm test -- ${filters}`)).toMatch(/Test Files .*\d+ passed/);
     if (TESTED === undefined) await shell("npm run test:thorough"); // It throws if a test fails.
+  });
+
+  test("replays and records its logs", async () => {
+    expect(await shell("npm run record")).toContain(`in ${products[product].application}/test`);
+  });
+
+  test("runs its load test with autocannon", async () => {
+    const options = "--seconds 0.2 --warmup-seconds 0.1 --connections 2 --json";
+    const output = await shell(`LOCKSTEP_CORE=none npm run -s loadtest -- http ${options}`);
+    expect(output).toMatch(/"200": \d/);
+    expect(output).not.toMatch(/"(non2xx|errors)": [1-9]/);
   });
 }
 

@@ -1,6 +1,7 @@
 /** A group of folders that a fork keeps or deletes as a whole. */
 export interface Layer {
   readonly name: string;
+  /** An entry may also be a single file. */
   readonly folders: readonly string[];
   /** Layers that it may import, beside the framework. */
   readonly uses: readonly string[];
@@ -55,8 +56,55 @@ export const layers: readonly Layer[] = [
     docs: ["exchange/fix.md", "operating/reconcile.md#FIX sessions"],
   },
   {
+    name: "trading-loads",
+    folders: [
+      "against",
+      "backup/backup-cost.ts",
+      "baselines",
+      "binary",
+      "commands/trading.ts",
+      "engines",
+      "fix",
+      "gateway",
+      "history.ts",
+      "latency",
+      "market-data",
+      "matching",
+      "orders",
+      "page",
+      "peers",
+      "recovery.ts",
+      "requests",
+      "rows",
+      "soak",
+      "test/trading",
+    ].map((path) => `loadtest/${path}`),
+    uses: ["trading", "binance", "fix"],
+    docs: [
+      "../loadtest/README.md#Exchange",
+      "../loadtest/README.md#The order flow",
+      "../loadtest/README.md#Baselines",
+      "../loadtest/README.md#Compare the ways to trade",
+      "../loadtest/README.md#Compare with a release",
+      "../loadtest/README.md#Compare matching engines",
+    ],
+  },
+  {
+    name: "theatre-loads",
+    folders: ["loadtest/onsale", "loadtest/commands/theatre.ts", "loadtest/test/onsale.release.test.ts"],
+    uses: ["theatre"],
+    docs: ["../loadtest/README.md#Ticket office"],
+  },
+  {
     name: "demo",
-    folders: ["apps/exchange", "apps/partitions", "apps/client", "apps/deprecated", "loadtest"],
+    folders: [
+      "apps/exchange",
+      "apps/partitions",
+      "apps/client",
+      "apps/deprecated",
+      "loadtest/partitions",
+      "loadtest/commands/demo.ts",
+    ],
     uses: ["trading", "theatre", "customers", "binance", "fix"],
     docs: [
       "getting-started/first-steps.md",
@@ -78,11 +126,15 @@ export interface Product {
 
 export const products: Readonly<Record<string, Product>> = {
   trading: {
-    layers: ["trading", "customers", "binance", "fix"],
+    layers: ["trading", "customers", "binance", "fix", "trading-loads"],
     application: "apps/trading",
     readme: "apps/trading/README.md",
   },
-  theatre: { layers: ["theatre"], application: "apps/theatre", readme: "apps/theatre/README.md" },
+  theatre: {
+    layers: ["theatre", "theatre-loads"],
+    application: "apps/theatre",
+    readme: "apps/theatre/README.md",
+  },
   [FRAMEWORK]: { layers: [], application: "apps/examples/counter", readme: "apps/host/README.md" },
 };
 

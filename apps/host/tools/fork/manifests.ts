@@ -8,8 +8,6 @@ type Versions = Record<string, string>;
 /** The members of a `package.json` that a fork changes. */
 interface Manifest {
   name: string;
-  workspaces: string[];
-  files: string[];
   config: { application: string };
   scripts: Record<string, string>;
   dependencies?: Versions;
@@ -32,7 +30,7 @@ export function pruneReferences(root: string, files: readonly string[]): void {
 }
 
 /**
- * Removes the workspaces, dependencies and scripts of folders that no longer exist, and points the other scripts at the
+ * Removes the dependencies and scripts of folders that no longer exist, and points the other scripts at the
  * product.
  *
  * @returns the folder of the application that `npm start` ran before
@@ -43,13 +41,11 @@ export function pruneManifests(root: string, { application }: Product): string {
   change(root, (manifest) => {
     former = / (\S+)\/dist\/main\.js$/.exec(manifest.scripts["start"])?.[1] ?? application;
     manifest.config.application = basename(application);
-    manifest.workspaces = manifest.workspaces.filter((pattern) => exists(pattern.replace(/\/\*$/, "")));
-    manifest.files = manifest.files.filter((path) => !path.endsWith("/README.md") || exists(path));
     const scripts = Object.entries(manifest.scripts).map(([name, line]) => {
       return [name, line.replaceAll(`${former}/dist/`, `${application}/dist/`)] as const;
     });
     const isRunnable = (line: string): boolean =>
-      [...line.matchAll(/(?<= )(?:apps\/[\w-]+|loadtest)\b/g)].every(([folder]) => exists(folder));
+      [...line.matchAll(/(?<= )apps\/[\w-]+\b/g)].every(([folder]) => exists(folder));
     manifest.scripts = Object.fromEntries(scripts.filter(([, line]) => isRunnable(line)));
   });
   const folders = workspacesOf(root);

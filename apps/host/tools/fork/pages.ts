@@ -6,7 +6,7 @@ const LINK = /(!?)\[([^\][]*)\]\((?![a-z]+:)([^()\s#]*)(?:#([^()\s]*))?\)/g;
 const FRAMEWORK_HEADING = "\n## Write a service\n";
 const MANUAL_HEADING = "\n## Manual\n";
 const DELETED_PARTS =
-  "Some examples and figures in the manual come from parts of Lockstep that this fork has deleted, such as `npm run loadtest`.";
+  "Some examples and figures in the manual come from parts of Lockstep that this fork has deleted.";
 
 /**
  * Turns links to pages or headings that no longer exist into plain text, and removes such pictures.

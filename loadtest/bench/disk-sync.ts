@@ -1,6 +1,6 @@
 import { closeSync, fdatasyncSync, openSync, unlinkSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
+import { LatencyRecorder, type LatencySummary } from "./latency.ts";
 
 const PAGE_BYTES = 4_096;
 const SYNCS = 200;

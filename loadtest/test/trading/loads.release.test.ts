@@ -1,22 +1,21 @@
 import { expect, test } from "vitest";
-import { reportOf } from "../bench/bench.ts";
-import { measureBinary } from "../binary/binary.ts";
-import { binaryPlot } from "../binary/binary-plot.ts";
-import { effectsText, measureEffects } from "../effects/effects.ts";
-import { clientText, measureClient } from "../gateway/client.ts";
-import { measureSigned, signedText } from "../gateway/signed.ts";
-import { measureHttp } from "../gateway/http.ts";
-import { measureLatency } from "../latency/latency.ts";
-import { latencyText } from "../latency/latency-report.ts";
-import { marketDataText } from "../market-data/market-data-report.ts";
-import { measureMarketData } from "../market-data/market-data.ts";
-import { onsaleText } from "../onsale/onsale-report.ts";
-import { measureOnsale } from "../onsale/onsale.ts";
-import { fixText, measureFix } from "../fix/fix.ts";
-import { binaryText, httpText, wsText } from "../bench/report.ts";
-import { measureWs } from "../gateway/ws.ts";
-import { REQUEST_ROWS } from "../requests/request-rows.ts";
-import { measureRequests, requestsText } from "../requests/requests.ts";
+import { reportOf } from "../../bench/bench.ts";
+import { measureBinary } from "../../binary/binary.ts";
+import { binaryPlot } from "../../binary/binary-plot.ts";
+import { clientText, measureClient } from "../../gateway/client.ts";
+import { measureSigned, signedText } from "../../gateway/signed.ts";
+import { measureHttp } from "../../gateway/http.ts";
+import { measureLatency } from "../../latency/latency.ts";
+import { latencyText } from "../../latency/latency-report.ts";
+import { marketDataText } from "../../market-data/market-data-report.ts";
+import { measureMarketData } from "../../market-data/market-data.ts";
+import { fixText, measureFix } from "../../fix/fix.ts";
+import { wsText } from "../../gateway/ws-report.ts";
+import { httpText } from "../../gateway/http-report.ts";
+import { binaryText } from "../../binary/binary-report.ts";
+import { measureWs } from "../../gateway/ws.ts";
+import { REQUEST_ROWS } from "../../requests/request-rows.ts";
+import { measureRequests, requestsText } from "../../requests/requests.ts";
 
 // Each load once, small, against real nodes that are built by `tsc -b`. What they measure here means
 // nothing; that everything is answered and nothing refused does.
@@ -133,21 +132,6 @@ test("every subscriber to market data has the right book in the end", async () =
   expect(some!.heard).toMatchObject({ gaps: 0, resyncs: 0, closed: 0, errors: 0 });
   expect(some!.heard!.changes).toBeGreaterThan(0);
   expect(marketDataText(report)).toContain("ratio to none");
-});
-
-test("a crowd buys seats of an arena, each once, also when the leader is killed", async () => {
-  const report = await reportOf(measureOnsale, { size: 4, seconds: 6, nodeFlags: [] }, quiet);
-  expect(report).toMatchObject({ oversold: 0, orphaned: 0, created: 0 });
-  expect(report.tally).toMatchObject({ unknown: 0, soldTwice: 0 });
-  expect(report.sold).toBeGreaterThan(0);
-  expect(report.tally.unpaid).toBeGreaterThan(0);
-  expect(onsaleText(report)).toContain("SeatTaken");
-});
-
-test("effects against a server that fails every third request", async () => {
-  const report = await reportOf(measureEffects, { effects: [300], nodes: 1, nodeFlags: [] }, quiet);
-  expect(report.runs).toMatchObject([{ keys: 300, repeated: 0, requests: 449 }]);
-  expect(effectsText(report)).toContain("peak MiB");
 });
 
 test("the client library's load runs for a number of orders, in the core", async () => {

@@ -2,8 +2,8 @@ import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import type { OutboundRun, RunListener } from "@lockstep/cluster/client/outbound-run";
 import { type Output, Role } from "@lockstep/domain/contract/context";
 import { Outcome } from "@lockstep/domain/contract/cluster-port";
-import { FIRST_PRINCIPAL_ID } from "../orders/venue-setup.ts";
-import { LatencyRecorder } from "./latency.ts";
+import { FIRST_PRINCIPAL_ID } from "./venue-setup.ts";
+import { LatencyRecorder } from "../bench/latency.ts";
 import { LongestPause } from "../watches/pauses.ts";
 
 const REJECTED_TEMPLATE_ID = 65_535;

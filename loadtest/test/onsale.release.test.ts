@@ -1,0 +1,13 @@
+import { expect, test } from "vitest";
+import { reportOf } from "../bench/bench.ts";
+import { onsaleText } from "../onsale/onsale-report.ts";
+import { measureOnsale } from "../onsale/onsale.ts";
+
+test("a crowd buys seats of an arena, each once, also when the leader is killed", async () => {
+  const report = await reportOf(measureOnsale, { size: 4, seconds: 6, nodeFlags: [] }, () => {});
+  expect(report).toMatchObject({ oversold: 0, orphaned: 0, created: 0 });
+  expect(report.tally).toMatchObject({ unknown: 0, soldTwice: 0 });
+  expect(report.sold).toBeGreaterThan(0);
+  expect(report.tally.unpaid).toBeGreaterThan(0);
+  expect(onsaleText(report)).toContain("SeatTaken");
+});
