@@ -2,9 +2,9 @@ import { createServer, type Server } from "node:net";
 
 /**
  * Range of the ports given out. It is below the ports that systems give to connections and to programs that ask for any
- * port.
+ * port, and above the fixed ones with which released data is checked.
  */
-const PORT = { min: 12_000, max: 32_000 };
+const PORT = { min: 12_500, max: 32_000 };
 /**
  * Ports in a block. Each process gives out a block of its own, and listens on the first port for its whole life, as a
  * claim.
