@@ -5,6 +5,7 @@ import { defineConfig } from "vitest/config";
 import { SHORT_RUN_OPTIONS } from "./apps/testing/v8-options.ts";
 import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
 import { CostReporter } from "./apps/testing/test/cost-reporter.ts";
+import { FailureReporter } from "./apps/testing/test/failure-reporter.ts";
 import { LongestFirst } from "./apps/testing/test/longest-first.ts";
 import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
 import { oldPathsPlugin } from "./apps/web/old-paths-plugin.ts";
@@ -41,6 +42,7 @@ export default defineConfig(({ mode }) => {
       },
       reporters: [
         "default",
+        new FailureReporter(),
         ...(process.env["FAIL_ON_SKIP"] === "1" ? [new SkipReporter()] : []),
         ...(isSlowRun || process.env["TEST_COSTS"] === "1" ? [new CostReporter()] : []),
       ],
@@ -59,8 +61,9 @@ export default defineConfig(({ mode }) => {
       experimental: { fsModuleCache: true },
       // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.
       isolate: false,
-      // One more than two cores: tests of processes wait a good deal.
-      maxWorkers: 3,
+      // One more than two cores: tests of processes wait a good deal. A release test keeps a core busy, and a third would starve
+      // the clusters that must answer every request in time.
+      maxWorkers: mode === "release" ? 2 : 3,
       // Speed is not tested: on a busy machine nothing but a hang fails.
       testTimeout: isSlowRun ? 900_000 : 120_000,
       hookTimeout: isSlowRun ? 900_000 : 120_000,

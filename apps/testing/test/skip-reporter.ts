@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
+import { noteFailure } from "./failure-reporter.ts";
 
 /** Words in the reason or the name of a test that is skipped because data beside the checkout is absent. */
 const NO_DATA = /no test data in \S*?\bshared\/([\w-]+)/;
@@ -21,8 +22,11 @@ export class SkipReporter implements Reporter {
     for (const test of modules.flatMap((module) => [...module.children.allTests("skipped")])) {
       const excuse = excuseOf(test);
       const verdict = excuse === undefined ? "must not skip" : `skipped, ${excuse}`;
-      console.log(`${verdict}: ${relative(".", test.module.moduleId)}: ${test.fullName}`);
-      if (excuse === undefined) process.exitCode = 1;
+      const line = `${verdict}: ${relative(".", test.module.moduleId)}: ${test.fullName}`;
+      console.log(line);
+      if (excuse !== undefined) continue;
+      noteFailure(line);
+      process.exitCode = 1;
     }
   }
 }
