@@ -18,6 +18,7 @@ export class EventLoopLag {
   /** Like an interval, the sampler must not move to the fake timers of a later test. */
   readonly #setTimeout: typeof setTimeout = setTimeout;
   #timer: NodeJS.Timeout | undefined;
+  #detach: (() => void) | undefined;
   #dueMs = 0;
   #isBusy = true;
   /** When the utilization was last measured, and the loop's total active time then. */
@@ -37,10 +38,12 @@ export class EventLoopLag {
       collect();
       this.#report(registry);
     };
+    this.#detach = () => (first.collect = collect);
   }
 
   stop(): void {
     clearTimeout(this.#timer);
+    this.#detach?.();
   }
 
   readonly #sample = (): void => {

@@ -1,10 +1,10 @@
 import type { FastifyPluginAsync } from "fastify";
 import { sharedPlugin } from "../shared-plugin.ts";
-import { AggregatorRegistry, collectDefaultMetrics, Counter, type Metric, Registry } from "prom-client";
+import { AggregatorRegistry, Counter, Registry } from "prom-client";
 import type { ClusterPort, ClusterStatus } from "../cluster-port.ts";
 import type { GatewayCluster } from "../requests/gateway-cluster.ts";
-import { EventLoopLag, NEVER_MS } from "./event-loop-lag.ts";
 import { addCounters, addGauges } from "./gauges.ts";
+import { addProcessMetrics } from "./process-metrics.ts";
 import { RequestHistogram } from "./request-histogram.ts";
 import { StageHistogram } from "./stage-histogram.ts";
 
@@ -32,18 +32,13 @@ export class GatewayMetrics {
   readonly requests: RequestHistogram;
   readonly authenticationFailures: Counter<"code">;
   readonly webSocketCloses: Counter<"code">;
-  readonly #lag: EventLoopLag;
+  readonly #releaseProcessMetrics: () => void;
   #clientCount: () => number = () => 0;
   #readOthers: (() => Promise<readonly GatewayCounts[]>) | undefined;
 
   constructor({ port, pendingAnswers, hub }: GatewayCluster) {
     const registers = [this.registry];
-    // Memory, garbage collection, event-loop stalls.
-    collectDefaultMetrics({ register: this.registry, eventLoopMonitoringPrecision: NEVER_MS });
-    this.#lag = new EventLoopLag(this.registry);
-    for (const metric of GAUGES_CALLED_TOTAL.flatMap((name) => this.registry.getSingleMetric(name) ?? [])) {
-      untype(metric);
-    }
+    this.#releaseProcessMetrics = addProcessMetrics(this.registry);
     this.requests = new RequestHistogram(registers);
     this.authenticationFailures = new Counter({
       name: "lockstep_gateway_authentication_failures_total",
@@ -70,7 +65,7 @@ export class GatewayMetrics {
   }
 
   close(): void {
-    this.#lag.stop();
+    this.#releaseProcessMetrics();
   }
 
   countClientsWith(count: () => number): void {
@@ -185,18 +180,4 @@ function addNodeGauges(registry: Registry, port: ClusterPort): void {
       () => port.status().snapshotsFailed,
     ],
   });
-}
-
-/**
- * Gauges of prom-client whose names end like a counter's. Dashboards use them, so they keep the name and lose the type.
- */
-const GAUGES_CALLED_TOTAL = [
-  "nodejs_active_handles_total",
-  "nodejs_active_requests_total",
-  "nodejs_active_resources_total",
-];
-
-function untype(metric: Metric): void {
-  const read = metric.get.bind(metric) as () => Promise<object>;
-  Object.assign(metric, { get: async () => ({ ...(await read()), type: "untyped" }) });
 }
