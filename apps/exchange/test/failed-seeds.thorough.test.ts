@@ -17,3 +17,8 @@ test("the list takes the arguments that a failure prints, each once, and skips a
   ]);
   await expect(failedSeeds("12345")).rejects.toThrow("a line without --seed: 12345");
 });
+
+test("a seed runs twice only if its runs have differed", async () => {
+  const seeds = await failedSeeds("--seed 1\n--seed 1 # not deterministic");
+  expect(seeds.map(({ options }) => options?.isOnce)).toEqual([true, false]);
+});

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { loadSimulation } from "../system/simulations.ts";
 import { parseOptions, type SimulateOptions } from "./options.ts";
+import { NOT_DETERMINISTIC } from "./verdict.ts";
 import { WORKLOADS } from "./workloads/workloads.ts";
 
 const PATH = join(repositoryRoot, "apps/testing/simulator/failed-seeds.txt");
@@ -17,16 +18,19 @@ export interface FailedSeed {
 export async function failedSeeds(text: string = readFileSync(PATH, "utf8")): Promise<FailedSeed[]> {
   const { scenarios } = await loadSimulation(undefined);
   const known = { service: Object.keys(WORKLOADS), scenario: scenarios.map(({ name }) => name) };
-  const lines = text.split("\n").map((line) => line.split("#")[0].trim());
+  const lines = text
+    .split("\n")
+    .map((line) => (line.includes(NOT_DETERMINISTIC) ? line : line.split("#")[0]).trim());
   return [...new Set(lines)]
-    .filter((line) => line !== "")
+    .filter((line) => line !== "" && !line.startsWith("#"))
     .map((line) => {
-      const words = line.split(/\s+/);
+      const words = line.split("#")[0].trim().split(/\s+/);
       if (!words.includes("--seed")) throw new Error(`${PATH} has a line without --seed: ${line}`);
       const isUnknown = Object.entries(known).some(([option, names]) => {
         const at = words.indexOf(`--${option}`);
         return at >= 0 && !names.includes(words[at + 1]);
       });
-      return { line, options: isUnknown ? undefined : { ...parseOptions(words), verbose: false } };
+      const isOnce = !line.includes(NOT_DETERMINISTIC);
+      return { line, options: isUnknown ? undefined : { ...parseOptions(words), verbose: false, isOnce } };
     });
 }

@@ -10,7 +10,7 @@ import { readScript, regressionPaths, ScriptFileError, writeScript } from "./scr
 import { runSeeds } from "./seed-pool.ts";
 import { requestOf, runSeed, scriptOf, type SeedOutcome, type SeedRequest } from "./seed-run.ts";
 import { Totals } from "./totals.ts";
-import { Verdict, verdictOf } from "./verdict.ts";
+import { NOT_DETERMINISTIC, Verdict, verdictOf } from "./verdict.ts";
 import { WORKLOADS } from "./workloads/workloads.ts";
 
 export { Verdict };
@@ -45,7 +45,7 @@ async function runAll(options: SimulateOptions, say: (line: string) => void): Pr
     } else if (secondTraceHash !== undefined && secondTraceHash !== traceHash) {
       say(
         `seed ${request.seed} is not deterministic: its trace has hash ${hex(traceHash)}, then ${hex(secondTraceHash)}\n` +
-          `repeat it: ${commandFor(request, options)}`,
+          `repeat it: ${commandFor(request, options)} ${NOT_DETERMINISTIC}`,
       );
       verdict = Verdict.NotDeterministic;
     } else if (secondTraceHash !== undefined) {
@@ -69,7 +69,7 @@ function* requests(options: SimulateOptions, first: number, count: number): Gene
       service: serviceOf(seed, options),
       seconds: options.hours * 3_600,
       nodes: options.nodes,
-      isTwice: (nth + 1) % REPLAY_EVERY === 0 || options.seed !== undefined,
+      isTwice: (nth + 1) % REPLAY_EVERY === 0 || (options.seed !== undefined && options.isOnce !== true),
     };
   }
 }

@@ -18,3 +18,6 @@ export function verdictOf(invariant: Invariant): Verdict {
   if (invariant === "the checker has an answer") return Verdict.Undecided;
   return invariant === "a healed group makes progress" ? Verdict.Liveness : Verdict.Correctness;
 }
+
+/** Shell comment after the command that repeats such a seed. `--regressions` runs only these seeds twice. */
+export const NOT_DETERMINISTIC = "# not deterministic";

@@ -1,4 +1,4 @@
-import { Verdict, verdictOf } from "../simulator/verdict.ts";
+import { NOT_DETERMINISTIC, Verdict, verdictOf } from "../simulator/verdict.ts";
 import type { SystemMutant } from "./scenario.ts";
 import { SeedRunner, type SystemOutcome, type SystemRequest } from "./seed-runner.ts";
 import { loadSimulation } from "./simulations.ts";
@@ -9,6 +9,8 @@ const MUTANT_SEEDS_MAX = 200;
 
 export interface SystemOptions {
   readonly seed?: number | undefined;
+  /** Runs `seed` without the second run that checks determinism. */
+  readonly isOnce?: boolean | undefined;
   readonly seeds: number;
   readonly from: number;
   /** Runs seeds for this long, instead of a number of them. */
@@ -53,7 +55,7 @@ async function runSeeds(options: SystemOptions, names: readonly string[], say: S
     const runner = new SeedRunner({ edits: [], applicationUrl });
     while (goesOn()) {
       const seed = (only ?? options.from) + begun++;
-      const isTwice = begun % REPLAY_EVERY === 0 || only !== undefined;
+      const isTwice = begun % REPLAY_EVERY === 0 || (only !== undefined && options.isOnce !== true);
       const request = { seed, scenario: names[seed % names.length]! };
       const outcome = await runner.run({ ...request, isVerbose: options.verbose });
       const repeat = `repeat it: ${commandFor(request)}`;
@@ -70,7 +72,7 @@ async function runSeeds(options: SystemOptions, names: readonly string[], say: S
         );
         verdict = verdictOf(outcome.violation.invariant);
       } else if (isTwice && (await runner.run(request)).traceHash !== outcome.traceHash) {
-        say(`seed ${seed} is not deterministic: a second run differs\n${repeat}`);
+        say(`seed ${seed} is not deterministic: a second run differs\n${repeat} ${NOT_DETERMINISTIC}`);
         verdict = Verdict.NotDeterministic;
       } else if (isTwice) {
         say(`${totals.seeds} seeds; seed ${seed} twice: trace ${outcome.traceHash.toString(16)}`);
