@@ -6,7 +6,7 @@ import { repositoryRoot } from "../application-folder.ts";
 
 /*
  * A node has over a thousand modules, and finding them takes Node longer than all the rest of its start. So a build joins them
- * into a few ES modules (tools/bundle/).
+ * into far fewer ES modules (tools/bundle/).
  *
  * Invariants:
  * - The bundle is only a cache. If any file that it was made of has changed, programs load the files.

@@ -18,7 +18,7 @@ const BUNDLED_LIBRARY =
   /^(commander|fastify|fastify-plugin|pino|prom-client|ws|@fastify\/(cors|proxy-addr|rate-limit|static|swagger|websocket))$/;
 /** Large parts of those that are loaded only on demand. */
 const UNBUNDLED_PART = /^@fastify\/(ajv-compiler|fast-json-stringify-compiler)$/;
-const THREAD = /compiledBeside\(import\.meta\.url, "([\w-]+\.js)"\)/g;
+const THREAD = /compiledBeside\(new URL\([^()]+\)\.href, "([\w-]+\.js)"\)/g;
 const COMPUTED_IMPORT = /\bimport\((?!["')])((?:[^()]|\([^()]*\))+)\)/g;
 const LOOKUP = join(repositoryRoot, "apps/host/dist/node/loading/bundle.js");
 /** Earlier bundles stay for the nodes that still run them. */
@@ -107,18 +107,17 @@ function originalLocations(contents: Map<string, string>): Plugin {
           );
           return { code, map: null };
         }
-        const threads = original.replaceAll(THREAD, (call, file: string) => {
-          const id = join(dirname(path), file);
-          this.emitFile({ type: "chunk", id, fileName: entryName(id) });
-          return `$bundledPath($bundle, ${call})`;
-        });
-        let code = threads
-          .replaceAll(COMPUTED_IMPORT, "import($$bundledUrl($$bundle, $1))")
-          .replaceAll(/\bimport\.meta\.(url|filename|dirname)\b/g, (_, name: string) =>
-            locationOf(path, name),
-          );
-        if (code.includes("($bundle,")) {
-          code = code.replaceAll("($bundle,", "(import.meta.dirname,");
+        const located = original.replaceAll(/\bimport\.meta\.(url|filename|dirname)\b/g, (_, name: string) =>
+          locationOf(path, name),
+        );
+        let code = located
+          .replaceAll(THREAD, (call, file: string) => {
+            const id = join(dirname(path), file);
+            this.emitFile({ type: "chunk", id, fileName: entryName(id) });
+            return `$bundledPath(import.meta.dirname, ${call})`;
+          })
+          .replaceAll(COMPUTED_IMPORT, "import($$bundledUrl(import.meta.dirname, $1))");
+        if (code !== located) {
           code += `\nimport { bundledPath as $bundledPath, bundledUrl as $bundledUrl } from ${JSON.stringify(LOOKUP)};`;
         }
         return { code, map: existsSync(`${path}.map`) ? readFileSync(`${path}.map`, "utf8") : null };
