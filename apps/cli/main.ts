@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+import { endIdleVerifiers } from "@lockstep/cluster/log/recovery/verifier-process";
 import { useCompileCache } from "@lockstep/host/node/loading/compile-cache";
 import { runCli } from "./run-cli.ts";
 
@@ -10,3 +11,4 @@ process.stdout.on("error", ({ code, message }: NodeJS.ErrnoException) => {
 
 useCompileCache();
 await runCli(process.argv.slice(2), process);
+endIdleVerifiers();

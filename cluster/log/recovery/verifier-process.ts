@@ -26,6 +26,11 @@ export async function runVerifier(request: VerificationRequest): Promise<Verifie
   return verifier.run(request);
 }
 
+/** Makes this process wait for its verifiers' end. In a container, orphans go to PID 1, a node, which never reaps them. */
+export function endIdleVerifiers(): void {
+  for (const verifier of idle.splice(0)) verifier.end();
+}
+
 class VerifierProcess {
   private readonly child: ChildProcess;
   private output = "";
@@ -70,10 +75,12 @@ class VerifierProcess {
     idle.push(this);
     this.child.unref();
     for (const stream of this.streams) stream.unref();
-    this.idleTimer = setTimeout(() => {
-      this.leaveIdle();
-      this.child.stdin!.end();
-    }, IDLE_MS).unref();
+    this.idleTimer = setTimeout(() => this.end(), IDLE_MS).unref();
+  }
+
+  end(): void {
+    this.leaveIdle();
+    this.child.stdin!.end();
   }
 
   private leaveIdle(): void {
