@@ -4,8 +4,7 @@ import { join } from "node:path";
 import { type BackupVerification, encodeRecord, VERIFIED } from "@lockstep/cluster/backup/backup-records";
 import { pointText } from "@lockstep/cluster/maintenance/restore-point";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { shellWord, usualStartCommand } from "@lockstep/host/node/options/command-lines";
-import { isInstalled } from "@lockstep/host/node/application-folder";
+import { shellWord, usualStartCommandWith } from "@lockstep/host/node/options/command-lines";
 import { pausedText } from "../output/effects-text.ts";
 import { print } from "../output/terminal.ts";
 import { historyLines, nextSteps, notice, reachLines, startText, stateLines } from "./restored-cluster.ts";
@@ -89,7 +88,7 @@ function partitionLines(restores: readonly StoreRestore[], into: string): string
     ),
     transfersInDoubtText(restores.map(({ books }) => books!)),
     "Start them with the options that they had, such as --production, and these:",
-    `  ${usualStartCommand}${isInstalled ? "" : " --"} ${options}`,
+    `  ${usualStartCommandWith(options)}`,
     ...restores.map(({ application, into: data }) => pausedText(application, ` --data ${shellWord(data)}`)),
   ];
 }

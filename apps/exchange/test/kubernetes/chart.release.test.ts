@@ -150,6 +150,7 @@ describe.skipIf(!canRun)(`the Helm chart (needs root, ${TOOLS.join(", ")})`, () 
       "--into",
       dataDirectory,
     );
+    expect(printed).toMatch(/^ +lockstep start --/m); // The image cannot run npm's scripts.
     expect(kubelet.pods[0].isReady).toBe(false);
     const clusterId = Number(/--cluster (\d+)/.exec(printed)![1]);
     await plane.install("shop", {

@@ -1,19 +1,28 @@
-import { isInstalled, usualApplication } from "../application-folder.ts";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { isInstalled, repositoryRoot, usualApplication } from "../application-folder.ts";
 import type { Application } from "../../application.ts";
+
+/** Only a clone can run npm's scripts. The image has a clone's layout without them, and the CLI on its path. */
+const hasScripts = existsSync(join(repositoryRoot, "apps/host/run.sh"));
+const CLI = hasScripts ? "npm run lockstep --" : isInstalled ? "npx lockstep" : "lockstep";
 
 /** Returns the shell command that starts the application with some options. */
 export function startCommandOf(application: Application, options: string): string {
   const { name, startCommand = `npm run ${name}` } = application;
-  return isInstalled ? `${toolCommandOf(application)} start ${options}` : `${startCommand} -- ${options}`;
+  return hasScripts ? `${startCommand} -- ${options}` : `${toolCommandOf(application)} start ${options}`;
 }
 
 /** Command that starts the default application. */
-export const usualStartCommand: string = isInstalled ? "npx lockstep start" : "npm start";
+export const usualStartCommand: string = hasScripts ? "npm start" : `${CLI} start`;
+
+export function usualStartCommandWith(options: string): string {
+  return `${usualStartCommand}${hasScripts ? " --" : ""} ${options}`;
+}
 
 /** Command that calls the command line tool for an application. */
 export function toolCommandOf({ name }: Pick<Application, "name">): string {
-  const tool = isInstalled ? "npx lockstep" : "npm run lockstep --";
-  return name === usualApplication() ? tool : `${tool} --app ${name}`;
+  return name === usualApplication() ? CLI : `${CLI} --app ${name}`;
 }
 
 /** Returns the arguments of this process as shell words, without some of the options and their values. */
