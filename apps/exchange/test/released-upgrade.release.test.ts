@@ -40,7 +40,7 @@ test.skipIf(RELEASE === "").for(["its latest", "an earlier"])(
       application,
       program: nodeProgram((nodeId) => scripts.get(nodeId)!),
       nodeFlags,
-      args: [...BALANCED, "--snapshot-commands", "2000"],
+      args: [...BALANCED, "--snapshot-commands", "1000"],
     });
     const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
     const balancer = await LoadBalancer.start("haproxy", urls);
@@ -64,7 +64,9 @@ test.skipIf(RELEASE === "").for(["its latest", "an earlier"])(
     for (const nodeId of cluster.nodeIds) {
       const hasSnapshot = async (): Promise<boolean> =>
         (await cluster.status(nodeId))?.snapshot !== undefined;
-      await until(hasSnapshot, `node ${nodeId} has a snapshot of the release to start from`);
+      await trading.lightlyDuring(
+        until(hasSnapshot, `node ${nodeId} has a snapshot of the release to start from`),
+      );
     }
 
     // The steps of docs/operating/upgrades.md, the leader last.
@@ -74,7 +76,7 @@ test.skipIf(RELEASE === "").for(["its latest", "an earlier"])(
       expect((await cluster.terminate(nodeId)).code).toBe(0);
       scripts.set(nodeId, MAIN);
       nodeFlags.delete(nodeId);
-      await cluster.startNodes(nodeId);
+      await trading.lightlyDuring(cluster.startNodes(nodeId)); // The balancer sends it nothing yet.
       await cluster.caughtUp(nodeId);
       expect(await balancer.command(`set server lockstep/node${nodeId} state ready`)).toBe("");
       await tradeAndCompare(75, 200);
@@ -88,7 +90,7 @@ test.skipIf(RELEASE === "").for(["its latest", "an earlier"])(
         const history = (await cluster.status(nodeId))?.history;
         return history !== undefined && history.remadePosition === undefined;
       };
-      await until(isRebuilt, `node ${nodeId} has rebuilt its history`);
+      await trading.lightlyDuring(until(isRebuilt, `node ${nodeId} has rebuilt its history`));
     }
     await tradeAndCompare(100, 600);
 

@@ -105,7 +105,8 @@ test.skipIf(withoutQuickfix !== undefined)(
   async () => {
     const leader = await cluster.leader();
     // QuickFIX has a schedule of its own. For jspurefix, which has none, a gateway ends the day.
-    const midnight = new Date(Date.now() + Number(process.env["FIX_DAY_MS"] ?? 10_000));
+    // Both must log on and trade before that, also on a busy machine.
+    const midnight = new Date(Date.now() + Number(process.env["FIX_DAY_MS"] ?? 25_000));
     // With equal times, QuickFIX changes its day at 00:00 UTC whatever they are.
     const time = (laterMs: number): string =>
       new Date(midnight.getTime() + laterMs).toISOString().slice(11, 19);

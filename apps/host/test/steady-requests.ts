@@ -3,7 +3,8 @@ import { Role } from "@lockstep/domain/contract/context";
 import { Outcome } from "@lockstep/domain/contract/cluster-port";
 import { until } from "@lockstep/test-kit/until";
 
-const SEND_EVERY_MS = 5;
+/** The commands of a burst share a batch, and so cost the nodes little more than one. */
+const BURST = { commands: 5, everyMs: 50 };
 const TIMEOUT_MS = 30_000;
 
 export interface SteadyRequest {
@@ -30,7 +31,9 @@ export class SteadyRequests {
   }
 
   resume(): void {
-    this.timer ??= setInterval(() => this.send(), SEND_EVERY_MS);
+    this.timer ??= setInterval(() => {
+      for (let nth = 0; nth < BURST.commands; nth++) this.send();
+    }, BURST.everyMs);
   }
 
   /** Stops sending and waits for the last answer. */

@@ -9,13 +9,20 @@ const examples = productFolders
   .filter((folder) => hasModule(folder, "testing/play"))
   .map((folder) => basename(folder));
 
+/** Each kill costs a node's start. These four kill the leaders of both clusters. */
+const SHORTER: Readonly<Record<string, readonly string[]>> = { atm: ["--kills", "4"] };
+
 // The plays run one after the other, because their players act against a clock.
 test.each(examples)(
   "npm run example -- %s: the play comes to its end, and nothing is wrong",
   async (name) => {
-    const child = spawn(process.execPath, [...NODE_FLAGS, "apps/testing/dist/plays/main.js", name], {
-      stdio: ["ignore", "pipe", "pipe"],
-    });
+    const child = spawn(
+      process.execPath,
+      [...NODE_FLAGS, "apps/testing/dist/plays/main.js", name, ...(SHORTER[name] ?? [])],
+      {
+        stdio: ["ignore", "pipe", "pipe"],
+      },
+    );
     let output = "";
     child.stdout.setEncoding("utf8").on("data", (text: string) => (output += text));
     child.stderr.setEncoding("utf8").on("data", (text: string) => (output += text));

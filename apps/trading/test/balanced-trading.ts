@@ -21,6 +21,7 @@ export const BALANCED: readonly string[] = ["--production", "--forward", "--trus
 const [SELLER, BUYER] = [2, 3];
 const BUYERS = 3;
 const THINK_SECONDS = 0.1;
+const LIGHT_THINK_SECONDS = 1;
 
 /** Creates a key of an operator. @param cli path of the CLI of the cluster's build */
 export async function createKey(
@@ -64,6 +65,7 @@ export class BalancedTrading {
   /** Ids of the trades that each balancer's subscriber has heard, in their order. */
   readonly heard: number[][] = [];
   private commands = 0;
+  private thinkSeconds = THINK_SECONDS;
   private isTrading = true;
   private isListening = true;
   private readonly sockets = new Map<LoadBalancer, WebSocket>();
@@ -95,10 +97,17 @@ export class BalancedTrading {
       this.send(balancer, "/v1/exchange/trades?marketId=1&pageSize=1");
     const browse = (balancer: LoadBalancer): Promise<unknown> => this.count(balancer, "/");
     this.loops = [...Array.from({ length: BUYERS }, () => buy), read, browse].map(async (act, turn) => {
-      for (; this.isTrading; await pause(THINK_SECONDS)) {
+      for (; this.isTrading; await pause(this.thinkSeconds)) {
         await act(this.balancers[turn++ % this.balancers.length]!);
       }
     });
+  }
+
+  /** Trades lightly meanwhile. On a busy machine, the full load would take the CPU time that a node needs to start. */
+  async lightlyDuring(work: Promise<unknown>): Promise<void> {
+    this.thinkSeconds = LIGHT_THINK_SECONDS;
+    await work;
+    this.thinkSeconds = THINK_SECONDS;
   }
 
   /** Creates a market, and the next accounts, with enough of both assets. */

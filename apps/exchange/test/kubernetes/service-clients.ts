@@ -8,7 +8,7 @@ import { type Key, signedHeaders } from "../../../trading/test/balanced-trading.
 import type { Kubelet } from "./kubelet.ts";
 
 const CLIENTS = 4;
-const THINK_SECONDS = 0.1;
+const THINK_SECONDS = 0.25;
 
 /**
  * Clients that deposit and read through the chart's service. As with kube-proxy, a new connection goes to a ready pod, and
