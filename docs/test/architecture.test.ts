@@ -51,6 +51,11 @@ describe("layers", () => {
       /^(?!domain\/ticketing\/(legacy\/released|test)\/)/,
       "domain/ticketing/legacy/released/",
     ],
+    [
+      "only old import paths lead to the exchange's wrappers",
+      /^(?!domain\/exchange\/(legacy\/released|test)\/)/,
+      "domain/exchange/legacy/released/",
+    ],
     ["wire formats know no service", /^domain\/contract\/wire\//, "domain/contract/services/"],
   ])("%s", (_, importers, folder) => {
     const own = dependencies.filter(({ from }) => importers.test(from));

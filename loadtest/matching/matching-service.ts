@@ -25,7 +25,7 @@ const ACCOUNTS = 128;
 /** Account of the first trader; the first account gets the fees. */
 const FIRST_TRADER = 2;
 const BATCH_COMMANDS = 256;
-/** Size of the reply to an order without fills, as `OrderAnswers` writes it. */
+/** Size of the reply to an order without fills. */
 const PLACED_BYTES = 56;
 /** Size of the longest command with its header, padded to 8. */
 const COMMAND_BYTES_MAX: number = COMMAND_HEADER_BYTES + ((encoders.PlaceOrder.blockLength + 8 + 7) & ~7);
