@@ -124,7 +124,8 @@ class Sale {
     tell("on sale");
     const endsAtMs = performance.now() + seconds * 1_000;
     let killed: Promise<{ gapMs: number; cpuSeconds: number }> | undefined;
-    while (performance.now() < endsAtMs) {
+    // The gap after the kill ends only with a customer's answer, so admissions go on until then.
+    while (performance.now() < endsAtMs || crowd.calmSinceMs === Infinity) {
       await this.admitNext();
       const isMiddle = performance.now() > endsAtMs - seconds * 500;
       if (isMiddle) killed ??= this.killLeader(tell);
