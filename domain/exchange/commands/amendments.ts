@@ -62,8 +62,9 @@ export class Amendments {
     if (isUntriggered(order) && context.version >= CHANGED_TRIGGERS) {
       return badExpiry ?? this.amendWaiting(amendment, message, context);
     }
-    if (order.isWaiting || order.type === OrderType.Market)
+    if (order.isWaiting || order.type === OrderType.Market) {
       return new Rejection(RejectionCode.CannotBeAmended, order.id);
+    }
     if (movesTrigger(message)) return new Rejection(RejectionCode.BadTerms);
     const rejection =
       checkQuantity(amendment.quantity, market) ?? badExpiry ?? this.amendResting(amendment, context);
@@ -255,8 +256,9 @@ export class Amendments {
     reply.executedLots = order.executed;
     reply.remainingLots = order.remaining;
     if (order.isWaiting && order.trigger !== undefined) reply.triggerPriceTicks = order.triggerPriceTicks;
-    if (status === OrderStatus.Cancelled && order.cancelReason !== undefined)
+    if (status === OrderStatus.Cancelled && order.cancelReason !== undefined) {
       reply.reason = order.cancelReason;
+    }
     reply.furtherFillCount = furtherFillCount;
     for (const fill of fills) reply.fills.add().set(fill);
   }

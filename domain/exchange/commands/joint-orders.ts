@@ -95,8 +95,9 @@ export class JointOrders {
     const market = this.trading.rules.checkCaller(accountId, context) ?? this.trading.findMarket(marketId);
     if (market instanceof Rejection) return market.send(context);
     const isCrossed = bidQuantityLots > 0 && offerQuantityLots > 0 && bidPriceTicks >= offerPriceTicks;
-    if (isCrossed && context.version >= WHOLE_QUOTES)
+    if (isCrossed && context.version >= WHOLE_QUOTES) {
       return context.reject(RejectionCode.BadPrice, bidPriceTicks);
+    }
     const rejection = rehearseQuote(this.trading, command, market, context);
     if (rejection !== undefined) return rejection.send(context);
 

@@ -37,8 +37,9 @@ export function amendedTriggerOf(
     const from = hasTrailsFromPriceTicks ? message.trailsFromPriceTicks : best;
     if (!isPrice(trailing) || (hasTrailsFromPriceTicks && !isPrice(from))) return badTrigger;
     if (isPending) return before; // The trigger price follows when the order's turn comes.
-    if (hasTrailsFromPriceTicks && lastPrice !== 0 && (rises ? lastPrice <= from : lastPrice >= from))
+    if (hasTrailsFromPriceTicks && lastPrice !== 0 && (rises ? lastPrice <= from : lastPrice >= from)) {
       return badTrigger;
+    }
     price = rises ? from + trailing : from - trailing;
   }
   const isReached =

@@ -32,8 +32,9 @@ export const keptFields: readonly PlacedField[] = firstLine.filter(({ offset }) 
 
 export function fieldNamed(name: string): PlacedField {
   const field = [...firstLine, ...secondLine].find((each) => each.name === name);
-  if (field === undefined)
+  if (field === undefined) {
     throw new Error(`order-record.ts has no field ${name}; declare it, or correct the name`);
+  }
   return field;
 }
 

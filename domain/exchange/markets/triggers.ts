@@ -130,9 +130,11 @@ export class Triggers {
   onTrade(price: number): void {
     for (const order of this.trailing) if (trail(order, price)) this.trigger(order);
     for (const queue of [this.rising, this.falling]) {
-      let order = this.pool.orderIn(queue.first);
-      for (; order && reachesTrigger(order, price); order = this.pool.orderIn(queue.first))
+      while (queue.count > 0) {
+        const order = this.pool.orderIn(queue.first)!;
+        if (!reachesTrigger(order, price)) break;
         this.trigger(order);
+      }
     }
   }
 

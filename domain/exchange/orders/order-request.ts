@@ -47,8 +47,9 @@ export function readRequest(
     customFields: "",
   };
   if (!request.hasTerms) return request; // The core reads no further either.
-  for (const { name, has } of LATER_FIELDS)
+  for (const { name, has } of LATER_FIELDS) {
     if (message[has] !== false) request[name as string] = message[name];
+  }
   return withoutInactiveTerms(request, version);
 }
 

@@ -47,8 +47,9 @@ export function quantityOf(
   context: Context,
 ): number | Rejection {
   const { accountId, quantityLots, quoteAmount, side, type } = request;
-  if (hasTriggerTerms(request) || request.trailsFromPriceTicks !== undefined)
+  if (hasTriggerTerms(request) || request.trailsFromPriceTicks !== undefined) {
     return new Rejection(RejectionCode.BadTerms);
+  }
   if (quoteAmount === undefined) return quantityLots;
   if (type === OrderType.Limit || quantityLots !== 0 || request.visibleLots !== undefined) {
     return new Rejection(RejectionCode.BadTerms);
@@ -113,8 +114,9 @@ export function costOfWaiting(
   if (request.validFor === Validity.Closing) return costForClosing(rules, request, market, context);
   if (request.quoteAmount !== undefined) return new Rejection(RejectionCode.BadTerms);
   const isLimit = request.type === OrderType.Limit;
-  if (isLimit ? !isPrice(priceTicks ?? 0) : priceTicks !== undefined)
+  if (isLimit ? !isPrice(priceTicks ?? 0) : priceTicks !== undefined) {
     return new Rejection(RejectionCode.BadPrice, 0);
+  }
   if (!isLimit && isResting(timeInForce)) return new Rejection(RejectionCode.BadTimeInForce, timeInForce);
   const cost = costAt(priceTicks ?? triggerPrice, quantityLots, market);
   const isVisited = request.trailingTicks !== undefined || request.triggerSide !== undefined;

@@ -107,8 +107,9 @@ export class OrderLifecycle {
 
   /** Closes an order after `OrderExecution.execute`, unless it rests or waits. */
   closeIfDone(order: Order, market: Market, status: OrderStatus, context: Context): void {
-    if (status === OrderStatus.Filled || status === OrderStatus.Cancelled)
+    if (status === OrderStatus.Filled || status === OrderStatus.Cancelled) {
       this.close(order, market, status, context);
+    }
   }
 
   scheduleExpiry(order: Order, atUs: number, context: Context): void {

@@ -214,8 +214,9 @@ export class OrderRules {
     if (book.hasPageAt(price)) return undefined;
     if (!book.hasRoomAt(price)) return new Rejection(RejectionCode.BookFull, 0);
     const { pagesOfAccountMax } = this.limits;
-    if (context.version < PAGES_OF_ACCOUNTS || this.orders.pagesOf(accountId) < pagesOfAccountMax)
+    if (context.version < PAGES_OF_ACCOUNTS || this.orders.pagesOf(accountId) < pagesOfAccountMax) {
       return undefined;
+    }
     return new Rejection(RejectionCode.BookFull, pagesOfAccountMax);
   }
 }

@@ -84,7 +84,10 @@ export class OrderEntry extends PresentEntry {
     const repeated =
       trading.rules.checkCaller(message.accountId, to) ?? replyToRetry(trading, requestIn(message), to);
     if (!passes(repeated, to)) return undefined;
-    if (repeated !== undefined) return void replyOrderPlaced(to, repeated);
+    if (repeated !== undefined) {
+      replyOrderPlaced(to, repeated);
+      return undefined;
+    }
     const market = trading.rules.checkSuspension(message.accountId) ?? trading.findMarket(message.marketId);
     return passes(market, to) ? market : undefined;
   }
