@@ -15,6 +15,8 @@ import { accessCodecs } from "@lockstep/domain/access/access-messages";
 import { Role } from "@lockstep/domain/contract/context";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { protocol } from "@lockstep/domain/contract/protocol";
+import type { Application } from "@lockstep/host/application";
+import { serviceVersionsOf } from "@lockstep/host/node/versions/service-versions";
 import { framesOf } from "../../../../cluster/test/state-machine-batches.ts";
 
 const SEED = 0x10c5;
@@ -49,6 +51,7 @@ export class RecordedLoad {
   /** @param machine new; it applies each batch at once, because later commands depend on earlier replies */
   constructor(
     private readonly machine: StateMachine,
+    private readonly application: Application,
     private readonly workloads: readonly Workload[],
   ) {
     this.maker.timeUs = EPOCH_US;
@@ -56,7 +59,7 @@ export class RecordedLoad {
 
   make(): readonly Batch[] {
     const { machine, random } = this;
-    this.apply(this.maker.system(highestVersions(machine)));
+    this.apply(this.maker.system(highestVersions(machine, this.application)));
     for (let client = 0; client < CLIENTS; client++) this.clients.push(this.openSession());
     const setup = [...this.workloads.flatMap((workload) => workload.setup), ...this.principals()];
     for (let at = 0; at < setup.length; at += SETUP_COMMANDS_PER_BATCH) {
@@ -179,11 +182,16 @@ export class RecordedLoad {
   }
 }
 
-/** Encodes the steps of all services to the highest versions that they support. */
-export function highestVersions({ services }: StateMachine): Uint8Array[] {
-  return services.served.map(({ service: { schemaId }, version, supported }) =>
-    encodeVersionStep({ schemaId, from: version, version: supported.version }),
-  );
+/**
+ * Encodes the steps of all services to their own highest versions. A log that activated a version which only another service has
+ * would change as soon as this one gets that version too.
+ */
+export function highestVersions({ services }: StateMachine, application: Application): Uint8Array[] {
+  const supported = serviceVersionsOf(application);
+  return services.served.map(({ service: { schemaId }, version }) => {
+    const highest = supported.find((each) => each.schemaId === schemaId)!.version;
+    return encodeVersionStep({ schemaId, from: version, version: Math.max(version, highest) });
+  });
 }
 
 function made({ caller, message }: WorkloadCommand): MadeCommand {

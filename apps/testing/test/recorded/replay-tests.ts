@@ -101,7 +101,7 @@ export function testRecordedLogs(logs: RecordedLogs): void {
   const { application, folder, workloads, wanted, variants } = logs;
   const current = versionOf(application);
   if (process.env["RECORD"] === "1") {
-    record(logs, new RecordedLoad(newMachine(application), workloads).make());
+    record(logs, new RecordedLoad(newMachine(application), application, workloads).make());
   }
 
   test("the version of this build has a recorded log", () => {
@@ -142,7 +142,7 @@ export function testRecordedLogs(logs: RecordedLogs): void {
       const maker = new BatchMaker();
       const { appliedIndex, appliedPosition, clusterTimeUs } = machines[0]!;
       Object.assign(maker, { index: appliedIndex, position: appliedPosition, timeUs: clusterTimeUs });
-      const activation = maker.system(highestVersions(machines[0]!));
+      const activation = maker.system(highestVersions(machines[0]!, application));
       for (const machine of machines) machine.apply(activation);
       expect(machines.length).toBeGreaterThan(3);
       expect(new Set(machines.map((machine) => machine.stateHash())).size).toBe(1);
