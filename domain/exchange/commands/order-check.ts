@@ -7,6 +7,7 @@ import { boundedFee } from "../extensions/extension-fees.ts";
 import { admittedTerms, fillOf, sideName } from "../extensions/hook-subjects.ts";
 import { feeOf } from "../orders/fees.ts";
 import { type OrderRequest, requestOf } from "../orders/order-request.ts";
+import { hasInactiveTerms } from "../orders/requested-terms.ts";
 import { Rejection } from "../rejection.ts";
 import { type Forecast, forecastMatch } from "../trading/match-forecast.ts";
 import type { Trading } from "../trading/trading.ts";
@@ -19,8 +20,11 @@ export class OrderCheck {
   constructor(private readonly trading: Trading) {}
 
   onCheckOrder(query: Decoder<"CheckOrder">, context: Context): void {
-    const market = this.trading.markets.find(query.marketId);
-    const check = (): Estimate => this.check(requestOf("place", query.toObject(), context), context);
+    const order = query.toObject();
+    // The cluster turns away such a command, but no query.
+    if (hasInactiveTerms(order, context.version)) return context.reject(RejectionCode.Unsupported);
+    const market = this.trading.markets.find(order.marketId);
+    const check = (): Estimate => this.check(requestOf("place", order, context), context);
     const estimate = market === undefined ? check() : market.keepingBand(check);
     if (estimate instanceof Rejection) return estimate.send(context);
     new encoders.OrderChecked().reply(context).set(estimate);

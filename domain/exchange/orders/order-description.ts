@@ -4,6 +4,23 @@ import type { Order } from "./order.ts";
 import { terms } from "./order-terms.ts";
 import { encodeTerm, type TermName } from "./term-properties.ts";
 
+/** An order's fields are getters, which debuggers do not evaluate unless asked. */
+export const debugMembers: PropertyDescriptorMap = {
+  // V8's inspector does evaluate a getter without a script, such as a proxy.
+  summary: { get: new Proxy(summary, {}) },
+  [Symbol.for("debug.description")]: { value: summary },
+  [Symbol.for("debug.properties")]: { value: properties },
+  [Symbol.for("nodejs.util.inspect.custom")]: { value: properties },
+};
+
+function summary(this: Order): string {
+  return describeOrder(this);
+}
+
+function properties(this: Order): object {
+  return orderProperties(this);
+}
+
 export function describeOrder({ id, isClosed, openLots, price, quantity, side, status }: Order): string {
   if (isClosed) return `Order ${id}: closed`;
   const lots = `${nameOf("Side", side)} ${openLots} of ${quantity}`;
@@ -11,10 +28,10 @@ export function describeOrder({ id, isClosed, openLots, price, quantity, side, s
 }
 
 /** Lists the main fields and the terms that the order has, with enums by name. */
-export function orderProperties(order: Order): object {
+function orderProperties(order: Order): object {
   const { id, accountId, marketId, clientOrderId, price, quantity, remaining, executed } = order;
   if (order.isClosed) return { id, isClosed: true };
-  const properties: Record<string, unknown> = {
+  const shown: Record<string, unknown> = {
     id,
     accountId,
     marketId,
@@ -37,10 +54,10 @@ export function orderProperties(order: Order): object {
   for (const term of terms.all) {
     const value = order[term.name as TermName];
     if (encodeTerm(term, value) === 0) continue;
-    if (term.field?.kind === "enum") properties[term.name] = nameOf(term.field.of, value);
-    else properties[term.name] = typeof value === "object" ? describeOrder(value) : value;
+    if (term.field?.kind === "enum") shown[term.name] = nameOf(term.field.of, value);
+    else shown[term.name] = typeof value === "object" ? describeOrder(value) : value;
   }
-  return properties;
+  return shown;
 }
 
 function nameOf(type: keyof typeof exchangeEnums, value: unknown): string | undefined {

@@ -1,7 +1,7 @@
 import { type CancelReason, OrderStatus, OrderType, Side, TimeInForce } from "../exchange-messages.ts";
 import { OrderView } from "../generated/order-view.ts";
 import type { Bracket } from "./brackets.ts";
-import { describeOrder, orderProperties } from "./order-description.ts";
+import { debugMembers, describeOrder } from "./order-description.ts";
 import { BRACKET_LEG } from "./order-terms.ts";
 import { ViewWithTerms } from "./term-properties.ts";
 
@@ -60,17 +60,9 @@ export class Order extends ViewWithTerms {
   override toString(): string {
     return describeOrder(this);
   }
-
-  [Symbol.for("debug.description")](): string {
-    return describeOrder(this);
-  }
-  [Symbol.for("debug.properties")](): object {
-    return orderProperties(this);
-  }
-  [Symbol.for("nodejs.util.inspect.custom")](): object {
-    return orderProperties(this);
-  }
 }
+
+Object.defineProperties(Order.prototype, debugMembers);
 
 /** A closed order that the exchange remembers for retries and queries. It has dropped its terms. */
 export class RememberedOrder extends OrderView {

@@ -52,6 +52,10 @@ export function hasAddedTerms(order: Order): boolean {
   return order.hasTerms && terms.added.some((term) => encodeTerm(term, valueOf(order, term)) !== 0);
 }
 
+export function hasInactiveTerms(given: RequestedTerms, version: number): boolean {
+  return terms.added.some((term) => term.since > version && valueOf(given, term) !== undefined);
+}
+
 /** Hashes are stored, so these fields keep their order, and count even when absent. */
 // prettier-ignore
 const HASHED_SINCE_VERSION_2 = [

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { compileFunction } from "node:vm";
+import * as testedCore from "@lockstep/trading/testing/tested-core";
 import { build } from "rolldown";
 import * as vitest from "vitest";
 import { describe, expect, test } from "vitest";
@@ -20,6 +21,8 @@ const ROWS = `
   trialSide: { since: ${VERSION}, field: { kind: "enum", of: "Side", doc: "an enum" } },
 `;
 
+const UNCHANGED: Record<string, unknown> = { vitest, "@lockstep/trading/testing/tested-core": testedCore };
+
 /** Loads a module as it is in a fork that has added the rows to order-terms.ts, and edited nothing else. */
 async function loadForked<Module>(path: string): Promise<Module> {
   const transform = (code: string, id: string): string | undefined =>
@@ -29,13 +32,13 @@ async function loadForked<Module>(path: string): Promise<Module> {
     platform: "node",
     tsconfig: false,
     resolve: { conditionNames: ["source"] },
-    external: ["vitest"],
+    external: Object.keys(UNCHANGED),
     plugins: [{ name: "fork", transform }],
     output: { format: "cjs" },
     write: false,
   });
   const exports = {};
-  const require = (name: string): unknown => (name === "vitest" ? vitest : process.getBuiltinModule(name));
+  const require = (name: string): unknown => UNCHANGED[name] ?? process.getBuiltinModule(name);
   compileFunction(output[0].code, ["exports", "require"])(exports, require);
   return exports as Module;
 }
@@ -114,6 +117,9 @@ describe.each([
       exchange.by(alice, "PlaceOrder", { ...order, visibleLots: 2, ...term }).replies("OrderPlaced");
       return JSON.stringify(recordState(exchange.exchange, VERSION - 1));
     });
+    opened(VERSION - 1)
+      .ask(alice, "CheckOrder", { ...order, trialLots: 5 })
+      .isRejected("Unsupported");
     expect(given).toBe(absent);
     expect(given).not.toContain("trial");
   });

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
+import { Session } from "node:inspector/promises";
 import { join } from "node:path";
 import { inspect } from "node:util";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { exchangeContract } from "../exchange-contract.ts";
 import { Trigger } from "../exchange-messages.ts";
 import type { Order } from "../orders/order.ts";
@@ -13,11 +14,23 @@ function opened(): { exchange: ExchangeScenario; find: (orderId: number) => Orde
   return { exchange, find: (orderId) => exchange.exchange.trading.orders.pool.byId(orderId)! };
 }
 
-test("a debugger shows an order's side, lots, price, status and terms", () => {
+test("a debugger shows an order's side, lots, price, status and terms", async () => {
   const { exchange, find } = opened();
   const order = find(orderIdOf(exchange.sell(alice, 10, 1_010, { visibleLots: 5 })));
   exchange.buy(bob, 4, 1_010);
-  expect(String(order)).toBe("Order 16777217: Sell 6 of 10 at 1010, PartlyFilled");
+  const session = new Session();
+  session.connect();
+  vi.stubGlobal("inspectedOrder", order);
+  onTestFinished(() => {
+    session.disconnect();
+    vi.unstubAllGlobals();
+  });
+  const { result } = await session.post("Runtime.evaluate", {
+    expression: "inspectedOrder",
+    generatePreview: true,
+  });
+  const previewed = result.preview!.properties.map(({ value }) => value);
+  expect(previewed).toContain("Order 16777217: Sell 6 of 10 at 1010, PartlyFilled");
   expect(inspect(order)).toMatch(/side: 'Sell',.*price: 1010,.*visibleLots: 5,\s+hiddenLots: 5/s);
   exchange.buy(bob, 6, 1_010);
   expect(String(order)).toBe("Order 16777217: closed");
