@@ -123,6 +123,8 @@ export interface NodeStatus extends ClusterStatus {
   readonly history?: HistoryFigures | undefined;
   /** Absent without a continuous backup. */
   readonly backup?: BackupFigures | undefined;
+  /** Background tasks that fail now; absent in earlier builds. */
+  readonly failingTasks?: readonly TaskFailure[];
   readonly lastIndex: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
@@ -217,4 +219,10 @@ export interface StateDigest {
   readonly stateHash: string;
   /** 16 hex digits over all replies and events so far. */
   readonly outputDigest: string;
+}
+
+export interface TaskFailure {
+  readonly task: string;
+  /** For operators only: it may name files and servers. */
+  readonly problem: string;
 }

@@ -32,6 +32,11 @@ groups:
         expr: lockstep_gateway_is_quarantined == 1
         annotations:
           { summary: "{{ $labels.instance }} differs from the other members and serves no clients" }
+      - alert: LockstepTaskFails
+        expr: lockstep_task_failing == 1
+        for: 5m
+        annotations:
+          { summary: "the task {{ $labels.task }} fails on {{ $labels.instance }}: lockstep status says why" }
       - alert: LockstepOutOfSpace
         expr: lockstep_gateway_is_short_of_space == 1
         annotations: { summary: "the disk of {{ $labels.instance }} has no room for commands" }

@@ -14,5 +14,6 @@ export function withoutAddresses(
     links: undefined,
     effects: undefined,
     backup: undefined,
+    failingTasks: undefined,
   };
 }

@@ -1,4 +1,9 @@
-import type { NodeAddress, NodeStatus, StateDigest } from "@lockstep/cluster/client/admin-messages";
+import type {
+  NodeAddress,
+  NodeStatus,
+  StateDigest,
+  TaskFailure,
+} from "@lockstep/cluster/client/admin-messages";
 import { NoAnswerError } from "@lockstep/cluster/client/cluster-client";
 import type { LinkFigures } from "@lockstep/cluster/remote-services/courier";
 import type { Application } from "@lockstep/host/application";
@@ -18,6 +23,9 @@ const HASHED_BYTES_MAX = 2 ** 23;
 
 /** Health of a node that refuses this cluster's secret. */
 const OTHER_SECRET = "another secret";
+
+/** Begins the health of a node that serves clients, but has background tasks that fail. */
+export const FAILING = "failing: ";
 
 /** A node's report; for a node without one, the role is `unreachable` and `health` gives the reason. */
 export type NodeReport =
@@ -100,7 +108,7 @@ export function statusText(application: Application, nodes: readonly NodeReport[
       lines.push(...effectKindsText(node.effects ?? []));
     }
     if (node.quarantine !== undefined) lines.push(`node ${nodeId}: ${node.quarantine.text}`);
-    lines.push(...historyNotes(node));
+    lines.push(...historyNotes(node), ...taskWarnings(node));
     if (node.keyring?.problem !== undefined) lines.push(`WARNING: ${node.keyring.problem}`);
     const expiry = expiryWarning(node);
     if (expiry !== undefined) lines.push(expiry);
@@ -140,6 +148,17 @@ function backupLines(nodes: readonly NodeStatus[]): string[] {
     own?.problem === undefined ? [] : `WARNING: the backup fails on node ${nodeId}: ${own.problem}`,
   );
   return [`backup: ${reach}, lag ${backup.lagSeconds} s, ${verified}`, ...warnings];
+}
+
+/** Leaves out the backup and the keyring, which have lines of their own, also for nodes of earlier builds. */
+export function otherFailingTasks({ failingTasks = [] }: NodeStatus): TaskFailure[] {
+  return failingTasks.filter(({ task }) => task !== "backup" && task !== "keyring");
+}
+
+function taskWarnings(node: NodeStatus): string[] {
+  return otherFailingTasks(node).map(
+    ({ task, problem }) => `WARNING: the task "${task}" fails on node ${node.nodeId}: ${problem}`,
+  );
 }
 
 function secretWarnings(nodes: readonly NodeReport[]): string[] {
@@ -207,6 +226,7 @@ export function healthOf(
     | "leaderId"
     | "history"
     | "keyring"
+    | "failingTasks"
   >,
 ): string {
   const { quarantine, halted, shortage, majorityLoss, clockOffsetMs = 0, leaderId } = status;
@@ -218,6 +238,8 @@ export function healthOf(
     if (lostKeys > 0) return `its keyring lacks ${lostKeys} keys`;
     if (problem !== undefined) return "its keyring needs attention";
     if (status.history?.isDamaged === true) return "its history is damaged";
+    const { failingTasks = [] } = status;
+    if (failingTasks.length > 0) return FAILING + failingTasks.map(({ task }) => task).join(", ");
     const isClockOff = Math.abs(clockOffsetMs) > CLOCK_OFFSET_NOTICE_MS;
     return isClockOff ? `its clock is wrong by ${Math.round(clockOffsetMs / 1_000)} s` : "good";
   }

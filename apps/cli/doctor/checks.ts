@@ -1,4 +1,9 @@
-import { EMPTY_CLUSTER_ADVICE, isEmptyNode } from "../connection/cluster-status.ts";
+import {
+  EMPTY_CLUSTER_ADVICE,
+  FAILING,
+  isEmptyNode,
+  otherFailingTasks,
+} from "../connection/cluster-status.ts";
 import type { Examination, ExaminedNode, TimedDeployment } from "./examination.ts";
 
 export interface Finding {
@@ -60,6 +65,7 @@ const CHECKS: Readonly<Record<string, readonly Rule[]>> = {
   keyring: [eachNode(keyring)],
   versions: [inactiveVersions],
   backup: [eachNode(backupLag), backupVerification],
+  tasks: [failingTasks],
 };
 
 function eachNode(judge: (node: ExaminedNode, nowMs: number) => Finding | undefined): Rule {
@@ -101,13 +107,23 @@ function healthOfAll(examination: Examination): Finding[] {
 }
 
 function health(node: ExaminedNode): Finding | undefined {
-  if (node.health !== "good") {
+  if (node.health !== "good" && !node.health.startsWith(FAILING)) {
     return error(node.health, "run lockstep status, and see docs/operating/operations.md");
   }
   if (node.isPaused !== true) return undefined;
   return warning(
     "effects are paused since a restore",
     "if this cluster replaces the original, run lockstep effects resume",
+  );
+}
+
+function failingTasks({ nodes }: Examination): Finding[] {
+  const fix = "see docs/operating/monitoring.md#background-tasks";
+  return nodes.flatMap((node) =>
+    otherFailingTasks(node).map(({ task, problem }) => ({
+      ...error(`the task "${task}" fails: ${problem}`, fix),
+      nodeIds: [node.nodeId],
+    })),
   );
 }
 

@@ -86,6 +86,16 @@ export function clusterMetrics(node: RunningNode, directory: string): GatewayPlu
       registers: [registry],
     }).set({ commit, code: code.slice(0, 12) }, 1);
     void new Gauge({
+      name: "lockstep_task_failing",
+      help: "1 while a background task fails; lockstep status says why.",
+      labelNames: ["task"] as const,
+      registers: [registry],
+      collect() {
+        for (const task of report.tasks.names) this.set({ task }, 0);
+        for (const { task } of report.tasks.failures) this.set({ task }, 1);
+      },
+    });
+    void new Gauge({
       name: "lockstep_bound_used_ratio",
       help: "Utilisation of each limit on stored entities; at 1, commands that need another entity are rejected.",
       labelNames: ["service", "bound"] as const,

@@ -1,4 +1,5 @@
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
+import type { TaskHealth } from "@lockstep/cluster/node/watches/task-health";
 import { Problem } from "@lockstep/gateway/problem";
 import type { FastifyInstance, onRequestAsyncHookHandler } from "fastify";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
@@ -21,6 +22,8 @@ declare module "fastify" {
     secretFor: (purpose: string) => Uint8Array;
     /** Options of this node's start. */
     nodeOptions: NodeOptions;
+    /** Where background work reports that it fails. */
+    tasks: TaskHealth;
     /** Threads for CPU-heavy work of routes and effects. */
     workers: WorkerPool;
     /** Gives threads the node's committed events. */
@@ -41,6 +44,7 @@ export function nodePlugin(
 ): GatewayPlugin {
   return async (app) => {
     app.decorate("nodeOptions", options);
+    app.decorate("tasks", node.node.report.tasks);
     const secrets = openSecretBox(options.data);
     app.decorate("secretFor", (purpose) => secrets.derive(purpose));
     app.decorate("personalData", node.node.personal);

@@ -5,6 +5,7 @@ import { MemberRole } from "../../client-protocol/frame.ts";
 import { effectFigures } from "../../effects/effect-listing.ts";
 import { limits } from "../../limits.ts";
 import type { NodeOptions } from "../node-options.ts";
+import { TaskHealth } from "../watches/task-health.ts";
 
 const roleNames = {
   [MemberRole.None]: "none",
@@ -29,6 +30,7 @@ export class NodeReport {
   history: () => HistoryFigures | undefined = () => undefined;
   /** Set by the process that keeps a continuous backup. */
   backup: () => BackupFigures | undefined = () => undefined;
+  readonly tasks: TaskHealth = new TaskHealth();
   private appliedTerm = 0;
 
   constructor(private readonly parts: NodeReportParts) {}
@@ -114,6 +116,7 @@ export class NodeReport {
       snapshot: snapshots?.last,
       history: this.history(),
       backup: this.backup(),
+      failingTasks: this.tasks.failures,
       lastIndex: raft.lastIndex,
       commitIndex: raft.commitIndex,
       appliedIndex: machine.appliedIndex,

@@ -45,6 +45,7 @@ export async function backupHooks(
         logger,
       });
       running.node.report.backup = () => backup.figures;
+      running.node.report.tasks.watch("backup", () => backup.figures.problem);
       diskWatch = keepUnsentLog(running, backup);
       backup.start();
     },
