@@ -42,6 +42,7 @@ import { GatewayProcesses } from "./node/gateways/gateway-processes.ts";
 import type { GatewaySettings } from "./node/gateways/messages.ts";
 import { drainSecondsOf } from "./node/options/drain.ts";
 import { checkFounders, checkNoOtherNode } from "./node/options/founders.ts";
+import { historyFormatOf } from "./history/history-format.ts";
 import { historyPlugin } from "./history/history-plugin.ts";
 import { withHistory } from "./history/history-port.ts";
 import { historySourceOf } from "./history/history-source.ts";
@@ -419,12 +420,14 @@ function openHistory(
     personal: node.node.personal,
     logger,
     snapshotPosition: () => node.node.snapshots?.last?.position ?? 0,
+    format: () => historyFormatOf(application, node.node.applier.machine),
     members() {
       const { members, nodeId } = node.status();
       return members.flatMap((member) => (member.nodeId === nodeId ? [] : (member.gatewayUrl ?? [])));
     },
   });
   node.node.report.history = () => history.figures;
+  node.node.report.tasks.watch("history", () => history.problem);
   if (isLimited(options.archive)) {
     const isDiskLow = (): boolean => node.disk.freeBytes < 2 * node.disk.reserveBytes;
     node.node.snapshots?.keepForReplay(() => (isDiskLow() ? Infinity : history.replayAfter));

@@ -13,10 +13,12 @@ import { EVENT_HEADER_BYTES, GatheredEvents } from "./gathered-events.ts";
 import { isAfter } from "./stretch-events.ts";
 
 const LAST: EventCursor = { position: Number.MAX_SAFE_INTEGER, step: 0 };
+/** Size at which a stretch ends with its position: a reader checks and unpacks a stretch as a whole. */
+const STRETCH_BYTES = 131_072;
 
 /**
  * Events of a channel as they were published, in a list for each value of its key. The events between two commits form
- * one stretch in the store (its form: gathered-events.ts), so that an event costs a copy of its bytes. Readers get the
+ * stretches in the store (its form: gathered-events.ts), so that an event costs a copy of its bytes. Readers get the
  * events that are not committed yet from memory.
  */
 export class EventLists implements OwnList {
@@ -44,8 +46,12 @@ export class EventLists implements OwnList {
   /** Writes the gathered events. Called within a transaction. */
   write(): void {
     this.gathered.drain((key, events) => {
-      const { position, step } = eventAt(viewOf(events), 0);
-      this.events.set([this.channel, key, position, step], events);
+      const view = viewOf(events);
+      for (let from = 0, to = 0; from < events.length; from = to) {
+        const { position, step } = eventAt(view, from);
+        to = endOfStretch(view, from);
+        this.events.set([this.channel, key, position, step], events.subarray(from, to));
+      }
     });
   }
 
@@ -110,6 +116,15 @@ export class EventLists implements OwnList {
     const view = new DataView(this.gathered.words.buffer);
     for (const cell of this.gathered.newestOf(key)) yield eventAt(view, 8 * cell);
   }
+}
+
+function endOfStretch(events: DataView, from: number): number {
+  if (events.byteLength - from < 2 * STRETCH_BYTES) return events.byteLength;
+  let to = from;
+  while (to + events.getUint32(to, true) - from < STRETCH_BYTES) to += events.getUint32(to, true);
+  const position = readU53(events, to + 8);
+  while (to < events.byteLength && readU53(events, to + 8) === position) to += events.getUint32(to, true);
+  return to;
 }
 
 function* backwards(stretch: DataView): Iterable<KeptEvent> {

@@ -1,6 +1,6 @@
 import type { RowKey, RowRange } from "@lockstep/domain/contract/projection";
 
-/** Values in the order of their keys. Call `set` and `delete` in transactions only. */
+/** Values in the order of their keys. Call `set` and `delete` in transactions only; reads may not see them before its end. */
 export interface SortedValues<Value> {
   get(key: RowKey): Value | undefined;
   set(key: RowKey, value: Value): void;
@@ -20,4 +20,20 @@ export interface HistoryStore {
   /** Runs `work`. After a crash, all of its writes are there, or none. */
   transaction(work: () => void): void;
   close(): Promise<void>;
+}
+
+/** "unchecked" is the format before version 6, which earlier builds can open. */
+export type HistoryFormat = "checked" | "unchecked";
+
+/** A store in the file `data.mdb` of a directory. */
+export interface HistoryFile extends HistoryStore {
+  readonly format: HistoryFormat;
+  /** Returns the size of rows and events, and of the whole file: it does not shrink, and fills again. */
+  size(): { readonly usedBytes: number; readonly fileBytes: number };
+}
+
+/** The content of a file in one of the formats. */
+export interface StoreFormat extends Omit<HistoryStore, "close"> {
+  /** Reads everything, while `goesOn` returns true. @throws HistoryDamagedError */
+  verify(goesOn?: () => boolean): void;
 }

@@ -1,8 +1,12 @@
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
+import { join } from "node:path";
 import { type Database, open, type RootDatabase } from "lmdb";
-import type { RowKey, RowRange } from "@lockstep/domain/contract/projection";
 import { checkAddressSpace, HISTORY_MAP_BYTES } from "../log/disk/address-space.ts";
-import type { HistoryStore, SortedValues } from "./history-store.ts";
+import type { HistoryFile, HistoryFormat, SortedValues, StoreFormat } from "./history-store.ts";
+import { UncheckedStore } from "./legacy/unchecked-store.ts";
+import type { BlockStore } from "./store/blocks.ts";
+import { CheckedStore } from "./store/checked-store.ts";
+import { fromLmdb, unreadable } from "./store/lmdb-errors.ts";
 
 interface FileStats {
   readonly pageSize: number;
@@ -16,43 +20,69 @@ interface TreeStats {
 }
 
 /**
- * Stores the history in an LMDB environment of its own. The history is derived from the log, so a commit need not wait
- * for the disk: `overlappingSync` makes it visible at once, and durable in order.
+ * Stores the history in an LMDB environment of its own. Its newest rows can be made again from the log, so a commit need
+ * not wait for the disk: `overlappingSync` makes it visible at once, and durable in order.
  */
-export class LmdbHistoryStore implements HistoryStore {
-  readonly rows: LmdbValues<object>;
-  readonly events: LmdbValues<Uint8Array>;
+export class LmdbHistoryStore implements HistoryFile {
+  readonly format: HistoryFormat;
+  readonly rows: SortedValues<object>;
+  readonly events: SortedValues<Uint8Array>;
   private readonly root: RootDatabase;
+  private readonly content: StoreFormat;
+  private readonly databases: readonly Database[];
   /** Settled when all copies so far have ended. */
   private copies: Promise<unknown> = Promise.resolve();
 
-  /** @param access "read" needs an existing history, and works on a read-only disk */
-  constructor(directory: string, access: "read" | "write" = "write") {
-    const readOnly = access === "read";
-    checkAddressSpace(HISTORY_MAP_BYTES, "the history");
-    if (!readOnly) mkdirSync(directory, { recursive: true });
-    this.root = open({
-      path: directory,
-      noSubdir: false, // Also when the directory's name has a dot.
-      overlappingSync: !readOnly,
-      readOnly,
-      maxDbs: 2,
-      mapSize: HISTORY_MAP_BYTES,
-      cache: false,
-    });
-    this.rows = new LmdbValues<object>(this.root.openDB({ name: "rows", encoding: "msgpack" }));
-    this.events = new LmdbValues<Uint8Array>(this.root.openDB({ name: "events", encoding: "binary" }));
+  /**
+   * @param access "read" needs an existing history, and works on a read-only disk. Beside a writer, read in the turn of the
+   *   event loop that opens it: LMDB keeps its snapshot for that long.
+   * @param format of a new file
+   * @throws HistoryDamagedError
+   */
+  constructor(directory: string, access: "read" | "write" = "write", format: HistoryFormat = "checked") {
+    const isNew = !existsSync(join(directory, "data.mdb"));
+    const root = (this.root = openEnvironment(directory, access === "read"));
+    try {
+      this.format = isNew ? format : formatIn(root);
+      if (this.format === "unchecked") {
+        ({ databases: this.databases } = this.content = new UncheckedStore(root));
+      } else {
+        const database = root.openDB<Uint8Array, number>({ name: "blocks", encoding: "binary" });
+        const blocks = blocksIn(database);
+        if (isNew) blocks.transaction(() => CheckedStore.create(blocks));
+        this.content = new CheckedStore(blocks);
+        this.databases = [database];
+      }
+    } catch (error) {
+      void root.close();
+      throw fromLmdb(error);
+    }
+    ({ rows: this.rows, events: this.events } = this.content);
   }
 
   transaction(work: () => void): void {
-    this.root.transactionSync(work);
+    this.root.readerCheck(); // A reader that was killed would keep LMDB from reusing any page.
+    try {
+      this.content.transaction(work);
+    } catch (error) {
+      throw fromLmdb(error);
+    }
   }
 
-  /** Returns the size of rows and events, and of the whole file: it does not shrink, and fills again. */
+  /** As `StoreFormat.verify`. Damage to LMDB's own pages may kill the process: see file-check.ts. */
+  verify(goesOn?: () => boolean): void {
+    this.content.verify(goesOn);
+  }
+
   size(): { readonly usedBytes: number; readonly fileBytes: number } {
     const root = this.root.getStats() as FileStats;
-    const pages = [this.rows, this.events].reduce((sum, { pageCount }) => sum + pageCount, 0);
-    return { usedBytes: pages * root.pageSize, fileBytes: (root.lastPageNumber + 1) * root.pageSize };
+    const pages = this.databases
+      .map((database) => database.getStats() as TreeStats)
+      .reduce((sum, tree) => sum + tree.treeBranchPageCount + tree.treeLeafPageCount + tree.overflowPages, 0);
+    const [usedBytes, fileBytes] = [pages * root.pageSize, (root.lastPageNumber + 1) * root.pageSize];
+    // Retention would delete rows because of a wrong count.
+    if (usedBytes > fileBytes) throw unreadable("it counts more pages than it has");
+    return { usedBytes, fileBytes };
   }
 
   /** Writes the committed history into another directory, for an LmdbHistoryStore of its own. */
@@ -60,7 +90,7 @@ export class LmdbHistoryStore implements HistoryStore {
     mkdirSync(directory, { recursive: true });
     const copy = this.root.backup(directory, true);
     this.copies = Promise.allSettled([this.copies, copy]).then(() => {});
-    await copy;
+    await copy.catch((error: unknown) => Promise.reject(fromLmdb(error)));
   }
 
   /** Waits for copies first: LMDB reads the file's map in another thread, and the process would crash without the map. */
@@ -70,31 +100,45 @@ export class LmdbHistoryStore implements HistoryStore {
   }
 }
 
-class LmdbValues<Value> implements SortedValues<Value> {
-  constructor(private readonly database: Database<Value, (number | string)[]>) {}
-
-  get pageCount(): number {
-    const { treeBranchPageCount, treeLeafPageCount, overflowPages } = this.database.getStats() as TreeStats;
-    return treeBranchPageCount + treeLeafPageCount + overflowPages;
+function openEnvironment(directory: string, readOnly: boolean): RootDatabase {
+  checkAddressSpace(HISTORY_MAP_BYTES, "the history");
+  if (!readOnly) mkdirSync(directory, { recursive: true });
+  try {
+    return open({
+      path: directory,
+      noSubdir: false, // Also when the directory's name has a dot.
+      overlappingSync: !readOnly,
+      readOnly,
+      maxDbs: 2,
+      mapSize: HISTORY_MAP_BYTES,
+      cache: false,
+    });
+  } catch (error) {
+    throw fromLmdb(error);
   }
+}
 
-  get(key: RowKey): Value | undefined {
-    return this.database.get([...key]);
-  }
+/** Looks before any database is opened, which would create an empty one in place of one whose name is damaged. */
+function formatIn(root: RootDatabase): HistoryFormat {
+  const names = new Set(Array.from(root.getKeys({ limit: 3 }), String));
+  if (names.has("rows") && names.has("events")) return "unchecked";
+  if (names.has("blocks")) return "checked";
+  throw unreadable("its databases are missing");
+}
 
-  set(key: RowKey, value: Value): void {
-    this.database.putSync([...key], value);
-  }
-
-  delete(key: RowKey): void {
-    this.database.removeSync([...key]);
-  }
-
-  range({ from, to, isReverse = false }: RowRange): Iterable<{ key: RowKey; value: Value }> {
-    return this.database.getRange(
-      isReverse
-        ? { start: [...to], exclusiveStart: true, end: [...from], inclusiveEnd: true, reverse: true }
-        : { start: [...from], end: [...to] },
-    );
-  }
+function blocksIn(database: Database<Uint8Array, number>): BlockStore {
+  return {
+    get(id) {
+      try {
+        // LMDB reuses a larger buffer, and overrides only its `length`.
+        const bytes = database.getBinaryFast(id);
+        return bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+      } catch (error) {
+        throw unreadable(`block ${id} cannot be read: ${(error as Error).message}`);
+      }
+    },
+    put: (id, bytes) => database.putSync(id, bytes),
+    delete: (id) => void database.removeSync(id),
+    transaction: (work) => database.transactionSync(work),
+  };
 }

@@ -12,6 +12,8 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const stores: Record<string, () => HistoryStore> = {
   LMDB: () => new LmdbHistoryStore(mkdtempSync(join(directory, "store-"))),
+  "LMDB, before version 6": () =>
+    new LmdbHistoryStore(mkdtempSync(join(directory, "store-")), "write", "unchecked"),
   memory: () => new MemoryHistoryStore(),
 };
 

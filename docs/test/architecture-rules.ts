@@ -22,7 +22,18 @@ interface ImportRule {
 export const importRules: readonly ImportRule[] = [
   { folder: "domain/", allowed: ["domain/*"] },
   { folder: "cluster/raft/", allowed: ["cluster/raft/*", "cluster/assert", "cluster/limits"] },
-  { folder: "cluster/", allowed: ["cluster/*", "domain/contract/*", "node:*", "lmdb", "@node-rs/crc32"] },
+  {
+    folder: "cluster/",
+    allowed: [
+      "cluster/*",
+      "domain/contract/*",
+      "node:*",
+      "lmdb",
+      "msgpackr",
+      "ordered-binary",
+      "@node-rs/crc32",
+    ],
+  },
   {
     folder: "gateway/client/",
     allowed: ["gateway/client/*", "domain/contract/*", "domain/access/*", "domain/accounts/*"],

@@ -1,15 +1,13 @@
-import { pathToFileURL } from "node:url";
-import { Worker } from "node:worker_threads";
-import { compiledBeside } from "@lockstep/cluster/compiled-beside";
-import { threadOptions } from "@lockstep/cluster/thread-options";
 import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
 import type { Logger } from "@lockstep/cluster/node/ports";
-import { startGuarded } from "./exit-guard.ts";
-import type { FromTaker, StartData, TakerThreadData, ToTaker } from "./thread-messages.ts";
+import type { FromTaker, TakerThreadData, ToTaker } from "./thread-messages.ts";
+import { type Thread, threadPort } from "./thread-port.ts";
 
 /** Interval at which new events are looked for, until the thread has them all. */
 const LOOK_INTERVAL_MS = 10;
 const RESTART_MS = 5_000;
+/** Time for which a thread that has failed repeatedly must run: it may take events, and fail at each commit. */
+const PROBATION_MS = 60_000;
 
 export interface EventThreadOptions {
   /** Name for log lines: "the history". */
@@ -34,7 +32,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
   /** Ends the polling, or the wait for the next batch. */
   private stopLooking: () => void = () => {};
   /** Undefined until `start` or the first message. */
-  private thread: Worker | undefined;
+  private thread: Thread | undefined;
   /** Settled when the thread has ended. */
   private threadEnded: Promise<void> = Promise.resolve();
   /** True when the thread has taken all events that it was given. */
@@ -50,12 +48,24 @@ export class EventThread<To, From extends { readonly kind: string }> {
   private awaitedPosition = 0;
   /** End position of the log, in memory that the thread shares. */
   private readonly end = new Float64Array(new SharedArrayBuffer(8));
+  private failure: { readonly text: string; readonly atMs: number; readonly isRepeated: boolean } | undefined;
+  private hasResumed = true;
 
   constructor(
     private readonly options: EventThreadOptions,
     private readonly onWord: (word: Exclude<From, FromTaker>) => void,
   ) {
     this.startLooking();
+  }
+
+  /** Why the thread has failed; undefined once it works again. */
+  get problem(): string | undefined {
+    const isOnProbation = this.failure?.isRepeated === true && this.hasFailedLately;
+    return this.hasResumed && !isOnProbation ? undefined : this.failure?.text;
+  }
+
+  private get hasFailedLately(): boolean {
+    return this.failure !== undefined && performance.now() - this.failure.atMs < PROBATION_MS;
   }
 
   /**
@@ -84,21 +94,22 @@ export class EventThread<To, From extends { readonly kind: string }> {
     await this.threadEnded;
   }
 
-  private launch(): Worker {
+  private launch(): Thread {
     const { name, path, data, logger } = this.options;
-    const mainModule = pathToFileURL(path).href;
-    const entry = compiledBeside(import.meta.url, "yielding-thread.js");
-    const thread = startGuarded((exitGuard) => {
-      const workerData: StartData<TakerThreadData> = { ...data(), mainModule, end: this.end, exitGuard };
-      return new Worker(entry, { workerData, execArgv: threadOptions() });
-    });
+    const thread = threadPort.start(path, { ...data(), end: this.end });
+    let text = "its thread has ended";
     this.threadEnded = new Promise((resolve) => thread.once("exit", () => resolve()));
     thread.on("message", (word: From | FromTaker) => this.hear(word));
-    thread.on("error", (error) => logger.error({ stack: error.stack }, `${name} failed: ${error.message}`));
+    thread.on("error", (error: Error) => {
+      text = `its thread has failed: ${error.message}`;
+      logger.error({ stack: error.stack }, `${name} failed: ${error.message}`);
+    });
     thread.on("exit", () => {
       this.isHungry = false;
       this.options.onExit?.();
       if (this.isStopping) return;
+      this.failure = { text, atMs: performance.now(), isRepeated: this.hasFailedLately };
+      this.hasResumed = false;
       setTimeout(() => {
         if (!this.isStopping) this.thread = this.launch();
       }, RESTART_MS).unref();
@@ -115,6 +126,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
         this.hasMore = true;
       } else {
         this.memory = word.memory;
+        this.hasResumed = true;
       }
       this.isHungry = true;
       this.feed();

@@ -20,7 +20,7 @@ export function historyPlugin(history: NodeHistory, secretPath: string): Gateway
       lag_commands: ["Applied commands that are not in the history yet.", () => history.figures.lag],
       bytes: ["Disk space used by the history.", () => history.figures.bytes],
       damaged: [
-        "1 while the history is known to differ from the log or from another member's.",
+        "1 while the history is known to be damaged, or to differ from the log or from another member's.",
         () => Number(history.figures.isDamaged === true),
       ],
       complete_since_position: [

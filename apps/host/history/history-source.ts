@@ -19,7 +19,11 @@ export function historySourceOf(
       }
       const projections = projectionsNote(application);
       const copy = isDamaged === true ? undefined : await history.copyFor(projections, Infinity);
-      if (copy === undefined) throw new Error("the history is being rebuilt or repaired, or does not answer");
+      if (copy === undefined) {
+        throw new Error(
+          `the history cannot be copied: ${history.problem ?? "it is being rebuilt or repaired, or does not answer"}`,
+        );
+      }
       const files = [
         { path: "history/data.mdb", content: copy.stream },
         { path: "history/projections", content: [Buffer.from(projections)] },

@@ -5,6 +5,7 @@ import type { HistoryFigures } from "@lockstep/cluster/client/admin-messages";
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
 import type { EventsDigest, PositionRange } from "@lockstep/cluster/history/events-digest";
 import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
+import type { HistoryFormat } from "@lockstep/cluster/history/history-store";
 import type { Logger } from "@lockstep/cluster/node/ports";
 import { type Application, servicesModuleOf } from "../application.ts";
 import { EventThread } from "./event-thread.ts";
@@ -28,6 +29,10 @@ export interface NodeHistoryOptions extends Pick<
   readonly members: () => readonly string[];
   /** Position of the node's newest snapshot; 0 without one. */
   readonly snapshotPosition?: () => number;
+  /** As `historyFormatOf` returns it. */
+  readonly format?: () => HistoryFormat | undefined;
+  /** As `NodeHooks.fetchHistory`; undefined without a backup. */
+  readonly fetchBackup?: ((directory: string) => Promise<boolean>) | undefined;
 }
 
 export interface HistoryQuestion {
@@ -53,7 +58,7 @@ interface Asked {
   readonly timer: NodeJS.Timeout;
 }
 
-const COPY_MS_MAX = 600_000;
+const COPY_MS_MAX = 3_600_000;
 const GATHER_MS = 100;
 const REPAIR_MS_MAX = 86_400_000;
 /** Least time between two rounds of comparison. */
@@ -64,6 +69,9 @@ const COMPARE_SHARE = 0.04;
 const COMPARE_LAG_MAX = 50_000;
 /** Lag above which the node no longer keeps its log for the history, so that a broken thread cannot fill the disk. */
 const REPLAY_LAG_MAX = 30_000_000;
+/** Rounds of comparison, each of which the thread acknowledges, after which a silent thread counts as hanging. */
+const SILENT_ROUNDS_MAX = 12;
+const DAMAGED = "this node's history is damaged, and not yet repaired";
 
 /** A node's history, on the node's side. A thread turns the node's events into rows and answers queries. */
 export class NodeHistory {
@@ -80,6 +88,8 @@ export class NodeHistory {
   private readonly startPosition: number;
   private lastId = 0;
   private toldSnapshotPosition = 0;
+  private toldFormat: HistoryFormat | undefined;
+  private silentRounds = 0;
   private readonly contents: Required<HistoryContents>;
   private readonly comparison: HistoryComparison;
   private compareTimer: NodeJS.Timeout | undefined;
@@ -88,12 +98,16 @@ export class NodeHistory {
   private isStopping = false;
 
   constructor(private readonly options: NodeHistoryOptions) {
-    const { application, feed, logger, members, snapshotPosition: _, personal: _personal, ...rest } = options;
+    const { application, feed, logger, members, directory, secretPath, size, diskReserve } = options;
     this.startPosition = feed.position;
     this.contents = contentsOf(application);
     removeCopies(options.directory);
     const data = (): HistoryThreadData => ({
-      ...rest,
+      directory,
+      secretPath,
+      size,
+      diskReserve,
+      format: (this.toldFormat = options.format?.()),
       application: servicesModuleOf(application).url,
       members: members(),
     });
@@ -105,6 +119,7 @@ export class NodeHistory {
     const thread = { name: "the history", path, data, feed, gatherMs: GATHER_MS, logger, onExit };
     this.thread = new EventThread(thread, (word) => {
       if (word.kind === "progress") this.onProgress(word.state);
+      else if (word.kind === "fetch") void this.fetchBackup(word.directory);
       else this.settle(word.id, word);
     });
     this.comparison = new HistoryComparison({
@@ -160,11 +175,19 @@ export class NodeHistory {
   }
 
   get figures(): HistoryFigures {
-    const { remadePosition, timeUs, hasHole, storedPosition: _, ...state } = this.state;
+    const { remadePosition, timeUs, hasHole, storedPosition: _, problem: _problem, ...state } = this.state;
     const lag = Math.max(0, this.options.feed.position - state.position);
     const time = timeUs === 0 ? {} : { timeUs }; // There are no rows yet.
     const damage = hasHole === true || this.comparison.isDamaged ? ({ isDamaged: true } as const) : {};
     return { ...state, ...time, ...damage, lag, ...(remadePosition === undefined ? {} : { remadePosition }) };
+  }
+
+  /** Why the history does not work as it should; undefined while it does. */
+  get problem(): string | undefined {
+    const known = this.thread.problem ?? this.state.problem;
+    if (known !== undefined) return known;
+    if (this.silentRounds > SILENT_ROUNDS_MAX) return "its thread does not respond";
+    return this.comparison.isDamaged ? "it differs from another member's" : undefined;
   }
 
   ask({ timeoutMs, ...question }: HistoryQuestion, onAnswer: HistoryAnswer): void {
@@ -177,7 +200,7 @@ export class NodeHistory {
     const message = personal?.encryptQuery(plain) ?? plain;
     this.send({ kind: "query", ...question, message }, timeoutMs, (answer) => {
       if (answer?.kind === "answer") onAnswer(this.revealed(answer.message), answer.position);
-      else onAnswer(undefined, this.state.position);
+      else onAnswer(undefined, this.state.position, answer?.kind === "damaged" ? DAMAGED : undefined);
     });
   }
 
@@ -206,7 +229,10 @@ export class NodeHistory {
     const remove = (): void => rmSync(directory, { recursive: true, force: true });
     return new Promise((resolve) => {
       this.send({ kind: "copy", projections, completeSince, directory }, COPY_MS_MAX, (answer) => {
-        if (answer?.kind !== "copied" || !answer.isThere) return resolve(undefined);
+        if (answer?.kind !== "copied" || !answer.isThere) {
+          remove();
+          return resolve(undefined);
+        }
         const file = join(directory, "data.mdb");
         const stream = createReadStream(file).once("close", remove);
         resolve({ bytes: statSync(file).size, stream });
@@ -239,10 +265,22 @@ export class NodeHistory {
 
   private onProgress(state: RowsState): void {
     this.state = state;
+    this.silentRounds = 0;
+    const format = this.options.format?.();
+    if (format !== this.toldFormat) this.thread.tell({ kind: "format", format });
+    this.toldFormat = format;
     const position = this.options.snapshotPosition?.() ?? 0;
     if (position === this.toldSnapshotPosition) return;
     this.toldSnapshotPosition = position;
     this.thread.tell({ kind: "snapshot", position });
+  }
+
+  private async fetchBackup(directory: string): Promise<void> {
+    const { fetchBackup, logger } = this.options;
+    const isThere = await fetchBackup?.(directory).catch((error: unknown) => {
+      logger.warn({}, `the history cannot be fetched from the backup: ${(error as Error).message}`);
+    });
+    this.thread.tell({ kind: "fetched", directory, isThere: isThere === true });
   }
 
   private compareIn(delayMs: number): void {
@@ -252,6 +290,7 @@ export class NodeHistory {
   private async compare(): Promise<void> {
     const members = this.options.members();
     this.thread.tell({ kind: "members", members });
+    this.silentRounds++;
     const { completeSince, lag } = this.figures;
     this.digestingMs = 0;
     if (lag < COMPARE_LAG_MAX) {

@@ -1,5 +1,6 @@
 import type { EventStretch } from "@lockstep/cluster/history/event-taker";
 import type { EventsDigest, PositionRange } from "@lockstep/cluster/history/events-digest";
+import type { HistoryFormat } from "@lockstep/cluster/history/history-store";
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import type { ExitGuard } from "./exit-guard.ts";
 
@@ -32,6 +33,8 @@ export interface HistoryThreadData extends TakerThreadData {
   /** Size limit of the rows and space to keep free, both in the format of `--disk-reserve`. */
   readonly size: string | undefined;
   readonly diskReserve: string | undefined;
+  /** As `historyFormatOf` returns it. */
+  readonly format?: HistoryFormat | undefined;
 }
 
 /** Start data of such a thread. */
@@ -87,6 +90,10 @@ export type ToHistory =
   | { readonly kind: "members"; readonly members: readonly string[] }
   /** Reports the position of the node's newest snapshot. */
   | { readonly kind: "snapshot"; readonly position: number }
+  /** Reports that the log has activated another format. */
+  | { readonly kind: "format"; readonly format: HistoryFormat | undefined }
+  /** Answers "fetch". */
+  | { readonly kind: "fetched"; readonly directory: string; readonly isThere: boolean }
   /** Cancels a query. */
   | { readonly kind: "forget"; readonly id: number };
 
@@ -114,8 +121,10 @@ export interface RowsState {
   readonly bytes: number;
   /** Position that a rebuild has reached; undefined if none is running. */
   readonly remadePosition: number | undefined;
-  /** True if the rows are known to lack events that the log has. */
+  /** True if the rows are known to lack events, or to be damaged. */
   readonly hasHole?: boolean;
+  /** What an operator should know; undefined while all is well. */
+  readonly problem?: string | undefined;
 }
 
 export type FromHistory =
@@ -126,6 +135,10 @@ export type FromHistory =
   | { readonly kind: "copied"; readonly id: number; readonly isThere: boolean }
   /** Undefined if the rows have nothing of the range, or are about to be replaced. */
   | { readonly kind: "digested"; readonly id: number; readonly digest: EventsDigest | undefined }
+  /** Answer to a question that needs damaged rows. */
+  | { readonly kind: "damaged"; readonly id: number }
+  /** Requests a download of the backup into an empty directory. */
+  | { readonly kind: "fetch"; readonly directory: string }
   | { readonly kind: "reached"; readonly id: number }
   | { readonly kind: "repaired"; readonly id: number; readonly isReplaced: boolean }
   | { readonly kind: "progress"; readonly state: RowsState };

@@ -16,6 +16,7 @@ import {
   takeOver,
 } from "@lockstep/host/history/rows/history-directory";
 import { remakeRows } from "@lockstep/host/history/rows/remake-rows";
+import { checkBeforeUse, verifyHistory } from "@lockstep/host/history/rows/verify-history";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { momentOf } from "../../input/moment-option.ts";
@@ -57,7 +58,7 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
 
   history
     .command("verify")
-    .description("print a digest of a node's history; all nodes have the same digest at the same position")
+    .description("verify a node's history, and print a digest that all nodes have at the same position")
     .action(async () => {
       const directory = await cluster.nodeDirectory();
       checkDirectory(directory);
@@ -65,6 +66,7 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
       if (!existsSync(join(path, "data.mdb"))) {
         throw new Error(`${directory} has no history; a running node creates it`);
       }
+      await verifyHistory(path);
       const store = new LmdbHistoryStore(path, "read");
       const { position, completeSince, rows, events, digest } = digestOf(store);
       await store.close();
@@ -120,7 +122,9 @@ async function rebuild(application: Application, directory: string): Promise<voi
   const throughPosition = last === undefined ? 0 : last.firstPosition + last.count - 1;
   const making = emptyHistoryDirectory(makingDirectory(directory), application);
   const bar = progressBar("history", throughPosition);
-  const present = await reachOfRows(join(directory, "history"), application);
+  const { damage } = await checkBeforeUse(directory, application);
+  const present =
+    damage !== undefined ? { completeSince: 0 } : await reachOfRows(join(directory, "history"), application);
   const remade =
     throughPosition === 0 ||
     (await remakeRows({

@@ -1,12 +1,13 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { History } from "@lockstep/cluster/history/history";
-import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
 import { syncDirectory, syncFile } from "@lockstep/cluster/log/disk/directory";
 import type { CarriedData } from "@lockstep/cluster/maintenance/carried-data";
 import { type Application, historyOf } from "../../application.ts";
-import { emptyHistoryDirectory, hasRowsOf } from "./history-directory.ts";
+import { threadPort } from "../thread-port.ts";
+import { emptyHistoryDirectory, hasRowsOf, restoreNote } from "./history-directory.ts";
 import { remakeRows } from "./remake-rows.ts";
+import { verifyHistory } from "./verify-history.ts";
 
 /**
  * Copies a node's history rows into a copy of its data directory, up to the end of the copy's log. That log may begin
@@ -33,15 +34,11 @@ export class CarriedRows implements CarriedData {
     const copy = emptyHistoryDirectory(join(into, "history"), this.application);
     // Rows of another projection version are copied, too. The node rebuilds them at its start if its log still allows
     // that.
-    if (hasRowsOf(rows, this.application)) {
-      writeFileSync(join(copy, "projections"), readFileSync(join(rows, "projections")));
-      const store = new LmdbHistoryStore(rows, "read");
-      try {
-        await store.copyTo(copy);
-      } finally {
-        await store.close();
-      }
-    }
+    const note = join(rows, "projections");
+    writeFileSync(join(copy, "projections"), existsSync(note) ? readFileSync(note) : "");
+    await verifyHistory(rows, copy);
+    await restoreNote(copy, this.application);
+    if (!hasRowsOf(copy, this.application)) emptyHistoryDirectory(copy, this.application);
     this.reach = (await reachOfRows(copy, this.application)) ?? { position: 0, completeSince: 0 };
     return this.reach.position;
   }
@@ -87,7 +84,7 @@ export async function reachOfRows(
   application: Application,
 ): Promise<RowsReach | undefined> {
   if (!existsSync(join(directory, "data.mdb"))) return undefined;
-  const store = new LmdbHistoryStore(directory);
+  const store = threadPort.openStore(directory);
   const { position, completeSince } = new History(store, historyOf(application), () => {});
   await store.close();
   return { position, completeSince };

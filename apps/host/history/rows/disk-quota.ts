@@ -1,4 +1,5 @@
 import { type DiskReserve, DiskSpace, parseDiskReserve } from "@lockstep/cluster/log/disk/disk-space";
+import { statfsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import type { KeptRows } from "./kept-rows.ts";
 
@@ -30,46 +31,62 @@ export interface DiskQuotaOptions {
  * first; while the disk is full, events wait.
  */
 export class DiskQuota {
+  /** True while events wait for room. */
+  isFull = false;
   private readonly space: DiskSpace;
+  private readonly reserve: DiskReserve | undefined;
   private readonly sizeMax: DiskReserve | undefined;
   private lookedMs = -Infinity;
 
   constructor(private readonly options: DiskQuotaOptions) {
     const { diskReserve, size } = options;
-    this.space = new DiskSpace(diskReserve === undefined ? undefined : parseDiskReserve(diskReserve));
+    this.reserve = diskReserve === undefined ? undefined : parseDiskReserve(diskReserve);
+    this.space = new DiskSpace(this.reserve);
     this.sizeMax = size === undefined ? undefined : parseDiskReserve(size);
   }
 
   /** Settled when there is room for more rows; undefined if the disk was checked a moment ago. */
   make(): Promise<void> | undefined {
     if (performance.now() - this.lookedMs < LOOK_MS) return undefined;
-    return this.look();
+    return this.look().finally(() => (this.isFull = false));
+  }
+
+  /** True if a second copy of the rows would leave so much room that none are removed. */
+  fitsCopy(): boolean {
+    const { bavail, blocks, bsize } = statfsSync(this.options.directory);
+    const space = new DiskSpace(this.reserve);
+    space.observe((bavail * bsize - this.options.rows.size().usedBytes) / MARGIN, blocks * bsize);
+    return space.shortage === undefined;
   }
 
   private async look(): Promise<void> {
     const { rows, notice } = this.options;
-    for (let isWaiting = false; ;) {
+    for (;;) {
       const { bytesMax, isFull } = await this.observe();
       this.lookedMs = performance.now();
       if (rows.size().usedBytes <= bytesMax) return;
       if (await this.removeOldest()) continue;
       if (!isFull) return;
-      if (!isWaiting) notice("the disk is full: the history stores no events until there is room");
-      isWaiting = true;
+      if (!this.isFull) notice("the disk is full: the history stores no events until there is room");
+      this.isFull = true;
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
     }
   }
 
   /** @returns false if there were no rows to remove */
   private async removeOldest(): Promise<boolean> {
-    const { history } = this.options.rows;
-    const beginsUs = history.completeSinceUs === 0 ? history.firstTimeUs : history.completeSinceUs;
+    const { rows } = this.options;
+    const { history } = rows;
+    const beginsUs = rows.read(() =>
+      history.completeSinceUs === 0 ? history.firstTimeUs : history.completeSinceUs,
+    );
+    if (beginsUs === undefined || rows.damage !== undefined) return false;
     const lengthUs = (history.taken.timeUs - beginsUs) * SHARE;
     if (lengthUs < LENGTH_US_MIN) return false;
     const beforeUs = Math.ceil(beginsUs + lengthUs);
     const date = new Date(beforeUs / 1_000).toISOString();
     this.options.notice(`the disk is nearly full: the history removed its rows from before ${date}`);
-    await history.forgetBefore(beforeUs, async () => {
+    await rows.forgetBefore(beforeUs, async () => {
       await new Promise((resolve) => setImmediate(resolve));
       await this.options.goOn();
     });

@@ -1,7 +1,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { HistoryStore } from "@lockstep/cluster/history/history-store";
+import { syncDirectory, syncFile } from "@lockstep/cluster/log/disk/directory";
 import type { Projection } from "@lockstep/domain/contract/projection";
 import type { Application } from "../../application.ts";
+import { threadPort } from "../thread-port.ts";
 
 /** Directories of a node's history rows. */
 export interface HistoryDirectories {
@@ -11,6 +14,8 @@ export interface HistoryDirectories {
 }
 
 type Projections = Pick<Application, "projections">;
+
+const NOTE_KEY = ["", "projections"];
 
 /**
  * Finds a node's rows. Rows of other projections, or of other versions, are rebuilt from the log. The old rows answer
@@ -47,17 +52,25 @@ export function makingDirectory(nodeDirectory: string): string {
   return join(nodeDirectory, "history-new");
 }
 
-/** Removes the copies that were under way to or from members when the node ended; each is as large as the history. */
+/** Removes the copies that were under way when the node ended; each is as large as the history. */
 export function removeCopies(nodeDirectory: string): void {
-  const copies = readdirSync(nodeDirectory).filter((name) => /^history-(copy$|for-member-)/.test(name));
+  const copies = readdirSync(nodeDirectory).filter((name) =>
+    /^history-(copy$|old$|converted$|for-member-|.*-backup$)/.test(name),
+  );
   for (const name of copies) rmSync(join(nodeDirectory, name), { recursive: true, force: true });
 }
 
 /** Replaces the answering rows by the completed new ones; both may be open. */
 export function takeOver(nodeDirectory: string, made: string): void {
   const answering = join(nodeDirectory, "history");
-  rmSync(answering, { recursive: true, force: true });
+  const old = join(nodeDirectory, "history-old");
+  for (const name of readdirSync(made)) if (name !== "lock.mdb") syncFile(join(made, name));
+  syncDirectory(made);
+  rmSync(old, { recursive: true, force: true });
+  if (existsSync(answering)) renameSync(answering, old); // A crash must not leave half of it in place.
   renameSync(made, answering);
+  syncDirectory(nodeDirectory);
+  rmSync(old, { recursive: true, force: true });
 }
 
 export function emptyHistoryDirectory(directory: string, application: Projections): string {
@@ -77,6 +90,28 @@ export function projectionsNote(application: Projections): string {
 /** True if the directory has rows that the application can read, even of other projection versions. */
 export function hasRowsOf(directory: string, application: Projections): boolean {
   return canAnswer(noteIn(directory) ?? "", projectionsNote(application));
+}
+
+/** Copies a directory's note into its rows, where it has a checksum. */
+export function storeNote(directory: string, store: HistoryStore): void {
+  const text = noteIn(directory);
+  if (text !== storedNote(store)) store.transaction(() => store.rows.set(NOTE_KEY, { text }));
+}
+
+/** Rewrites a note that would void the rows from its copy in them, because it may be damaged or lost. */
+export async function restoreNote(directory: string, application: Projections): Promise<void> {
+  if (hasRowsOf(directory, application)) return;
+  const store = threadPort.openStore(directory);
+  try {
+    const text = storedNote(store);
+    if (text !== undefined) writeFileSync(join(directory, "projections"), text);
+  } finally {
+    await store.close();
+  }
+}
+
+function storedNote({ rows }: HistoryStore): string | undefined {
+  return (rows.get(NOTE_KEY) as { text?: string } | undefined)?.text;
 }
 
 /** Lists the projections of which a directory has no rows. */

@@ -8,6 +8,7 @@ import type { ReadableStream } from "node:stream/web";
 import type { Application } from "../../application.ts";
 import { emptyHistoryDirectory, projectionsNote } from "./history-directory.ts";
 import { MEMBER_HEADER, memberProof } from "./member-proof.ts";
+import { verifyHistory } from "./verify-history.ts";
 
 /** Route at which a gateway gives its node's rows to other members. */
 export const HISTORY_PATH = "/v1/cluster/history";
@@ -47,6 +48,7 @@ export async function copyFromMember(options: MemberCopyOptions): Promise<boolea
       await pipeline(Readable.fromWeb(response.body as ReadableStream), file);
       syncFile(join(directory, "data.mdb"));
       syncDirectory(directory);
+      await verifyHistory(directory);
       if (accepts === undefined || (await accepts(directory))) {
         notice(`copied the rows of the history from ${member}, because the log no longer has their events`);
         return true;

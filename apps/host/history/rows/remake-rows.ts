@@ -1,10 +1,11 @@
 import { existsSync } from "node:fs";
 import { History } from "@lockstep/cluster/history/history";
-import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
+import type { HistoryFormat } from "@lockstep/cluster/history/history-store";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { type Application, compiled, historyOf } from "../../application.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
+import { threadPort } from "../thread-port.ts";
 import { CommitSchedule } from "./commit-schedule.ts";
 import { emptyHistoryDirectory } from "./history-directory.ts";
 
@@ -19,6 +20,8 @@ export interface RemakeOptions {
   /** Directory of the new rows; an earlier attempt may have left some there. */
   readonly making: string;
   readonly application: Application;
+  /** Format of a new file. By default the one that every build can read; the node converts it when it may. */
+  readonly format?: HistoryFormat;
   /** Returns the position of the rows that answer meanwhile. */
   readonly position: () => number;
   /** Position up to which the rebuild may skip events that the log no longer has: the answering rows lack them, too. */
@@ -41,29 +44,36 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
   const services = replayableOf(compiled(application), directory);
   let machine: StateMachine | undefined;
   for (let leaveOutThrough: number | undefined; ;) {
-    const history = new History(new LmdbHistoryStore(making), historyOf(application), () => {});
+    const history = new History(
+      threadPort.openStore(making, options.format ?? "unchecked"),
+      historyOf(application),
+      () => {},
+    );
     const schedule = new CommitSchedule(
       () => history.commit(),
       () => history.gatheredBytes,
     );
-    do {
-      machine = await takeMissedEvents({
-        directory: logDirectory,
-        application: services,
-        taker: history,
-        throughPosition: options.position(),
-        machine,
-        leaveOutThrough: leaveOutThrough ?? 0,
-        notice,
-        onProgress: () => {
-          schedule.changed();
-          return options.onProgress(history.taken.position);
-        },
-      });
-    } while (machine?.halt === undefined && options.position() - history.cursor.position > NEAR && machine);
-    schedule.stop();
-    history.commit();
-    await history.close();
+    try {
+      do {
+        machine = await takeMissedEvents({
+          directory: logDirectory,
+          application: services,
+          taker: history,
+          throughPosition: options.position(),
+          machine,
+          leaveOutThrough: leaveOutThrough ?? 0,
+          notice,
+          onProgress: () => {
+            schedule.changed();
+            return options.onProgress(history.taken.position);
+          },
+        });
+      } while (machine?.halt === undefined && options.position() - history.cursor.position > NEAR && machine);
+      history.commit();
+    } finally {
+      schedule.stop();
+      await history.close();
+    }
     if (machine !== undefined) break;
     if (leaveOutThrough !== undefined) return "trimmed";
     await options.copy();

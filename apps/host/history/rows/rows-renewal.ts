@@ -1,12 +1,14 @@
-import { rmSync } from "node:fs";
+import { existsSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { EventCount } from "@lockstep/cluster/history/event-count";
 import { History } from "@lockstep/cluster/history/history";
-import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
+import type { HistoryFormat } from "@lockstep/cluster/history/history-store";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
 import { type Application, compiled, historyOf } from "../../application.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
+import { threadPort } from "../thread-port.ts";
+import { copyFromBackup } from "./backup-copy.ts";
 import { emptyHistoryDirectory, keepRows, makingDirectory } from "./history-directory.ts";
 import type { KeptRows } from "./kept-rows.ts";
 import { copyFromMember, type MemberCopyOptions } from "./member-copy.ts";
@@ -23,6 +25,9 @@ export interface RowsRenewalOptions {
   readonly appliedPosition: () => number;
   /** Returns the URLs of the other members' gateways. */
   readonly members: () => readonly string[];
+  /** Returns the format for new rows. */
+  readonly format: () => HistoryFormat;
+  readonly fetchBackup: (directory: string) => Promise<boolean>;
   /** Runs work that replaces the rows, while they take no events. */
   readonly whileIdle: (work: () => Promise<void>) => Promise<void>;
   /** Lets the thread do its other work; never settles once the rows are closed. */
@@ -33,8 +38,8 @@ export interface RowsRenewalOptions {
 }
 
 /**
- * Replaces a node's rows by better ones, made from its log or copied from a member: for new projection versions, for
- * events that the log no longer has, and for a hole. The old rows answer queries meanwhile.
+ * Replaces a node's rows by better ones, made from its log or copied from a member or the backup: for new projection versions, for
+ * events that the log no longer has, for a hole, and for damage. The old rows answer queries meanwhile.
  */
 export class RowsRenewal {
   /** Position that a rebuild has reached; undefined if none is running. */
@@ -54,6 +59,10 @@ export class RowsRenewal {
     notice(
       "rebuilding the rows of the history for new projection versions; the old rows answer queries meanwhile",
     );
+    if (existsSync(join(making, "data.mdb"))) {
+      const { damage } = await threadPort.checkFile({ directory: making });
+      if (damage !== undefined) emptyHistoryDirectory(making, application);
+    }
     const { completeSince } = rows.history;
     const remade = await this.remake(making, {
       leaveOutThrough: completeSince,
@@ -73,13 +82,16 @@ export class RowsRenewal {
     return remade;
   }
 
-  /** Takes a member's rows, when the log lacks the next events. Call it while the rows take no events. */
+  /** Takes a member's rows or the backup's, when the log lacks the next events. Call it while the rows take no events. */
   async bridgeGap(): Promise<boolean> {
     const { directory, rows, members, pause } = this.options;
     const copy = join(directory, "history-copy");
-    if (!(await this.copy(copy, { members: members(), completeSince: Number.MAX_SAFE_INTEGER }))) {
-      return false;
-    }
+    const isAhead = async (copied: History): Promise<boolean> =>
+      copied.position > rows.history.taken.position;
+    const isThere =
+      (await this.copy(copy, { members: members(), completeSince: Number.MAX_SAFE_INTEGER })) ||
+      (await this.copyBackup(copy, () => this.inspect(copy, isAhead)));
+    if (!isThere) return false;
     await rows.replaceBy(copy);
     await pause();
     return true;
@@ -111,8 +123,10 @@ export class RowsRenewal {
     await pause();
     const range = { after: count.after, through: Math.min(through, count.cursor.position) };
     const stored = await rows.digest(range, pause);
-    if (history !== rows.history || history.completeSince > range.after) return; // The next start checks again.
-    if (stored === undefined || stored.events >= count.events) return history.markContiguous();
+    // The next start checks again.
+    if (history !== rows.history || rows.damage !== undefined || history.completeSince > range.after) return;
+    if (stored === undefined || stored.events >= count.events)
+      return rows.write(() => history.markContiguous());
     notice(
       `the history has a gap: it has ${stored.events} of the log's ${count.events} events up to position ${through}`,
     );
@@ -127,7 +141,7 @@ export class RowsRenewal {
    * Replaces damaged rows.
    *
    * @param sources members whose rows may be copied
-   * @returns false if neither the log nor one of them has all that these rows have
+   * @returns false if neither the log, one of them nor the backup has all that these rows have
    */
   async repair(
     sources: readonly string[],
@@ -135,50 +149,106 @@ export class RowsRenewal {
   ): Promise<boolean> {
     const { directory, application, rows, onChange, notice } = this.options;
     const { completeSince } = rows.history;
+    const making = makingDirectory(directory);
     const fromMember = (): Promise<boolean> =>
       this.takeCopy({ members: sources, completeSince: completeSince + 1, accepts });
-    const fromLog = async (): Promise<boolean> => {
-      const making = emptyHistoryDirectory(makingDirectory(directory), application);
-      const remade = await this.remake(making, { leaveOutThrough: 0, copy: () => Promise.resolve(false) });
-      rmSync(making, { recursive: true, force: true });
-      return remade === "made";
+    const finishFromLog = async (): Promise<boolean> => {
+      try {
+        return (
+          (await this.remake(making, { leaveOutThrough: 0, copy: () => Promise.resolve(false) })) === "made"
+        );
+      } catch (error) {
+        notice(`the history cannot be rebuilt from the log: ${(error as Error).message}`);
+        return false;
+      } finally {
+        this.remadePosition = undefined;
+        rmSync(making, { recursive: true, force: true });
+      }
     };
+    const fromLog = (): Promise<boolean> => {
+      emptyHistoryDirectory(making, application);
+      return finishFromLog();
+    };
+    // Only for damage: the backup was made of these rows, and would have the same hole.
+    const fromBackup = async (): Promise<boolean> =>
+      rows.damage !== undefined && (await this.copyBackup(making, accepts)) && finishFromLog();
+    // A shorter history, whose replies say so, is better than one that answers nothing.
+    const fromAnyMember = async (): Promise<boolean> =>
+      rows.isBroken && this.takeCopy({ members: sources, completeSince: Number.MAX_SAFE_INTEGER });
     // The log is the truth. But it would also bring back all rows that were deleted to make room.
     const [first, second] = completeSince === 0 ? [fromLog, fromMember] : [fromMember, fromLog];
-    const isReplaced = (await first()) || (await second());
+    const isReplaced = (await first()) || (await second()) || (await fromBackup()) || (await fromAnyMember());
     onChange();
     notice(
       isReplaced
         ? "repaired the history"
-        : "the history cannot be repaired: neither the log nor a member has all its events",
+        : "the history cannot be repaired: neither the log, a member nor a backup has all its events",
     );
     return isReplaced;
+  }
+
+  /** Converts rows of the unchecked format, which answer and take events meanwhile. */
+  async convert(): Promise<void> {
+    const { directory, application, rows, pause, whileIdle } = this.options;
+    const { history } = rows;
+    const isCurrent = (): boolean => history === rows.history && rows.damage === undefined;
+    // Not in `making` before it is whole: a start may continue rows there from their position.
+    const converted = emptyHistoryDirectory(join(directory, "history-converted"), application);
+    const target = threadPort.openStore(converted, "checked");
+    const source = rows.convertible!;
+    for (const _ of source.mirrorInto(target)) {
+      await pause();
+      if (!isCurrent()) break;
+    }
+    await whileIdle(async () => {
+      if (isCurrent()) rows.write(() => history.commit());
+      source.stopMirroring();
+      await target.close();
+      await pause();
+      if (!isCurrent()) return rmSync(converted, { recursive: true });
+      const [{ hasLeftOut }, { hasHole }] = [rows, this];
+      renameSync(converted, makingDirectory(directory));
+      await rows.replaceBy(makingDirectory(directory));
+      rows.hasLeftOut = hasLeftOut;
+      if (hasHole) this.holed = rows.history;
+    });
+    await pause();
   }
 
   private async remake(
     making: string,
     how: Pick<RemakeOptions, "leaveOutThrough" | "copy">,
   ): Promise<Remade> {
-    const { directory, application, rows, pause, notice } = this.options;
+    const { rows, appliedPosition, pause, notice } = this.options;
     await this.logReachesRows();
-    const remade = await remakeRows({
-      ...how,
-      directory,
-      making,
-      application,
-      position: () => rows.history.taken.position,
-      onProgress: (position) => {
-        this.remadePosition = position;
-        return pause();
-      },
-      notice,
-    });
+    const position = (): number => (rows.isUsable ? rows.history.taken.position : appliedPosition());
+    const remade = await remakeRows({ ...how, ...this.replayInto(making), position });
     await pause();
     this.remadePosition = undefined;
     if (remade !== "made") return remade;
     await this.replaceBy(making);
     notice("rebuilt the rows of the history");
     return remade;
+  }
+
+  private replayInto(making: string): Omit<RemakeOptions, "position" | "leaveOutThrough" | "copy"> {
+    const { directory, application, format, pause, notice } = this.options;
+    const onProgress = (position: number): Promise<void> => {
+      this.remadePosition = position;
+      return pause();
+    };
+    return { directory, making, application, format: format(), onProgress, notice };
+  }
+
+  private async copyBackup(making: string, accepts: (copy: string) => Promise<boolean>): Promise<boolean> {
+    const { fetchBackup, appliedPosition: position, pause } = this.options;
+    const isThere =
+      (await copyFromBackup({ ...this.replayInto(making), fetchBackup, position })) &&
+      (await accepts(making));
+    await pause();
+    this.remadePosition = undefined;
+    if (!isThere) rmSync(making, { recursive: true, force: true });
+    return isThere;
   }
 
   /** Waits until the node has applied as much as the rows have: a member's copy may be ahead of its log. */
@@ -219,7 +289,7 @@ export class RowsRenewal {
     });
 
   private async inspect(copy: string, test: (copied: History) => Promise<boolean>): Promise<boolean> {
-    const store = new LmdbHistoryStore(copy);
+    const store = threadPort.openStore(copy);
     try {
       return await test(new History(store, historyOf(this.options.application), () => {}));
     } finally {
