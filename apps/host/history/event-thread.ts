@@ -49,6 +49,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
   /** End position of the log, in memory that the thread shares. */
   private readonly end = new Float64Array(new SharedArrayBuffer(8));
   private failure: { readonly text: string; readonly atMs: number; readonly isRepeated: boolean } | undefined;
+  private reportedProblem: string | undefined;
   private hasResumed = true;
 
   constructor(
@@ -61,7 +62,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
   /** Why the thread has failed; undefined once it works again. */
   get problem(): string | undefined {
     const isOnProbation = this.failure?.isRepeated === true && this.hasFailedLately;
-    return this.hasResumed && !isOnProbation ? undefined : this.failure?.text;
+    return this.hasResumed && !isOnProbation ? this.reportedProblem : this.failure?.text;
   }
 
   private get hasFailedLately(): boolean {
@@ -110,6 +111,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
       if (this.isStopping) return;
       this.failure = { text, atMs: performance.now(), isRepeated: this.hasFailedLately };
       this.hasResumed = false;
+      this.reportedProblem = undefined;
       setTimeout(() => {
         if (!this.isStopping) this.thread = this.launch();
       }, RESTART_MS).unref();
@@ -121,6 +123,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
     const { feed, logger } = this.options;
     if (isOfTaker(word)) {
       if (word.kind === "notice") return logger.warn({}, word.text);
+      if (word.kind === "problem") return void (this.reportedProblem = word.text);
       if (word.kind === "begin") {
         feed.beginAfter(word.cursor);
         this.hasMore = true;
@@ -173,5 +176,5 @@ export class EventThread<To, From extends { readonly kind: string }> {
 }
 
 function isOfTaker(word: { readonly kind: string }): word is FromTaker {
-  return word.kind === "begin" || word.kind === "next" || word.kind === "notice";
+  return word.kind === "begin" || word.kind === "next" || word.kind === "notice" || word.kind === "problem";
 }

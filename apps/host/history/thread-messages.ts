@@ -16,6 +16,8 @@ export type FromTaker =
   | { readonly kind: "begin"; readonly cursor: EventCursor }
   /** Acknowledges the last stretch and requests the next one, in the same memory. */
   | { readonly kind: "next"; readonly memory: ArrayBuffer }
+  /** Says why the thread cannot do its work; undefined when it can again. */
+  | { readonly kind: "problem"; readonly text: string | undefined }
   | { readonly kind: "notice"; readonly text: string };
 
 export interface TakerThreadData {
