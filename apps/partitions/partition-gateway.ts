@@ -1,3 +1,4 @@
+import { TaskHealth } from "@lockstep/cluster/node/watches/task-health";
 import type { SecretBox } from "@lockstep/gateway/access/secret-box";
 import { accessKeySource } from "@lockstep/gateway/access/access-keys";
 import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
@@ -111,6 +112,7 @@ function decorateWithoutNode(app: Parameters<GatewayPlugin>[0], secrets: SecretB
   app.decorate("nodeOptions", {} as NodeOptions); // Without options, no plugin takes payments or opens a port.
   app.decorate("secretFor", (purpose) => secrets.derive(purpose));
   app.decorate("nodeUrls", () => []); // A page stays at this address.
+  app.decorate("tasks", new TaskHealth());
   app.decorate("effects", NO_EFFECTS);
   addWorkers(app);
 }

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import type { TaskHealth } from "@lockstep/cluster/node/watches/task-health";
 import type {} from "@lockstep/host/node/node-plugin"; // app.effects
 import type { FastifyInstance } from "fastify";
 
@@ -10,6 +11,8 @@ export interface PollOptions {
   readonly isActive: () => boolean;
   /** Gets the first of several failures in a row. */
   readonly onError: (error: unknown) => void;
+  /** Gets the outcome of each step: undefined for a success, and on a node that does not have the work. */
+  readonly onOutcome?: (step: object, error: Error | undefined) => void;
 }
 
 /**
@@ -17,28 +20,41 @@ export interface PollOptions {
  * nodes, or the active version is too old.
  */
 export async function poll(
-  { signal, isActive, onError }: PollOptions,
+  { signal, isActive, onError, onOutcome }: PollOptions,
   step: () => Promise<boolean>,
   intervalMs: number = POLL_MS,
 ): Promise<void> {
   let isFailing = false;
   while (await delay(intervalMs, true, { signal }).catch(() => false)) {
     try {
-      if (isActive() && !(await step())) return;
+      const isDone = isActive() && !(await step());
+      onOutcome?.(step, undefined);
+      if (isDone) return;
       isFailing = false;
     } catch (error) {
       if (!isFailing && !signal.aborted) onError(error);
+      onOutcome?.(step, error as Error);
       isFailing = true;
     }
   }
 }
+
+/** The failing steps of each node. */
+const problems = new WeakMap<TaskHealth, Map<object, string>>();
 
 /** Polls on the unpaused leader, where effects run too, until the node stops. */
 export function onLeader(app: FastifyInstance, failure: string): PollOptions {
   const closing = new AbortController();
   app.addHook("onClose", async () => closing.abort());
   const onError = (err: unknown): void => app.log.warn({ err }, failure);
-  return { signal: closing.signal, isActive: () => app.effects.mayAct, onError };
+  const failing = problems.get(app.tasks) ?? new Map<object, string>();
+  problems.set(app.tasks, failing);
+  app.tasks.watch("polling", () => [...failing.values()].at(0));
+  const onOutcome = (step: object, error: Error | undefined): void => {
+    if (error === undefined) failing.delete(step);
+    else failing.set(step, `${failure}: ${error.message}`);
+  };
+  return { signal: closing.signal, isActive: () => app.effects.mayAct, onError, onOutcome };
 }
 
 /** Most requests that one job has under way at a payment service, which limits the requests per second. */

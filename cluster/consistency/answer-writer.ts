@@ -41,7 +41,8 @@ export class AnswerWriter implements AnswerKeeper {
   private written: Promise<void> = Promise.resolve();
   /** Buffers on their way to the disk. */
   private writing = 0;
-  private hasFailed = false;
+  /** Why the last write has failed. */
+  problem: string | undefined;
 
   constructor(private readonly options: AnswerWriterOptions) {
     this.number = options.number;
@@ -66,7 +67,7 @@ export class AnswerWriter implements AnswerKeeper {
 
   private writeSoon(): void {
     if (this.writing > 0) return;
-    this.timer ??= setTimeout(() => this.write(), this.hasFailed ? RETRY_MS : WRITE_MS).unref();
+    this.timer ??= setTimeout(() => this.write(), this.problem === undefined ? WRITE_MS : RETRY_MS).unref();
   }
 
   /**
@@ -102,15 +103,15 @@ export class AnswerWriter implements AnswerKeeper {
       this.file ??= await this.begin(firstIndex);
       await this.file.appendFile(bytes);
       this.fileBytes += bytes.byteLength;
-      if (this.hasFailed) notice("reply digests are being written again");
-      this.hasFailed = false;
+      if (this.problem !== undefined) notice("reply digests are being written again");
+      this.problem = undefined;
     } catch (error) {
       await this.closeFile(); // A partly written note is then the end of its file.
-      if (!this.hasFailed) {
-        const { message } = error as Error;
+      const { message } = error as Error;
+      if (this.problem === undefined) {
         notice(`cannot write reply digests, so a later build has fewer replies to compare: ${message}`);
       }
-      this.hasFailed = true;
+      this.problem = message;
     }
   }
 

@@ -58,6 +58,11 @@ export class NodeAnswers implements AnswerKeeper {
     return this.comparison.compared;
   }
 
+  /** Why new answers are not noted. */
+  get problem(): string | undefined {
+    return this.writer.problem;
+  }
+
   /** Checks a replayed batch. @throws AnswersDifferError, StateDiffersError */
   check(machine: StateMachine, outputs: Outputs, batch: Batch): void {
     if (batch.index <= this.notedIndex) {

@@ -99,6 +99,8 @@ export class EffectRunner {
   onAttempt: (kind: EffectName, status: AttemptEnd["status"]) => void = () => {};
   private readonly provided = new Map<string, Provided>();
   private readonly warned = new Set<string>();
+  /** By kind: the last attempt, unless one has succeeded since. */
+  private readonly failures = new Map<string, { readonly effectId: number; readonly reason: string }>();
   private fromIndex = Infinity;
   /**
    * Highest id of the effects that were started before this node led. An earlier leader may have begun an attempt of each,
@@ -161,6 +163,20 @@ export class EffectRunner {
   /** Begins no further attempts in this term. */
   drain(): void {
     this.fromIndex = Infinity;
+  }
+
+  /** Why a kind of effect makes no progress; undefined unless this node runs effects. */
+  get problem(): string | undefined {
+    if (this.fromIndex === Infinity) return undefined;
+    for (const queue of this.options.machine().effects.queues) {
+      const { name, effects, unknownCount } = queue;
+      const failure = this.failures.get(keyOf(queue));
+      if (failure !== undefined && effects.has(failure.effectId)) return `${name}: ${failure.reason}`;
+      if (unknownCount > 0) return `${name}: an outcome is unknown, see lockstep effects --unknown`;
+      if (effects.size > 0 && this.warned.has(keyOf(queue)))
+        return `${name}: this node has no function for it`;
+    }
+    return undefined;
   }
 
   /** True if the log has the reports of all attempts. */
@@ -257,6 +273,10 @@ export class EffectRunner {
     const { effect, policy } = run;
     const report = (verdict: Verdict, data: Uint8Array, delayMs = 0): void => {
       this.onAttempt(effect, end.status);
+      if (end.status === "succeeded") this.failures.delete(keyOf(effect));
+      else if (verdict === Verdict.Error || verdict === Verdict.AllPostponed) {
+        this.failures.set(keyOf(effect), { effectId: effect.id, reason: end.reason });
+      }
       this.append(
         run,
         encodeEffectReport({ effectId: effect.id, number: effect.reports, verdict, delayMs, data }),

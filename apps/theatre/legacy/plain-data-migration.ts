@@ -10,13 +10,13 @@ export const plainDataMigration: GatewayPlugin = async (app) => {
   const { personalData, cluster } = app;
   if (personalData === undefined) return;
   const office = officeFor(cluster, { principalId: 0, roles: Role.Operator });
-  const { signal, onError } = onLeader(app, "personal data of earlier versions cannot be encrypted now");
+  const options = onLeader(app, "personal data of earlier versions cannot be encrypted now");
   const isActive = (): boolean =>
     cluster.port.status().role === "leader" &&
     personalData.versionOf(ticketingContract.schemaId) >= PERSONAL_DATA;
 
-  void poll({ signal, isActive, onError }, async () => {
-    for (let count = 0; !signal.aborted;) {
+  void poll({ ...options, isActive }, async () => {
+    for (let count = 0; !options.signal.aborted;) {
       const plain = await office.query("ticketing.plain-data", {});
       const found = plain.contacts.length + plain.orders.length + plain.invoices.length;
       if (found === 0) {

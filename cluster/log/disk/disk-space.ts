@@ -28,6 +28,8 @@ export type DiskReserve = { readonly share: number } | { readonly bytes: number 
 export class DiskSpace {
   /** Reason why no commands are taken; `undefined` while there is room. */
   shortage: string | undefined;
+  /** Why the free space cannot be measured. */
+  problem: string | undefined;
   freeBytes = 0;
   totalBytes = 0;
   private readonly reserve: DiskReserve | undefined;
@@ -94,6 +96,7 @@ export function checkSpace(directory: string): void {
 export function watchDiskSpace(directory: string, space: DiskSpace, logger: Logger): () => void {
   const blockBytes = blockBytesOf(directory);
   const note = ({ bavail, blocks, bsize }: StatsFs): void => {
+    space.problem = undefined;
     const bytes = blockBytes ?? bsize;
     if (!space.observe(bavail * bytes, blocks * bytes)) return;
     if (space.shortage === undefined) logger.info({ directory }, "the disk has free space again");
@@ -102,6 +105,7 @@ export function watchDiskSpace(directory: string, space: DiskSpace, logger: Logg
   note(statfsSync(directory));
   const timer = setInterval(() => {
     statfs(directory).then(note, (error: unknown) => {
+      space.problem = `cannot read the free disk space: ${String(error)}`;
       logger.warn({ directory, error: String(error) }, "cannot read the free disk space");
     });
   }, LOOK_MS);

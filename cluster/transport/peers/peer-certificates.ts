@@ -43,6 +43,8 @@ export class PeerCertificates {
   credentials: PeerCredentials;
   /** Expiry of this node's certificate, in milliseconds since 1970. */
   expiresMs: number;
+  /** Why the files that are there now cannot be used. */
+  problem: string | undefined;
 
   /** @throws PeerCertificateError */
   constructor(
@@ -76,7 +78,9 @@ export class PeerCertificates {
     let credentials: PeerCredentials;
     try {
       credentials = read(this.files);
+      this.problem = undefined;
     } catch (error) {
+      this.problem = (error as Error).message;
       this.logger.warn(
         { error: (error as Error).message },
         "the new certificate was rejected; keeping the old one",

@@ -309,6 +309,10 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
     return this.certificates?.expiresMs;
   }
 
+  get certificateProblem(): string | undefined {
+    return this.certificates?.problem;
+  }
+
   /** Reads the certificate's files again, as when they change. */
   reloadCertificates(): void {
     this.certificates?.reload();

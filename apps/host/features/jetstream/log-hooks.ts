@@ -18,7 +18,10 @@ export async function logHooks({ application, options, directory, logger }: Node
   const log = await openNodeLog({ address, name, directory, clusterId, nodeId, logger });
   return {
     sharedLog: log.shared,
-    onStarted: ({ node }) => log.keepSnapshots(() => node.nodeState.isLeader),
+    onStarted({ node }) {
+      log.keepSnapshots(() => node.nodeState.isLeader);
+      node.report.tasks.watch("jetstream", () => log.problem());
+    },
     addRoutes: (app) => app.register(logMetrics(log.servers)),
     close: () => log.close(),
   };

@@ -29,6 +29,8 @@ export interface NodeLog {
   readonly servers: LogServers;
   /** Copies snapshots, and adds missing replicas of the log, while this node is the writer. */
   keepSnapshots(isWriter: () => boolean): void;
+  /** Why the last snapshot was not copied, or the log lacks a replica. */
+  problem(): string | undefined;
   close(): Promise<void>;
 }
 
@@ -50,6 +52,11 @@ export async function openNodeLog(options: NodeLogOptions): Promise<NodeLog> {
       servers.isWriter = isWriter;
       keeper = new SnapshotKeeper({ log, copies, directory, isWriter, logger });
     },
+    problem: () =>
+      keeper?.problem ??
+      (servers.serversAway
+        ? `${servers.serversAway} of the log's servers are offline or lagging`
+        : undefined),
     async close() {
       servers.stop();
       keeper?.stop();
@@ -110,6 +117,7 @@ export interface SnapshotKeeperOptions {
  * two copies.
  */
 export class SnapshotKeeper {
+  problem: string | undefined;
   private readonly timer: NodeJS.Timeout;
   private copiedIndex = 0;
   private isBusy = false;
@@ -126,6 +134,7 @@ export class SnapshotKeeper {
   private async look(): Promise<void> {
     const { log, copies, directory, isWriter, logger } = this.options;
     const folder = snapshotDirectory(directory);
+    if (!isWriter()) this.problem = undefined;
     if (this.isBusy || !isWriter() || !existsSync(folder)) return;
     const [path] = listSnapshotFiles(folder).paths;
     const index = path === undefined ? 0 : Number.parseInt(basename(path), 10);
@@ -136,8 +145,10 @@ export class SnapshotKeeper {
       const kept = there.includes(index) ? there : await copies.save(index, path!);
       if (kept.length > 1) await log.trimBefore(kept.at(-1)!);
       this.copiedIndex = index;
+      this.problem = undefined;
       logger.info({ index }, "copied the snapshot to the log's servers");
     } catch (error) {
+      this.problem = `could not copy the snapshot: ${String(error)}`;
       logger.warn({ index, error: String(error) }, "could not copy the snapshot; retrying");
     } finally {
       this.isBusy = false;

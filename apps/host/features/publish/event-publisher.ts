@@ -67,6 +67,8 @@ export interface EventPublisherOptions {
   readonly logId: string;
   /** Place up to which everything was published, as this node remembers it. */
   readonly place: EventCursor;
+  /** Gets why publishing fails, and undefined when it works again. */
+  readonly onProblem?: (text: string | undefined) => void;
   readonly notice: (text: string) => void;
   readonly wait: (ms: number) => Promise<void>;
 }
@@ -83,6 +85,7 @@ export class EventPublisher implements EventTaker {
   private sequence: number | undefined;
   /** The last event in the stream when its end was read. */
   private last: EventTime | undefined;
+  private problem: string | undefined;
 
   constructor(private readonly options: EventPublisherOptions) {
     this.reached = options.place;
@@ -156,12 +159,19 @@ export class EventPublisher implements EventTaker {
     const { notice, wait } = this.options;
     try {
       await work();
+      this.report(undefined);
     } catch (error) {
+      this.report(error instanceof OtherWriterError ? undefined : (error as Error).message);
       this.sequence = undefined;
       if (error instanceof OtherWriterError) return wait(OTHER_WRITER_MS);
       notice(`events cannot be published: ${(error as Error).message}; retrying`);
       await wait(RETRY_MS);
     }
+  }
+
+  private report(problem: string | undefined): void {
+    if (problem !== this.problem) this.options.onProblem?.(problem);
+    this.problem = problem;
   }
 
   private add(view: DataView, offset: number, at: EventTime): void {

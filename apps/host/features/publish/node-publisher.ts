@@ -19,7 +19,10 @@ export function publishHooks(setup: NodeSetup): NodeHooks {
     else publisher.start();
   };
   return {
-    onStarted: (node) => void (publisher = openPublisher({ ...setup, address, node })),
+    onStarted(node) {
+      publisher = openPublisher({ ...setup, address, node });
+      node.node.report.tasks.watch("publish", () => publisher.problem);
+    },
     onReady,
     onStopping: () => clearTimeout(pauseWatch),
     stop: () => publisher.stop(),

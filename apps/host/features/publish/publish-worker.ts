@@ -47,6 +47,7 @@ const publisher = new EventPublisher({
   logId: String(data.clusterId),
   place: readNote(),
   notice,
+  onProblem: (text) => tell({ kind: "problem", text }),
   wait: (ms) => wait(ms),
 });
 const intake = new EventIntake({

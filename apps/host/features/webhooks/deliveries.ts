@@ -19,12 +19,22 @@ type Reader = EventThread<ToReader, FromReader>;
 export class Deliveries {
   private readonly readers = new Map<string, Reader>();
   private readonly stopping = new Set<Promise<void>>();
+  private listProblem: string | undefined;
+  /** By webhook, until the log has moved its cursor. */
+  private readonly queueProblems = new Map<
+    string,
+    { readonly after: Batch["after"]; readonly problem: string }
+  >();
   private isClosed = false;
   private running: Promise<void> | undefined;
 
   constructor(private readonly app: FastifyInstance) {}
 
   start(): void {
+    this.app.tasks.watch("webhooks", () => {
+      const parts = [...this.readers.values(), ...this.queueProblems.values()];
+      return this.listProblem ?? parts.find(({ problem }) => problem !== undefined)?.problem;
+    });
     this.running = this.run();
   }
 
@@ -37,9 +47,10 @@ export class Deliveries {
 
   private async run(): Promise<void> {
     while (!this.isClosed) {
-      await this.follow().catch((error: unknown) =>
-        this.app.log.warn({ err: error }, "the webhooks cannot be read"),
-      );
+      await this.follow().catch((error: unknown) => {
+        this.listProblem = `the webhooks cannot be read: ${String(error)}`;
+        this.app.log.warn({ err: error }, "the webhooks cannot be read");
+      });
       await delay(LOOK_MS);
     }
   }
@@ -50,6 +61,11 @@ export class Deliveries {
     const isOurs = cluster.port.status().role === "leader" && eventSource.isActive("webhooks");
     const webhooks = isOurs ? await this.list() : [];
     const ids = new Set(webhooks.map(({ webhookId }) => webhookId));
+    this.listProblem = undefined;
+    for (const [id, { after }] of this.queueProblems) {
+      const now = webhooks.find(({ webhookId }) => webhookId === id);
+      if (now?.position !== after.position || now.step !== after.step) this.queueProblems.delete(id);
+    }
     for (const webhookId of this.readers.keys()) if (!ids.has(webhookId)) this.stop(webhookId);
     for (const webhook of webhooks) if (!this.readers.has(webhook.webhookId)) this.read(webhook);
   }
@@ -92,6 +108,10 @@ export class Deliveries {
       if (isCurrent()) reader.tell({ kind: "queued" });
     } catch (error) {
       if (!isCurrent()) return;
+      this.queueProblems.set(webhookId, {
+        after,
+        problem: `events of webhook ${webhookId} are not queued: ${String(error)}`,
+      });
       this.app.log.warn({ webhookId, err: error }, "events of a webhook were not queued; reading them again");
       await delay(RETRY_MS, undefined, { ref: false });
       if (isCurrent()) this.stop(webhookId);

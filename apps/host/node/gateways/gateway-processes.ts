@@ -14,6 +14,8 @@ import { SharedGuard } from "./shared-guard.ts";
 const STATUS_MS = 20;
 /** Interval at which they learn the cluster's time, when nothing else changes. */
 const TIME_US = 500_000;
+/** Time without an exit after which the processes count as working again. */
+const SETTLED_MS = 60_000;
 const LOOPBACK = "127.0.0.1";
 
 /** Gateway processes in front of a node, on the node's side. They load their code from the construction on. */
@@ -27,6 +29,7 @@ export class GatewayProcesses {
   readonly #listening: Promise<string>;
   #telling: NodeJS.Timeout | undefined;
   #lastId = 0;
+  #lastEnd: { readonly how: string; readonly atMs: number } | undefined;
 
   constructor(application: Application, count: number, status: () => ClusterStatus, logger: Logger) {
     this.#status = status;
@@ -55,6 +58,7 @@ export class GatewayProcesses {
               `a gateway process has not answered for ${message.seconds} s: killing it`,
             );
           case "ended":
+            this.#lastEnd = { how: message.how, atMs: performance.now() };
             logger.warn(
               { pid: message.pid, how: message.how },
               "a gateway process exited; starting another one",
@@ -85,6 +89,11 @@ export class GatewayProcesses {
       this.#post({ kind: "status", status });
     }, STATUS_MS);
     return this.#listening;
+  }
+
+  get problem(): string | undefined {
+    const { how, atMs = -Infinity } = this.#lastEnd ?? {};
+    return performance.now() - atMs < SETTLED_MS ? `a gateway process has exited with ${how}` : undefined;
   }
 
   reopenLog(): void {

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import type { Logger } from "@lockstep/cluster/node/ports";
+import type { TaskHealth } from "@lockstep/cluster/node/watches/task-health";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { Application } from "../../application.ts";
 import { declaredServicesOf, FILLED_FILE, filledOf, readFilled, writeFilled } from "./lost-data.ts";
@@ -17,6 +18,7 @@ export function watchFilledFields(
   directory: string,
   machineNow: () => StateMachine,
   logger: Pick<Logger, "warn">,
+  tasks?: TaskHealth,
 ): () => void {
   const declared = declaredServicesOf(application);
   if (declared.length === 0) return () => {};
@@ -24,6 +26,8 @@ export function watchFilledFields(
   let note = readFilled(path) ?? { position: 0, services: {} };
   let scanned: StateMachine | undefined;
   let scannedPosition = 0;
+  let problem: string | undefined;
+  tasks?.watch("field-notes", () => problem);
 
   const update = (isLast: boolean): void => {
     const machine = machineNow();
@@ -40,11 +44,14 @@ export function watchFilledFields(
       return [schemaId, [...new Set([...kept, ...(filled[schemaId] ?? [])])].sort()];
     });
     const services = Object.fromEntries(entries);
-    if (!isLast && JSON.stringify(services) === JSON.stringify(note.services)) return;
+    if (!isLast && problem === undefined && JSON.stringify(services) === JSON.stringify(note.services))
+      return;
     note = { position: Math.max(note.position, machine.appliedPosition), services };
     try {
       writeFilled(path, note);
+      problem = undefined;
     } catch (error) {
+      problem = `could not record which fields have data: ${String(error)}`;
       logger.warn({ error: String(error) }, "could not record which fields have data");
     }
   };
