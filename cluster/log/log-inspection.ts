@@ -2,7 +2,9 @@ import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ARCHIVE_NAME } from "./disk/archive.ts";
 import { type GivenUpSegment, type Recovery, recoverGivenUp, recoverLog } from "./recovery/recovery.ts";
-import { listSegments } from "./segment.ts";
+import type { LogPoint } from "./log-store.ts";
+import { beginningOf } from "./recovery/segment-verification.ts";
+import { listSegments, segmentPath } from "./segment.ts";
 import { type StoredNodeState, StateFile } from "./disk/state-file.ts";
 
 /** Most attempts: a running node may trim its log, or stop and remove its tail, while a tool reads it. */
@@ -44,6 +46,36 @@ export async function inspectLog(directory: string, options: InspectionOptions =
     }
     await sleep(ATTEMPT_INTERVAL_MS);
   }
+}
+
+/** The newest archived segment that does not lead to those after it. */
+export interface ArchiveBreak {
+  readonly directory: string;
+  readonly number: number;
+  /** Where it begins, as far as that is known. */
+  readonly afterIndex: number;
+  readonly previous: LogPoint | undefined;
+  /** Where it should end. */
+  readonly next: LogPoint;
+  /** Undefined if it is intact: the node may have resumed from a snapshot, or an operator has moved segments away. */
+  readonly damage: string | undefined;
+}
+
+export function archiveBreakOf({ givenUp, recovery }: LogInspection): ArchiveBreak | undefined {
+  const joined = givenUp.find(({ isJoined }) => isJoined)?.verdict;
+  const next = joined?.header!.previous ?? recovery.base;
+  const older = givenUp.filter(
+    ({ verdict }) =>
+      verdict.number < (joined?.number ?? Infinity) &&
+      (verdict.bad !== undefined || verdict.firstPosition !== undefined),
+  );
+  if (next.index === 0 || older.length === 0) return undefined;
+  const { directory, verdict } = older.at(-1)!;
+  const { number, bad, header } = verdict;
+  const afterIndex = beginningOf(verdict) ?? older.at(-2)?.verdict.last.index ?? 0;
+  const advice = "Put a copy in its place, or delete it and the older segments";
+  const damage = bad && `${segmentPath(directory, number)} is damaged: ${bad.reason}. ${advice}`;
+  return { directory, number, afterIndex, previous: header?.previous, next, damage };
 }
 
 async function inspectOnce(

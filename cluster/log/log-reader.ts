@@ -3,7 +3,7 @@ import { basename, join, resolve } from "node:path";
 import { assert } from "../assert.ts";
 import { Batch } from "./batches/batch.ts";
 import { ARCHIVE_NAME } from "./disk/archive.ts";
-import { type InspectionOptions, inspectLog, type LogInspection } from "./log-inspection.ts";
+import { archiveBreakOf, type InspectionOptions, inspectLog, type LogInspection } from "./log-inspection.ts";
 import type { BatchVisitor, LogPoint } from "./log-store.ts";
 import { type FirstBad, refuse } from "./recovery/recovery.ts";
 import { type ReadableSegment, SegmentReaders } from "./segment-readers.ts";
@@ -22,7 +22,10 @@ export class LogReader {
   readonly lastIndex: number;
   /** Place where the log had to be cut off; nothing after it was acknowledged. */
   readonly tornTail: FirstBad | undefined;
-  private readonly base: LogPoint;
+  /** Set if the log begins at `firstIndex` only because an archived segment is damaged. */
+  readonly archiveDamage: string | undefined;
+  /** Point before the first batch. */
+  readonly base: LogPoint;
   private readonly segments: readonly ReadableSegment[];
   private readonly readers: SegmentReaders;
 
@@ -35,6 +38,7 @@ export class LogReader {
     this.firstIndex = this.base.index + 1;
     this.lastIndex = recovery.last.index;
     this.tornTail = recovery.firstBad;
+    this.archiveDamage = archiveBreakOf(inspection)?.damage;
     this.segments = [
       ...givenUp.map(({ directory: place, verdict }) =>
         readable(segmentPath(place, verdict.number), verdict.header!.previous, verdict.last.index),

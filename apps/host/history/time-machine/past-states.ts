@@ -32,7 +32,9 @@ const ENTITIES_MAX = 200_000;
 /** Past states of a node. The last one is kept, so that the next command costs one step instead of a replay. */
 export class PastStates {
   private readonly replayable: Replayable;
-  private past: Past | undefined;
+  private past: StoredPast | undefined;
+  /** End of `past`. Kept, so that files which may have been damaged since are verified before they are read again. */
+  private lastPosition = 0;
   private machine: StateMachine | undefined;
   /** Entities of the kept state; undefined before the first look. */
   private entities: readonly Entity[] | undefined;
@@ -58,7 +60,10 @@ export class PastStates {
   /** Finds actions of operators before a position; by default the newest ones. */
   async actions(before: number | undefined): Promise<OperatorActions> {
     const past = await this.open(before ?? Infinity);
-    return operatorActions(past, this.application.protocols, before ?? positionsOf(past.log).last + 1);
+    const found = operatorActions(past, this.application.protocols, before ?? positionsOf(past.log).last + 1);
+    const { archiveDamage } = past.log;
+    if (found.next === undefined && archiveDamage !== undefined) throw new Error(archiveDamage);
+    return found;
   }
 
   /** @throws PositionError, HaltedError, NoSnapshotError */
@@ -99,11 +104,13 @@ export class PastStates {
     return this.machine!.query(view, 0, message.byteLength, principalId, roles).slice();
   }
 
-  /** Opens the node's files again after the log has grown. */
-  private async open(position: number): Promise<Past> {
-    if (this.past !== undefined && position <= positionsOf(this.past.log).last) return this.past;
+  /** Opens the node's files again after the log has grown, or may have been repaired. */
+  private async open(position: number): Promise<StoredPast> {
+    const { past } = this;
+    if (past && past.log.archiveDamage === undefined && position <= this.lastPosition) return past;
     await this.past?.close();
     this.past = await StoredPast.open(this.directory, () => undefined);
+    this.lastPosition = positionsOf(this.past.log).last;
     return this.past;
   }
 
