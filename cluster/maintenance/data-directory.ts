@@ -57,8 +57,12 @@ export class NewDataDirectory {
   /** Writes the state at the point where its log begins. Call it before the first batch. */
   begin(machine: StateMachine, place: SnapshotPlace): void {
     this.log.restartBehind({ index: machine.appliedIndex, term: place.term, hash: place.hash });
+    this.addSnapshot(machine, place);
+  }
+
+  addSnapshot(machine: StateMachine, place: SnapshotPlace): void {
     const directory = snapshotDirectory(this.unfinished);
-    mkdirSync(directory);
+    mkdirSync(directory, { recursive: true });
     const sink = new SnapshotFileSink(snapshotPath(directory, machine.appliedIndex));
     try {
       writeSnapshot(machine, place, sink);

@@ -7,6 +7,7 @@ import { ContinuedLog } from "./continued-log.ts";
 import { NewDataDirectory } from "./data-directory.ts";
 import { noteRestore } from "./restore-note.ts";
 import {
+  isWithin,
   pointAt,
   type RestorePoint,
   type RestoreRange,
@@ -19,8 +20,10 @@ import { LogReader } from "../log/log-reader.ts";
 import type { LogStore } from "../log/log-store.ts";
 import type { KnownConfiguration } from "../members/membership.ts";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
+import { SnapshotCorruptError } from "../snapshots/snapshot-errors.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
+import { StateFormatError } from "../state-machine/state-bytes.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { carryKeyrings } from "../personal/stored-keys.ts";
@@ -93,7 +96,7 @@ export class ForcedRecovery {
       clusterTimeUs: end.clusterTimeUs,
       acknowledgedIndex: log.committedIndex,
       tornTail: reader.tornTail?.reason,
-      beginsBehind: snapshot,
+      beginsBehind: snapshot && this.carriedSnapshots()[0],
       ownEnd: at(reader.lastIndex),
       logEnd: at(log.lastIndex),
       committedPosition: at(log.committedIndex).position,
@@ -154,18 +157,12 @@ export class ForcedRecovery {
     makeMachine: (clusterId: number) => StateMachine,
     carried?: CarriedData,
   ): Promise<number> {
-    const { reader, snapshots, directory, plan } = this;
-    const { snapshot } = this.range;
+    const { reader, directory, plan } = this;
     const { nodeId, hardState } = reader.state;
     const clusterId = recoveredClusterId(reader.state.clusterId, random);
     const target = await NewDataDirectory.make(into, { clusterId, nodeId });
     try {
-      if (snapshot !== undefined) {
-        const machine = makeMachine(clusterId);
-        snapshots.load(snapshot, machine);
-        target.begin(machine, { term: snapshot.term, hash: snapshot.hash, membership: AS_BOOTSTRAPPED });
-      }
-      await this.copyLog(target, clusterId);
+      await this.copyLog(target, clusterId, makeMachine);
       copyConfirmedSettings(directory, target.unfinished);
       carryKeyrings([directory, ...this.archives], target.unfinished);
       noteRestore(target.unfinished, plan.lastPosition);
@@ -185,21 +182,55 @@ export class ForcedRecovery {
     await this.lock.release();
   }
 
-  private async copyLog(target: NewDataDirectory, clusterId: number): Promise<void> {
+  /** Oldest first. */
+  private carriedSnapshots(): SnapshotInfo[] {
+    return snapshotsFor(this.reader, this.snapshots)
+      .filter((each) => isWithin(this.range, each))
+      .toReversed();
+  }
+
+  /** Copies all log, because the audit trail and the time machine read it, and the snapshots, so that no start replays it all. */
+  private async copyLog(
+    target: NewDataDirectory,
+    clusterId: number,
+    makeMachine: (clusterId: number) => StateMachine,
+  ): Promise<void> {
     const { log } = target;
-    const { end } = this.range;
+    const { reader, range } = this;
+    const carried = this.carriedSnapshots();
     const answers = new CarriedAnswers([this.directory, ...this.archives], target.unfinished);
+    let droppedBytes = 0;
     const copy = (bytes: Uint8Array, index: number): void => {
       const { firstPosition, count, hash } = new Batch(bytes);
-      const kept = Math.min(count, end.position - firstPosition + 1);
-      log.append(sealedAnew(bytes, log, clusterId, kept));
+      const kept = Math.min(count, range.end.position - firstPosition + 1);
+      const sealed = sealedAnew(bytes, log, clusterId, kept);
+      droppedBytes += bytes.length - sealed.length;
+      log.append(sealed);
       // One digest covers all answers to a batch, so the note of a batch that was cut would not match.
       if (kept === count) answers.add(index, hash, log.lastHash);
     };
-    for (let next = log.lastIndex + 1; next <= end.index;) {
-      next = this.log.read(next, READ_BYTES, copy, end.index);
-      await target.room();
+    const copyThrough = async (index: number): Promise<void> => {
+      for (let next = log.lastIndex + 1; next <= index; await target.room()) {
+        next = this.log.read(next, READ_BYTES, copy, index);
+      }
+    };
+    if (reader.firstIndex > 1) target.beginBehind({ ...reader.base });
+    let canStart = reader.firstIndex === 1;
+    for (const snapshot of carried) {
+      await copyThrough(snapshot.index);
+      const machine = makeMachine(clusterId);
+      try {
+        this.snapshots.load(snapshot, machine);
+      } catch (error) {
+        const isUnusable = error instanceof SnapshotCorruptError || error instanceof StateFormatError;
+        if (isUnusable && (canStart || snapshot !== carried.at(-1))) continue;
+        throw error;
+      }
+      machine.logBytes -= droppedBytes; // As on a member that replays the new log.
+      target.addSnapshot(machine, { term: log.lastTerm, hash: log.lastHash, membership: AS_BOOTSTRAPPED });
+      canStart = true;
     }
+    await copyThrough(range.end.index);
     answers.finish();
   }
 

@@ -19,7 +19,7 @@ export interface RestorePoint {
 
 /** Part of a log from which a cluster is made. */
 export interface RestoreRange {
-  /** `undefined` when it begins with the first command. */
+  /** The newest from which its end is reached; `undefined` when it begins with the first command. */
   readonly snapshot: SnapshotInfo | undefined;
   readonly end: RestorePoint;
   /** Commands in it that it skips later. */
@@ -46,8 +46,6 @@ export function restoreRangeOf(
 ): RestoreRange {
   const end = endFor(log, snapshots, target);
   const all = skipsOf(log);
-  const isOpenAt = (position: number) => (skip: Skip) =>
-    skip.position <= position && position < skip.byPosition;
   const open = all.find(isOpenAt(end.position));
   if (open !== undefined) {
     throw refusal(
@@ -66,6 +64,14 @@ export function restoreRangeOf(
   }
   return { snapshot, end, skips };
 }
+
+/** True if a snapshot has a state that the range passes through. */
+export function isWithin({ end, skips }: RestoreRange, { index, position }: SnapshotInfo): boolean {
+  return index <= end.index && position <= end.position && !skips.some(isOpenAt(position));
+}
+
+const isOpenAt = (position: number) => (skip: Skip) =>
+  skip.position <= position && position < skip.byPosition;
 
 /** Returns the end of a batch. @param snapshots one of them stands for the batch, if the log begins behind it */
 export function pointAt(log: PastLog, snapshots: readonly SnapshotInfo[], index: number): RestorePoint {
