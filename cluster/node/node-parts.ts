@@ -287,6 +287,10 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
       nodeId,
       logger,
       isLeader: () => raft.isLeader,
+      log,
+      soundMachine: () =>
+        nodeState.haltedReason === undefined && !nodeState.isUnfitToLead ? applier.machine : undefined,
+      nowMs,
       membership: () => membership.asApplied,
       onCounted: (counted) => {
         consistency.compareState(counted.index, nodeState.nowMs);

@@ -1,9 +1,12 @@
 import type { SnapshotFigures } from "@lockstep/domain/contract/cluster-port";
 import { Batch } from "../log/batches/batch.ts";
+import type { LogStore } from "../log/log-store.ts";
 import { memberOf } from "../members/member-id.ts";
 import type { KnownConfiguration } from "../members/membership.ts";
 import type { Logger } from "../node/ports.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
+import { SnapshotCorruptError } from "./snapshot-errors.ts";
+import { checkedSlices } from "./snapshot-slices.ts";
 import { isSnapshotDue, type SnapshotPolicy } from "./snapshot-policy.ts";
 import type { SnapshotCost, SnapshotInfo, SnapshotListener, SnapshotStore } from "./snapshot-store.ts";
 
@@ -17,6 +20,9 @@ const LEADER_PASSES_MAX = 3;
  * many.
  */
 const PREPARE_EACH_COMMANDS = 262_144;
+
+/** Least time between snapshots that are taken for a repair, which may keep failing. */
+const UNSCHEDULED_PAUSE_MS = 10_000;
 
 /**
  * Queues the reports of a snapshot store until the next poll. Created before the store, which is created before the
@@ -53,6 +59,10 @@ interface SnapshotDutiesParts extends NodeSnapshots {
   readonly nodeId: number;
   readonly logger: Logger;
   readonly isLeader: () => boolean;
+  readonly log: Pick<LogStore, "termAt" | "hashAt">;
+  /** Undefined while the state is halted, being rebuilt, or may be wrong. */
+  readonly soundMachine: () => StateMachine | undefined;
+  readonly nowMs: () => number;
   /** Returns the configuration after the batch that was applied last. */
   readonly membership: () => KnownConfiguration;
   /** Called with a verified snapshot: the log before the second-last one is not needed any more. */
@@ -80,12 +90,15 @@ export class SnapshotTasks {
   /** Snapshots that were verified, or failed, since the process started. */
   takenCount = 0;
   failedCount = 0;
+  /** Why a snapshot has failed or was found damaged, until the next one is verified. */
+  problem: string | undefined;
   /** Position behind the last TakeSnapshot that was applied. */
   wantedPosition = 0;
   private readonly batch = new Batch();
   private readonly costs = new Map<number, SnapshotCost>();
   /** Kept because clients ask for the status often. */
   private lastFacts: SnapshotFacts | undefined;
+  private unscheduledMs = -Infinity;
   private passes = 0;
   private prepareAt = 0;
   /** Position of the last due snapshot, and the reason if it failed. */
@@ -96,7 +109,7 @@ export class SnapshotTasks {
 
   constructor(private readonly parts: SnapshotDutiesParts) {}
 
-  get store(): Pick<SnapshotStore, "list" | "read"> {
+  get store(): Pick<SnapshotStore, "list" | "read" | "isBusy"> {
     return this.parts.store;
   }
 
@@ -145,6 +158,42 @@ export class SnapshotTasks {
     store.take(machine, { term: batch.term, hash: batch.hash, membership }, turn);
   }
 
+  /** Takes a snapshot on this node alone, if it can. An idle cluster has no next batch to wait for. Call it between turns. */
+  takeNow(): void {
+    const { store, log, soundMachine, nowMs } = this.parts;
+    const [machine, membership] = [soundMachine(), this.parts.membership()];
+    if (machine === undefined || store.isBusy || membership.configuration.voters.length === 0) return;
+    const index = machine.appliedIndex;
+    if (index <= (store.list[0]?.index ?? 0) || nowMs() - this.unscheduledMs < UNSCHEDULED_PAUSE_MS) return;
+    this.unscheduledMs = nowMs();
+    store.take(machine, { term: log.termAt(index), hash: log.hashAt(index), membership });
+  }
+
+  /** Reads a snapshot, and replaces it if it is damaged. @throws SnapshotCorruptError, also if it is gone */
+  *readChecked(snapshot: SnapshotInfo): Generator<Uint8Array> {
+    const { store, logger } = this.parts;
+    const name = store.nameOf(snapshot);
+    let isListed = true;
+    const read = (offset: number, length: number): Uint8Array => {
+      isListed = store.list.includes(snapshot);
+      const bytes = store.read(snapshot, offset, length);
+      if (bytes === undefined)
+        throw new SnapshotCorruptError(name, undefined, "it is gone, or cannot be read");
+      return bytes;
+    };
+    try {
+      yield* checkedSlices({ ...snapshot, name, read });
+    } catch (error) {
+      if (isListed) {
+        store.reject(snapshot);
+        logger.error({}, `${(error as Error).message}. It is replaced by a new snapshot`);
+        if (snapshot.index > (store.list[0]?.index ?? 0)) this.problem = (error as Error).message;
+        this.takeNow();
+      }
+      throw error;
+    }
+  }
+
   /**
    * Returns this node's turn. All members copy their state behind the same batch, and write their snapshots one after
    * the other: a majority is never busy with it.
@@ -159,6 +208,7 @@ export class SnapshotTasks {
     const { completions, logger, store } = this.parts;
     for (const { snapshot, cost } of completions.counted.splice(0)) {
       this.takenCount++;
+      this.problem = undefined;
       this.costs.set(snapshot.index, cost);
       this.lastFacts = undefined;
       for (const index of this.costs.keys()) {
@@ -174,7 +224,7 @@ export class SnapshotTasks {
     }
     for (const error of completions.failed.splice(0)) {
       this.failedCount++;
-      this.failure = error.message;
+      this.failure = this.problem = error.message;
       logger.error({ position: this.duePosition }, error.message);
       this.parts.onFailed(error);
     }

@@ -278,8 +278,14 @@ export class AdminRequests {
       return true;
     }
     const outcome = snapshots.outcomeAt(position ?? wantedPosition, nodeState.appliedPosition);
-    if (outcome.state === "pending" && haltedReason === undefined) return false;
+    // One that was left out is refused only when the other has ended, so that asking again can succeed.
+    const isLeftOut = outcome.state === "failed" && snapshots.store.isBusy;
+    if ((outcome.state === "pending" || isLeftOut) && haltedReason === undefined) return false;
+    // If the other began after the request, it will do.
+    const { last } = snapshots;
+    const isOtherRecent = position === undefined && last !== undefined && last.position > afterPosition;
     if (outcome.state === "counts") caller.reply({ snapshot: outcome.facts });
+    else if (isOtherRecent) caller.reply({ snapshot: last });
     else caller.refuse("SNAPSHOT_FAILED", outcome.state === "failed" ? outcome.reason : haltedReason!);
     return true;
   }

@@ -18,6 +18,9 @@ import { positiveInteger } from "../../input/positive-integer.ts";
 
 /** Time for a state of millions of entities, which takes some seconds to write and verify. */
 const SNAPSHOT_MS_MAX = 600_000;
+/** A node's reasons for leaving a snapshot out because of another. */
+const LEFT_OUT = /another snapshot was in progress|there is no snapshot at position/;
+const ATTEMPTS_MAX = 10;
 const NO_SNAPSHOT = "there is no snapshot";
 
 /** Adds the commands that take, list, verify and compare snapshots; the node may be running or stopped. */
@@ -27,7 +30,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .command("snapshot")
     .description("take a snapshot on all nodes now, or list, verify and compare existing ones")
     .action(async () => {
-      const reports = await takeSnapshots(cluster);
+      const reports = await takeWhenFree(cluster);
       print(takenText(reports));
       const hashes = new Set(reports.flatMap(({ facts }) => facts?.stateHash ?? []));
       if (hashes.size > 1) print("THE NODES DIFFER: they have different states at this position");
@@ -71,6 +74,19 @@ interface Report {
   readonly nodeId: number;
   readonly facts: SnapshotFacts | undefined;
   readonly reason: string;
+}
+
+/** A node that is busy with another snapshot refuses when that has ended, so the next attempt needs no pause. */
+async function takeWhenFree(cluster: NamedCluster): Promise<Report[]> {
+  for (let attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
+    try {
+      const reports = await takeSnapshots(cluster);
+      if (!reports.some(({ reason }) => LEFT_OUT.test(reason))) return reports;
+    } catch (error) {
+      if (!LEFT_OUT.test((error as Error).message)) throw error;
+    }
+  }
+  return takeSnapshots(cluster);
 }
 
 /** Takes a snapshot on all members. The leader chooses the position; then each member reports its own snapshot. */
