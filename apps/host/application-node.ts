@@ -272,6 +272,7 @@ function nodeOptionsOf(
     segmentBytesMax: options.segmentMib && options.segmentMib * 2 ** 20,
     archive: options.archive,
     sharedLog: features.find(({ sharedLog }) => sharedLog !== undefined)?.sharedLog,
+    requiredBatch: features.find(({ requiredBatch }) => requiredBatch !== undefined)?.requiredBatch,
     initToken: options.init,
     electionTimeoutMs: options.electionTimeoutMs,
     ...(options.peerTls === undefined ? {} : { peerTls: peerTlsFiles(options.peerTls) }),
@@ -283,12 +284,19 @@ function nodeOptionsOf(
 /** Attaches the gateway processes, the history and the features to a running node. */
 function attach(setup: Setup, features: readonly NodeHooks[], node: RunningNode): Started {
   const { application, options, directory, logger } = setup;
-  const endFilledWatch = watchFilledFields(application, directory, () => node.node.applier.machine, logger);
+  const endFilledWatch = watchFilledFields(
+    application,
+    directory,
+    () => node.node.applier.machine,
+    logger,
+    node.node.report.tasks,
+  );
   writeFileSync(join(directory, "pid"), `${process.pid}\n`);
   const gateways =
     (options.gateways ?? 0) === 0
       ? undefined
       : new GatewayProcesses(application, options.gateways!, () => node.node.report.clusterStatus(), logger);
+  if (gateways !== undefined) node.node.report.tasks.watch("gateways", () => gateways.problem);
   const history = openHistory(setup, node);
   const ownPort = node.connect({ owner: GATEWAY_OWNER });
   const port = history === undefined ? ownPort : withHistory(ownPort, application, history);

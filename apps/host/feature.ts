@@ -1,4 +1,5 @@
 import type { HistorySource } from "@lockstep/cluster/backup/backup-source";
+import type { RequiredBatch } from "@lockstep/cluster/node/node-state";
 import type { Logger } from "@lockstep/cluster/node/ports";
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import type { SharedLog } from "@lockstep/cluster/shared-log/shared-log";
@@ -122,6 +123,10 @@ export interface NodeSetup {
 export interface NodeHooks {
   /** Takes the place of the log on the nodes' disks. */
   readonly sharedLog?: SharedLog | undefined;
+  /** A batch that is known to be committed. A leader that lacks it takes no commands. */
+  readonly requiredBatch?: RequiredBatch | undefined;
+  /** Fills a directory like a node's, with a copy of the history, its snapshot and the log since. @returns false without any */
+  fetchHistory?(directory: string): Promise<boolean>;
   /** The node runs. A single node opens its HTTP port only when the returned promise has resolved. */
   onStarted?(node: RunningNode, port: ClusterPort, history?: HistorySource): Promise<void> | void;
   /** Adds routes, and decorations for the application's plugins. */

@@ -1,12 +1,28 @@
 import { randomUUID } from "node:crypto";
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { LogPoint } from "../log/log-store.ts";
-import { BackupDamagedError, type BackupOwner, encodeRecord, OWNER, readRecord } from "./backup-records.ts";
+import type { RequiredBatch } from "../node/node-state.ts";
+import {
+  BackupDamagedError,
+  type BackupOwner,
+  encodeRecord,
+  OWNER,
+  readOwner,
+  unlessDamage,
+} from "./backup-records.ts";
 import type { BackupSource } from "./backup-source.ts";
-import { listBases } from "./bases.ts";
-import { type ChunkEnd, LOG_FOLDER, readLogEnd } from "./log-chunks.ts";
+import {
+  batchesOf,
+  type ChunkEnd,
+  chunkWith,
+  firstIndexOf,
+  LOG_FOLDER,
+  type LogEnd,
+  readChunk,
+  readLogEnd,
+} from "./log-chunks.ts";
 import type { ObjectStore } from "./object-store.ts";
 
 export class BackupTakenError extends CodedError {
@@ -23,6 +39,14 @@ export function checkClusterId(owner: BackupOwner, clusterId: number): void {
   if (owner.clusterId !== clusterId) {
     throw new BackupTakenError(`its id is ${owner.clusterId}, not ${clusterId}`);
   }
+}
+
+/** Only committed batches are sent, so a leader that lacks the backup's last one has lost acknowledged commands. */
+export function requiredBatchOf({ index, hash, position }: ChunkEnd): RequiredBatch {
+  const text =
+    `BACKUP_AHEAD: the backup has commands up to position ${position} that this node lacks, so it takes no commands. ` +
+    "Stop it and run lockstep restore; to give those commands up, see docs/operating/backup.md#a-node-behind-its-backup";
+  return { index, hash, text };
 }
 
 /**
@@ -45,67 +69,110 @@ export class BackupClaim {
    * Proves that the backup is this cluster's. A leader claims an empty one.
    *
    * @returns undefined if this node cannot tell yet
-   * @throws BackupTakenError, CodedError BACKUP_STORE, and the store's errors
+   * @throws BackupTakenError, CodedError BACKUP_AHEAD, and the store's errors
    */
-  async prove(): Promise<{ readonly id: string; readonly end: ChunkEnd | undefined } | undefined> {
+  async prove(): Promise<{ readonly owner: BackupOwner; readonly end: LogEnd | undefined } | undefined> {
     const { store, source } = this;
-    const found = await readRecord<BackupOwner>(store, OWNER);
-    const last = await readLogEnd(store);
-    const owner = found ?? (await this.claim(last));
-    const end = found && last;
+    const found = await readOwner(store);
+    if (found !== undefined) checkClusterId(found, source.clusterId);
+    const end = await readLogEnd(store);
+    const point = end ?? found?.origin;
+    const isNoted = found !== undefined && this.notedId() === found.id;
+    const verdict = point === undefined ? "has" : this.compare(point, isNoted);
+    if (verdict === "unknown") return undefined;
+    if (verdict === "lacks") throw await this.refusal(point!, end, isNoted);
+    const damaged = end?.damaged ?? (await store.list(LOG_FOLDER));
+    if (found === undefined && end === undefined && damaged.length > 0) {
+      throw new BackupDamagedError(OWNER, "is missing: give --backup a new prefix or directory");
+    }
+    if (damaged.length > 0 && !(await this.dropDamaged(damaged))) return undefined;
+    const owner = found ?? (await this.claim(end));
     if (owner === undefined) return undefined;
-    checkClusterId(owner, source.clusterId);
-    if (!this.hasBatch(end ?? owner.origin, owner.id)) return undefined;
-    if (!this.isStoreTested && (await store.create(OWNER, encodeRecord(owner)))) {
+    if (!isNoted) writeFileSync(this.notePath, owner.id);
+    return { owner, end };
+  }
+
+  /** Call it before the first chunk. It is a write, so a full store fails it. @throws CodedError BACKUP_STORE */
+  async testStore(owner: BackupOwner): Promise<void> {
+    const overwrites = (): Promise<boolean> => this.store.create(OWNER, encodeRecord(owner));
+    // Twice, because the record may just have been lost.
+    if (!this.isStoreTested && (await overwrites()) && (await overwrites())) {
       throw new CodedError(
         "BACKUP_STORE",
         "the store ignores If-None-Match, so a failover could damage the backup: use one with conditional writes",
       );
     }
     this.isStoreTested = true;
-    return { id: owner.id, end };
   }
 
-  private async claim(end: ChunkEnd | undefined): Promise<BackupOwner | undefined> {
-    const { clusterId, log } = this.source;
-    const { index } = this.source.applied();
-    if (this.source.role() !== "leader" || index < log.firstIndex) return undefined;
-    if (end !== undefined) {
-      // Somebody has emptied the store, and this cluster has added log since, of which no restore can be made.
-      const isOwn =
-        end.index >= log.firstIndex - 1 && end.index <= index && log.hashAt(end.index) === end.hash;
-      if (!isOwn || (await listBases(this.store)).length > 0) {
-        throw new BackupDamagedError(`${OWNER} is missing: give --backup a new prefix or directory`);
-      }
-      await this.store.remove(await this.store.list(LOG_FOLDER));
-    }
+  /** Writes the owner of an empty backup, or of this cluster's that has lost that record. */
+  private async claim(end: LogEnd | undefined): Promise<BackupOwner | undefined> {
+    const { store, source } = this;
+    const { clusterId, log } = source;
+    const { index } = source.applied();
+    if (source.role() !== "leader" || index < log.firstIndex) return undefined;
     const owner = {
-      id: randomUUID(),
+      id: (end && this.notedId()) ?? randomUUID(),
       clusterId,
       origin: { index, term: log.termAt(index), hash: log.hashAt(index) },
     };
-    return (await this.store.create(OWNER, encodeRecord(owner))) ? owner : undefined;
+    if (await store.create(OWNER, encodeRecord(owner))) return owner;
+    if ((await readOwner(store)) !== undefined) return undefined;
+    await store.put(OWNER, encodeRecord(owner));
+    return owner;
   }
 
-  private hasBatch({ index, hash }: LogPoint, id: string): boolean {
-    const { source, notePath } = this;
+  /** Deletes the damaged chunks at the end, whose names the log must take again. @returns false if this node may not */
+  private async dropDamaged(names: readonly string[]): Promise<boolean> {
+    const { store, source } = this;
+    if (source.role() !== "leader") return false;
+    if (firstIndexOf(names[0]) > source.log.lastIndex) {
+      throw new BackupDamagedError(names[0], "is damaged, and has log that this node lacks");
+    }
+    for (const name of names) {
+      // Another member may have written it since.
+      if ((await readChunk(store, name).catch(unlessDamage)) !== undefined) return false;
+      await store.remove([name]);
+    }
+    return true;
+  }
+
+  private compare({ index, hash }: LogPoint, isNoted: boolean): "has" | "lacks" | "unknown" {
+    const { source } = this;
     const { log } = source;
-    const isNoted = existsSync(notePath) && readFileSync(notePath, "utf8") === id;
     if (index >= log.firstIndex - 1 && index <= source.applied().index) {
-      if (log.hashAt(index) !== hash) {
-        rmSync(notePath, { force: true });
-        throw new BackupTakenError(`its log differs at index ${index}`);
-      }
-      if (!isNoted) writeFileSync(notePath, id);
-      return true;
+      return log.hashAt(index) !== hash ? "lacks" : "has";
     }
     const isTrimmed = index < log.firstIndex;
-    if (source.role() === "leader" && !isNoted && (isTrimmed || index > log.lastIndex)) {
-      throw new CodedError(
-        "BACKUP_TAKEN",
-        `the backup ends at index ${index}, which is not in this node's log. If it belongs to another cluster, give --backup a new prefix or directory`,
-      );
+    if (isTrimmed && isNoted) return "has";
+    return source.role() === "leader" && (isTrimmed || index > log.lastIndex) ? "lacks" : "unknown";
+  }
+
+  /** Tells a cluster that has gone back in time, and must stop, from another one, which only must not write. */
+  private async refusal({ index }: LogPoint, end: LogEnd | undefined, isNoted: boolean): Promise<Error> {
+    const isOwn = end !== undefined && (isNoted || (await this.sharesPast(end)));
+    const required = isOwn ? requiredBatchOf(end) : undefined;
+    this.source.require(required);
+    return required === undefined
+      ? new BackupTakenError(`its batch at index ${index} is not in this node's log`)
+      : new CodedError("BACKUP_AHEAD", required.text);
+  }
+
+  /** Compares the oldest commands that both logs should have. The empty batches that begin a log are equal in all clusters. */
+  private async sharesPast({ chainStart }: LogEnd): Promise<boolean> {
+    const { store } = this;
+    const { log } = this.source;
+    for (let next = Math.max(log.firstIndex, chainStart + 1); ;) {
+      const name = await chunkWith(store, next);
+      const chunk = name === undefined ? undefined : await readChunk(store, name).catch(unlessDamage);
+      if (chunk === undefined || chunk.end.index < next) return false;
+      const batch = [...batchesOf(chunk)].find(({ index, count }) => index >= log.firstIndex && count > 0);
+      if (batch !== undefined) return batch.index <= log.lastIndex && log.hashAt(batch.index) === batch.hash;
+      next = chunk.end.index + 1;
     }
-    return isTrimmed && isNoted;
+  }
+
+  private notedId(): string | undefined {
+    return existsSync(this.notePath) ? readFileSync(this.notePath, "utf8") : undefined;
   }
 }

@@ -1,12 +1,21 @@
-import { appendFileSync, mkdirSync } from "node:fs";
+import { appendFileSync, mkdirSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { NO_IDENTITY } from "../log/log-store.ts";
 import { NewDataDirectory } from "../maintenance/data-directory.ts";
 import type { RestoreTarget } from "../maintenance/restore-point.ts";
-import { basesFor, compare, readLog, readParts } from "./backup-reader.ts";
+import { SnapshotCorruptError } from "../snapshots/snapshot-errors.ts";
+import { withSnapshotFile } from "../snapshots/snapshot-file.ts";
+import { checkedSlices } from "../snapshots/snapshot-slices.ts";
+import { basesFor, compare, readBatches, readLog, readParts } from "./backup-reader.ts";
 import { BackupDamagedError } from "./backup-records.ts";
-import { type Base, type BaseManifest, readManifest } from "./bases.ts";
-import { fetchKeyrings } from "./keyring-copy.ts";
+import {
+  type Base,
+  type BaseManifest,
+  type KnownBase,
+  listBases,
+  manifestName,
+  readManifest,
+} from "./bases.ts";
 import type { ChunkEnd } from "./log-chunks.ts";
 import type { ObjectStore } from "./object-store.ts";
 
@@ -16,13 +25,24 @@ export interface DownloadOptions {
   /** Directory to create. */
   readonly into: string;
   readonly target: RestoreTarget | undefined;
+  /**
+   * What to do with the log and the snapshots before the newest base, which the audit trail and the time machine read.
+   * "check" reads all of them, and keeps none.
+   */
+  readonly past: "keep" | "check" | "skip";
+  /** Checks the history in a node's directory. @returns its fault */
+  readonly historyFault?: (directory: string) => Promise<string | undefined>;
   /** @param share from 0 to 1 */
-  readonly onProgress: (what: "snapshot" | "log", share: number) => void;
-  /** Called if a base is damaged, before an older one is tried. */
-  readonly onDamagedBase: (error: Error) => void;
+  readonly onProgress: (what: "snapshot" | "earlier log" | "log", share: number) => void;
+  /** Called with damage that the download gets around. */
+  readonly onDamage: (error: BackupDamagedError, consequence: string) => void;
 }
 
 export interface Download {
+  /** True if the directory has a history, or the backup has all log from which to build one. */
+  readonly hasHistory: boolean;
+  /** Position of the newest snapshot. */
+  readonly basePosition: number;
   /** The last batch. It may be a little after the target. */
   readonly end: BaseManifest["point"];
   /** The last batch up to the target whose output digest is known. */
@@ -30,15 +50,23 @@ export interface Download {
 }
 
 /**
- * Makes the directory that `backUp` would have made of node 1, from which `ForcedRecovery` makes a cluster. The keyring is
- * always the newest. Nothing is written to the store.
+ * Makes a directory of node 1 without a keyring, from which `ForcedRecovery` makes a cluster. Nothing is written to the store.
  *
  * @throws BackupDamagedError, CodedError RESTORE_SOURCE or RESTORE_TARGET, and the errors of the store and the disk
  */
 export async function download(options: DownloadOptions): Promise<Download> {
-  const { store, target, onProgress } = options;
-  const { directory, point } = await beginWithAny(options, await basesFor(store, target));
+  const { store, clusterId, into, target, past, onProgress } = options;
+  const bases = await basesFor(store, target);
+  const directory = await NewDataDirectory.make(into, { clusterId, nodeId: 1 });
   try {
+    const base = await fetchAny(options, directory, bases);
+    const { point } = base.manifest;
+    if (past !== "skip") {
+      await fetchEarlierLog(options, directory, bases[0].chainStart, base.index);
+      await fetchEarlierBases(options, directory, base);
+    }
+    const { index, term, hash } = point;
+    if (directory.log.lastIndex < index) directory.beginBehind({ index, term, hash });
     let end = point;
     let digested: ChunkEnd | undefined;
     for await (const chunk of readLog(store, point, target)) {
@@ -49,38 +77,131 @@ export async function download(options: DownloadOptions): Promise<Download> {
       await directory.room();
     }
     onProgress("log", 1);
-    // After the log, so that it has every erasure of that.
-    for (const keyring of await fetchKeyrings(store, directory.unfinished)) keyring.save();
     await directory.finish(end.term, NO_IDENTITY);
-    return { end, digested };
+    return {
+      end,
+      digested,
+      basePosition: point.position,
+      hasHistory: base.hasHistory || bases.some((each) => each.index === 0),
+    };
   } catch (error) {
     await directory.abandon();
     throw error;
   }
 }
 
-async function beginWithAny(
+/** Fetches the first base that is intact. If only histories are damaged, the state alone is better than nothing. */
+async function fetchAny(
   options: DownloadOptions,
-  [base, ...older]: readonly Base[],
-): Promise<{ directory: NewDataDirectory; point: BaseManifest["point"] }> {
-  const { store, clusterId, into, onProgress } = options;
-  const directory = await NewDataDirectory.make(into, { clusterId, nodeId: 1 });
+  directory: NewDataDirectory,
+  bases: readonly Base[],
+): Promise<KnownBase> {
+  const states = bases.filter(({ hasHistory }) => hasHistory).map((base) => ({ ...base, hasHistory: false }));
+  let damage: unknown;
+  for (const base of [...bases, ...states]) {
+    try {
+      return await fetchBase(options, directory, base);
+    } catch (error) {
+      if (!(error instanceof BackupDamagedError)) throw error;
+      const isLast = base === bases.at(-1);
+      if (bases.includes(base)) {
+        options.onDamage(
+          error,
+          isLast ? "no snapshot is complete" : "the restore began at an older snapshot",
+        );
+      }
+      damage ??= error;
+    }
+  }
+  throw damage;
+}
+
+/** Writes the snapshot, and with `hasHistory` the other files. @throws BackupDamagedError, and then leaves none */
+async function fetchBase(
+  { store, historyFault, onProgress }: DownloadOptions,
+  directory: NewDataDirectory,
+  base: Base,
+): Promise<KnownBase> {
+  const manifest = await readManifest(store, base);
+  const files = manifest.files.slice(0, base.hasHistory ? undefined : 1);
+  const totalBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
+  let doneBytes = 0;
   try {
-    const manifest = await readManifest(store, base);
-    const totalBytes = manifest.files.reduce((sum, { bytes }) => sum + bytes, 0);
-    let doneBytes = 0;
-    for await (const { path, bytes } of readParts(store, base, manifest)) {
+    for await (const { path, bytes } of readParts(store, base, { ...manifest, files })) {
       mkdirSync(dirname(directory.pathOf(path)), { recursive: true });
       appendFileSync(directory.pathOf(path), bytes);
       onProgress("snapshot", (doneBytes += bytes.length) / totalBytes);
     }
-    const { index, term, hash } = manifest.point;
-    if (index > 0) directory.beginBehind({ index, term, hash });
-    return { directory, point: manifest.point };
+    // The encryption proves only that these are the bytes that a node has sent.
+    const fault =
+      (files.length === 0 ? undefined : snapshotFault(directory.pathOf(files[0].path))) ??
+      (base.hasHistory ? await historyFault?.(directory.unfinished) : undefined);
+    if (fault !== undefined)
+      throw new BackupDamagedError(manifestName(base.id), `has a damaged file (${fault})`);
+    return { ...base, manifest };
   } catch (error) {
-    await directory.abandon();
-    if (!(error instanceof BackupDamagedError) || older.length === 0) throw error;
-    options.onDamagedBase(error);
-    return beginWithAny(options, older);
+    for (const { path } of files) rmSync(directory.pathOf(path), { force: true });
+    throw error;
+  }
+}
+
+function snapshotFault(path: string): string | undefined {
+  try {
+    withSnapshotFile(path, (source) => {
+      for (const _ of checkedSlices(source));
+    });
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof SnapshotCorruptError)) throw error;
+    return error.message;
+  }
+}
+
+/** A node's log has no gaps, so it begins after the last one. */
+async function fetchEarlierLog(
+  { store, past, onProgress, onDamage }: DownloadOptions,
+  directory: NewDataDirectory,
+  afterIndex: number,
+  lastIndex: number,
+): Promise<void> {
+  const gaps: [BackupDamagedError, number][] = [];
+  for await (const { batches, share } of readBatches(store, afterIndex, lastIndex, (...gap) =>
+    gaps.push(gap),
+  )) {
+    onProgress("earlier log", share);
+    if (past !== "keep") continue;
+    const [{ index, term, previousHash }] = batches;
+    if (directory.log.lastIndex < index - 1)
+      directory.beginBehind({ index: index - 1, term, hash: previousHash });
+    for (const { bytes } of batches) directory.log.append(bytes);
+    await directory.room();
+  }
+  // Listed only now, because log may have expired meanwhile.
+  const oldestIndex = (await listBases(store)).at(-1)?.index ?? 0;
+  for (const [error, index] of gaps) {
+    if (index > oldestIndex) onDamage(error, "the audit trail and the time machine begin after it");
+  }
+}
+
+/** A node has two snapshots, and its time machine begins at the older one, unless it has all log. */
+async function fetchEarlierBases(
+  options: DownloadOptions,
+  directory: NewDataDirectory,
+  used: Base,
+): Promise<void> {
+  const { store, past, onDamage } = options;
+  const all = await listBases(store);
+  const isInLog = ({ index }: Base): boolean => index < used.index && index >= directory.log.firstIndex - 1;
+  for (const base of past === "keep"
+    ? all.filter(isInLog).slice(0, 1)
+    : all.filter(({ id }) => id !== used.id)) {
+    try {
+      if (past === "keep") await fetchBase(options, directory, { ...base, hasHistory: false });
+      else for await (const _ of readParts(store, base, await readManifest(store, base)));
+    } catch (error) {
+      if (!(error instanceof BackupDamagedError)) throw error;
+      const isExpired = !(await store.has(manifestName(base.id)));
+      if (!isExpired) onDamage(error, `the snapshot at position ${base.position} is lost`);
+    }
   }
 }

@@ -1,9 +1,16 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { Batch } from "../log/batches/batch.ts";
 import { pointText, type RestoreTarget } from "../maintenance/restore-point.ts";
-import { BackupDamagedError, getRequired } from "./backup-records.ts";
-import { type Base, type BaseManifest, listBases, partName } from "./bases.ts";
-import { batchesOf, type ChunkEnd, listChunksFrom, readChunk } from "./log-chunks.ts";
+import { BackupDamagedError, getRequired, unlessDamage } from "./backup-records.ts";
+import { type Base, type BaseManifest, listBases, partNames } from "./bases.ts";
+import {
+  batchesOf,
+  type ChunkEnd,
+  chunkName,
+  firstIndexOf,
+  listChunksFrom,
+  readChunk,
+} from "./log-chunks.ts";
 import type { ObjectStore } from "./object-store.ts";
 
 /** Requests in flight. Most chunks are small, so their latency decides the time of a restore. */
@@ -36,20 +43,20 @@ export async function basesFor(store: ObjectStore, target: RestoreTarget | undef
     );
   }
   return earlier
-    .filter(({ chainStart }) => chainStart === earlier[0].chainStart)
+    .filter(({ index }) => index >= earlier[0].chainStart)
     .toSorted((one, other) => Number(other.hasHistory) - Number(one.hasHistory));
 }
 
 /** Reads the files of a base, in order. @throws BackupDamagedError */
 export function readParts(
   store: ObjectStore,
-  { id }: Base,
-  { files }: BaseManifest,
+  base: Base,
+  manifest: BaseManifest,
 ): AsyncGenerator<{ path: string; bytes: Uint8Array }> {
-  const all = files.flatMap(({ path, parts }, file) =>
-    Array.from({ length: parts }, (_, part) => ({ path, name: partName(id, file, part) })),
-  );
-  return inOrder(all, async ({ path, name }) => ({ path, bytes: await getRequired(store, name) }));
+  return inOrder(partNames(base, manifest), async ({ path, name }) => ({
+    path,
+    bytes: await getRequired(store, name),
+  }));
 }
 
 /**
@@ -72,7 +79,8 @@ export async function* readLog(
       if (batches.length === 0) continue;
       if (batches[0].index !== index + 1 || batches[0].previousHash !== hash) {
         throw new BackupDamagedError(
-          `${name} begins at position ${batches[0].firstPosition}, and the log before it is missing`,
+          name,
+          `begins at position ${batches[0].firstPosition}, and the log before it is missing`,
         );
       }
       yield { batches, end: chunk.end, share: count / names.length };
@@ -86,8 +94,44 @@ export async function* readLog(
       last.position === 0
         ? ""
         : `. The log is complete up to ${pointText(last)}: --to ${last.position} restores that`;
-    throw new CodedError("RESTORE_TARGET", error.message + advice);
+    throw new CodedError("RESTORE_TARGET", error.message + advice, { cause: error });
   }
+}
+
+/**
+ * Reads the batches between two indexes, as far as the backup has them. It goes on after a gap.
+ *
+ * @param onGap gets the last index that is missing
+ */
+export async function* readBatches(
+  store: ObjectStore,
+  afterIndex: number,
+  lastIndex: number,
+  onGap: (error: BackupDamagedError, lastIndex: number) => void,
+): AsyncGenerator<{ batches: Batch[]; share: number }> {
+  if (lastIndex <= afterIndex) return;
+  const names = (await listChunksFrom(store, afterIndex + 1)).filter(
+    (name) => firstIndexOf(name) <= lastIndex,
+  );
+  let [next, count] = [afterIndex + 1, 0];
+  let damaged: string[] = [];
+  const reach = (index: number): void => {
+    const lost = index <= next ? [] : damaged.length > 0 ? damaged : [chunkName(next)];
+    for (const name of lost) onGap(new BackupDamagedError(name, "is missing or damaged"), index - 1);
+    damaged = [];
+  };
+  for await (const chunk of inOrder(names, (name) => readChunk(store, name).catch(unlessDamage))) {
+    if (chunk === undefined) damaged.push(names[count]);
+    count++;
+    const batches = [...(chunk ? batchesOf(chunk) : [])].filter(
+      ({ index }) => index >= next && index <= lastIndex,
+    );
+    if (batches.length === 0) continue;
+    reach(batches[0].index);
+    next = batches.at(-1)!.index + 1;
+    yield { batches, share: count / names.length };
+  }
+  reach(lastIndex + 1);
 }
 
 /** Positive if the point is after the target. Times count in whole milliseconds, as tools print them. */

@@ -1,15 +1,28 @@
+import { hasArchive } from "../log/disk/archive.ts";
+import { LogReader } from "../log/log-reader.ts";
 import type { LogStore } from "../log/log-store.ts";
+import type { RequiredBatch } from "../node/node-state.ts";
 import type { Node } from "../node/node.ts";
 import type { Keyring } from "../personal/keyring.ts";
-import type { SnapshotStore } from "../snapshots/snapshot-store.ts";
-import type { AppliedPoint } from "./log-chunks.ts";
+import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
+import type { AppliedPoint, ReadableLog } from "./log-chunks.ts";
 
 /** What a continuous backup reads of a running node, between its turns. */
 export interface BackupSource {
   readonly clusterId: number;
   readonly log: Pick<LogStore, "firstIndex" | "lastIndex" | "read" | "hashAt" | "termAt">;
-  readonly snapshots: Pick<SnapshotStore, "list" | "read"> | undefined;
+  readonly snapshots: {
+    list(): readonly SnapshotInfo[];
+    /** @throws if the snapshot is damaged or gone */
+    read(snapshot: SnapshotInfo): Iterable<Uint8Array>;
+    /** Begins a snapshot, if the node can. */
+    take(): void;
+  };
   readonly history: HistorySource | undefined;
+  /** Opens the log together with its archive, which is slow; undefined without an archive. */
+  openArchive(): Promise<(ReadableLog & { close(): Promise<void> }) | undefined>;
+  /** Halts the node while it leads without this batch. */
+  require(batch: RequiredBatch | undefined): void;
   /** "unfit" if its state or its secrets may be wrong. */
   role(): "leader" | "follower" | "unfit";
   /** Everything that this node has acknowledged is applied, and everything applied is committed. */
@@ -32,12 +45,22 @@ export interface SourceFile {
   readonly content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 }
 
-export function backupSourceOf(node: Node, history: HistorySource | undefined): BackupSource {
+export function backupSourceOf(
+  node: Node,
+  directory: string,
+  history: HistorySource | undefined,
+): BackupSource {
   const { clusterId, log, nodeState, applier, personal } = node;
   return {
     clusterId,
     log,
-    snapshots: node.snapshots?.store,
+    snapshots: {
+      list: () => node.snapshots?.store.list ?? [],
+      read: (snapshot) => node.snapshots!.readChecked(snapshot),
+      take: () => node.snapshots?.takeNow(),
+    },
+    openArchive: async () => (hasArchive(directory) ? LogReader.open(directory) : undefined),
+    require: (batch) => void (nodeState.required = batch),
     history,
     role: () => (nodeState.isUnfitToLead ? "unfit" : nodeState.isLeader ? "leader" : "follower"),
     applied() {

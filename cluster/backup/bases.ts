@@ -1,4 +1,4 @@
-import type { LogPoint } from "../log/log-store.ts";
+import { type LogPoint, NO_POINT } from "../log/log-store.ts";
 import { decodeRecord, getRequired } from "./backup-records.ts";
 import { removeChunksBefore } from "./log-chunks.ts";
 import type { ObjectStore } from "./object-store.ts";
@@ -20,7 +20,7 @@ export interface Base {
   readonly position: number;
   /** Index of the snapshot; 0 without one. */
   readonly index: number;
-  /** As in the chunks that continue it. */
+  /** Index after which the log had no gap. Bases before it lead only up to that gap. */
   readonly chainStart: number;
   readonly hasHistory: boolean;
 }
@@ -34,6 +34,18 @@ export interface BaseManifest {
   readonly files: readonly { readonly path: string; readonly bytes: number; readonly parts: number }[];
 }
 
+export interface KnownBase extends Base {
+  readonly manifest: BaseManifest;
+}
+
+const BEGINNING = { timeMs: 0, position: 0, index: 0, chainStart: 0, hasHistory: false };
+/** Base of a log from the first command on. */
+export const FIRST_BASE: KnownBase = {
+  ...BEGINNING,
+  id: baseId(BEGINNING, "0"),
+  manifest: { point: { ...NO_POINT, position: 0, clusterTimeUs: 0 }, logBytes: 0, files: [] },
+};
+
 /** @param nonce hex digits that keep the uploads of two leaders apart */
 export function baseId(
   { timeMs, position, index, chainStart, hasHistory }: Omit<Base, "id">,
@@ -43,7 +55,16 @@ export function baseId(
 }
 
 export const manifestName = (id: string): string => BASES + id;
-export const partName = (id: string, file: number, part: number): string => `${PARTS}${id}/${file}-${part}`;
+export const partsFolder = (id: string): string => `${PARTS}${id}/`;
+export const partName = (id: string, file: number, part: number): string =>
+  `${partsFolder(id)}${file}-${part}`;
+
+/** Lists the parts of a base in order, each with the path of its file. */
+export function partNames({ id }: Base, { files }: BaseManifest): { path: string; name: string }[] {
+  return files.flatMap(({ path, parts }, file) =>
+    Array.from({ length: parts }, (_, part) => ({ path, name: partName(id, file, part) })),
+  );
+}
 
 /** Lists the complete bases, newest first. */
 export async function listBases(store: ObjectStore): Promise<Base[]> {
@@ -56,10 +77,17 @@ export async function readManifest(store: ObjectStore, { id }: Base): Promise<Ba
   return decodeRecord(await getRequired(store, manifestName(id))) as BaseManifest;
 }
 
-/** Deletes what no restore within the retention period needs, and abandoned uploads. The newest base always stays. */
-export async function expire(store: ObjectStore, nowMs: number, retentionMs: number): Promise<void> {
+/** Deletes what no restore within the retention period needs, and abandoned uploads. @param needed stays in any case */
+export async function expire(
+  store: ObjectStore,
+  nowMs: number,
+  retentionMs: number,
+  needed: Base,
+): Promise<void> {
   const bases = await listBases(store);
-  const oldestNeeded = bases.findIndex(({ timeMs }) => timeMs <= nowMs - retentionMs);
+  const oldestNeeded = bases.findIndex(
+    ({ index, timeMs }) => index <= needed.index && timeMs <= Math.min(needed.timeMs, nowMs - retentionMs),
+  );
   const expired = oldestNeeded < 0 ? [] : bases.splice(oldestNeeded + 1);
   // Manifests first, so that every listed base is complete, wherever this is interrupted.
   await store.remove(expired.map(({ id }) => manifestName(id)));

@@ -1,6 +1,6 @@
 import type { BackupFigures } from "../client/admin-messages.ts";
-import { type BackupVerification, readRecord, VERIFIED } from "./backup-records.ts";
-import { BaseShipper, type BaseShipperOptions } from "./base-shipper.ts";
+import { type BackupVerification, readRecord, unlessDamage, VERIFIED } from "./backup-records.ts";
+import { ChainKeeper, type ChainKeeperOptions } from "./chain-keeper.ts";
 import { LogShipper, type LogShipperOptions } from "./log-shipper.ts";
 
 /** A command is in the backup after this time and one request. Each round with new commands costs one object. */
@@ -8,20 +8,22 @@ const ROUND_MS = 1_000;
 /** A busy leader sends sooner: compressing a whole second's log at once would show in the latency of commands. */
 const BUSY = { unsentCommands: 20_000, checkMs: 100 };
 const VERIFIED_MS = 10_000;
+/** Lag from which the backup counts as failing although no request has failed, as with a store that hangs. */
+const LAG_SECONDS_MAX = 30;
 const STOP_ATTEMPTS = 3;
 
 /** Copies a node's data to an object store in the background. No commit waits for it, and no failure of it stops the node. */
 export class ContinuousBackup {
   private readonly log: LogShipper;
-  private readonly bases: BaseShipper;
+  private readonly chain: ChainKeeper;
   private readonly running = new Map<Task, Promise<void>>();
   private readonly problems = new Map<Task, NodeJS.ErrnoException>();
   private timers: NodeJS.Timeout[] = [];
-  private verifiedAt: string | undefined;
+  private verification: BackupVerification | undefined;
 
-  constructor(private readonly options: LogShipperOptions & BaseShipperOptions) {
+  constructor(private readonly options: LogShipperOptions & ChainKeeperOptions) {
     this.log = new LogShipper(options);
-    this.bases = new BaseShipper(options, this.log);
+    this.chain = new ChainKeeper(options, this.log);
   }
 
   /** Position after which the node should keep its log. */
@@ -30,28 +32,49 @@ export class ContinuousBackup {
   }
 
   get figures(): BackupFigures {
-    const { log, bases, problems, verifiedAt } = this;
-    const problem = problems.get("log") ?? problems.get("bases") ?? problems.get("verification");
+    const { log, chain, problems } = this;
+    const problem =
+      problems.get("log") ??
+      problems.get("chain") ??
+      chain.damage ??
+      problems.get("verification") ??
+      chain.expiryFailure;
+    // The verification may be another cluster's, until the backup is proven to be this one's.
+    const verification = log.backupId === undefined ? undefined : this.verification;
     return {
-      lagSeconds: Math.round(Math.max(log.lagMs, bases.lagMs) / 100) / 10,
-      position: this.sentPosition,
-      // The verification may be another cluster's, until the backup is proven to be this one's.
-      verifiedAt: log.backupId === undefined ? undefined : verifiedAt,
+      lagSeconds: Math.round(Math.max(log.lagMs, chain.lagMs) / 100) / 10,
+      position: log.restorable?.position ?? 0,
+      verifiedAt: verification?.verifiedAt,
+      verificationFailedAt: verification?.failure?.failedAt,
       problem: problem?.message,
-      problemCode: problem?.code,
+      problemCode: (problem as NodeJS.ErrnoException | undefined)?.code,
     };
   }
 
+  /** Why the backup does not work; undefined if it does. */
+  get problem(): string | undefined {
+    const { problem, lagSeconds } = this.figures;
+    return problem ?? (lagSeconds > LAG_SECONDS_MAX ? `it is ${Math.round(lagSeconds)} s behind` : undefined);
+  }
+
+  /** True if the backup is proven to be this cluster's, so that the node may repair its files from there. */
+  async isOwn(): Promise<boolean> {
+    await this.running.get("log");
+    return this.log.backupId !== undefined;
+  }
+
   start(): void {
-    const round = (): void => {
-      void this.run("log", async () => {
-        await this.log.work(false);
-        void this.run("bases", () => this.bases.work()); // Beside the log, which must not wait for a large file.
-      });
+    // Beside the log, which must not wait for a large file; and also if that has failed, because the store may be full.
+    const keepChain = (): void => {
+      if (this.timers.length > 0) void this.run("chain", () => this.chain.work(false));
     };
+    const round = (): void => void this.run("log", () => this.log.work(false).finally(keepChain));
     const look = (): void => {
       void this.run("verification", async () => {
-        this.verifiedAt = (await readRecord<BackupVerification>(this.options.store, VERIFIED))?.verifiedAt;
+        this.verification = await readRecord<BackupVerification>(this.options.store, VERIFIED).catch(
+          unlessDamage,
+        );
+        this.chain.onVerification(this.verification?.failure);
       });
     };
     const roundIfBusy = (): void => {
@@ -68,16 +91,18 @@ export class ContinuousBackup {
     look();
   }
 
-  /** Sends the rest of the log, and the first base, without which it cannot be restored. The caller limits the wait. */
+  /** Sends the rest of the log, and mends the chain if it is broken. The caller limits the wait. */
   async stop(): Promise<void> {
-    for (const timer of this.timers) clearInterval(timer);
+    for (const timer of this.timers.splice(0)) clearInterval(timer);
     await this.running.get("log");
     const { position } = this.options.source.applied();
     // Members that stop together take each other's turns.
     for (let attempt = 0; attempt < STOP_ATTEMPTS && this.sentPosition < position; attempt++) {
       await this.run("log", () => this.log.work(true));
     }
-    await this.run("first base", () => this.bases.sendFirstIfLacking());
+    if (this.log.restorable?.index === this.log.end?.index) return;
+    await this.running.get("chain");
+    await this.run("chain", () => this.chain.work(true));
   }
 
   /** Runs a task unless it is running, and reports when its outcome changes. */
@@ -103,4 +128,4 @@ export class ContinuousBackup {
   }
 }
 
-type Task = "log" | "bases" | "first base" | "verification";
+type Task = "log" | "chain" | "verification";

@@ -1,7 +1,10 @@
 import { randomUUID } from "node:crypto";
-import { link, mkdir, readdir, readFile, rename, rm, rmdir, stat, writeFile } from "node:fs/promises";
+import type { Stats } from "node:fs";
+import { lchown, link, mkdir, readdir, readFile, rename, rm, rmdir, stat, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { syncDirectoryLater } from "../log/disk/directory.ts";
+import { OWNER } from "./backup-records.ts";
 import type { ListRange, ObjectStore } from "./object-store.ts";
 
 /** Folder of the files that are being written. */
@@ -12,13 +15,20 @@ const ABANDONED_MS = 60_000;
 /** Keeps objects as files. A hard link makes `create` atomic, on NFS too. */
 export class DirectoryStore implements ObjectStore {
   private readonly root: string;
+  /** Device and inode of the directory and of its parent, when it last held the backup. */
+  private mounted: readonly (string | undefined)[] | undefined;
 
   constructor(directory: string) {
     this.root = resolve(directory);
   }
 
-  get(name: string): Promise<Uint8Array | undefined> {
+  async get(name: string): Promise<Uint8Array | undefined> {
+    if (name === OWNER) await this.checkMounted();
     return readFile(join(this.root, name)).catch(upon(["ENOENT"], undefined));
+  }
+
+  async has(name: string): Promise<boolean> {
+    return (await statOf(join(this.root, name))) !== undefined;
   }
 
   put(name: string, bytes: Uint8Array): Promise<void> {
@@ -58,9 +68,30 @@ export class DirectoryStore implements ObjectStore {
     }
     for (const name of await this.list(`${UNFINISHED}/`)) {
       const path = join(this.root, name);
-      const file = await stat(path).catch(upon(["ENOENT"], undefined));
+      const file = await statOf(path);
       if (file !== undefined && Date.now() - file.mtimeMs > ABANDONED_MS) await rm(path, { force: true });
     }
+  }
+
+  /**
+   * Tells a backup that was deleted, and may begin again, from an empty mount point, where it would fill the node's own disk.
+   *
+   * @returns the attributes of the backup's first object, if it is there
+   * @throws CodedError BACKUP_UNMOUNTED
+   */
+  private async checkMounted(): Promise<Stats | undefined> {
+    const { root, mounted } = this;
+    const [owner, ...folders] = await Promise.all([join(root, OWNER), root, dirname(root)].map(statOf));
+    const places = folders.map((folder) => folder && `${folder.dev} ${folder.ino}`);
+    const nearest = places[0] === undefined ? 1 : 0;
+    if (owner === undefined && mounted !== undefined && places[nearest] !== mounted[nearest]) {
+      throw new CodedError(
+        "BACKUP_UNMOUNTED",
+        `${root} is no longer the backup's directory: mount its volume, or restart the node to begin a new backup there`,
+      );
+    }
+    this.mounted = owner && places;
+    return owner;
   }
 
   private async write<Result>(
@@ -70,9 +101,16 @@ export class DirectoryStore implements ObjectStore {
   ): Promise<Result> {
     const path = join(this.root, name);
     const unfinished = join(this.root, UNFINISHED, randomUUID());
-    for (const each of [unfinished, path]) await makeDurably(dirname(each));
+    const owner = await this.checkMounted();
+    // Root may verify the backup of a node that runs as another user.
+    const handOver = async (made: string): Promise<void> => {
+      if (process.getuid?.() !== 0 || owner === undefined || owner.uid === 0) return;
+      await lchown(made, owner.uid, owner.gid).catch(upon(["EPERM"], undefined)); // NFS may squash root.
+    };
+    for (const each of [unfinished, path]) await makeDurably(dirname(each), handOver);
     try {
       await writeFile(unfinished, bytes, { flush: true });
+      await handOver(unfinished);
       const result = await publish(unfinished, path);
       await syncDirectoryLater(dirname(path));
       return result;
@@ -82,10 +120,13 @@ export class DirectoryStore implements ObjectStore {
   }
 }
 
-async function makeDurably(folder: string): Promise<void> {
+const statOf = (path: string): Promise<Stats | undefined> => stat(path).catch(upon(["ENOENT"], undefined));
+
+async function makeDurably(folder: string, onMade: (path: string) => Promise<void>): Promise<void> {
   const topmost = await mkdir(folder, { recursive: true });
   if (topmost === undefined) return;
   for (let made = folder; made.startsWith(topmost); made = dirname(made)) {
+    await onMade(made);
     await syncDirectoryLater(dirname(made));
   }
 }

@@ -1,7 +1,7 @@
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from "node:crypto";
 import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { BackupDamagedError, OWNER } from "./backup-records.ts";
+import { BackupDamagedError, getIntact, OWNER, SETUP } from "./backup-records.ts";
 import type { ListRange, ObjectStore } from "./object-store.ts";
 
 const MAGIC = Buffer.from("LSB1");
@@ -25,7 +25,7 @@ export class EncryptedStore implements ObjectStore {
     const bytes = await this.store.get(name);
     if (bytes === undefined) return undefined;
     if (bytes.length < HEADER_BYTES + TAG_BYTES || !MAGIC.equals(bytes.subarray(0, MAGIC.length))) {
-      throw new BackupDamagedError(`${name} is damaged, or has a format that this build does not know`);
+      throw new BackupDamagedError(name, "is damaged, or has a format that this build does not know");
     }
     const decipher = createDecipheriv(
       "aes-256-gcm",
@@ -39,13 +39,18 @@ export class EncryptedStore implements ObjectStore {
       decipher.final();
     } catch {
       // Everybody reads the owner first, so the key is known to be right for all other objects.
-      if (name !== OWNER) throw new BackupDamagedError(`${name} is damaged`);
+      const isRightKey = name !== OWNER || (await getIntact(this, SETUP)) !== undefined;
+      if (isRightKey) throw new BackupDamagedError(name, "is damaged");
       throw new CodedError(
         "BACKUP_KEY",
         "the backup was encrypted with another key: check --backup-key-file",
       );
     }
     return brotliDecompressSync(compressed);
+  }
+
+  has(name: string): Promise<boolean> {
+    return this.store.has(name);
   }
 
   put(name: string, bytes: Uint8Array): Promise<void> {

@@ -12,7 +12,7 @@ import type { ObjectStore } from "./object-store.ts";
  * a deposed leader cannot bring a key back.
  */
 
-const FOLDER = "keys/";
+export const KEYS_FOLDER = "keys/";
 const NAME = /^keys\/(\d+)-(header|\d+)-(\d+)$/;
 const READ_ATTEMPTS_MAX = 10;
 
@@ -39,7 +39,7 @@ export async function sendKeyring(
   const before = newestOf(pieces, keyring.id);
   const send = async (piece: string, version: number, bytes: Uint8Array): Promise<void> => {
     if (version <= (before.get(piece)?.version ?? -1)) return;
-    const name = `${FOLDER}${keyring.id}-${piece}-${version}`;
+    const name = `${KEYS_FOLDER}${keyring.id}-${piece}-${version}`;
     await store.put(name, new Uint8Array(bytes));
     pieces.push({ name, keyringId: keyring.id, piece, version });
   };
@@ -57,8 +57,12 @@ export async function sendKeyring(
   await store.remove(outdated.map(({ name }) => name));
 }
 
-/** Reads the backup's keyrings into memory, for a node's directory. A missing page leaves holes. */
-export async function fetchKeyrings(store: ObjectStore, nodeDirectory: string): Promise<Keyring[]> {
+/** Reads the backup's keyrings into memory, for a node's directory. A missing or damaged page leaves holes. */
+export async function fetchKeyrings(
+  store: ObjectStore,
+  nodeDirectory: string,
+  onDamage: (error: BackupDamagedError) => void = () => {},
+): Promise<Keyring[]> {
   let pieces = await listPieces(store);
   /** A running cluster may replace a piece at any time. */
   const fetchPiece = async (keyringId: number, piece: string): Promise<Uint8Array | undefined> => {
@@ -67,17 +71,21 @@ export async function fetchKeyrings(store: ObjectStore, nodeDirectory: string): 
       if (name === undefined) return undefined;
       const bytes = await store.get(name);
       if (bytes !== undefined) return bytes;
-      if (attempt === READ_ATTEMPTS_MAX) throw new BackupDamagedError(`${name} is listed, but missing`);
+      if (attempt === READ_ATTEMPTS_MAX) throw new BackupDamagedError(name, "is listed, but missing");
     }
+  };
+  const asHole = (error: unknown): undefined => {
+    if (!(error instanceof BackupDamagedError)) throw error;
+    onDamage(error);
   };
   const keyrings: Keyring[] = [];
   for (const keyringId of new Set(pieces.map((each) => each.keyringId))) {
-    const header = await fetchPiece(keyringId, "header");
+    const header = await fetchPiece(keyringId, "header").catch(asHole);
     if (header === undefined) continue;
     const keyring = Keyring.from(nodeDirectory, Buffer.from(header));
     pieces = await listPieces(store); // No page may be older than the header.
     for (let page = 0; page < keyring.pageCount; page++) {
-      const slots = await fetchPiece(keyringId, String(page));
+      const slots = await fetchPiece(keyringId, String(page)).catch(asHole);
       if (slots !== undefined) keyring.absorb(page, Buffer.concat([header, slots]));
     }
     keyrings.push(keyring);
@@ -86,7 +94,7 @@ export async function fetchKeyrings(store: ObjectStore, nodeDirectory: string): 
 }
 
 async function listPieces(store: ObjectStore): Promise<Piece[]> {
-  return (await store.list(FOLDER)).flatMap((name) => {
+  return (await store.list(KEYS_FOLDER)).flatMap((name) => {
     const match = NAME.exec(name);
     return match === null
       ? []

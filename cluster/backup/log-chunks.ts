@@ -1,14 +1,15 @@
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
+import { checksum } from "../checksum.ts";
 import { Batch } from "../log/batches/batch.ts";
 import type { LogPoint, LogStore } from "../log/log-store.ts";
-import { decodeRecord, encodeRecord, getRequired } from "./backup-records.ts";
+import { decodeRecord, encodeRecord, getRequired, unlessDamage } from "./backup-records.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { TurnShare } from "./turn-share.ts";
 
 /*
  * A chunk is an object with consecutive committed batches, then its ChunkEnd as JSON, then that text's u32 length.
  *
- * It is named by its first index, and never overwritten. So of all nodes that continue the log at one point, one succeeds,
+ * It is named by its first index, and overwritten only if it is damaged. So of all nodes that continue the log at one point, one succeeds,
  * and the others learn where to go on: a deposed leader needs no fencing. Names count down, because stores list in ascending
  * order only, and the newest chunk is wanted most often.
  */
@@ -18,7 +19,7 @@ const INDEX_END = 10 ** 15 - 1;
 const CHUNK_BYTES_MAX = 8_388_608;
 /** Room for a ChunkEnd. */
 const END_BYTES_MAX = 512;
-const PAGE_NAMES = 1_000;
+export const PAGE_NAMES = 1_000;
 
 /** The last batch of a chunk. */
 export interface ChunkEnd extends LogPoint {
@@ -26,6 +27,8 @@ export interface ChunkEnd extends LogPoint {
   readonly clusterTimeUs: number;
   /** Index after which the backup has had every batch. It changes only if the nodes had to drop unsent log. */
   readonly chainStart: number;
+  /** Sum over the names of this chunk and those that it continues, by which a listing shows a lost one. Absent before 0.6.0. */
+  readonly namesChecksum?: number;
   /** Digest of all replies and events so far; absent while the backup catches up. */
   readonly outputDigest?: string | undefined;
 }
@@ -48,6 +51,11 @@ export function chunkName(firstIndex: number): string {
 
 export const firstIndexOf = (name: string): number => INDEX_END - Number(name.replaceAll(/\D/g, ""));
 
+export const withName = (namesChecksum: number, name: string): number =>
+  (namesChecksum + checksum(Buffer.from(name))) >>> 0;
+
+export type ReadableLog = Pick<LogStore, "firstIndex" | "lastIndex" | "read">;
+
 /** Makes chunks of a running node's log, one at a time, between its turns. */
 export class ChunkBuilder {
   /**
@@ -56,10 +64,14 @@ export class ChunkBuilder {
    */
   private bytes: Buffer = Buffer.alloc(0);
 
-  constructor(private readonly log: Pick<LogStore, "firstIndex" | "read">) {}
+  constructor(private readonly log: ReadableLog) {}
 
-  /** @returns a chunk whose bytes are valid until the next call; undefined if the log was trimmed meanwhile */
-  async build(firstIndex: number, applied: AppliedPoint, chainStart: number): Promise<Chunk | undefined> {
+  /** @returns a chunk whose bytes are valid until the next call; undefined if the log lacks a batch */
+  async build(
+    firstIndex: number,
+    applied: AppliedPoint,
+    { chainStart, namesChecksum = 0 }: Pick<ChunkEnd, "chainStart" | "namesChecksum">,
+  ): Promise<Chunk | undefined> {
     let { bytes } = this;
     let [lastAt, length] = [0, 0];
     const add = (batch: Uint8Array): void => {
@@ -79,7 +91,7 @@ export class ChunkBuilder {
       next <= applied.index && length < CHUNK_BYTES_MAX;
       await share.yieldIfUsed()
     ) {
-      if (next < this.log.firstIndex) return undefined;
+      if (next < this.log.firstIndex || next > this.log.lastIndex) return undefined;
       next = this.log.read(next, Infinity, add, next);
     }
     const { index, term, hash, firstPosition, count, clusterTimeUs } = new Batch(
@@ -93,6 +105,7 @@ export class ChunkBuilder {
       position: firstPosition + count - 1,
       clusterTimeUs,
       chainStart,
+      namesChecksum: withName(namesChecksum, chunkName(firstIndex)),
       outputDigest,
     };
     const text = encodeRecord(end);
@@ -115,10 +128,27 @@ export function* batchesOf({ bytes }: Chunk): Generator<Batch> {
   }
 }
 
-/** Reads the end of the backup's log; undefined if it has none. */
-export async function readLogEnd(store: ObjectStore): Promise<ChunkEnd | undefined> {
-  const [newest] = await store.list(LOG_FOLDER, { limit: 1 });
-  return newest === undefined ? undefined : (await readChunk(store, newest)).end;
+/** The end of the newest intact chunk. */
+export interface LogEnd extends ChunkEnd {
+  readonly name: string;
+  /** Names of the damaged chunks after it, newest first. */
+  readonly damaged: readonly string[];
+}
+
+/** Reads the end of the backup's log; undefined if it has none that is intact. */
+export async function readLogEnd(store: ObjectStore): Promise<LogEnd | undefined> {
+  for (const damaged: string[] = []; ;) {
+    const [name] = await store.list(LOG_FOLDER, { after: damaged.at(-1), limit: 1 });
+    if (name === undefined) return undefined;
+    const chunk = await readChunk(store, name).catch(unlessDamage);
+    if (chunk !== undefined) return { ...chunk.end, name, damaged };
+    damaged.push(name);
+  }
+}
+
+/** Finds the name of the chunk that should have this index. */
+export async function chunkWith(store: ObjectStore, index: number): Promise<string | undefined> {
+  return (await store.list(LOG_FOLDER, { after: chunkName(index + 1), limit: 1 }))[0];
 }
 
 /** Lists the chunks from the one that should have this index on, oldest first. */
@@ -134,8 +164,8 @@ export async function listChunksFrom(store: ObjectStore, index: number): Promise
 
 /** Deletes the chunks before the one that has this index. */
 export async function removeChunksBefore(store: ObjectStore, index: number): Promise<void> {
-  const [kept] = await store.list(LOG_FOLDER, { after: chunkName(index + 1), limit: 1 });
-  for (let after: string | undefined = kept; after !== undefined;) {
+  const kept = await chunkWith(store, index);
+  for (let after = kept; after !== undefined;) {
     const page = await store.list(LOG_FOLDER, { after, limit: PAGE_NAMES });
     await store.remove(page);
     after = page.at(-1);

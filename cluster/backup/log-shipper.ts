@@ -1,8 +1,7 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { Batch } from "../log/batches/batch.ts";
-import type { Logger } from "../node/ports.ts";
 import { BackupClaim } from "./backup-claim.ts";
-import { type BackupSetup, encodeRecord, SETUP } from "./backup-records.ts";
+import { type BackupOwner, type BackupSetup, encodeRecord, readOwner, SETUP } from "./backup-records.ts";
 import type { BackupSource } from "./backup-source.ts";
 import { sendKeyring } from "./keyring-copy.ts";
 import {
@@ -15,7 +14,7 @@ import {
 } from "./log-chunks.ts";
 import type { ObjectStore } from "./object-store.ts";
 
-/** Interval at which a follower looks how far the backup is, if its own log has grown. */
+/** Interval at which a follower looks how far the backup is, if its own log has grown, and an idle leader whether it is still there. */
 const FOLLOW_MS = 10_000;
 /** Lag from which a follower sends, because the leader cannot: it may be cut off from the store, or lack old log. */
 const HELP_MS = 5_000;
@@ -24,21 +23,29 @@ const GAP_MS = 15_000;
 /** Interval at which a node checks what it believes of the store, and the leader deletes late copies of erased keys. */
 const RECHECK_MS = 60_000;
 
+/** Codes of the errors which say that the store is not this log's backup. */
+const REFUSALS = ["BACKUP_TAKEN", "BACKUP_AHEAD", "BACKUP_KEY", "BACKUP_UNMOUNTED"];
+
 export interface LogShipperOptions {
   readonly store: ObjectStore;
   readonly source: BackupSource;
   /** The node's directory. */
   readonly directory: string;
   readonly setup: BackupSetup;
-  readonly logger: Logger;
 }
 
 /** Sends a node's applied log and its keyring to the backup. The store is the only record of how far they are. */
 export class LogShipper {
   /** End of the backup's log, as far as this node knows. */
-  end: ChunkEnd | undefined;
-  /** Undefined until the backup is proven to be this cluster's. Changes if somebody empties the store, and the backup begins again. */
-  backupId: string | undefined;
+  end: (ChunkEnd & { readonly name: string }) | undefined;
+  /** End of the unbroken chain. A survey sets it, and each confirmed chunk that continues it moves it on. */
+  restorable: Pick<ChunkEnd, "index" | "position"> | undefined;
+  /** Counts the signs that the store has lost something. Each voids what was known of it. */
+  doubts = 0;
+  private owner: BackupOwner | undefined;
+  /** Index after which this node has itself sent and confirmed every chunk up to `end`. */
+  private sentAfterIndex = 0;
+  private confirmedMs = -Infinity;
   private readonly claim: BackupClaim;
   private readonly chunks: ChunkBuilder;
   /** When the store last confirmed `end`; -Infinity after anything unexpected. */
@@ -67,6 +74,36 @@ export class LogShipper {
     return this.end === undefined ? 0 : Math.max(this.end.position, this.glance.position);
   }
 
+  /** Undefined until the backup is proven to be this cluster's. Changes if somebody empties the store, and the backup begins again. */
+  get backupId(): string | undefined {
+    return this.owner?.id;
+  }
+
+  /** Takes the result of a survey, during which more may have been sent. */
+  restoresThrough(surveyed: ChunkEnd): void {
+    this.restorable = surveyed.index >= this.sentAfterIndex ? this.end : surveyed;
+  }
+
+  /** Forgets what the store had. Nothing is reported or written until it is proven again. */
+  doubt(): void {
+    this.doubts++;
+    this.end = this.restorable = undefined;
+    this.provenMs = -Infinity;
+    this.glance = { atMs: -Infinity, position: 0 };
+  }
+
+  /** Checks that the store is still the same backup. */
+  async confirmOwner(): Promise<boolean> {
+    const isSame = (await readOwner(this.options.store))?.id === this.backupId;
+    if (!isSame) this.doubt();
+    return isSame;
+  }
+
+  async sendSetup(): Promise<void> {
+    await this.options.store.put(SETUP, encodeRecord(this.options.setup));
+    this.isSetupSent = true;
+  }
+
   /**
    * Does what is due. Calls must not overlap.
    *
@@ -81,7 +118,10 @@ export class LogShipper {
       this.wasSending = role === "leader";
     } catch (error) {
       this.provenMs = -Infinity;
-      if (error instanceof CodedError && error.code === "BACKUP_TAKEN") this.end = this.backupId = undefined;
+      if (error instanceof CodedError && REFUSALS.includes(error.code)) {
+        this.doubt();
+        this.owner = undefined;
+      }
       throw error;
     }
   }
@@ -89,6 +129,21 @@ export class LogShipper {
   private async lead(): Promise<void> {
     const isKnown = this.wasSending && performance.now() - this.provenMs < RECHECK_MS;
     if (isKnown || (await this.prove())) await this.send();
+    if (this.end !== undefined && performance.now() - this.confirmedMs >= FOLLOW_MS) {
+      await this.confirm([this.end.name]);
+    }
+  }
+
+  /** A successful write proves little: it may have gone to an empty mount point, or to a store that was rolled back. */
+  private async confirm(names: readonly string[]): Promise<void> {
+    const found = await Promise.all([
+      this.confirmOwner(),
+      ...names.map((name) => this.options.store.has(name)),
+    ]);
+    this.confirmedMs = performance.now();
+    if (!found.includes(false)) return;
+    this.doubt();
+    throw new CodedError("BACKUP_DAMAGED", "the store no longer has what it was sent");
   }
 
   private async follow(): Promise<void> {
@@ -112,7 +167,7 @@ export class LogShipper {
     const [newest] = await store.list(LOG_FOLDER, { limit: 1 });
     const index = newest === undefined ? 0 : firstIndexOf(newest);
     const isInLog = index >= source.log.firstIndex && index <= source.applied().index;
-    if (index <= this.end.index || !isInLog) return false;
+    if (index <= (this.end?.index ?? Infinity) || !isInLog) return false;
     const { ageMs, firstPosition } = this.batchAt(index);
     if (ageMs > HELP_MS) return false;
     this.glance = { atMs: performance.now(), position: firstPosition - 1 };
@@ -123,10 +178,14 @@ export class LogShipper {
     this.provenMs = -Infinity;
     const proof = await this.claim.prove();
     if (proof === undefined) return false;
-    if (proof.end?.index !== this.end?.index) this.gapSinceMs = undefined;
-    if (proof.id !== this.backupId || !this.wasSending) this.isSetupSent = false;
-    this.backupId = proof.id;
+    const [index, knownIndex] = [proof.end?.index ?? 0, this.end?.index ?? 0];
+    const isOther = proof.owner.id !== this.backupId;
+    if (isOther || index < knownIndex) this.doubt();
+    if (isOther || index !== knownIndex) [this.gapSinceMs, this.sentAfterIndex] = [undefined, index];
+    if (isOther || !this.wasSending) this.isSetupSent = false;
+    this.owner = proof.owner;
     this.end = proof.end;
+    this.confirmedMs = performance.now();
     this.glance = { atMs: -Infinity, position: 0 };
     this.sentKeys = undefined;
     this.provenMs = performance.now();
@@ -134,11 +193,10 @@ export class LogShipper {
   }
 
   private async send(): Promise<void> {
-    const { store, source, setup } = this.options;
-    if (!this.isSetupSent && (source.role() === "leader" || this.end === undefined)) {
-      await store.put(SETUP, encodeRecord(setup));
-      this.isSetupSent = true;
-    }
+    const { store, source } = this.options;
+    const { doubts } = this;
+    await this.claim.testStore(this.owner!);
+    if (!this.isSetupSent && (source.role() === "leader" || this.end === undefined)) await this.sendSetup();
     const [beganMs, applied, keys] = [performance.now(), source.applied(), source.keys()];
     // Keys go first: a backup that has an erasure in its log must not have the key.
     const areKeysDue = keys !== undefined && keys.stamp !== this.sentKeys;
@@ -147,7 +205,7 @@ export class LogShipper {
       this.sentKeys = keys.stamp;
     }
     while ((this.end?.index ?? 0) < applied.index) {
-      if (await this.sendChunk(applied)) continue;
+      if (this.doubts === doubts && (await this.sendChunk(applied))) continue;
       this.provenMs = -Infinity;
       return;
     }
@@ -163,22 +221,22 @@ export class LogShipper {
 
   /** @returns false if this node has to look again where the backup ends */
   private async sendChunk(applied: AppliedPoint): Promise<boolean> {
-    const { store, source, logger } = this.options;
-    const { end } = this;
+    const { store, source } = this.options;
+    const { end, doubts } = this;
     const { firstIndex } = source.log;
     const isGap = end !== undefined && end.index + 1 < firstIndex;
     if (isGap && performance.now() - (this.gapSinceMs ??= performance.now()) < GAP_MS) return false;
-    const [first, chainStart] =
-      end === undefined || isGap ? [firstIndex, firstIndex - 1] : [end.index + 1, end.chainStart];
-    const chunk = first > applied.index ? undefined : await this.chunks.build(first, applied, chainStart);
-    if (chunk === undefined || !(await store.create(chunkName(first), chunk.bytes))) return false;
-    if (isGap) {
-      logger.error(
-        { afterPosition: end.position },
-        "the backup has a gap, because log was dropped before it was sent; it continues from a snapshot",
-      );
-    }
-    this.end = chunk.end;
+    const previous = isGap ? undefined : end;
+    const first = previous === undefined ? firstIndex : previous.index + 1;
+    if (first > applied.index) return false;
+    const name = chunkName(first);
+    const chunk = await this.chunks.build(first, applied, previous ?? { chainStart: first - 1 });
+    if (chunk === undefined || !(await store.create(name, chunk.bytes))) return false;
+    await this.confirm(previous === undefined ? [name] : [name, previous.name]);
+    if (this.doubts !== doubts) return false;
+    if (previous === undefined) this.sentAfterIndex = first - 1;
+    else if (this.restorable?.index === previous.index) this.restorable = chunk.end;
+    this.end = { ...chunk.end, name };
     this.gapSinceMs = undefined;
     return true;
   }

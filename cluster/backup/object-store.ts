@@ -8,6 +8,7 @@
 export interface ObjectStore {
   /** @returns undefined if there is no such object */
   get(name: string): Promise<Uint8Array | undefined>;
+  has(name: string): Promise<boolean>;
   put(name: string, bytes: Uint8Array): Promise<void>;
   /** Writes an object unless it exists: of concurrent calls, one wins. @returns false if it exists */
   create(name: string, bytes: Uint8Array): Promise<boolean>;

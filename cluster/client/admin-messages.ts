@@ -134,10 +134,12 @@ export interface NodeStatus extends ClusterStatus {
 export interface BackupFigures {
   /** Time since the backup was last known to be complete; about a second while all is well. */
   readonly lagSeconds: number;
-  /** Last position in the backup; 0 if that is unknown. */
+  /** Position up to which the backup restores; 0 if it does not, or if that is unknown. */
   readonly position: number;
-  /** When `lockstep backup verify` last succeeded, in ISO 8601; absent before the first time. */
+  /** When `lockstep backup verify` last succeeded, in ISO 8601; absent before the first time, and after a failure. */
   readonly verifiedAt?: string | undefined;
+  /** When it failed, if it has not succeeded since. */
+  readonly verificationFailedAt?: string | undefined;
   /** Why the last attempt has failed. */
   readonly problem?: string | undefined;
   /** Code of that error, such as `BACKUP_TAKEN`, if it has one. */

@@ -21,6 +21,14 @@ interface NodeStateParts extends NodeCore {
   readonly turnClientsAway: () => void;
 }
 
+/** A batch that a copy outside the cluster proves to be committed. */
+export interface RequiredBatch {
+  readonly index: number;
+  readonly hash: number;
+  /** Why a leader without it is halted. */
+  readonly text: string;
+}
+
 /** The role of a node, its leader, and the reasons why it does not lead, apply or serve clients. */
 export class NodeState {
   readonly nodeId: number;
@@ -29,6 +37,8 @@ export class NodeState {
   nowMs = 0;
   /** True once the node has handed over its leadership in order to stop. */
   isStopping = false;
+  /** Cleared once the log is seen to have it. */
+  required: RequiredBatch | undefined;
   /** Set when the log has activated a version that this build does not support. */
   private outdated: Quarantine | undefined;
   /** Set while a secret of this node is not the cluster's. */
@@ -55,7 +65,16 @@ export class NodeState {
 
   /** Reason why the node applies or answers nothing; `undefined` if it does. */
   get haltedReason(): string | undefined {
-    return this.parts.applier.haltedReason ?? this.misconfigured?.text;
+    return this.parts.applier.haltedReason ?? this.misconfigured?.text ?? this.lossOfRequired();
+  }
+
+  /** A leader has every committed batch (Raft, section 5.4), unless the cluster's disks have gone back in time. */
+  private lossOfRequired(): string | undefined {
+    if (this.required === undefined || !this.parts.raft.isLeader) return undefined;
+    const { index, hash, text } = this.required;
+    const { log } = this.parts;
+    if (index > log.lastIndex || (index >= log.firstIndex - 1 && log.hashAt(index) !== hash)) return text;
+    return (this.required = undefined);
   }
 
   /** Reason why the disk has no room for commands; `undefined` if it has. */

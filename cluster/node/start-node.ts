@@ -24,6 +24,7 @@ import { renewNode } from "../maintenance/node-renewal.ts";
 import { PipeDialer } from "../transport/pipe.ts";
 import { TcpDialer, TcpListener } from "../transport/tcp.ts";
 import { ApplyWatch } from "./watches/apply-watch.ts";
+import { StorageScrub } from "./watches/storage-scrub.ts";
 import { connectionsOf } from "./member-connections.ts";
 import { Node, TICK_MS } from "./node.ts";
 import { type Logger, type PeerTransport, SILENT_LOGGER } from "./ports.ts";
@@ -48,6 +49,7 @@ export interface RunningNode {
   readonly secretPath: string;
   /** Free space on the disk of the data directory. */
   readonly disk: DiskSpace;
+  readonly scrub: StorageScrub;
   status(): NodeStatus;
   /** Opens a feed for a thread of this process that takes all events: a history, or a stream to other programs. */
   openFeed(): HistoryFeed;
@@ -189,6 +191,7 @@ async function startOn(
     logger,
   });
   node.report.certificateExpiresMs = () => peers?.certificateExpiresMs;
+  node.nodeState.required = options.requiredBatch;
   node.applyMark = watch?.mark;
   const otherIds = node.members.membership.members
     .map((member) => member.nodeId)
@@ -219,6 +222,14 @@ async function startOn(
   const stopWatching = watchDiskSpace(options.dataDirectory, space, logger);
   const stopGrowing = growHeapWhenBusy(() => node.report.clusterStatus().appliedPosition, processScheduler);
   const stopSkipping = watch?.skipWhenWanted(node, processScheduler);
+  const scrub = new StorageScrub(options.dataDirectory, node.snapshots, logger);
+  const { tasks } = node.report;
+  tasks.watch("effects", () => node.effects.problem);
+  tasks.watch("scrub", () => scrub.problem);
+  tasks.watch("disk", () => space.problem);
+  tasks.watch("certificates", () => peers?.certificateProblem);
+  tasks.watch("reply-digests", () => answers.problem);
+  if (log instanceof LmdbLog) tasks.watch("archive", () => log.archive.trouble);
 
   const ownAddress = addressOf(nodeId);
   const others = members.filter((member) => member.nodeId !== nodeId).map((member) => member.clientAddress);
@@ -227,6 +238,7 @@ async function startOn(
   let stopped: Promise<void> | undefined;
   const stop = async (): Promise<void> => {
     stopWatching();
+    scrub.stop();
     stopGrowing();
     stopSkipping?.();
     await node.stop(DRAIN_MS_MAX);
@@ -245,6 +257,7 @@ async function startOn(
     address,
     secretPath: clientSecretPath(secretDirectory),
     disk: space,
+    scrub,
     status: () => node.report.status(),
     openFeed: () => new HistoryFeed(events),
     connect: (clientOptions) =>

@@ -15,6 +15,7 @@ import type { ServicesModule } from "../snapshots/snapshot-worker.ts";
 import type { SupportedVersion } from "../state-machine/services/service-versions.ts";
 import type { PeerTlsFiles } from "../transport/peers/peer-certificates.ts";
 import type { RecoveryProgress } from "./node-recovery.ts";
+import type { RequiredBatch } from "./node-state.ts";
 import type { ContractFingerprint, Logger, Member } from "./ports.ts";
 import type { Contract } from "@lockstep/domain/contract/contract";
 
@@ -98,6 +99,8 @@ export interface StartNodeOptions {
   readonly eventRingBytes?: number | undefined;
   /** Log outside of the nodes by which the members agree, instead of by a majority of their disks. */
   readonly sharedLog?: SharedLog | undefined;
+  /** A batch that is known to be committed. A leader that lacks it takes no commands. */
+  readonly requiredBatch?: RequiredBatch | undefined;
   /** Opens another log than the one on the disk, such as one in memory, in order to measure the cost of the disk. */
   readonly openLog?: ((listener: LogListener) => LogStore) | undefined;
   /** Small limits for a simulation, which has its own snapshots: the thread that writes files uses the defaults. */

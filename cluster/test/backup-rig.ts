@@ -1,13 +1,14 @@
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { vi } from "vitest";
 import type { BackupSource, HistorySource } from "../backup/backup-source.ts";
-import { BaseShipper, type BaseShipperOptions } from "../backup/base-shipper.ts";
 import { DAY_MS } from "../backup/bases.ts";
+import { ChainKeeper, type ChainKeeperOptions } from "../backup/chain-keeper.ts";
 import { LogShipper, type LogShipperOptions } from "../backup/log-shipper.ts";
 import type { ObjectStore } from "../backup/object-store.ts";
 import { Batch, BATCH_HEADER_BYTES, BatchKind, sealBatch } from "../log/batches/batch.ts";
 import { NO_POINT } from "../log/log-store.ts";
 import { readBatches } from "../log/stored-log.ts";
+import type { RequiredBatch } from "../node/node-state.ts";
 import { SILENT_LOGGER } from "../node/ports.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 
@@ -15,9 +16,11 @@ import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 export class BackedUpMember {
   role: "leader" | "follower" = "leader";
   keys: ReturnType<BackupSource["keys"]>;
-  readonly options: LogShipperOptions & BaseShipperOptions;
+  readonly options: LogShipperOptions & ChainKeeperOptions;
   readonly shipper: LogShipper;
-  private readonly bases: BaseShipper;
+  readonly chain: ChainKeeper;
+  required: RequiredBatch | undefined;
+  hasArchive = false;
   private readonly snapshots: SnapshotInfo[] = [];
   private readonly trimmed = { index: 0 };
 
@@ -42,7 +45,14 @@ export class BackedUpMember {
         read: (from, bytesMax, visit, to) =>
           readBatches((index) => batches[index - 1].bytes, from, to!, bytesMax, visit),
       },
-      snapshots: { list: this.snapshots, read: ({ bytes }) => new Uint8Array(bytes) },
+      snapshots: {
+        list: () => this.snapshots,
+        read: ({ bytes }) => [new Uint8Array(bytes)],
+        take: () => void this.snapshot(),
+      },
+      openArchive: async () =>
+        this.hasArchive ? { ...source.log, firstIndex: 1, async close() {} } : undefined,
+      require: (batch) => void (this.required = batch),
       history,
       role: () => this.role,
       applied: () => ({ index: batches.length, position: batches.length, outputDigest: undefined }),
@@ -58,7 +68,7 @@ export class BackedUpMember {
       setup: { application: "test", commit: "", files: {} },
     };
     this.shipper = new LogShipper(this.options);
-    this.bases = new BaseShipper(this.options, this.shipper);
+    this.chain = new ChainKeeper(this.options, this.shipper);
   }
 
   commit(count: number): this {
@@ -100,7 +110,6 @@ export class BackedUpMember {
 
   async round(afterMs = 1_000): Promise<void> {
     vi.advanceTimersByTime(afterMs);
-    await this.shipper.work(false);
-    await this.bases.work();
+    await this.shipper.work(false).finally(() => this.chain.work(false));
   }
 }

@@ -155,7 +155,8 @@ test("a follower downloads a chunk once a minute while the leader keeps up, and 
     await leader.commit(1).round();
     await follower.round(0);
   }
-  expect([get.mock.calls, follower.shipper.position]).toEqual([[], 42]);
+  const chunks = get.mock.calls.filter(([name]) => name.startsWith("log/"));
+  expect([chunks, follower.shipper.position]).toEqual([[], 42]);
   await follower.commit(2).round(10_000);
   expect([await restored(), follower.shipper.position]).toEqual([[0, 45], 45]);
 });
@@ -196,11 +197,11 @@ test("a restore names a missing chunk, and does not end there silently", async (
   await expect(restored()).rejects.toThrow(/begins at position 6, and the log before it is missing.*--to 3/);
 });
 
-test("a backup that somebody deletes begins again within a minute", async () => {
+test("a backup that somebody deletes begins again at once", async () => {
   store.objects.clear();
+  await expect(leader.commit(1).round()).rejects.toThrow("no longer has what it was sent");
+  expect(leader.shipper.restorable).toBeUndefined();
   await leader.commit(1).round();
-  await leader.commit(1).round(60_000);
-  await leader.round();
   expect(await restored()).toEqual([0, 5]);
 });
 

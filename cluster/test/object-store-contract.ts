@@ -36,6 +36,7 @@ export function testObjectStore(open: () => ObjectStore | Promise<ObjectStore>):
     const store = await open();
     for (const name of ["log/1/1", "log/2/1"]) await store.put(name, bytesOf(name));
     for (let count = 0; count < 2; count++) await store.remove(["log/1/1"]);
+    expect([await store.has("log/1/1"), await store.has("log/2/1")]).toEqual([false, true]);
     expect([await store.get("log/1/1"), await store.list("log/", { limit: 1 })]).toEqual([
       undefined,
       ["log/2/1"],

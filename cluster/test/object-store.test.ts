@@ -1,3 +1,5 @@
+import { chownSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
+import { join } from "node:path";
 import { MemoryObjectStore } from "@lockstep/test-kit/memory/memory-object-store";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, describe, expect, test } from "vitest";
@@ -34,4 +36,31 @@ test("an object is compressed before it is encrypted", async () => {
   const plain = new MemoryObjectStore();
   await new EncryptedStore(plain, "key").put("one", Buffer.alloc(100_000, "an order"));
   expect(plain.objects.get("one")!.length).toBeLessThan(1_000);
+});
+
+test.each(["", "venue"])(
+  "nothing is written to an empty mount point (folder %j), but a deleted backup begins again",
+  async (folder) => {
+    const mount = join(makeDirectory(), "mount");
+    const store = new DirectoryStore(join(mount, folder));
+    for (const name of [OWNER, "one"]) await store.put(name, Buffer.of(1));
+    renameSync(mount, `${mount}-volume`);
+    mkdirSync(mount);
+    await expect(store.create("two", Buffer.of(2))).rejects.toMatchObject({ code: "BACKUP_UNMOUNTED" });
+    expect(readdirSync(mount)).toEqual([]);
+    renameSync(`${mount}-volume`, mount);
+    expect(await store.create("two", Buffer.of(2))).toBe(true);
+    rmSync(join(mount, folder), { recursive: true });
+    expect(await store.create(OWNER, Buffer.of(3))).toBe(true);
+  },
+);
+
+test("what is written to a directory belongs to the backup's user, even if root writes it", async () => {
+  const root = makeDirectory();
+  const store = new DirectoryStore(root);
+  await store.put(OWNER, Buffer.of(1));
+  const uid = process.getuid!() || 65_534;
+  chownSync(join(root, OWNER), uid, process.getgid!());
+  await store.put("folder/one", Buffer.of(1));
+  expect(["folder", "folder/one"].map((name) => statSync(join(root, name)).uid)).toEqual([uid, uid]);
 });

@@ -1,14 +1,21 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { download } from "@lockstep/cluster/backup/backup-download";
+import { download, type DownloadOptions } from "@lockstep/cluster/backup/backup-download";
+import type { BackupDamagedError } from "@lockstep/cluster/backup/backup-records";
+import { fetchKeyrings } from "@lockstep/cluster/backup/keyring-copy";
+import { HistoryDamagedError } from "@lockstep/cluster/history/store/history-damage";
 import { keepFilesPrivate } from "@lockstep/cluster/log/disk/private-files";
 import { type BackupReport, readBack } from "@lockstep/cluster/maintenance/backup";
+import { noteBuild } from "@lockstep/cluster/maintenance/build-notes";
 import { ForcedRecovery, type RecoveryReach } from "@lockstep/cluster/maintenance/forced-recovery";
 import { keyringFault } from "@lockstep/cluster/personal/stored-keys";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { verifyHistory } from "@lockstep/host/history/rows/verify-history";
+import { buildOf } from "@lockstep/host/node/build";
 import { checkNoOtherSecrets, writeSharedFiles } from "@lockstep/host/node/files/shared-files";
 import { nodeDirectoriesIn } from "@lockstep/host/node/node-addresses";
+import { codeFingerprintOf } from "@lockstep/host/node/versions/code-fingerprint";
 import { machinesOf } from "../node-data/application-machine.ts";
 import { progressLines } from "../output/progress.ts";
 import { makeCluster, notice, type RestoredCluster } from "./restored-cluster.ts";
@@ -26,6 +33,10 @@ export interface StoreRestore extends RestoredCluster {
 export interface StoreRestoreOptions extends RecoveryReach {
   /** True to go on although this build answers the log differently. */
   readonly acceptAnswers?: boolean | undefined;
+  /** Default "keep". */
+  readonly past?: DownloadOptions["past"];
+  /** Called with each damaged object that the restore gets around. */
+  readonly onDamage?: (error: BackupDamagedError) => void;
 }
 
 /** Makes a cluster of each backup, and builds its state as a test. If one fails, no node's directory is left. */
@@ -65,21 +76,35 @@ async function restoreOne(
   backup: StoredBackup,
   scratch: string,
   into: string,
-  { archives = [], target, acceptAnswers }: StoreRestoreOptions,
+  { archives = [], target, acceptAnswers, past = "keep", onDamage }: StoreRestoreOptions,
 ): Promise<StoreRestore> {
   const { store, clusterId, application, setup, partition } = backup;
   const show = progressLines(partition === undefined ? "" : `partition ${partition}: `);
   const faults: string[] = [];
   const source = join(scratch, "node-1");
   writeSharedFiles(scratch, setup.files);
-  const { end, digested } = await download({
+  const noteDamage = (error: BackupDamagedError, consequence: string): void => {
+    faults.push(`${error.message}, so ${consequence}`);
+    onDamage?.(error);
+  };
+  const { end, digested, hasHistory, basePosition } = await download({
     store,
     clusterId,
     into: source,
     target,
+    past,
+    historyFault,
     onProgress: (what, share) => show(`downloading the ${what}`, share),
-    onDamagedBase: ({ message }) => faults.push(`${message}, so the restore began at an older snapshot`),
+    onDamage: noteDamage,
   });
+  if (setup.hasHistory === true && !hasHistory) {
+    faults.push(
+      "the backup lacks the history, which has the statements and receipts: lockstep status says why",
+    );
+  }
+  // The newest keyring, and after the log, so that it has every erasure of that.
+  const keyrings = await fetchKeyrings(store, source, (error) => noteDamage(error, "keys may be lost"));
+  for (const each of keyrings) each.save();
 
   show("writing the log and the history");
   // An idle cluster writes nothing, so a time after its last command is no mistake.
@@ -94,7 +119,6 @@ async function restoreOne(
   }
 
   const { directory, plan } = cluster;
-  const firstPosition = plan.beginsBehind?.position ?? 0;
   let state!: StateMachine;
   let differs = false;
   const report = await readBack(
@@ -105,7 +129,7 @@ async function restoreOne(
     (machine) => {
       show(
         "replaying the log",
-        (machine.appliedPosition - firstPosition) / Math.max(1, plan.lastPosition - firstPosition),
+        (machine.appliedPosition - basePosition) / Math.max(1, plan.lastPosition - basePosition),
       );
       if (machine.appliedIndex === digested?.index) {
         differs = machine.outputs.digest !== digested.outputDigest;
@@ -119,10 +143,23 @@ async function restoreOne(
       `this build answers the log up to position ${digested!.position} differently than the cluster did: use its build, ${setup.commit}, or restore with --accept-answers`,
     );
   }
+  // This build's answers are checked or accepted, so its first start need not replay the earlier log to compare them.
+  const build = { ...buildOf(application), code: codeFingerprintOf(application) };
+  noteBuild(directory, { ...build, afterIndex: plan.lastIndex, startedAt: new Date().toISOString() });
   const keyring = keyringFault(directory, state.keys);
   if (keyring !== undefined) faults.push(`${keyring.message} (docs/building/personal-data.md)`);
   const books = partition === undefined ? undefined : await readBooks(partition, state, directory);
   return { ...cluster, backup, report, faults, books };
+}
+
+async function historyFault(nodeDirectory: string): Promise<string | undefined> {
+  try {
+    await verifyHistory(join(nodeDirectory, "history"));
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof HistoryDamagedError)) throw error;
+    return error.message;
+  }
 }
 
 const remove = (path: string): void => rmSync(path, { recursive: true, force: true });

@@ -143,7 +143,9 @@ function backupLines(nodes: readonly NodeStatus[]): string[] {
   const { backup } = backing.find(({ role }) => role === "leader") ?? backing.at(0) ?? {};
   if (backup === undefined) return [];
   const reach = backup.position === 0 ? "nothing confirmed yet" : `up to position ${backup.position}`;
-  const verified = backup.verifiedAt === undefined ? "never verified" : `verified ${backup.verifiedAt}`;
+  const { verificationFailedAt: failedAt } = backup;
+  const unverified = failedAt === undefined ? "never verified" : `verification failed ${failedAt}`;
+  const verified = backup.verifiedAt === undefined ? unverified : `verified ${backup.verifiedAt}`;
   const warnings = backing.flatMap(({ nodeId, backup: own }) =>
     own?.problem === undefined ? [] : `WARNING: the backup fails on node ${nodeId}: ${own.problem}`,
   );

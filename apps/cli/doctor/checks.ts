@@ -310,7 +310,9 @@ const BACKUP_FIXES: Readonly<Partial<Record<string, string>>> = {
   BACKUP_TAKEN:
     "if this cluster has lost its data, stop it and run lockstep restore URL; otherwise restart with a new prefix in --backup",
   BACKUP_KEY: "restart with the backup's key, or with a new prefix in --backup",
-  BACKUP_DAMAGED: "restart with a new prefix in --backup",
+  BACKUP_DAMAGED: "the leader repairs it; if this persists, restart with a new prefix in --backup",
+  BACKUP_AHEAD: "stop the cluster and run lockstep restore URL",
+  BACKUP_UNMOUNTED: "mount the backup's volume",
   BACKUP_KEYRING: "repair the keyring: docs/building/personal-data.md",
 };
 
@@ -330,6 +332,11 @@ function backupVerification({ nodes, nowMs }: Examination): Finding[] {
   if (nodes.every(({ backup }) => backup === undefined)) return [];
   // To verify another cluster's backup would prove nothing.
   if (nodes.some(({ backup }) => backup?.problemCode === "BACKUP_TAKEN")) return [];
+  const failedAt = nodes.map(({ backup }) => backup?.verificationFailedAt).find((each) => each !== undefined);
+  if (failedAt !== undefined) {
+    const fix = "run lockstep backup verify again when lockstep status has no warning";
+    return [error(`the backup's verification failed at ${failedAt}`, fix)];
+  }
   const verifiedMs = Math.max(
     ...nodes.map(({ backup }) => (backup?.verifiedAt === undefined ? 0 : Date.parse(backup.verifiedAt))),
   );

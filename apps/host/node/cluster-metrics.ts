@@ -63,8 +63,12 @@ export function clusterMetrics(node: RunningNode, directory: string): GatewayPlu
         "1 if the last attempt to write, read or expire the continuous backup has failed.",
         () => report.backup() && report.backup()!.problem !== undefined,
       ],
+      backup_verification_failed: [
+        "1 if the last lockstep backup verify has failed.",
+        () => report.backup() && report.backup()!.verificationFailedAt !== undefined,
+      ],
       backup_verified_timestamp_seconds: [
-        "When lockstep backup verify last restored the continuous backup, in seconds since 1970; 0 before the first time.",
+        "When lockstep backup verify last restored the continuous backup, in seconds since 1970; 0 before the first time, and after a failure.",
         () => report.backup() && new Date(report.backup()!.verifiedAt ?? 0).getTime() / 1_000,
       ],
     });

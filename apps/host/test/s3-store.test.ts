@@ -16,7 +16,7 @@ const failure =
     response.writeHead(status).end(`<Error><Code>${code}</Code><Message>no</Message></Error>`);
 
 /** Opens a store on a server that gives these answers, which S3 documents and a healthy server does not give. */
-async function scripted(...answers: Answer[]): Promise<{ store: S3Store; urls: string[] }> {
+async function scripted(...answers: Answer[]): Promise<{ store: S3Store; patient: S3Store; urls: string[] }> {
   const variables = {
     AWS_ACCESS_KEY_ID: "id",
     AWS_SECRET_ACCESS_KEY: "secret",
@@ -32,7 +32,8 @@ async function scripted(...answers: Answer[]): Promise<{ store: S3Store; urls: s
     server.close().closeAllConnections();
   });
   const endpoint = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  return { store: new S3Store({ bucket: "bucket", prefix: "a/", endpoint, region: undefined }), urls };
+  const address = { bucket: "bucket", prefix: "a/", endpoint, region: undefined };
+  return { store: new S3Store(address), patient: new S3Store(address, () => {}), urls };
 }
 
 test("a list goes on after a short or empty page", async () => {
@@ -66,4 +67,20 @@ test("a missing bucket and a denied read do not pass for a missing object", asyn
   const { store } = await scripted(failure(404, "NoSuchBucket"), failure(403, "AccessDenied"));
   await expect(store.get("one")).rejects.toThrow("s3://bucket/a/: 404 NoSuchBucket");
   await expect(store.get("one")).rejects.toThrow("403 AccessDenied");
+});
+
+test("a restore outlasts the client's own retries, but does not wait after a refusal", async () => {
+  const outage = [failure(500, "InternalError"), failure(502, "BadGateway"), failure(503, "SlowDown")];
+  const { patient } = await scripted(...outage, ok("whole"), failure(403, "AccessDenied"));
+  expect(await patient.get("one")).toHaveLength(5);
+  await expect(patient.list("log/")).rejects.toThrow("403 AccessDenied");
+});
+
+test("every write has the checksum that Object Lock requires", async () => {
+  const checksums: unknown[] = [];
+  const noting: Answer = (response) => checksums.push(response.end().req.headers["content-md5"]);
+  const { store } = await scripted(noting, noting);
+  await store.put("one", Buffer.from("abc"));
+  await store.create("two", Buffer.from("abc"));
+  expect(checksums).toEqual(Array(2).fill("kAFQmDzST7DWlj99KOF/cg=="));
 });

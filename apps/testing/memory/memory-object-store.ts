@@ -8,6 +8,10 @@ export class MemoryObjectStore implements ObjectStore {
     return this.objects.get(name)?.slice();
   }
 
+  async has(name: string): Promise<boolean> {
+    return this.objects.has(name);
+  }
+
   async put(name: string, bytes: Uint8Array): Promise<void> {
     this.objects.set(name, new Uint8Array(bytes));
   }

@@ -21,6 +21,8 @@ const BLOCK_BYTES = 512;
 
 /** Keeps an archive within its bound: deletes its oldest segments. */
 export class ArchiveTrimmer {
+  /** Space that is needed in another directory, which may be on the same disk. */
+  room: { readonly directory: string; readonly bytes: () => number } | undefined;
   private readonly space: DiskSpace;
   private readonly timer: NodeJS.Timeout;
   private isLooking = false;
@@ -50,13 +52,19 @@ export class ArchiveTrimmer {
     clearInterval(this.timer);
   }
 
+  private async roomBytes(): Promise<number> {
+    if (this.room === undefined) return 0;
+    const [own, other] = await Promise.all([stat(this.directory), stat(this.room.directory)]);
+    return own.dev === other.dev ? this.room.bytes() : 0;
+  }
+
   /** Deletes one segment at a time: some file systems need a moment until its room is free. */
   private async look(): Promise<void> {
     if (this.isLooking) return;
     this.isLooking = true;
     try {
       const { bavail, blocks, bsize } = await statfs(this.directory);
-      this.space.observe((bavail * bsize) / MARGIN, blocks * bsize);
+      this.space.observe((bavail * bsize - (await this.roomBytes())) / MARGIN, blocks * bsize);
       const [oldest] = this.space.shortage === undefined ? [] : listSegments(this.directory);
       if (oldest === undefined) return;
       await unlinkSegment(this.directory, oldest);

@@ -59,6 +59,11 @@ export class SegmentArchive {
     this.goOn();
   }
 
+  /** Makes a bounded archive leave so many more bytes free on the log's disk. */
+  leaveRoom(bytes: () => number): void {
+    if (this.trimmer !== undefined) this.trimmer.room = { directory: this.options.from, bytes };
+  }
+
   /** Waits until the archive has taken all that it can take now, but not for a slow disk. */
   settle(): Promise<void> {
     return inTime(this.work ?? Promise.resolve(), undefined);
@@ -142,6 +147,10 @@ export class SegmentArchive {
     }
     await syncDirectoryLater(from);
   }
+}
+
+export function hasArchive(nodeDirectory: string): boolean {
+  return listSegments(join(nodeDirectory, ARCHIVE_NAME)).length > 0;
 }
 
 /** Counts the segments of a node that wait until its archive takes them. */

@@ -33,7 +33,15 @@ export class NodeReport {
   readonly tasks: TaskHealth = new TaskHealth();
   private appliedTerm = 0;
 
-  constructor(private readonly parts: NodeReportParts) {}
+  constructor(private readonly parts: NodeReportParts) {
+    const { tasks } = this;
+    tasks.watch("snapshots", () => parts.snapshots?.problem);
+    tasks.watch("keyring", () => parts.personal?.keeper.status?.problem);
+    tasks.watch("links", () => {
+      const link = parts.links?.figures.find(({ problem, waiting }) => problem !== "" && waiting > 0);
+      return link && `the cluster of ${link.name}: ${link.problem}`;
+    });
+  }
 
   /** True if the cluster was restored, and no operator has declared it the successor; also before the log says so. */
   get isPaused(): boolean {

@@ -27,8 +27,9 @@ import {
   startText,
   stateLines,
 } from "../../backup/restored-cluster.ts";
-import { restoreBackups, verifyBackups } from "../../backup/store-commands.ts";
-import { isContinuousBackup, openBackups } from "../../backup/stored-backup.ts";
+import { restoreBackups } from "../../backup/store-commands.ts";
+import { verifyBackups } from "../../backup/store-verification.ts";
+import { findBackups, isContinuousBackup, readBackup } from "../../backup/stored-backup.ts";
 import { print, printError, setExitCode } from "../../output/terminal.ts";
 
 interface RestoreOptions {
@@ -39,6 +40,7 @@ interface RestoreOptions {
   readonly toTime?: number;
   readonly backupKeyFile?: string;
   readonly acceptAnswers?: true;
+  readonly past: boolean;
 }
 
 interface RecoverOptions {
@@ -103,8 +105,9 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     )
     .argument("<url>", "value of the nodes' --backup: s3://bucket/prefix, or a directory")
     .addOption(keyOption())
-    .action(async (url: string, { backupKeyFile }: { backupKeyFile?: string }) =>
-      verifyBackups(await openBackups(url, backupKeyFile)),
+    .option("--no-past", "read only what the latest state needs, not the whole retention period")
+    .action(async (url: string, { backupKeyFile, past }: { backupKeyFile?: string; past: boolean }) =>
+      verifyBackups(await findBackups(url, backupKeyFile), past),
     );
 
   program
@@ -133,20 +136,26 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         .conflicts("to"),
     )
     .option(
+      "--no-past",
+      "faster: omit a continuous backup's log before its last snapshot, which the audit trail and the time machine read",
+    )
+    .option(
       "--accept-answers",
       "restore a continuous backup although this build answers its commands differently",
     )
     .action(
       async (
         backup: string,
-        { into, archive = [], to, toTime, backupKeyFile, acceptAnswers }: RestoreOptions,
+        { into, archive = [], to, toTime, backupKeyFile, acceptAnswers, past }: RestoreOptions,
       ) => {
         const archives = archive.flatMap(segmentSourcesIn);
         const byTime = toTime === undefined ? undefined : { timeUs: toTime };
         const target = to === undefined ? byTime : { position: to };
         const directory = await nodeDirectoryIn(backup);
         if (isContinuousBackup(backup) || (backupKeyFile !== undefined && !isNodeDirectory(directory))) {
-          return restoreBackups(await openBackups(backup, backupKeyFile), into, {
+          const places = await findBackups(backup, backupKeyFile);
+          return restoreBackups(await Promise.all(places.map(readBackup)), into, {
+            past: past ? "keep" : "skip",
             archives,
             target,
             acceptAnswers,

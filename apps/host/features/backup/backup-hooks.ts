@@ -1,8 +1,13 @@
-import { checkClusterId } from "@lockstep/cluster/backup/backup-claim";
-import { type BackupOwner, OWNER, readRecord } from "@lockstep/cluster/backup/backup-records";
+import { rmSync } from "node:fs";
+import { checkClusterId, requiredBatchOf } from "@lockstep/cluster/backup/backup-claim";
+import { download } from "@lockstep/cluster/backup/backup-download";
+import { readBatches } from "@lockstep/cluster/backup/backup-reader";
+import { readOwner } from "@lockstep/cluster/backup/backup-records";
 import { backupSourceOf } from "@lockstep/cluster/backup/backup-source";
-import { DAY_MS } from "@lockstep/cluster/backup/bases";
+import { DAY_MS, listBases } from "@lockstep/cluster/backup/bases";
 import { ContinuousBackup } from "@lockstep/cluster/backup/continuous-backup";
+import { type ChunkEnd, readLogEnd } from "@lockstep/cluster/backup/log-chunks";
+import { LmdbLog } from "@lockstep/cluster/log/lmdb-log";
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import { openSecretBox } from "../../node/files/key-file.ts";
 import type { NodeHooks, NodeSetup } from "../../feature.ts";
@@ -25,29 +30,52 @@ export async function backupHooks(
   url: string,
 ): Promise<NodeHooks> {
   const store = new ThreadedStore({ url, key: readBackupKey(options.backupKeyFile, "write") });
-  await refuseForeignBackup(store, options.cluster).catch((error: unknown) => {
+  const end = await readEndAtStart(store, options.cluster).catch((error: unknown) => {
     store.close();
     throw error;
   });
   let backup: ContinuousBackup;
   let diskWatch: NodeJS.Timeout | undefined;
   return {
+    requiredBatch: end && requiredBatchOf(end),
     onStarted(running, _port, history) {
       openSecretBox(options.data); // A new node would create this secret only with its gateway.
       const commit = running.status().build?.commit ?? "unknown";
       backup = new ContinuousBackup({
         store,
-        source: backupSourceOf(running.node, history),
+        source: backupSourceOf(running.node, directory, history),
         directory,
         // Read now, when the start has just checked them.
-        setup: { application: application.name, commit, files: readSharedFiles(options.data) },
+        setup: {
+          application: application.name,
+          commit,
+          hasHistory: history !== undefined,
+          files: readSharedFiles(options.data),
+        },
         retentionMs: (options.backupDays ?? DEFAULT_DAYS) * DAY_MS,
         logger,
       });
       running.node.report.backup = () => backup.figures;
-      running.node.report.tasks.watch("backup", () => backup.figures.problem);
+      running.node.report.tasks.watch("backup", () => backup.problem);
+      running.scrub.backup = (afterIndex, lastIndex) => readBatches(store, afterIndex, lastIndex, () => {});
+      const { log, report } = running.node;
+      if (log instanceof LmdbLog) log.archive.leaveRoom(() => report.history()?.bytes ?? 0); // For the history's copy.
       diskWatch = keepUnsentLog(running, backup);
       backup.start();
+    },
+    async fetchHistory(into) {
+      if (!(await backup.isOwn()) || (await listBases(store)).length === 0) return false;
+      for (const path of [into, `${into}.unfinished`]) rmSync(path, { recursive: true, force: true });
+      await download({
+        store,
+        clusterId: options.cluster,
+        into,
+        target: undefined,
+        past: "skip",
+        onProgress() {},
+        onDamage: ({ message }) => logger.warn({}, message),
+      });
+      return true;
     },
     async stop() {
       clearInterval(diskWatch);
@@ -57,15 +85,21 @@ export async function backupHooks(
   };
 }
 
-/** Stops a start whose options can never work. A store that is down must not keep a node from serving. */
-async function refuseForeignBackup(store: ThreadedStore, clusterId: number): Promise<void> {
-  // The limit is on the store's answer alone: on a busy machine, loading its client may take as long.
-  const owner = store.open().then(() => within(CHECK_MS_MAX, readRecord<BackupOwner>(store, OWNER)));
-  const [outcome] = await Promise.allSettled([owner]);
-  if (outcome.status === "fulfilled" && outcome.value !== undefined) checkClusterId(outcome.value, clusterId);
-  // The first round meets any other error again, and reports it.
-  if (outcome.status === "rejected" && (outcome.reason as NodeJS.ErrnoException).code === "BACKUP_KEY") {
-    throw outcome.reason;
+/**
+ * Reads how far the backup goes, before the node can take a command, and stops a start whose options can never work. A store
+ * that is down must not keep a node from serving.
+ */
+async function readEndAtStart(store: ThreadedStore, clusterId: number): Promise<ChunkEnd | undefined> {
+  try {
+    await store.open(); // The limit is on the store's answer alone: on a busy machine, loading its client may take as long.
+    const owner = await within(CHECK_MS_MAX, readOwner(store));
+    if (owner === undefined) return undefined;
+    checkClusterId(owner, clusterId);
+    return await within(2 * CHECK_MS_MAX, readLogEnd(store));
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === "BACKUP_KEY" || code === "BACKUP_TAKEN") throw error;
+    return undefined; // The first round meets any other error again, and reports it.
   }
 }
 

@@ -13,13 +13,20 @@ export interface StoreAccess {
   readonly key: string;
 }
 
-/** Opens a backup's store, without contacting it. The S3 client is loaded only for S3. */
-export async function openStore({ url, key }: StoreAccess): Promise<ObjectStore> {
+/**
+ * Opens a backup's store, without contacting it. The S3 client is loaded only for S3.
+ *
+ * @param onWait makes requests wait for a store that is busy or down, and is told why
+ */
+export async function openStore(
+  { url, key }: StoreAccess,
+  onWait?: (reason: string) => void,
+): Promise<ObjectStore> {
   const address = parseBackupAddress(url);
   const store =
     "directory" in address
       ? new DirectoryStore(address.directory)
-      : new (await import("./s3-store.ts")).S3Store(address);
+      : new (await import("./s3-store.ts")).S3Store(address, onWait);
   return new EncryptedStore(store, key);
 }
 

@@ -1,6 +1,9 @@
+import { createHash } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
 import {
   DeleteObjectCommand,
   GetObjectCommand,
+  HeadObjectCommand,
   ListObjectsV2Command,
   PutObjectCommand,
   S3Client,
@@ -17,6 +20,9 @@ const DELETES_IN_FLIGHT = 16;
 /** Limit of a request with its retries and its body. A silent connection is given up much sooner. */
 const REQUEST_MS_MAX = 120_000;
 const BODY_ATTEMPTS_MAX = 3;
+/** How long a request waits for the store. The SDK gives up within a second, and a restore may have hours of work to lose. */
+const PATIENCE = { firstMs: 30_000, laterMs: 300_000, pauseMsMin: 250, pauseMsMax: 5_000 };
+const PASSING_STATUSES = [408, 429, 500, 502, 503, 504];
 
 const CLIENT: S3ClientConfig = {
   requestHandler: { connectionTimeout: 3_000, socketTimeout: 5_000 },
@@ -30,8 +36,14 @@ const CLIENT: S3ClientConfig = {
 /** Keeps objects in S3 or a compatible store. The SDK finds the credentials, and retries throttling, 5xx and network errors. */
 export class S3Store implements ObjectStore {
   private readonly client: S3Client;
+  private hasAnswered = false;
+  private isWaiting = false;
 
-  constructor(private readonly address: S3Address) {
+  /** @param onWait absent in a node, which reports a failure at once and repeats its round */
+  constructor(
+    private readonly address: S3Address,
+    private readonly onWait?: (reason: string) => void,
+  ) {
     const { env } = process;
     env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true"; // It is about later versions than the pinned one.
     const endpoint = address.endpoint ?? (env["AWS_ENDPOINT_URL_S3"] || env["AWS_ENDPOINT_URL"] || undefined);
@@ -48,22 +60,21 @@ export class S3Store implements ObjectStore {
     this.client = new S3Client({ ...CLIENT, ...other, ...(region === undefined ? {} : { region }) });
   }
 
-  async get(name: string): Promise<Uint8Array | undefined> {
-    for (let attempt = 1; ; attempt++) {
-      const found = await this.client
-        .send(new GetObjectCommand(this.at(name)), inTime())
-        .catch((error: Error) => (error.name === "NoSuchKey" ? undefined : this.fail(error)));
-      try {
-        return await found?.Body!.transformToByteArray();
-      } catch (error) {
-        // The SDK's retries end with the headers.
-        if (attempt === BODY_ATTEMPTS_MAX) this.fail(error as Error);
-      }
-    }
+  get(name: string): Promise<Uint8Array | undefined> {
+    return this.patiently(() => this.download(name)).catch((error: Error) =>
+      error.name === "NoSuchKey" ? undefined : this.fail(error),
+    );
+  }
+
+  has(name: string): Promise<boolean> {
+    return this.patiently(() => this.client.send(new HeadObjectCommand(this.at(name)), inTime())).then(
+      () => true,
+      (error: Error) => (statusOf(error) === 404 ? false : this.fail(error)),
+    );
   }
 
   async put(name: string, bytes: Uint8Array): Promise<void> {
-    await this.write(name, bytes, undefined).catch(this.fail);
+    await this.patiently(() => this.write(name, bytes, undefined)).catch(this.fail);
   }
 
   /** A 409 for a concurrent write leaves open who has won, so it is thrown, and the caller looks again. */
@@ -86,7 +97,7 @@ export class S3Store implements ObjectStore {
         ContinuationToken: token,
         MaxKeys: Math.min(PAGE_NAMES_MAX, limit - names.length),
       });
-      const page = await this.client.send(command, inTime()).catch(this.fail);
+      const page = await this.patiently(() => this.client.send(command, inTime())).catch(this.fail);
       // Consoles and some stores keep an empty object for a folder.
       for (const { Key } of page.Contents ?? []) {
         if (!Key!.endsWith("/")) names.push(Key!.slice(prefix.length));
@@ -106,9 +117,43 @@ export class S3Store implements ObjectStore {
     }
   }
 
+  private async download(name: string): Promise<Uint8Array> {
+    for (let attempt = 1; ; attempt++) {
+      const { Body } = await this.client.send(new GetObjectCommand(this.at(name)), inTime());
+      try {
+        return await Body!.transformToByteArray();
+      } catch (error) {
+        // The SDK's retries end with the headers.
+        if (attempt === BODY_ATTEMPTS_MAX) throw error;
+      }
+    }
+  }
+
+  private async patiently<Result>(request: () => Promise<Result>): Promise<Result> {
+    const beganMs = performance.now();
+    for (let pauseMs = PATIENCE.pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, PATIENCE.pauseMsMax)) {
+      try {
+        const result = await request();
+        [this.hasAnswered, this.isWaiting] = [true, false];
+        return result;
+      } catch (error) {
+        const status = statusOf(error as Error);
+        // A server that has never answered is more likely a wrong address than an outage.
+        const mayPass = status === undefined ? this.hasAnswered : PASSING_STATUSES.includes(status);
+        const isLate = performance.now() - beganMs > (this.hasAnswered ? PATIENCE.laterMs : PATIENCE.firstMs);
+        if (this.onWait === undefined || !mayPass || isLate) throw error;
+        if (!this.isWaiting) this.onWait(reasonOf(error as Error));
+        this.isWaiting = true;
+        await delay(pauseMs);
+      }
+    }
+  }
+
   private write(name: string, bytes: Uint8Array, ifNoneMatch: string | undefined): Promise<unknown> {
+    // A bucket with Object Lock takes no write without a checksum, and this is the one that all stores know.
+    const md5 = createHash("md5").update(bytes).digest("base64");
     return this.client.send(
-      new PutObjectCommand({ ...this.at(name), Body: bytes, IfNoneMatch: ifNoneMatch }),
+      new PutObjectCommand({ ...this.at(name), Body: bytes, ContentMD5: md5, IfNoneMatch: ifNoneMatch }),
       inTime(),
     );
   }
@@ -119,10 +164,7 @@ export class S3Store implements ObjectStore {
 
   private readonly fail = (error: NodeJS.ErrnoException): never => {
     const { bucket, prefix } = this.address;
-    const status = statusOf(error);
-    const reason =
-      status === undefined ? error.message || error.code : `${status} ${error.name}: ${error.message}`;
-    throw new CodedError("BACKUP_STORE", `s3://${bucket}/${prefix}: ${reason}${adviceFor(error)}`);
+    throw new CodedError("BACKUP_STORE", `s3://${bucket}/${prefix}: ${reasonOf(error)}${adviceFor(error)}`);
   };
 }
 
@@ -131,7 +173,16 @@ const inTime = (): { abortSignal: AbortSignal } => ({ abortSignal: AbortSignal.t
 const statusOf = (error: Error): number | undefined =>
   error instanceof S3ServiceException ? error.$metadata.httpStatusCode : undefined;
 
+function reasonOf(error: NodeJS.ErrnoException): string {
+  const status = statusOf(error);
+  return status === undefined
+    ? error.message || `${error.code}`
+    : `${status} ${error.name}: ${error.message}`;
+}
+
 function adviceFor({ name, message }: Error): string {
+  if (name === "NotImplemented")
+    return "; the store may lack conditional writes: docs/operating/backup.md#the-store";
   if (name === "CredentialsProviderError") {
     return "; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE";
   }

@@ -1,14 +1,9 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { openStore, type StoreAccess } from "./open-store.ts";
-import { movable, type StoreAnswer, type StoreCall } from "./threaded-store.ts";
+import { answerTo, movable, type StoreCall } from "./store-calls.ts";
 
 const store = await openStore(workerData as StoreAccess);
-const answer = (message: StoreAnswer): void => parentPort!.postMessage(message, movable([message.result]));
 
-parentPort!.on("message", ({ id, method, args }: StoreCall) => {
-  if (method === "open") return answer({ id });
-  (store[method] as (...given: readonly unknown[]) => Promise<unknown>)(...args).then(
-    (result) => answer({ id, result }),
-    ({ code = "BACKUP_STORE", message }: NodeJS.ErrnoException) => answer({ id, error: { code, message } }),
-  );
+parentPort!.on("message", (call: StoreCall) => {
+  void answerTo(store, call).then((answer) => parentPort!.postMessage(answer, movable([answer.result])));
 });
