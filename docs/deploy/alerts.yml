@@ -7,6 +7,14 @@ groups:
         expr: up{job="lockstep"} == 0
         for: 1m
         annotations: { summary: "{{ $labels.instance }} gives no metrics" }
+      # Service discovery drops the target of a deleted pod, and then no rule above or below has a series to judge.
+      - alert: LockstepTargetsMissing
+        expr: >
+          absent(up{job="lockstep"})
+          or count by (cluster, partition) (max_over_time(up{job="lockstep"}[1d]))
+          unless count by (cluster, partition) (up{job="lockstep"})
+        for: 1m
+        annotations: { summary: "Prometheus has no node of this cluster to scrape" }
       - alert: LockstepNoLeader
         expr: >
           sum by (cluster, partition) (lockstep_gateway_is_leader) == 0
@@ -159,6 +167,9 @@ groups:
           and count by (cluster, partition) (lockstep_backup_verified_timestamp_seconds offset 2d) > 0
         for: 15m
         annotations: { summary: "lockstep backup verify has not succeeded for two days" }
+      - alert: LockstepBackupVerificationFailed
+        expr: max by (cluster, partition) (lockstep_backup_verification_failed) == 1
+        annotations: { summary: "lockstep backup verify has failed, and has not succeeded since" }
       - alert: LockstepDiskRots
         expr: lockstep_gateway_repaired_batches > 0
         annotations:

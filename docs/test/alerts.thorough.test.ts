@@ -113,19 +113,33 @@ test.skipIf(!hasPromtool)(
   },
 );
 
+test.skipIf(!hasPromtool)(
+  "a failing task, a failed verification and vanished targets are alerts (needs promtool)",
+  () => {
+    const inSecond = [[0], [1]];
+    expect(firing("LockstepTaskFails", { lockstep_task_failing: inSecond })).toEqual(["2"]);
+    expect(
+      firing("LockstepBackupVerificationFailed", { lockstep_backup_verification_failed: inSecond }),
+    ).toEqual(["2"]);
+    expect(firing("LockstepTargetsMissing", { up: [[1], ["1 1 stale"]] })).toEqual(["2"]);
+    expect(firing("LockstepTargetsMissing", { up: [["1 1 stale"]] })).toEqual(["1"]);
+  },
+);
+
 /** @returns the partitions for which the alert fires after so many intervals */
 function firing(
   alert: string,
   metrics: object,
   { interval = "1m", intervals = 30 }: { interval?: "1m" | "1h"; intervals?: number } = {},
 ): string[] {
-  const series = Object.entries(metrics as Record<string, Partitions>).flatMap(([name, partitions]) =>
-    partitions.flatMap((nodes, partition) =>
-      nodes.map((value, node) => ({
-        series: `${name}{job="lockstep",instance="${partition + 1}-${node + 1}",partition="${partition + 1}"}`,
-        values: `${value}+0x${intervals}`,
-      })),
-    ),
+  const series = Object.entries(metrics as Record<string, (number | string)[][]>).flatMap(
+    ([name, partitions]) =>
+      partitions.flatMap((nodes, partition) =>
+        nodes.map((value, node) => ({
+          series: `${name}{job="lockstep",instance="${partition + 1}-${node + 1}",partition="${partition + 1}"}`,
+          values: typeof value === "string" ? value : `${value}+0x${intervals}`,
+        })),
+      ),
   );
   const file = join(mkdtempSync(join(tmpdir(), "alerts-")), "test.yml");
   const tests = [
