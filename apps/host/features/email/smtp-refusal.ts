@@ -18,23 +18,27 @@ export interface SmtpRefusal {
 export type RefusalScope = "email" | "limit" | "unclear";
 
 /** Enhanced status codes (RFC 3463) of the recipient's address or mailbox, and of the message's size. */
-const OF_RECIPIENT = /^5\.(1\.([0-46]|10)|2\.[1-4]|3\.4)$/;
-/** Those of the sender's address or sign-in. */
-const OF_SENDER = /^5\.(1\.[78]|7\.(8|9|57))$/;
+const OF_RECIPIENT = /^5\.(1\.([1-46]|10)|2\.[1-4]|3\.4)$/;
+/** Those that say nothing about the cause. */
+const GENERIC = /^(5\.[015]\.0)?$/;
 const DAILY_LIMIT = "5.4.5";
-const SIGN_IN_REQUIRED = "530";
 /** No standard code covers quotas or tells a closed relay from a blocked recipient, so there the server's words decide. */
 const LIMIT_WORDS =
   /(daily|hourly|sending|sender|relay|submission|rate) ?(message |mail |email )?(limit|quota)|too many (messages|mails|emails)/i;
 const SENDER_WORDS =
-  /relay(ing)? (access )?(denied|not permitted)|authentication (is )?required|(sender address|client host) rejected/i;
+  /\b(sender|submission|client host|from address|mail from|authenticat\w+|relay(ing)?(?! recipient table))\b/i;
+const RECIPIENT_WORDS =
+  /(no such|unknown|invalid|bad|unroute?able) (user|mailbox|recipient|domain)|unroute?able address|(user|mailbox|recipient) (is )?(unknown|not found|does not exist|unavailable|disabled|full)/i;
 
 /**
- * Decides whom a refusal concerns, by the stage of the session and the codes. Servers repeat the recipient's address, and
- * guests choose that: so no part of it counts as the server's words, and a reply that names it never stops other emails.
+ * Decides whom a refusal concerns. Each server refuses a sender in its own words, so an email is given up only on evidence
+ * against its recipient: a needless retry costs little, and a lost ticket much.
+ *
+ * Servers repeat the recipient's address, and guests choose that: so no part of it counts as evidence, and a reply that names
+ * it never stops other emails.
  */
 export function scopeOf({ command, reply, from, to }: SmtpRefusal): RefusalScope {
-  const [codes = "", code, status = ""] = /^(\d{3})(?:[ -]#?(\d\.\d+\.\d+)(?![^\s:]))?/.exec(reply) ?? [];
+  const [codes = "", status = ""] = /^\d{3}(?:[ -]#?(\d\.\d+\.\d+)(?![^\s:]))?/.exec(reply) ?? [];
   const text = reply.slice(codes.length);
   if (!/^(RCPT TO|DATA)/.test(command)) {
     // The server has not seen the recipient yet.
@@ -43,11 +47,14 @@ export function scopeOf({ command, reply, from, to }: SmtpRefusal): RefusalScope
   const rest = without(to, text);
   const namesRecipient = rest !== text;
   const words = without(from, rest);
-  // Some servers give a closed relay the code of an unknown address.
-  if (code === SIGN_IN_REQUIRED || OF_SENDER.test(status) || SENDER_WORDS.test(words)) return "unclear";
-  if (OF_RECIPIENT.test(status)) return "email";
-  if (status !== DAILY_LIMIT && !LIMIT_WORDS.test(words)) return "email";
-  return namesRecipient || /recipient|mailbox/i.test(words) ? "unclear" : "limit";
+  if (!OF_RECIPIENT.test(status) && (status === DAILY_LIMIT || LIMIT_WORDS.test(words))) {
+    return namesRecipient || /recipient|mailbox/i.test(words) ? "unclear" : "limit";
+  }
+  // Some servers give a closed relay or an unknown sender the code of an unknown recipient.
+  const said = text.toLowerCase().replaceAll(to.toLowerCase(), "…");
+  if (SENDER_WORDS.test(said) || said.includes(from.toLowerCase())) return "unclear";
+  const isSaidInWords = command.startsWith("RCPT") && GENERIC.test(status) && RECIPIENT_WORDS.test(said);
+  return OF_RECIPIENT.test(status) || isSaidInWords ? "email" : "unclear";
 }
 
 /** Replaces an address in a text, and its mailbox or domain where they stand alone, in any case. */
