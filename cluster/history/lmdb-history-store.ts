@@ -7,11 +7,7 @@ import { UncheckedStore } from "./legacy/unchecked-store.ts";
 import type { BlockStore } from "./store/blocks.ts";
 import { CheckedStore } from "./store/checked-store.ts";
 import { fromLmdb, unreadable } from "./store/lmdb-errors.ts";
-
-interface FileStats {
-  readonly pageSize: number;
-  readonly lastPageNumber: number;
-}
+import { checkPages, type FileStats } from "./store/lmdb-pages.ts";
 
 interface TreeStats {
   readonly treeBranchPageCount: number;
@@ -27,6 +23,7 @@ export class LmdbHistoryStore implements HistoryFile {
   readonly format: HistoryFormat;
   readonly rows: SortedValues<object>;
   readonly events: SortedValues<Uint8Array>;
+  private readonly path: string;
   private readonly root: RootDatabase;
   private readonly content: StoreFormat;
   private readonly databases: readonly Database[];
@@ -40,7 +37,8 @@ export class LmdbHistoryStore implements HistoryFile {
    * @throws HistoryDamagedError
    */
   constructor(directory: string, access: "read" | "write" = "write", format: HistoryFormat = "checked") {
-    const isNew = !existsSync(join(directory, "data.mdb"));
+    this.path = join(directory, "data.mdb");
+    const isNew = !existsSync(this.path);
     const root = (this.root = openEnvironment(directory, access === "read"));
     try {
       this.format = isNew ? format : formatIn(root);
@@ -70,7 +68,8 @@ export class LmdbHistoryStore implements HistoryFile {
   }
 
   /** As `StoreFormat.verify`. Damage to LMDB's own pages may kill the process: see file-check.ts. */
-  verify(goesOn?: () => boolean): void {
+  verify(goesOn: () => boolean = () => true): void {
+    checkPages(this.path, this.root.getStats() as FileStats, goesOn);
     this.content.verify(goesOn);
   }
 

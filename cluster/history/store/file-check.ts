@@ -5,8 +5,10 @@ import type { HistoryDamage } from "./history-damage.ts";
 export interface FileCheck {
   /** Directory with a history's file. */
   readonly directory: string;
-  /** True before a node opens the file: the check also tries a commit, and reads for a second at most. */
+  /** True before a node opens the file: the check also tries a commit. */
   readonly isBeforeUse?: boolean;
+  /** True to read for a second at most. */
+  readonly isBrief?: boolean;
   /** Directory into which the file is copied. The copy is what is checked then. */
   readonly copyTo?: string;
 }

@@ -16,7 +16,12 @@ try {
   else writeSync(2, String(error));
 }
 
-async function check({ directory, isBeforeUse = false, copyTo }: FileCheck): Promise<FileVerdict> {
+async function check({
+  directory,
+  isBeforeUse = false,
+  isBrief = false,
+  copyTo,
+}: FileCheck): Promise<FileVerdict> {
   // LMDB may also crash on a file that it is not allowed to open.
   accessSync(join(directory, "data.mdb"), isBeforeUse ? constants.R_OK | constants.W_OK : constants.R_OK);
   writeSync(1, "reading\n");
@@ -29,9 +34,9 @@ async function check({ directory, isBeforeUse = false, copyTo }: FileCheck): Pro
     let isPartial = false;
     let sliceEndMs = performance.now() + SLICE_MS;
     store.verify(() => {
-      if (performance.now() < sliceEndMs) return true;
+      if (performance.now() < sliceEndMs) return !isPartial;
       sliceEndMs += SLICE_MS;
-      isPartial = isBeforeUse || process.ppid !== parent;
+      isPartial = isBrief || process.ppid !== parent;
       return !isPartial;
     });
     store.size();

@@ -55,7 +55,7 @@ export function makingDirectory(nodeDirectory: string): string {
 /** Removes the copies that were under way when the node ended; each is as large as the history. */
 export function removeCopies(nodeDirectory: string): void {
   const copies = readdirSync(nodeDirectory).filter((name) =>
-    /^history-(copy$|old$|converted$|for-member-|.*-backup$)/.test(name),
+    /^history-(copy$|old$|converted$|for-member-|.*-backup)/.test(name),
   );
   for (const name of copies) rmSync(join(nodeDirectory, name), { recursive: true, force: true });
 }

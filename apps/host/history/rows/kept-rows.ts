@@ -10,7 +10,7 @@ import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { type Application, historyOf } from "../../application.ts";
 import { threadPort } from "../thread-port.ts";
 import { storeNote, takeOver } from "./history-directory.ts";
-import { verifyHistory } from "./verify-history.ts";
+import { forgetUnverifiedRuns, verifyHistory } from "./verify-history.ts";
 
 export interface KeptRowsOptions {
   /** Format of a new file. */
@@ -145,6 +145,7 @@ export class KeptRows implements EventTaker {
     this.assertIntact();
     try {
       await verifyHistory(join(this.nodeDirectory, "history"), copyTo);
+      if (copyTo === undefined) forgetUnverifiedRuns(this.nodeDirectory);
     } catch (error) {
       if (file === this.file) this.note(error);
       // The file was replaced under the check, so its failure says nothing.
@@ -172,6 +173,7 @@ export class KeptRows implements EventTaker {
 
   async close(): Promise<void> {
     await this.file?.close();
+    forgetUnverifiedRuns(this.nodeDirectory);
   }
 
   private assertIntact(): void {

@@ -19,16 +19,17 @@ export class Scrubber {
 
   /** Starts a scrub if one is due. */
   look(): void {
-    if (performance.now() >= this.dueMs) void this.run(() => this.rows.verify());
+    if (performance.now() < this.dueMs) return;
+    this.dueMs = performance.now() + SCRUB_MS;
+    void this.run(() => this.rows.verify());
   }
 
-  /** Makes a verified copy, which counts as a scrub. @returns false if it could not */
+  /** Makes a verified copy. @returns false if it could not */
   copyTo(directory: string): Promise<boolean> {
     return this.run(() => this.rows.copyTo(directory));
   }
 
   private async run(check: () => Promise<void>): Promise<boolean> {
-    this.dueMs = performance.now() + SCRUB_MS;
     try {
       await check();
       this.problem = undefined;
