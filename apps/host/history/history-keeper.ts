@@ -98,7 +98,7 @@ export class HistoryKeeper {
       rows,
       appliedPosition: () => end[0]!,
       members: () => this.members,
-      format: () => this.format ?? "checked",
+      format: () => this.format ?? (rows.convertible === undefined ? "checked" : "unchecked"),
       fetchBackup: (into) => this.fetchBackup(into),
       whileIdle: (work) => this.intake.moveTaker(work),
       pause: () => this.pause(),

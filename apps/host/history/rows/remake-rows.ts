@@ -5,6 +5,7 @@ import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { type Application, compiled, historyOf } from "../../application.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
+import { historyFormatOf } from "../history-format.ts";
 import { threadPort } from "../thread-port.ts";
 import { CommitSchedule } from "./commit-schedule.ts";
 import { emptyHistoryDirectory } from "./history-directory.ts";
@@ -20,7 +21,7 @@ export interface RemakeOptions {
   /** Directory of the new rows; an earlier attempt may have left some there. */
   readonly making: string;
   readonly application: Application;
-  /** Format of a new file. By default the one that every build can read; the node converts it when it may. */
+  /** Format of a new file. By default that before any activation; the node converts it when it may. */
   readonly format?: HistoryFormat;
   /** Returns the position of the rows that answer meanwhile. */
   readonly position: () => number;
@@ -45,7 +46,7 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
   let machine: StateMachine | undefined;
   for (let leaveOutThrough: number | undefined; ;) {
     const history = new History(
-      threadPort.openStore(making, options.format ?? "unchecked"),
+      threadPort.openStore(making, options.format ?? historyFormatOf(application)),
       historyOf(application),
       () => {},
     );
