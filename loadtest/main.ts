@@ -15,7 +15,7 @@ for (const product of ["trading", "demo", "theatre", "framework"]) {
 
 program
   .command("sizes")
-  .description("how much memory an order, an account and a ticket take in a node")
+  .description("how much memory an order, an account, a customer and a ticket take in a node")
   .option("--count <n>", "number of entities of each kind", integer(10_000, 1_000_000), 1_000_000)
   .option("--json", "print the results as JSON")
   .action((options: Output & { count: number }) => {

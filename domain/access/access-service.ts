@@ -20,6 +20,7 @@ import { type FixSessionLimits, FixSessions } from "./fix-sessions.ts";
 import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
 import { FIRST_SIGNED_UP_ID } from "./sign-in-part.ts";
 import { type SignInLimits, SignIns } from "./sign-ins.ts";
+import { publicPartOf, sizeIn, tableSizes } from "./table-sizes.ts";
 
 /** Limits that bound memory and the size of replies. */
 export interface AccessLimits extends ApiKeyLimits, SignInLimits {
@@ -28,10 +29,8 @@ export interface AccessLimits extends ApiKeyLimits, SignInLimits {
 }
 
 export const accessLimits: AccessLimits = {
-  principalsMax: 100_000,
-  apiKeysMax: 200_000,
+  ...tableSizes,
   apiKeysPerPrincipalMax: 1_000,
-  identitiesMax: 300_000,
   identitiesPerPrincipalMax: 50,
   browserSessionsMax: 200_000,
 };
@@ -61,6 +60,10 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   private readonly limits: AccessLimits;
   private readonly principals = new Map<number, Principal>();
   private readonly principalIdBySubject = new Map<string, number>();
+  /** Ascending. */
+  private readonly principalIds: number[] = [];
+  /** The active version, for `bounds`. */
+  private version = 1;
   private operatorCount = 0;
   private nextSignedUpId = FIRST_SIGNED_UP_ID;
   private readonly principalStored = new encoders.PrincipalStored();
@@ -84,7 +87,7 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   }
 
   onCreatePrincipal(command: Decoder<"CreatePrincipal">, context: Context): void {
-    const { principalsMax } = this.limits;
+    const principalsMax = sizeIn(context.version, this.limits, "principalsMax");
     const principal: Principal = { ...command.toObject(), isEnabled: true };
     if (!areKnown(principal.roles, context)) return context.reject(RejectionCode.Unsupported);
     const { principalId } = principal;
@@ -98,10 +101,9 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
 
   onAddUser(command: Decoder<"AddUser">, context: Context): void {
     const { isFirst, mail, ...user } = command.toObject();
-    const [[, signIns], { principalsMax }] = [this.handledBy, this.limits];
-    const lastId = this.principalsInOrder().findLast(
-      (each) => isFirst || each.principalId < FIRST_SIGNED_UP_ID,
-    )?.principalId;
+    const [[, signIns], ids] = [this.handledBy, this.principalIds];
+    const principalsMax = sizeIn(context.version, this.limits, "principalsMax");
+    const lastId = isFirst ? ids.at(-1) : ids[this.countBelow(FIRST_SIGNED_UP_ID) - 1];
     // Principal 1 is the first operator's, and the development key's.
     const principalId = isFirst ? 1 : (lastId ?? 1) + 1;
     if (isFirst && lastId !== undefined) return context.reject(RejectionCode.PrincipalExists, lastId);
@@ -128,7 +130,7 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   onSignUp(command: Decoder<"SignUp">, context: Context): void {
     const { name, ...identity } = command.toObject();
     const principalId = this.nextSignedUpId;
-    const countMax = Math.floor((9 * this.limits.principalsMax) / 10);
+    const countMax = publicPartOf(sizeIn(context.version, this.limits, "principalsMax"));
     if (name.trim() === "") return context.reject(RejectionCode.NameEmpty);
     if (this.principals.size >= countMax || principalId >= signedUpIdEnd) {
       return context.reject(RejectionCode.TooManyPrincipals, countMax);
@@ -166,18 +168,22 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
 
   onPrincipals(query: Decoder<"Principals">, context: Context): void {
     const after = query.hasAfterPrincipalId ? query.afterPrincipalId : 0;
-    const found = this.principalsInOrder().filter(({ principalId }) => principalId > after);
-    const principals = found.slice(0, listMax);
-    this.principalList.reply(context).set({ isLast: found.length <= listMax, principals });
+    const first = this.countBelow(after + 1);
+    const principals = this.principalIds.slice(first, first + listMax).map((id) => this.principals.get(id)!);
+    this.principalList.reply(context).set({ isLast: first + listMax >= this.principals.size, principals });
+  }
+
+  onVersionActivated({ version }: Context): void {
+    this.version = version;
   }
 
   bounds(): readonly Bound[] {
     const [apiKeys, signIns] = this.handledBy;
     const { size } = this.principals;
     return [
-      { name: "principals", count: size, max: this.limits.principalsMax },
-      apiKeys.bound(),
-      signIns.bound(),
+      { name: "principals", count: size, max: sizeIn(this.version, this.limits, "principalsMax") },
+      apiKeys.bound(this.version),
+      signIns.bound(this.version),
     ];
   }
 
@@ -187,6 +193,7 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   }
 
   loadSnapshot(reader: StateReader, version: number): void {
+    this.version = version;
     for (const principal of principals.read(reader, version)) this.setPrincipal(principal);
     for (const part of this.handledBy) part.read(reader, version);
   }
@@ -209,7 +216,9 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   private setPrincipal(principal: Principal): void {
     const { principalId, subject } = principal;
     const before = this.principals.get(principalId);
-    if (before !== undefined) {
+    if (before === undefined) {
+      this.principalIds.splice(this.countBelow(principalId), 0, principalId);
+    } else {
       this.principalIdBySubject.delete(before.subject);
       if (isOperator(before)) this.operatorCount--;
     }
@@ -219,8 +228,14 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
     this.principals.set(principalId, principal);
   }
 
-  private principalsInOrder(): Principal[] {
-    return [...this.principals.values()].sort((a, b) => a.principalId - b.principalId);
+  private countBelow(principalId: number): number {
+    let low = 0;
+    for (let high = this.principalIds.length; low < high;) {
+      const middle = (low + high) >>> 1;
+      if (this.principalIds[middle]! < principalId) low = middle + 1;
+      else high = middle;
+    }
+    return low;
   }
 }
 

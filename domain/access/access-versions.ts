@@ -21,3 +21,5 @@ export const FORGOTTEN_KEYS = 5;
 export const ADDED_USERS = 5;
 /** Visitors become principals by themselves, and sessions have the time of their sign-in. */
 export const SIGN_UPS = 5;
+/** The tables have room for a million customers, who cannot take the last identities and API keys. */
+export const MILLION_CUSTOMERS = 6;

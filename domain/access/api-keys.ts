@@ -12,6 +12,7 @@ import {
 import { type Decoder, encoders, type Message, RejectionCode } from "./access-messages.ts";
 import { FORGOTTEN_KEYS, KEY_LIMITS } from "./access-versions.ts";
 import { hexText } from "../contract/values/hex.ts";
+import { isOfPublic, publicPartOf, sizeIn } from "./table-sizes.ts";
 import { isNetwork } from "./networks.ts";
 
 /** Principal as far as its keys need it. */
@@ -70,7 +71,9 @@ export class ApiKeys {
   ) {}
 
   onCreateApiKey(command: Decoder<"CreateApiKey">, context: Context): void {
-    const { apiKeysMax, apiKeysPerPrincipalMax } = this.limits;
+    const { apiKeysPerPrincipalMax } = this.limits;
+    const size = sizeIn(context.version, this.limits, "apiKeysMax");
+    const apiKeysMax = isOfPublic(command.principalId, context.version) ? publicPartOf(size) : size;
     const one: ApiKey = { ...command.toObject(), ...UNLIMITED, isRevoked: false, nth: this.lastNth + 1 };
     const { principalId, keyId } = one;
     const taken = this.keys.get(keyId);
@@ -78,8 +81,10 @@ export class ApiKeys {
     if (keyId === "") return context.reject(RejectionCode.ApiKeyIdEmpty);
     if (taken !== undefined) return context.reject(RejectionCode.ApiKeyExists, taken.principalId);
     if (one.encryptedSecret.length === 0) return context.reject(RejectionCode.SecretEmpty);
-    if (context.version >= FORGOTTEN_KEYS) this.makeRoom(principalId, context);
-    if (this.keys.size >= apiKeysMax) return context.reject(RejectionCode.TooManyApiKeys, apiKeysMax);
+    if (this.keys.size - this.revokedCount >= apiKeysMax)
+      return context.reject(RejectionCode.TooManyApiKeys, apiKeysMax);
+    if (context.version >= FORGOTTEN_KEYS) this.makeRoom(principalId, size, context);
+    if (this.keys.size >= size) return context.reject(RejectionCode.TooManyApiKeys, apiKeysMax);
     if (this.keyIdsOf(principalId).length >= apiKeysPerPrincipalMax) {
       return context.reject(RejectionCode.TooManyKeysOfPrincipal, apiKeysPerPrincipalMax);
     }
@@ -156,8 +161,12 @@ export class ApiKeys {
     for (const one of apiKeys.read(reader, version)) this.add(one);
   }
 
-  bound(): Bound {
-    return { name: "API keys", count: this.keys.size - this.revokedCount, max: this.limits.apiKeysMax };
+  bound(version = Infinity): Bound {
+    return {
+      name: "API keys",
+      count: this.keys.size - this.revokedCount,
+      max: sizeIn(version, this.limits, "apiKeysMax"),
+    };
   }
 
   private add(one: ApiKey): void {
@@ -169,8 +178,8 @@ export class ApiKeys {
   }
 
   /** Forgets the oldest revoked key where there would be too many with one more of this principal. */
-  private makeRoom(principalId: number, context: Context): void {
-    const { apiKeysMax, apiKeysPerPrincipalMax } = this.limits;
+  private makeRoom(principalId: number, apiKeysMax: number, context: Context): void {
+    const { apiKeysPerPrincipalMax } = this.limits;
     const hasOwnRoom = this.keyIdsOf(principalId).length < apiKeysPerPrincipalMax;
     if (this.revokedCount === 0 || (hasOwnRoom && this.keys.size < apiKeysMax)) return;
     for (const one of hasOwnRoom ? this.keys.values() : this.keysOf(principalId)) {

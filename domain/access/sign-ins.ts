@@ -13,6 +13,7 @@ import { Holdings, isWithinShare } from "../contract/values/shares.ts";
 import { type Decoder, encoders, IdentityKind, RejectionCode } from "./access-messages.ts";
 import { SHARES, SIGN_INS, SIGN_UPS } from "./access-versions.ts";
 import { hexText } from "../contract/values/hex.ts";
+import { isOfPublic, publicPartOf, sizeIn } from "./table-sizes.ts";
 
 /** Principal as far as a sign-in needs it. */
 interface Owner {
@@ -87,7 +88,9 @@ export class SignIns {
 
   /** Stores an identity. @returns false if it has rejected the command */
   link(given: Identity, context: Context): boolean {
-    const { identitiesMax, identitiesPerPrincipalMax } = this.limits;
+    const { identitiesPerPrincipalMax } = this.limits;
+    const size = sizeIn(context.version, this.limits, "identitiesMax");
+    const identitiesMax = isOfPublic(given.principalId, context.version) ? publicPartOf(size) : size;
     const one: Identity = { ...given, identity: sameForm(given) };
     const before = this.identities.get(nameOf(one));
     if (!isValid(one)) context.reject(RejectionCode.IdentityInvalid);
@@ -184,8 +187,12 @@ export class SignIns {
     this.answerSession(session, context);
   }
 
-  bound(): Bound {
-    return { name: "identities", count: this.identities.size, max: this.limits.identitiesMax };
+  bound(version = Infinity): Bound {
+    return {
+      name: "identities",
+      count: this.identities.size,
+      max: sizeIn(version, this.limits, "identitiesMax"),
+    };
   }
 
   write(writer: StateWriter, version: number): void {
@@ -221,10 +228,17 @@ export class SignIns {
   }
 
   private setIdentity(one: Identity): void {
+    const { kind, identity, principalId, label, publicKey } = one;
     const name = nameOf(one);
     const owned = this.ownedBy(one.principalId);
-    if (!owned.includes(name)) this.identitiesByOwner.set(one.principalId, [...owned, name]);
-    this.identities.set(name, one);
+    if (!owned.includes(name)) this.identitiesByOwner.set(one.principalId, owned.concat(name));
+    this.identities.set(name, {
+      kind,
+      identity,
+      principalId,
+      label,
+      publicKey: publicKey.length === 0 ? NO_KEY : publicKey,
+    });
   }
 
   private ownedBy(principalId: number): readonly string[] {
@@ -256,6 +270,9 @@ export class SignIns {
     this.changed.publish(context).principalId = principalId;
   }
 }
+
+/** Shared, because even an empty array takes more memory than the rest of an identity. */
+const NO_KEY = new Uint8Array(0);
 
 type Named = Pick<Identity, "kind" | "identity">;
 

@@ -20,6 +20,7 @@ import { measureLatency } from "../latency/latency.ts";
 import { marketDataText } from "../market-data/market-data-report.ts";
 import { measureMarketData } from "../market-data/market-data.ts";
 import { matchingText, measureMatching } from "../matching/matching.ts";
+import { bytesOfCustomer } from "../matching/customer-size.ts";
 import { bytesOfOrder } from "../matching/order-size.ts";
 import { countTouchedLines, touchedLinesText } from "../matching/touched-lines.ts";
 import { refuseOutdatedCore } from "../orders/current-core.ts";
@@ -36,7 +37,7 @@ import { soakText } from "../soak/soak-report.ts";
 import { measureSoak } from "../soak/soak.ts";
 import { load, type Output, print, program, tell, timed, withNodes } from "./program.ts";
 
-export const sizes: Sizes = { "open order": bytesOfOrder };
+export const sizes: Sizes = { "open order": bytesOfOrder, customer: bytesOfCustomer };
 
 program.hook("preAction", () => refuseOutdatedCore());
 

@@ -21,6 +21,8 @@ import {
 import { accountIn } from "./references.ts";
 import { debtsOf, levelAt, levelOf, settle } from "./standing.ts";
 
+const SLICE_ROWS = 1_000;
+
 const { principalId } = customerFields;
 const { method, network } = events.SignedIn.fields;
 const { name: levelName, ...rights } = levelFields;
@@ -153,12 +155,18 @@ export const customerQueries = {
     handle({ text, beforeId }, { state }) {
       const words = folded(text).split(/\s+/).filter(Boolean);
       const namedId = accountIn(text) ?? Number(text);
-      const found = state.customers
-        .range({ lt: beforeId }, { reverse: true, ...(words.length === 0 && { limit: PAGE_ROWS }) })
-        .filter(
-          ([id, { name, mail }]) =>
-            id === namedId || words.every((word) => folded(`${name} ${mail}`).includes(word)),
-        );
+      const isMeant = (id: number, { name, mail }: { name: string; mail: string }): boolean => {
+        const known = folded(`${name} ${mail}`);
+        return id === namedId || words.every((word) => known.includes(word));
+      };
+      const found = [];
+      // In slices, so that a full page ends the search: commands wait for it.
+      for (let lt = beforeId; found.length < PAGE_ROWS;) {
+        const slice = state.customers.range({ lt }, { reverse: true, limit: SLICE_ROWS });
+        found.push(...slice.filter(([id, row]) => isMeant(id, row)));
+        if (slice.length < SLICE_ROWS) break;
+        lt = slice.at(-1)![0];
+      }
       return { customers: found.slice(0, PAGE_ROWS).map(([accountId, row]) => ({ accountId, ...row })) };
     },
   }),
@@ -181,4 +189,5 @@ function setLevel(
   return undefined;
 }
 
-const folded = (text: string): string => text.normalize("NFKD").replaceAll(/\p{M}/gu, "").toLowerCase();
+const folded = (text: string): string =>
+  (/[^ -~]/.test(text) ? text.normalize("NFKD").replaceAll(/\p{M}/gu, "") : text).toLowerCase();

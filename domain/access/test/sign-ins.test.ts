@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { accessContract } from "../access-contract.ts";
 import { accessCodecs, accessService, IdentityKind, Roles } from "../access-messages.ts";
-import { SHARES, SIGN_INS } from "../access-versions.ts";
+import { MILLION_CUSTOMERS, SHARES, SIGN_INS, SIGN_UPS } from "../access-versions.ts";
 import { Access, type AccessLimits, accessLimits } from "../access-service.ts";
+import { FIRST_SIGNED_UP_ID } from "../sign-in-part.ts";
 import { Role } from "../../contract/context.ts";
 import { type Outcome, Scenario } from "../../contract/test/scenario.ts";
 import { loadState, recordState } from "../../contract/test/state-record.ts";
@@ -190,4 +191,32 @@ test("a person who signs in again and again ends no session of another, also aft
   begin(scenario, "of-bo-2", bo).replies("BrowserSessionDetails", { principalId: 8 });
   const state = recordState(access, SHARES);
   expect(recordState(loadState(new Access(), state, SHARES), SHARES)).toEqual(state);
+});
+
+test("the tables grow with the activation, and not before", () => {
+  const { scenario, access } = given();
+  const sizesOf = (service: Access): number[] => service.bounds().map(({ max }) => max);
+  scenario.activate(SIGN_UPS);
+  expect(sizesOf(access)).toEqual([100_000, 200_000, 300_000]);
+  scenario.activate(MILLION_CUSTOMERS);
+  const loaded = loadState(new Access(), recordState(access, MILLION_CUSTOMERS), MILLION_CUSTOMERS);
+  for (const service of [access, loaded]) expect(sizesOf(service)).toEqual([1_500_000, 2_000_000, 4_000_000]);
+});
+
+test("those who sign up leave room for staff in every table", () => {
+  const { scenario, access } = given({ principalsMax: 10, identitiesMax: 20, apiKeysMax: 10 });
+  const addKey = (principalId: number, keyId: string): Outcome =>
+    scenario.when("CreateApiKey", { principalId, keyId, encryptedSecret: publicKey });
+  scenario.activate(MILLION_CUSTOMERS);
+  scenario.as(1, Role.Operator | Role.Gateway);
+  for (let nth = 0; nth < 20; nth++) {
+    scenario.when("SignUp", { ...passkey, name: "Eve", identity: `first-${nth}` });
+    link(scenario, { ...passkey, identity: `further-${nth}` }, FIRST_SIGNED_UP_ID);
+    addKey(FIRST_SIGNED_UP_ID, `key-${nth}`);
+  }
+  expect(access.bounds().map(({ count, max }) => count / max)).toEqual([0.9, 0.9, 0.9]);
+  scenario
+    .when("AddUser", { isFirst: false, roles: Roles.Clerk, name: "Cy", mail: "cy@example.org" })
+    .replies("PrincipalStored", { principalId: 9 });
+  addKey(9, "of-cy").replies("ApiKeyStored");
 });

@@ -79,7 +79,7 @@ export const layers: readonly Layer[] = [
       "soak",
       "test/trading",
     ].map((path) => `loadtest/${path}`),
-    uses: ["trading", "binance", "fix"],
+    uses: ["trading", "customers", "binance", "fix"],
     docs: [
       "../loadtest/README.md#Exchange",
       "../loadtest/README.md#The order flow",

@@ -6,12 +6,15 @@ import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 
 export type Member = Reply<"access.principals">["principals"][number];
 
+/** Staff have the lowest ids, and a million customers may follow. */
+const LISTED_MAX = 10_000;
+
 /** People and programs of the venue. Only operators see them. */
 export const staff: Signal<readonly Member[]> = signal([]);
 
 export async function loadStaff(from: LockstepClient): Promise<void> {
   const list: Member[] = [];
-  for (let isLast = false; !isLast;) {
+  for (let isLast = false; !isLast && list.length < LISTED_MAX;) {
     const afterPrincipalId = list.at(-1)?.principalId;
     const page = await from.query(
       "access.principals",
