@@ -15,6 +15,10 @@ export const KEY_USES_VERSION = 5;
 const NUMBER_MAX = 999_999_999;
 /** Roles that enter the data of other people all day. */
 const STAFF = Role.Operator | Role.Gateway | Role.Clerk;
+/** Part of the table that only staff may fill. */
+const STAFF_RESERVE = 1 / 32;
+/** Keys that anybody else may hold once the table is half full. A share does not do: one visitor can be many principals. */
+const FEW_KEYS = 10;
 
 /** Sender and service of the command that needs a key. */
 export interface KeyUser {
@@ -121,6 +125,9 @@ export class KeyAssignment {
         isWithinShare(held, keys.owners.size + this.pending.size, limits.personalKeysMax)
       : number <= limits.personalKeysMax;
     if (!fits || (roles & STAFF) !== 0) return fits;
+    const free = limits.personalKeysMax - keys.owners.size;
+    const reserve = keys.holdings.of(principalId) < FEW_KEYS ? STAFF_RESERVE : 1 / 2;
+    if (free <= reserve * limits.personalKeysMax) return false;
     const day = Math.floor(clusterTimeUs / DAY_US);
     if (day !== this.today.day) this.today = { day, counts: new Map() };
     const count = this.today.counts.get(principalId) ?? 0;

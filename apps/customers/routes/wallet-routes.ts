@@ -88,6 +88,7 @@ export function walletRoutes(app: FastifyInstance): void {
         );
       }
       await checkFresh(request);
+      await app.signInPolicy?.countEntry?.(request);
       return app.createKey!(
         { principalId, roles: Role.Operator },
         { ...limits, principalId },

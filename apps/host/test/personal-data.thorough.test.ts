@@ -289,6 +289,15 @@ it("a customer gets few new keys a day and an operator a share, while others and
   expect([answers.indexOf("PERSONAL_KEYS_FULL"), await joinAll(Role.Trader, 9, 4)]).toEqual([16, ["ok"]]);
 });
 
+it("customers leave half of the keys to those who have few, and the last ones to staff", async () => {
+  const { sendAs, keys } = await club(makeDirectory(), 1, { personalKeysMax: 32 });
+  for (let nth = 1; nth <= 20; nth++) await sendAs(Role.Trader, 7, "club.join", person(nth));
+  expect(keys().owners.size).toBe(16);
+  for (let nth = 21; nth <= 40; nth++) await sendAs(Role.Trader, nth, "club.join", person(nth));
+  expect(keys().owners.size).toBe(31);
+  expect(await sendAs(Role.Operator, 8, "club.join", person(41))).toBe("ok");
+});
+
 it("an operator's expiry spares the keys of the retention period", async () => {
   const { admin, http, keys, node } = await club();
   await http("club/join", quirina);

@@ -198,7 +198,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       if (prepaid > 0 && prepaid !== Number(form.get("prepaid"))) {
         return await askAgain("prepaidChanged", prepaid);
       }
-      await guests.introduce(guest, contact, language);
+      await site.introduce(request, guest, contact);
       const [first, ...others] = held.map(({ hold: { holdId } }) => ({ holdId }));
       if (total === 0) {
         await office.command("ticketing.buy-holds", { holds: [first!, ...others] });

@@ -48,7 +48,11 @@ export class Guests {
 
   /** Returns the guest of a session; undefined before the first hold, and if a restore has lost the account. */
   find(request: FastifyRequest): Promise<Guest | undefined> {
-    return this.#guestOf(this.#sessions.read(request));
+    return this.#guestOf(this.sessionOf(request));
+  }
+
+  sessionOf(request: FastifyRequest): string | undefined {
+    return this.#sessions.read(request);
   }
 
   /** Returns the guest of a session. For a visitor without a session, it begins one with a new account. */

@@ -67,6 +67,7 @@ export function orderRoutes(app: FastifyInstance, site: Site): void {
   app.post<{ Body: URLSearchParams }>("/tickets/send", GUEST_FORM, async (request, reply) => {
     const mail = textOf(request.body, "mail");
     if (!(await hasEnough(request)) && isAddress(mail)) {
+      await site.limits.countAddress(request);
       await site.staff.command("ticketing.send-tickets-again", { mail });
     }
     return reply.redirect("/tickets?said=ticketsSent", 303);

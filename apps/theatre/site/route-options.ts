@@ -23,6 +23,7 @@ export const GUEST_FORM: object = {
   ...FORM,
   config: {
     access: "public",
+    addsEntry: true,
     rateLimit: { max: HOLDS_IN_TEN_MINUTES, timeWindow: TEN_MINUTES_MS, keyGenerator: connectionOf },
   },
 };

@@ -46,6 +46,7 @@ function publicPages(site: Site): GatewayPlugin {
     app.addHook("preValidation", async (request) => {
       request.body ??= new URLSearchParams();
       await site.liveVenue.refresh();
+      if ("addsEntry" in request.routeOptions.config) await site.limits.countEntry(request);
     });
     app.addContentTypeParser(
       "application/x-www-form-urlencoded",

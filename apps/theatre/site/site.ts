@@ -12,7 +12,9 @@ import type { HostedPayments } from "../payments/payment-provider.ts";
 import type {} from "../payments/payments-plugin.ts"; // app.payments
 import { ProofOfWork } from "../documents/proof-of-work.ts";
 import { TicketCodes } from "../documents/ticket-codes.ts";
-import { Guests } from "./guests.ts";
+import { type Guest, Guests } from "./guests.ts";
+import type { Contact } from "./pages/contact.ts";
+import { VisitorLimits } from "./visitor-limits.ts";
 import type { Venue } from "./venue.ts";
 import { chooseLanguage } from "./language.ts";
 import { layout, type Page, type Visit } from "./layout.ts";
@@ -33,6 +35,7 @@ export class Site {
   readonly liveVenue: LiveVenue;
   readonly programme: Programme;
   readonly guests: Guests;
+  readonly limits: VisitorLimits;
   readonly orderLinks: OrderLinks;
   readonly questions: Questions;
   readonly codes: TicketCodes;
@@ -67,10 +70,18 @@ export class Site {
       venue.folder.timeZone,
     );
     this.guests = new Guests(app.cluster, app.secretFor("sessions of guests"));
+    this.limits = new VisitorLimits(app, this.guests);
     this.orderLinks = new OrderLinks(this.staff, app.secretFor("links to orders"));
     this.questions = new Questions(app.cluster);
     this.codes = new TicketCodes(app.secretFor("ticket codes"));
     this.proofs = new ProofOfWork(app.secretFor("proofs of customers"));
+  }
+
+  /** Stores the contact that a guest has entered in a form. @throws Problem RATE_LIMITED after too many addresses */
+  async introduce(request: FastifyRequest, guest: Guest, contact: Contact): Promise<void> {
+    const { mail } = await guest.office.query("ticketing.contact", { accountId: guest.accountId });
+    if (mail !== contact.mail) await this.limits.countAddress(request);
+    await this.guests.introduce(guest, contact, this.visit(request).language);
   }
 
   /** The venue with the latest edits of its staff. Each request refreshes it. */

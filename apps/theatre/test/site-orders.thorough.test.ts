@@ -279,3 +279,40 @@ test("the office finds an order by its number, a ticket's number or code, and pa
     "Type at least 2 letters",
   );
 });
+
+test("a visitor who never pays gets few personal keys, over all forms and with any number of sessions", async () => {
+  const { owners } = node.node.node.applier.machine.keys;
+  const before = owners.size;
+  const browser = new SiteVisitor(node, "198.51.100.1");
+  await browser.submit(`/shows/${THIRD}/hold`, { count: "1" });
+  for (let nth = 0; nth < 55; nth++) {
+    await browser.submit(`/shows/${THIRD}/join-list`, { count: "1", ...contactOf(`list${nth}`) });
+  }
+  expect(await browser.submit("/cart/pay", await cartOf(browser, "eve"))).toBe("429");
+  expect(owners.size - before).toBe(50);
+  for (const [form, path] of [
+    "/tickets/send",
+    `/shows/${THIRD}/join-list`,
+    `/shows/${THIRD}/buy-offer`,
+  ].entries()) {
+    for (let nth = 0; nth < 15; nth++) {
+      await new SiteVisitor(node, "198.51.100.1").submit(path, {
+        count: "1",
+        ...contactOf(`form${form}-${nth}`),
+      });
+    }
+  }
+  expect(owners.size - before).toBe(60);
+  expect(await checkOut(newVisitor(), "honest", [THIRD], 1)).toMatch(/^\/payments/);
+});
+
+test("the subnets of one IPv6 subscriber share a day's forms", async () => {
+  const send = (address: string): Promise<string> => new SiteVisitor(node, address).submit("/tickets/send");
+  for (let subnet = 1; subnet < 1_000; subnet++) await send(`2001:db8:1:${subnet}::1`);
+  const answers = [
+    await send("2001:db8:1::1"),
+    await send("2001:db8:1:ffff::1"),
+    await send("2001:db8:2::1"),
+  ];
+  expect(answers.map((answer) => answer === "429")).toEqual([false, true, false]);
+});

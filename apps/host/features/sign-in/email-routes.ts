@@ -105,6 +105,7 @@ The code is valid for ${CODE_S / 60} minutes and works once. If you did not requ
     const { kind, identity, name } = proof;
     if (name !== undefined) {
       checkSignUpOpen(app.signInPolicy);
+      await app.signInPolicy?.countEntry?.(request);
       await signUp(app.cluster, { kind, identity, name });
     }
     return begin(request, reply, proof);

@@ -1,3 +1,4 @@
+import { FIRST_SIGNED_UP_ID } from "@lockstep/domain/access/sign-in-part";
 import {
   type BrowserSessions,
   GATEWAY,
@@ -80,6 +81,7 @@ export function passkeyRoutes(
   app.post("/v1/session/new-passkey", SIGN_UP, async (request, reply) => {
     const name = visitorName(request);
     const { challenge: sessionId, ...passkey } = await createdPasskey(request, VISITOR);
+    await app.signInPolicy?.countEntry?.(request);
     // A registration is not signed, so it proves nothing about a passkey that exists: that is rejected as taken.
     await patiently(() => app.cluster.send(GATEWAY, "access.sign-up", { ...passkey, name }, sessionId));
     await sessions.begin(request, reply, { ...passkey, sessionId }, SIGNED_IN_S).catch(refuse);
@@ -109,6 +111,7 @@ export function passkeyRoutes(
   app.post("/v1/passkeys", SIGNED_IN, async (request) => {
     const { principalId } = request.principal!;
     const { challenge: _challenge, ...passkey } = await createdPasskey(request, principalId);
+    if (principalId >= FIRST_SIGNED_UP_ID) await app.signInPolicy?.countEntry?.(request);
     await patiently(() => app.cluster.send(GATEWAY, "access.link-identity", { ...passkey, principalId }));
     return {};
   });

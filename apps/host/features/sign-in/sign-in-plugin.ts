@@ -1,5 +1,6 @@
 import type {} from "@lockstep/gateway/access/authentication-plugin"; // app.browserSessions
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { allowance } from "@lockstep/gateway/http/allowance";
 import type { FastifyInstance } from "fastify";
 import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import type {} from "../../node/node-plugin.ts"; // app.secretFor
@@ -10,6 +11,9 @@ import { providerOf, type ProviderOptions } from "./provider-options.ts";
 import { providerRoutes } from "./provider-routes.ts";
 import { sessionRoutes } from "./session-routes.ts";
 import { setupLink, setupRoutes } from "./setup-routes.ts";
+
+/** At this rate, one network needs 18 years for the principals. */
+const ENTRIES_A_DAY = 200;
 
 /** People sign in to the business of the public site, if there is one, whatever else the application runs. */
 export function signInHooks({ application, options }: NodeSetup): NodeHooks {
@@ -24,7 +28,7 @@ export function signInHooks({ application, options }: NodeSetup): NodeHooks {
       return link && `${link} in a browser, within an hour: create the first operator`;
     },
     async addRoutes(app) {
-      app.decorate("signInPolicy", { isSignUpOpen: false });
+      app.decorate("signInPolicy", { isSignUpOpen: false, countEntry: allowance(app, ENTRIES_A_DAY) });
       const { mailer, nodeUrls = () => [] } = app;
       const provider = providerOf(options);
       const title = (await business?.siteName?.(site!)) ?? (business ?? application).name;

@@ -1,5 +1,6 @@
 import { GATEWAY, type Identity } from "@lockstep/gateway/access/browser-sessions";
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
+import type { Allowance } from "@lockstep/gateway/http/allowance";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { patiently } from "@lockstep/gateway/requests/patiently";
 import type { FastifyRequest } from "fastify";
@@ -8,6 +9,8 @@ import type { FastifyRequest } from "fastify";
 export interface SignInPolicy {
   /** True if visitors may become traders by proving an email address or creating a passkey. */
   isSignUpOpen: boolean;
+  /** Counts a principal, passkey or API key that a member of the public adds. */
+  readonly countEntry?: Allowance;
   /** Throws to refuse a signed-in user another passkey. */
   beforeNewPasskey?: (request: FastifyRequest) => Promise<void>;
 }

@@ -39,7 +39,7 @@ export function giftRoutes(app: FastifyInstance, site: Site, gifts: Gifts): void
     const contact = contactIn(request.body);
     if (gift === undefined || !isComplete(contact)) return sendGift(request, reply, contact);
     const guest = await guests.welcome(request, reply);
-    await guests.introduce(guest, contact, site.visit(request).language); // The friend's order takes it.
+    await site.introduce(request, guest, contact); // The friend's order takes it.
     try {
       const { orderId } = await guests.officeOf(gift.principalId).command("ticketing.transfer-tickets", {
         toAccountId: guest.accountId,

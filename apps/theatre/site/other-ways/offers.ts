@@ -43,7 +43,7 @@ export function offerRoutes(app: FastifyInstance, site: Site): void {
     if (!isComplete(contact)) return reply.redirect(`${page}?refused=${complaintOf(contact)}`, 303);
     if ((await site.programme.performance(Number(params.showId))).isOver) return reply.redirect(page, 303);
     const guest = await site.guests.welcome(request, reply);
-    await site.guests.introduce(guest, contact, site.visit(request).language);
+    await site.introduce(request, guest, contact);
     const { accountId, office } = guest;
     return answerProved(site, request, reply, guest, {
       async act() {

@@ -68,7 +68,7 @@ export function waitingListRoutes(app: FastifyInstance, site: Site): void {
     const contact = contactIn(form);
     if (!isComplete(contact)) return reply.redirect(`${page}?refused=${complaintOf(contact)}`, 303);
     const guest = await site.guests.welcome(request, reply);
-    await site.guests.introduce(guest, contact, site.visit(request).language);
+    await site.introduce(request, guest, contact);
     const wish = {
       showId: Number(params.showId),
       accountId: guest.accountId,
