@@ -297,7 +297,7 @@ function attach(setup: Setup, features: readonly NodeHooks[], node: RunningNode)
       ? undefined
       : new GatewayProcesses(application, options.gateways!, () => node.node.report.clusterStatus(), logger);
   if (gateways !== undefined) node.node.report.tasks.watch("gateways", () => gateways.problem);
-  const history = openHistory(setup, node);
+  const history = openHistory(setup, features, node);
   const ownPort = node.connect({ owner: GATEWAY_OWNER });
   const port = history === undefined ? ownPort : withHistory(ownPort, application, history);
   const nativeAddress = reachableAddress(node.address);
@@ -415,9 +415,11 @@ function checkAddressSpaceFor({ projections }: Application, { history }: NodeOpt
 
 function openHistory(
   { application, options, directory, logger }: Setup,
+  features: readonly NodeHooks[],
   node: RunningNode,
 ): NodeHistory | undefined {
   if (application.projections === undefined || options.history === false) return undefined;
+  const backup = features.find((feature) => "fetchHistory" in feature);
   const history = new NodeHistory({
     application,
     directory,
@@ -429,6 +431,7 @@ function openHistory(
     logger,
     snapshotPosition: () => node.node.snapshots?.last?.position ?? 0,
     format: () => historyFormatOf(application, node.node.applier.machine),
+    fetchBackup: backup?.fetchHistory?.bind(backup),
     members() {
       const { members, nodeId } = node.status();
       return members.flatMap((member) => (member.nodeId === nodeId ? [] : (member.gatewayUrl ?? [])));
