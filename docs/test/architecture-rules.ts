@@ -73,6 +73,11 @@ export const importRules: readonly ImportRule[] = [
       "host/application", // The load of effects runs a service of its own.
       "host/run-application",
       "host/service",
+      "host/index", // These five measure the memory of customers.
+      "customers/service/extension",
+      "trading/feature",
+      "test-kit/drawing/vocabulary",
+      "test-kit/machine/machine-run",
       "node:*",
       "autocannon",
       "commander",

@@ -1,4 +1,11 @@
-import { type Bound, type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
+import {
+  type ArrayCopier,
+  type Bound,
+  type Context,
+  Role,
+  type StateReader,
+  type StateWriter,
+} from "../contract/context.ts";
 import {
   flag,
   key,
@@ -16,7 +23,8 @@ import {
   RejectionCode,
 } from "./access-messages.ts";
 import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
-import { type FixSessionLimits, FixSessions } from "./fix-sessions.ts";
+import { type FixSessionLimits, FixSessions, type FixSessionsCopy } from "./fix-sessions.ts";
+import { copiedRows, GradualRows } from "./gradual-rows.ts";
 import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
 import { FIRST_SIGNED_UP_ID } from "./sign-in-part.ts";
 import { type SignInLimits, SignIns } from "./sign-ins.ts";
@@ -45,6 +53,12 @@ const principals = new StoredEntity("principal", {
 });
 type Principal = Readonly<StoredIn<typeof principals>>;
 
+interface AccessCopy {
+  /** In the order of `tables`. */
+  readonly tables: readonly ArrayBuffer[][];
+  readonly fix: FixSessionsCopy;
+}
+
 const listMax = 100;
 /** Higher ids are left to gateways, for visitors without an entry, such as the guests of a site. */
 const signedUpIdEnd = 2 ** 30;
@@ -64,6 +78,8 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   private readonly principalIds: number[] = [];
   /** The active version, for `bounds`. */
   private version = 1;
+  /** Set in the snapshot's thread only. */
+  private adopted: AccessCopy | undefined;
   private operatorCount = 0;
   private nextSignedUpId = FIRST_SIGNED_UP_ID;
   private readonly principalStored = new encoders.PrincipalStored();
@@ -188,14 +204,38 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   }
 
   takeSnapshot(writer: StateWriter, version: number): void {
-    principals.write(writer, version, this.principals.values());
-    for (const part of this.handledBy) part.write(writer, version);
+    const [apiKeys, signIns, fix] = this.handledBy;
+    const [own, ofKeys, ...ofSignIns] = this.adopted?.tables.map(copiedRows) ?? this.tables();
+    principals.write(writer, version, own as Iterable<Principal>);
+    apiKeys.write(writer, version, ofKeys);
+    signIns.write(writer, version, ofSignIns);
+    fix.write(writer, version, this.adopted?.fix);
+  }
+
+  /** Writing a million customers between two commands would stop the node for many seconds. */
+  copyState({ later, isEstimate }: ArrayCopier): unknown {
+    if (later === undefined || isEstimate === true) return undefined;
+    const copies = this.tables().map((rows) => new GradualRows([...rows]));
+    for (const copy of copies) later(copy);
+    return {
+      tables: copies.map(({ buffers }) => buffers),
+      fix: this.handledBy[2].copy(),
+    } satisfies AccessCopy;
+  }
+
+  adoptState(copied: unknown): void {
+    this.adopted = copied as AccessCopy;
   }
 
   loadSnapshot(reader: StateReader, version: number): void {
     this.version = version;
     for (const principal of principals.read(reader, version)) this.setPrincipal(principal);
     for (const part of this.handledBy) part.read(reader, version);
+  }
+
+  private tables(): Iterable<object>[] {
+    const [apiKeys, signIns] = this.handledBy;
+    return [this.principals.values(), apiKeys.rows(), ...signIns.rows()];
   }
 
   private storePrincipal(principal: Principal, context: Context): void {

@@ -153,8 +153,13 @@ export class ApiKeys {
     this.list.reply(context).set({ principalId, keys });
   }
 
-  write(writer: StateWriter, version: number): void {
-    apiKeys.write(writer, version, this.keys.values());
+  /** Lists the keys, which are replaced and never changed. */
+  rows(): Iterable<object> {
+    return this.keys.values();
+  }
+
+  write(writer: StateWriter, version: number, rows: Iterable<object> = this.rows()): void {
+    apiKeys.write(writer, version, rows as Iterable<ApiKey>);
   }
 
   read(reader: StateReader, version: number): void {

@@ -7,6 +7,7 @@ import {
   since,
   type StateOf,
   StoredEntity,
+  type StoredIn,
   type StoredField,
   text,
 } from "../contract/services/state/stored-entity.ts";
@@ -37,6 +38,12 @@ export interface FixSessionLimits {
   readonly sessionsMax: number;
   /** Bytes of all recorded messages. */
   readonly bytesMax: number;
+}
+
+/** The sessions in their stored form, which later commands do not change. */
+export interface FixSessionsCopy {
+  readonly sessions: readonly object[];
+  readonly lostUs: number;
 }
 
 /** Bytes as a text with a character for each, which is quickly written. */
@@ -208,15 +215,19 @@ export class FixSessions {
     new encoders.FixReportList().reply(context).set({ isLast: end < 0, reports });
   }
 
-  write(writer: StateWriter, version: number): void {
-    if (version < FIX_SESSIONS) return;
-    const stored = Array.from(this.sessions.values(), (session, nth) => {
+  copy(): FixSessionsCopy {
+    const sessions = Array.from(this.sessions.values(), (session, nth) => {
       const { names, progress, recent, series, lostUs, beganUs, activeUs, isLoggedOut } = session;
       const later = { series, lostUs, beganUs, activeUs, isLoggedOut };
       return { nth, ...names, ...progress, ...later, older: session.older(), recent: [...recent] };
     });
-    storedSessions.write(writer, version, stored);
-    if (this.lostUs > 0) storedLoss.write(writer, version, [{ nth: 0, timeUs: this.lostUs }]);
+    return { sessions, lostUs: this.lostUs };
+  }
+
+  write(writer: StateWriter, version: number, { sessions, lostUs }: FixSessionsCopy = this.copy()): void {
+    if (version < FIX_SESSIONS) return;
+    storedSessions.write(writer, version, sessions as StoredIn<typeof storedSessions>[]);
+    if (lostUs > 0) storedLoss.write(writer, version, [{ nth: 0, timeUs: lostUs }]);
   }
 
   read(reader: StateReader, version: number): void {

@@ -195,10 +195,15 @@ export class SignIns {
     };
   }
 
-  write(writer: StateWriter, version: number): void {
+  /** Lists the identities and the sessions, which are replaced and never changed. */
+  rows(): Iterable<object>[] {
+    return [this.identities.values(), this.sessions.values()];
+  }
+
+  write(writer: StateWriter, version: number, rows: Iterable<object>[] = this.rows()): void {
     if (version < SIGN_INS) return;
-    identities.write(writer, version, numbered(this.identities));
-    browserSessions.write(writer, version, numbered(this.sessions));
+    identities.write(writer, version, numbered(rows[0] as Iterable<Identity>));
+    browserSessions.write(writer, version, numbered(rows[1] as Iterable<BrowserSession>));
   }
 
   read(reader: StateReader, version: number): void {
@@ -290,6 +295,6 @@ function isValid({ kind, identity, publicKey }: Identity): boolean {
   return identity !== "" && publicKey.length > 0;
 }
 
-function numbered<One>(all: ReadonlyMap<string, One>): (One & { readonly nth: number })[] {
-  return Array.from(all.values(), (one, at) => ({ ...one, nth: at + 1 }));
+function numbered<One>(all: Iterable<One>): (One & { readonly nth: number })[] {
+  return Array.from(all, (one, at) => ({ nth: at + 1, ...one }));
 }

@@ -4,7 +4,7 @@ import { accessCodecs, accessService, IdentityKind, Roles } from "../access-mess
 import { MILLION_CUSTOMERS, SHARES, SIGN_INS, SIGN_UPS } from "../access-versions.ts";
 import { Access, type AccessLimits, accessLimits } from "../access-service.ts";
 import { FIRST_SIGNED_UP_ID } from "../sign-in-part.ts";
-import { Role } from "../../contract/context.ts";
+import { type GradualCopy, Role } from "../../contract/context.ts";
 import { type Outcome, Scenario } from "../../contract/test/scenario.ts";
 import { loadState, recordState } from "../../contract/test/state-record.ts";
 
@@ -219,4 +219,30 @@ test("those who sign up leave room for staff in every table", () => {
     .when("AddUser", { isFirst: false, roles: Roles.Clerk, name: "Cy", mail: "cy@example.org" })
     .replies("PrincipalStored", { principalId: 9 });
   addKey(9, "of-cy").replies("ApiKeyStored");
+});
+
+test("the copy for a snapshot has the state of its beginning, whatever changes between its steps", () => {
+  const { scenario, access } = given();
+  scenario.activate(MILLION_CUSTOMERS);
+  scenario.as(7, Role.Operator | Role.Gateway);
+  for (let nth = 0; nth < 600; nth++)
+    scenario.when("SignUp", { ...passkey, name: 'Zoë "😀"', identity: `key-${nth}` });
+  begin(scenario, "session");
+  scenario.when("CreateApiKey", { principalId: 7, keyId: "key", encryptedSecret: publicKey });
+  scenario.when("OpenFixSession", { accountId: 2, name: "FUND", isReset: false });
+  const before = recordState(access, MILLION_CUSTOMERS);
+  expect(new Set(before.map(({ kind }) => kind)).size).toBe(5);
+
+  const copies: GradualCopy[] = [];
+  const copied = access.copyState(
+    Object.assign(<Copied>(array: Copied) => array, { later: (rest: GradualCopy) => copies.push(rest) }),
+  );
+  scenario.when("RevokeApiKey", { keyId: "key" });
+  scenario.when("EndBrowserSessions", { principalId: 7 });
+  scenario.when("UnlinkIdentity", mail);
+  scenario.when("OpenFixSession", { accountId: 2, name: "FUND", isReset: true });
+  for (const copy of copies) while (!copy.step(1));
+  const adopted = new Access();
+  adopted.adoptState(copied);
+  expect(recordState(adopted, MILLION_CUSTOMERS)).toEqual(before);
 });
