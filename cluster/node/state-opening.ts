@@ -5,6 +5,7 @@ import { limits } from "../limits.ts";
 import type { LogStore } from "../log/log-store.ts";
 import { isSameBuild, noteBuild, readBuildNotes } from "../maintenance/build-notes.ts";
 import { fetchSnapshotFromMembers } from "../maintenance/member-repair.ts";
+import { OtherBuildError } from "../maintenance/other-build-error.ts";
 import { rewriteSnapshot } from "../maintenance/snapshot-rewrite.ts";
 import { seedOf } from "../members/cluster-id.ts";
 import { FileSnapshots } from "../snapshots/file-snapshots.ts";
@@ -99,6 +100,7 @@ export async function openState(
     onBatch: (...applied: Parameters<NodeAnswers["check"]>) => answers.check(...applied),
   };
   const recoverNow = (): Promise<StateMachine> => recoverInSlices(recovery, options.onRecovery, logger);
+  const newest = store?.list.at(0); // Recovery takes those that do not load off the list.
   const machine = await recoverNow().catch(async (error: unknown) => {
     const { members = [] } = options;
     if (!(error instanceof NoSnapshotError) || !(store instanceof FileSnapshots)) throw error;
@@ -108,7 +110,17 @@ export async function openState(
       store.list = [await rewriteSnapshot(options.dataDirectory, foreign, makeMachine)];
       return recoverNow();
     }
-    if (members.length < 2) throw error;
+    if (members.length < 2) {
+      if (newest === undefined) throw error;
+      logger.error({}, `${error.reason}; rebuilding it from the archive and the log`);
+      const rebuilt = await rewriteSnapshot(options.dataDirectory, newest, makeMachine).catch(
+        (failure: unknown) => {
+          throw failure instanceof OtherBuildError ? error : failure; // The archive does not lead there.
+        },
+      );
+      store.list = [rebuilt];
+      return recoverNow();
+    }
     logger.error({}, `${error.reason}; a snapshot is fetched from the other members`);
     const listen = peerAddressOf(options);
     await fetchSnapshotFromMembers(log, store, completions, { ...options, members, listen, logger });

@@ -24,19 +24,26 @@ const backupTo = (url: string): string[] => [
 
 afterAll(stopProcesses);
 
+function flipLastBit(path: string): void {
+  const bytes = readFileSync(path);
+  writeFileSync(path, bytes.with(-1, bytes.at(-1)! ^ 1));
+}
+
 describe("a node with an archive and a backup", () => {
   const [data, backup] = [makeDirectory(), makeDirectory()];
   const archive = join(data, "node-1/archive");
   let running: ApplicationNode;
   const cli = (...args: string[]) => lockstep(...args, "--data", data);
   const trail = () => query(running.url, "past/actions");
+  const start = async () =>
+    (running = await startNodeInProcess(application, { data, backup, backupKeyFile, history: false }));
 
   beforeAll(async () => {
     // Each start begins a segment.
-    for (let start = 1; start <= 4; start++) {
-      if (start > 1) await running.stop();
-      running = await startNodeInProcess(application, { data, backup, backupKeyFile, history: false });
-      await command(running.url, "accounts/deposit", deposit(start));
+    for (let count = 1; count <= 4; count++) {
+      if (count > 1) await running.stop();
+      await start();
+      await command(running.url, "accounts/deposit", deposit(count));
     }
     const isArchived = async (): Promise<boolean> =>
       (await cli("snapshot")).code === 0 && listSegments(archive).length >= 3;
@@ -51,9 +58,7 @@ describe("a node with an archive and a backup", () => {
   });
 
   test("a damaged snapshot is replaced, although no command comes", async () => {
-    const { file } = running.node.status().snapshot!;
-    const bytes = readFileSync(file);
-    writeFileSync(file, bytes.with(-1, bytes.at(-1)! ^ 1));
+    flipLastBit(running.node.status().snapshot!.file);
     await running.node.scrub.run(false);
     expect(running.node.status().failingTasks).toMatchObject([{ task: "snapshots" }]);
     await until(() => running.node.status().failingTasks!.length === 0, "there is a new snapshot");
@@ -80,6 +85,16 @@ describe("a node with an archive and a backup", () => {
     scrub.backup = source;
     await scrub.run(true);
     expect([running.node.status().failingTasks, (await trail()).body]).toEqual([[], whole]);
+  });
+
+  test("a node whose snapshots are all damaged starts from its archive", async () => {
+    const balances = () => query(running.url, "accounts/balances?accountId=1");
+    const before = (await balances()).body;
+    await running.stop();
+    const folder = join(data, "node-1/snapshots");
+    for (const name of readdirSync(folder)) flipLastBit(join(folder, name));
+    await start();
+    expect((await balances()).body).toEqual(before);
   });
 
   test("a restore has the audit trail; with a gap in the earlier log it warns, and has the trail after that", async () => {
