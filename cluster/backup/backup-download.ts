@@ -136,8 +136,9 @@ async function fetchBase(
     const fault =
       (files.length === 0 ? undefined : snapshotFault(directory.pathOf(files[0].path))) ??
       (base.hasHistory ? await historyFault?.(directory.unfinished) : undefined);
-    if (fault !== undefined)
+    if (fault !== undefined) {
       throw new BackupDamagedError(manifestName(base.id), `has a damaged file (${fault})`);
+    }
     return { ...base, manifest };
   } catch (error) {
     for (const { path } of files) rmSync(directory.pathOf(path), { force: true });
@@ -171,8 +172,9 @@ async function fetchEarlierLog(
     onProgress("earlier log", share);
     if (past !== "keep") continue;
     const [{ index, term, previousHash }] = batches;
-    if (directory.log.lastIndex < index - 1)
+    if (directory.log.lastIndex < index - 1) {
       directory.beginBehind({ index: index - 1, term, hash: previousHash });
+    }
     for (const { bytes } of batches) directory.log.append(bytes);
     await directory.room();
   }
@@ -183,7 +185,7 @@ async function fetchEarlierLog(
   }
 }
 
-/** A node has two snapshots, and its time machine begins at the older one, unless it has all log. */
+/** Keeps the previous snapshot, as every node does, and the oldest, at which the time machine begins. */
 async function fetchEarlierBases(
   options: DownloadOptions,
   directory: NewDataDirectory,
@@ -191,10 +193,11 @@ async function fetchEarlierBases(
 ): Promise<void> {
   const { store, past, onDamage } = options;
   const all = await listBases(store);
-  const isInLog = ({ index }: Base): boolean => index < used.index && index >= directory.log.firstIndex - 1;
-  for (const base of past === "keep"
-    ? all.filter(isInLog).slice(0, 1)
-    : all.filter(({ id }) => id !== used.id)) {
+  const inLog = all.filter(({ index }) => index < used.index && index >= directory.log.firstIndex - 1);
+  const kept = inLog.filter(
+    ({ index }, at) => at === 0 || (at === inLog.length - 1 && index < inLog[0].index),
+  );
+  for (const base of past === "keep" ? kept : all.filter(({ id }) => id !== used.id)) {
     try {
       if (past === "keep") await fetchBase(options, directory, { ...base, hasHistory: false });
       else for await (const _ of readParts(store, base, await readManifest(store, base)));
