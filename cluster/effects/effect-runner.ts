@@ -173,8 +173,9 @@ export class EffectRunner {
       const failure = this.failures.get(keyOf(queue));
       if (failure !== undefined && effects.has(failure.effectId)) return `${name}: ${failure.reason}`;
       if (unknownCount > 0) return `${name}: an outcome is unknown, see lockstep effects --unknown`;
-      if (effects.size > 0 && this.warned.has(keyOf(queue)))
+      if (effects.size > 0 && this.warned.has(keyOf(queue))) {
         return `${name}: this node has no function for it`;
+      }
     }
     return undefined;
   }

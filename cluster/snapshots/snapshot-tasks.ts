@@ -177,8 +177,9 @@ export class SnapshotTasks {
     const read = (offset: number, length: number): Uint8Array => {
       isListed = store.list.includes(snapshot);
       const bytes = store.read(snapshot, offset, length);
-      if (bytes === undefined)
+      if (bytes === undefined) {
         throw new SnapshotCorruptError(name, undefined, "it is gone, or cannot be read");
+      }
       return bytes;
     };
     try {

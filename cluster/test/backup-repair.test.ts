@@ -111,7 +111,7 @@ test("whenever a new node dies, the position that it has reported restores", asy
   const put = raw.put.bind(raw);
   const seen: number[] = [];
   raw.put = async (name, bytes) => {
-    if (reported(leader) > 0) expect((await restored())[1]).toBeGreaterThanOrEqual(reported(leader));
+    expect(reported(leader) && (await restored())[1]).toBeGreaterThanOrEqual(reported(leader));
     seen.push(reported(leader));
     await put(name, bytes);
   };

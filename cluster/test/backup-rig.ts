@@ -110,6 +110,10 @@ export class BackedUpMember {
 
   async round(afterMs = 1_000): Promise<void> {
     vi.advanceTimersByTime(afterMs);
-    await this.shipper.work(false).finally(() => this.chain.work(false));
+    try {
+      await this.shipper.work(false);
+    } finally {
+      await this.chain.work(false);
+    }
   }
 }

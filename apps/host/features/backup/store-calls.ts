@@ -23,8 +23,9 @@ export async function answerTo(store: ObjectStore, { id, method, args }: StoreCa
       result: await (store[method] as (...given: readonly unknown[]) => Promise<unknown>)(...args),
     };
   } catch (error) {
-    if (error instanceof BackupDamagedError)
+    if (error instanceof BackupDamagedError) {
       return { id, error: { object: error.object, fault: error.fault } };
+    }
     const { code = "BACKUP_STORE", message } = error as NodeJS.ErrnoException;
     return { id, error: { code, message } };
   }

@@ -44,8 +44,9 @@ export function watchFilledFields(
       return [schemaId, [...new Set([...kept, ...(filled[schemaId] ?? [])])].sort()];
     });
     const services = Object.fromEntries(entries);
-    if (!isLast && problem === undefined && JSON.stringify(services) === JSON.stringify(note.services))
+    if (!isLast && problem === undefined && JSON.stringify(services) === JSON.stringify(note.services)) {
       return;
+    }
     note = { position: Math.max(note.position, machine.appliedPosition), services };
     try {
       writeFilled(path, note);
