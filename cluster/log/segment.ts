@@ -49,6 +49,9 @@ const NAME = /^(\d{12})\.lmdb$/;
 /** Size of LMDB's file of locks, with its table of readers. */
 const LOCK_BYTES = 8_272;
 
+/** A port: LMDB commits in a thread of its own, so the simulator puts other files in its place. */
+export const segmentFiles: { open: typeof lmdb.open } = { open: lmdb.open };
+
 /**
  * Opens a segment. Each option is there for a reason found by measurement (durability): in particular `overlappingSync`
  * makes a failed commit visible and later permanent.
@@ -58,7 +61,7 @@ const LOCK_BYTES = 8_272;
 export function openSegment(path: string, readOnly: boolean): Segment {
   checkAddressSpace(SEGMENT_MAP_BYTES, "a segment of the log");
   makeLockFile(path, readOnly);
-  return lmdb.open<Uint8Array, number>(path, {
+  return segmentFiles.open<Uint8Array, number>(path, {
     overlappingSync: false,
     eventTurnBatching: false, // See `appendAtOnce`.
     ...({ txnStartThreshold: 1 } as object), // The typings lack this option.

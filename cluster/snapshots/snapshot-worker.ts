@@ -1,6 +1,6 @@
 import { renameSync } from "node:fs";
 import { dirname } from "node:path";
-import { MessageChannel, parentPort, workerData } from "node:worker_threads";
+import { MessageChannel, type MessagePort } from "node:worker_threads";
 import type { Service } from "@lockstep/domain/contract/context";
 import { assert } from "../assert.ts";
 import { syncDirectory, syncFile } from "../log/disk/directory.ts";
@@ -9,7 +9,7 @@ import { adoptState, type StateCopy } from "../state-machine/state-copy.ts";
 import { StateMachine } from "../state-machine/state-machine.ts";
 import { loadSnapshot, writeSnapshot } from "./snapshot-format.ts";
 import { SnapshotFileSink, withSnapshotFile } from "./snapshot-file.ts";
-import type { SnapshotInfo, SnapshotPlace } from "./snapshot-store.ts";
+import type { SnapshotPlace } from "./snapshot-store.ts";
 
 /**
  * Makes snapshots in a thread of its own, each from the copy of a state or from a received file. It writes the canonical
@@ -50,24 +50,32 @@ export interface SnapshotPaths {
   readonly final: string;
 }
 
-const data = workerData as SnapshotWorkerData;
-const port = parentPort!;
-const { clusterId, seed, versionMax, versions } = data;
-const { url, name } = data.services;
-const source = ((await import(url)) as Record<string, { services(): readonly Service[] }>)[name];
-if (source === undefined) throw new Error(`${url} exports nothing with services as ${name}`);
-const services = (): readonly Service[] => source.services();
+/** The thread's main function. */
+export async function makeSnapshots(data: SnapshotWorkerData, port: MessagePort): Promise<void> {
+  const { clusterId, seed, versionMax, versions } = data;
+  const { url, name } = data.services;
+  const source = ((await import(url)) as Record<string, { services(): readonly Service[] }>)[name];
+  if (source === undefined) throw new Error(`${url} exports nothing with services as ${name}`);
+  const services = (): readonly Service[] => source.services();
+  const newMachine = (): StateMachine =>
+    new StateMachine({ services, versionMax, versions, seed, clusterId });
 
-port.on("message", (task: SnapshotTask) => {
-  if (task.kind === "write") writeFrom(task);
-  else syncFile(task.paths.temporary);
-  const snapshot = verify(task.paths.temporary);
-  renameSync(task.paths.temporary, task.paths.final);
-  syncDirectory(dirname(task.paths.final));
-  port.postMessage(snapshot);
-});
+  port.on("message", (task: SnapshotTask) => {
+    const { temporary, final } = task.paths;
+    if (task.kind === "write") writeFrom(task, newMachine);
+    else syncFile(temporary);
+    const snapshot = withSnapshotFile(temporary, (file) => loadSnapshot(file, newMachine()));
+    assert(snapshot.clusterId === clusterId);
+    renameSync(temporary, final);
+    syncDirectory(dirname(final));
+    port.postMessage(snapshot);
+  });
+}
 
-function writeFrom({ paths, copy, place, buffers }: SnapshotTask & { kind: "write" }): void {
+function writeFrom(
+  { paths, copy, place, buffers }: SnapshotTask & { kind: "write" },
+  newMachine: () => StateMachine,
+): void {
   const machine = newMachine();
   adoptState(machine, copy);
   const sink = new SnapshotFileSink(paths.temporary);
@@ -88,14 +96,4 @@ function free(buffers: readonly ArrayBuffer[]): void {
   const { port1 } = new MessageChannel();
   port1.close();
   port1.postMessage(undefined, buffers);
-}
-
-function verify(path: string): SnapshotInfo {
-  const snapshot = withSnapshotFile(path, (source) => loadSnapshot(source, newMachine()));
-  assert(snapshot.clusterId === clusterId);
-  return snapshot;
-}
-
-function newMachine(): StateMachine {
-  return new StateMachine({ services, versionMax, versions, seed, clusterId });
 }

@@ -32,12 +32,16 @@ export const packagedApplications: readonly string[] = isInstalled
 /** Folders of a clone that hold applications, each in a folder of its name. */
 const PLACES = ["apps", "apps/examples"].map((place) => join(repositoryRoot, place));
 
+/** Applications that have no folder, by name: the simulator composes its own, and runs the CLI on them. */
+export const composedApplications: Map<string, Application> = new Map();
+
 /**
  * Loads an application by name, as it was last compiled.
  *
  * @throws UnknownApplicationError, NotCompiledError
  */
 export async function loadApplication(name: string): Promise<Application> {
+  if (composedApplications.has(name)) return composedApplications.get(name)!;
   const module = (await import(compiledModule(name, "application"))) as { application: Application };
   return module.application;
 }

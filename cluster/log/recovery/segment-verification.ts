@@ -89,6 +89,19 @@ export interface VerificationProgress {
   key(key: number): void;
 }
 
+/** Verifies the segments of a request, in its order. Each ends where the one before it begins. */
+export async function* verifySegments(
+  request: VerificationRequest,
+  progress: VerificationProgress,
+): AsyncGenerator<SegmentVerdict> {
+  let { lastIndexMax } = request;
+  for (const number of request.numbers) {
+    const verdict = await verifySegment({ ...request, lastIndexMax }, number, progress);
+    yield verdict;
+    lastIndexMax = Math.min(lastIndexMax, beginningOf(verdict) ?? Infinity);
+  }
+}
+
 /**
  * Reads every record of a segment and checks checksums, identity, contiguity and chain. Runs in a process of its own:
  * LMDB's pages have no checksum, and a rotten or truncated one may kill the reader.

@@ -3,8 +3,8 @@ import { createInterface } from "node:readline";
 import {
   type VerificationProgress,
   type VerificationRequest,
-  beginningOf,
-  verifySegment,
+  type SegmentVerdict,
+  verifySegments,
 } from "./segment-verification.ts";
 
 /**
@@ -15,7 +15,7 @@ import {
 export type VerifierLine =
   | { begin: number; bytes: number; bytesNeeded: number }
   | { key: number }
-  | { verdict: Awaited<ReturnType<typeof verifySegment>> }
+  | { verdict: SegmentVerdict }
   | { done: true };
 
 const progress: VerificationProgress = {
@@ -25,12 +25,7 @@ const progress: VerificationProgress = {
 
 for await (const line of createInterface({ input: process.stdin })) {
   const request = JSON.parse(line) as VerificationRequest;
-  let { lastIndexMax } = request;
-  for (const number of request.numbers) {
-    const verdict = await verifySegment({ ...request, lastIndexMax }, number, progress);
-    print({ verdict });
-    lastIndexMax = Math.min(lastIndexMax, beginningOf(verdict) ?? Infinity);
-  }
+  for await (const verdict of verifySegments(request, progress)) print({ verdict });
   print({ done: true });
 }
 

@@ -22,9 +22,13 @@ const idle: VerifierProcess[] = [];
  * @throws Error (as a rejection) when the process failed before it came to a segment
  */
 export async function runVerifier(request: VerificationRequest): Promise<VerifierRun> {
-  const verifier = idle.pop() ?? new VerifierProcess();
-  return verifier.run(request);
+  return verifiers.run(request);
 }
+
+/** A port: the simulator starts no process. */
+export const verifiers: { run: typeof runVerifier } = {
+  run: (request) => (idle.pop() ?? new VerifierProcess()).run(request),
+};
 
 /** Makes this process wait for its verifiers' end. In a container, orphans go to PID 1, a node, which never reaps them. */
 export function endIdleVerifiers(): void {
