@@ -16,6 +16,8 @@ export interface ReceivedEmail {
  */
 export class TestMailServer {
   readonly received: ReceivedEmail[] = [];
+  /** Called with each email that it accepts. */
+  onEmail: (email: ReceivedEmail) => void = () => {};
   /** Number of emails that clients have tried to send. */
   attemptCount = 0;
   /** True to refuse every email for the moment. */
@@ -51,6 +53,7 @@ export class TestMailServer {
             to: rcptTo.map(({ address }) => address),
             text: Buffer.concat(chunks).toString(),
           });
+          this.onEmail(this.received.at(-1)!);
           done(this.faults?.chance(0.05) === true ? reply(421, "4.4.2 Connection lost") : undefined);
         });
       },

@@ -59,7 +59,10 @@ export function parseOptions(argv: readonly string[]): SimulateOptions {
     .option("--regressions", "run every script and seed that has failed before", false)
     .option("--mutants", "run all deliberate bugs; the simulation must find each of them", false)
     .option("--system", "simulate the whole system: clients, gateways, effects and providers")
-    .option("--scenario <name>", "scenario of the whole system; default: all in turn")
+    .option(
+      "--scenario <name>",
+      "scenario of the whole system, or one actor alone; default: the swarm, and the others in turn",
+    )
     .option("--minutes <minutes>", "with --system: run seeds for this long", positive)
     .option("--keep-going", "with --system: go on after a seed that fails")
     .option("--verbose", "with --system: print every event")

@@ -1,5 +1,6 @@
 import { HistoryFileError } from "../checkers/history-file.ts";
 import { TextFileError } from "@lockstep/host/node/files/text-file";
+import { SeedRunner } from "../system/seed-runner.ts";
 import { simulateSystem } from "../system/simulate-system.ts";
 import { checkHistoryFile, describeReport } from "./check-file.ts";
 import { failedSeeds } from "./failed-seeds.ts";
@@ -87,13 +88,18 @@ async function writeRecord(path: string, outcome: SeedOutcome, say: (line: strin
 async function runRegressions(say: (line: string) => void): Promise<Verdict> {
   const ofScripts = await runScripts(regressionPaths(), say);
   if (ofScripts !== Verdict.Clean) return ofScripts;
+  const runner = new SeedRunner(); // A warm process runs a seed in half the time.
+  return runFailedSeeds(runner, say).finally(() => runner.close());
+}
+
+async function runFailedSeeds(runner: SeedRunner, say: (line: string) => void): Promise<Verdict> {
   for (const { line, options } of await failedSeeds()) {
     if (options === undefined) {
       say(`skipped, because no product has it: ${line}`);
       continue;
     }
     const report: string[] = [];
-    const verdict = await simulate(options, (text) => report.push(text));
+    const verdict = await simulate({ ...options, runner }, (text) => report.push(text));
     say(verdict === Verdict.Clean ? `clean: ${line}` : report.join("\n"));
     if (verdict !== Verdict.Clean) return verdict;
   }

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mutateModules } from "./mutation.ts";
@@ -14,25 +14,32 @@ if (edits.length > 0) mutateModules(edits);
 installRuntime();
 const { runWorkersInline } = await import("./inline-workers.ts");
 runWorkersInline();
+(await import("./simulated-segment.ts")).simulateSegments();
+(await import("./node-threads.ts")).simulateThreads();
 // The first import of a module takes longer than later ones, which would change what the client sends in one frame.
 await import("@lockstep/gateway/client/binary/binary-commands");
 const { scenarios } = await (await import("./simulations.ts")).loadSimulation(applicationUrl);
 
+// A container's memory disk may be too small for the nodes' logs.
+const memory = existsSync("/dev/shm") ? statfsSync("/dev/shm") : undefined;
+const scratch = memory !== undefined && memory.bavail * memory.bsize > 2 ** 30 ? "/dev/shm" : tmpdir();
+
 async function run(request: SystemRequest): Promise<SystemOutcome> {
   const scenario: SystemScenario = scenarios.find(({ name }) => name === request.scenario)!;
-  // Nodes sync their files, which costs nothing on a memory disk.
-  const directory = mkdtempSync(join(existsSync("/dev/shm") ? "/dev/shm" : tmpdir(), "lockstep-system-"));
+  const directory = mkdtempSync(join(scratch, "lockstep-system-"));
+  process.env["TMPDIR"] = directory; // A run may end before a tool has removed its files.
   const before = process.cpuUsage();
   const world = new World(request.seed, directory, request.isVerbose === true ? console.log : undefined);
   await world.play((same) => scenario.play(same));
   rmSync(directory, { recursive: true });
   const { user, system } = process.cpuUsage(before);
-  const { violation, notes, counts } = world;
+  const { violation, notes, counts, features } = world;
   return {
     request,
     violation: violation && { invariant: violation.invariant, message: violation.message },
     notes,
     counts,
+    features,
     traceHash: world.network.trace,
     simulatedMs: world.nowMs,
     cpuMs: (user + system) / 1_000,

@@ -5,7 +5,7 @@ import type { Invariant } from "../simulator/history/violation.ts";
 import type { SourceEdit } from "./scenario.ts";
 
 /** Seeds after which a process is replaced: libraries keep a little of every node that they have served. */
-const SEEDS_PER_PROCESS = 100;
+const SEEDS_PER_PROCESS = 50;
 
 export interface ProcessSetup {
   readonly edits: readonly SourceEdit[];
@@ -25,6 +25,8 @@ export interface SystemOutcome {
   readonly violation: { readonly invariant: Invariant; readonly message: string } | undefined;
   readonly notes: readonly string[];
   readonly counts: Readonly<Record<string, number>>;
+  /** The actors and the mode that ran together. */
+  readonly features: readonly string[];
   /** The same seed gives the same value. */
   readonly traceHash: number;
   readonly simulatedMs: number;

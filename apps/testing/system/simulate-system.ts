@@ -1,11 +1,15 @@
 import { NOT_DETERMINISTIC, Verdict, verdictOf } from "../simulator/verdict.ts";
+import { isActor } from "./actor.ts";
 import type { SystemMutant } from "./scenario.ts";
 import { SeedRunner, type SystemOutcome, type SystemRequest } from "./seed-runner.ts";
 import { loadSimulation } from "./simulations.ts";
+import { Totals } from "./totals.ts";
 
-/** Number of seeds after which one is run twice. */
-const REPLAY_EVERY = 20;
+/** Number of seeds after which one is run twice. It is odd, so that every scenario of the rotation has its turn. */
+const REPLAY_EVERY = 21;
 const MUTANT_SEEDS_MAX = 200;
+/** Runs of an actor after which it is no longer chance if it has not seen what it must. */
+const RUNS_TO_SEE_ALL = 30;
 
 export interface SystemOptions {
   readonly seed?: number | undefined;
@@ -15,11 +19,13 @@ export interface SystemOptions {
   readonly from: number;
   /** Runs seeds for this long, instead of a number of them. */
   readonly minutes?: number | undefined;
-  /** Undefined for all scenarios in turn. */
+  /** Undefined for the usual rotation. */
   readonly scenario?: string | undefined;
   readonly threads: number;
   readonly mutants?: boolean | undefined;
   readonly verbose?: boolean | undefined;
+  /** Runs the seeds, in place of new processes. */
+  readonly runner?: SeedRunner;
   /** Goes on after a seed that fails. */
   readonly keepGoing?: boolean | undefined;
   /** Module of a project's own application. */
@@ -30,32 +36,44 @@ type Say = (line: string) => void;
 
 /** Runs seeds of the whole system until one fails, or its mutants. @param say receives the report, line by line */
 export async function simulateSystem(options: SystemOptions, say: Say): Promise<Verdict> {
-  const { scenarios, mutants } = await loadSimulation(options.applicationUrl);
+  const { scenarios, rotation, mutants } = await loadSimulation(options.applicationUrl);
   const all = scenarios.map(({ name }) => name);
   const names = all.filter((name) => name === (options.scenario ?? name));
   if (names.length === 0) {
     say(`there is no scenario ${options.scenario}; choose from ${all.join(", ")}`);
     return Verdict.BadFile;
   }
-  if (options.mutants !== true) return runSeeds(options, names, say);
+  if (options.mutants !== true) {
+    return runSeeds(
+      options,
+      options.scenario === undefined ? rotation : names,
+      new Totals(scenarios.filter(isActor)),
+      say,
+    );
+  }
   const chosen = mutants.filter(({ scenario }) => names.includes(scenario));
   return runMutants(chosen, options.threads, say);
 }
 
-async function runSeeds(options: SystemOptions, names: readonly string[], say: Say): Promise<Verdict> {
+async function runSeeds(
+  options: SystemOptions,
+  names: readonly string[],
+  totals: Totals,
+  say: Say,
+): Promise<Verdict> {
   const { seed: only, minutes, applicationUrl } = options;
   const count = only !== undefined ? 1 : minutes === undefined ? options.seeds : Infinity;
   const endMs = performance.now() + (minutes ?? Infinity) * 60_000;
-  const totals = new Totals();
   let verdict: Verdict = Verdict.Clean;
   let begun = 0;
   const goesOn = (): boolean =>
     begun < count && performance.now() < endMs && (verdict === Verdict.Clean || options.keepGoing === true);
   await inParallel(Math.min(options.threads, count), async () => {
-    const runner = new SeedRunner({ edits: [], applicationUrl });
+    const runner = options.runner ?? new SeedRunner({ edits: [], applicationUrl });
     while (goesOn()) {
       const seed = (only ?? options.from) + begun++;
-      const isTwice = begun % REPLAY_EVERY === 0 || (only !== undefined && options.isOnce !== true);
+      const isLast = only !== undefined || (begun === count && applicationUrl === undefined);
+      const isTwice = begun % REPLAY_EVERY === 0 || (isLast && options.isOnce !== true);
       const request = { seed, scenario: names[seed % names.length]! };
       const outcome = await runner.run({ ...request, isVerbose: options.verbose });
       const repeat = `repeat it: ${commandFor(request)}`;
@@ -66,6 +84,7 @@ async function runSeeds(options: SystemOptions, names: readonly string[], say: S
         say(
           [
             `seed ${seed} of ${request.scenario} breaks an invariant, ${outcome.violation.message}`,
+            ...(outcome.features.length === 0 ? [] : [`together: ${outcome.features.join(", ")}`]),
             repeat,
             ...details,
           ].join("\n"),
@@ -81,10 +100,13 @@ async function runSeeds(options: SystemOptions, names: readonly string[], say: S
         say(`seed ${seed} of ${request.scenario} passes`);
       }
     }
-    runner.close();
+    if (runner !== options.runner) runner.close();
   });
   if (verdict === Verdict.Clean || options.keepGoing === true) say(totals.table());
-  return verdict;
+  const unseen = totals.unseen(RUNS_TO_SEE_ALL);
+  if (unseen.length === 0 || verdict !== Verdict.Clean) return verdict;
+  say(`NOT FOUND in any seed: ${unseen.join(", ")}`);
+  return Verdict.Liveness;
 }
 
 /** Each mutant needs a seed that breaks its invariant, and that is clean without the mutant. */
@@ -140,30 +162,4 @@ async function inParallel(count: number, work: () => Promise<void>): Promise<voi
 
 function commandFor({ seed, scenario }: SystemRequest): string {
   return `npm run simulate -- --scenario ${scenario} --seed ${seed} --verbose`;
-}
-
-/** Sums over the runs, by scenario. */
-class Totals {
-  seeds = 0;
-  readonly #rows = new Map<string, { seeds: number; cpuMs: number; counts: Record<string, number> }>();
-
-  add({ request: { scenario }, cpuMs, simulatedMs, counts }: SystemOutcome): void {
-    const row = this.#rows.get(scenario) ?? { seeds: 0, cpuMs: 0, counts: {} };
-    this.#rows.set(scenario, row);
-    this.seeds++;
-    row.seeds++;
-    row.cpuMs += cpuMs;
-    for (const [what, count] of Object.entries({ "simulated seconds": simulatedMs / 1_000, ...counts })) {
-      row.counts[what] = (row.counts[what] ?? 0) + count;
-    }
-  }
-
-  table(): string {
-    return [...this.#rows]
-      .map(([scenario, { seeds, cpuMs, counts }]) => {
-        const sums = Object.entries(counts).map(([what, count]) => `${Math.round(count)} ${what}`);
-        return `${scenario}: ${seeds} seeds, ${(cpuMs / seeds / 1_000).toFixed(1)} s of CPU time each; ${sums.join(", ")}`;
-      })
-      .join("\n");
-  }
 }

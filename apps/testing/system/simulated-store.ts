@@ -12,12 +12,18 @@ import type { World } from "./world.ts";
 const KEY = "0123456789abcdef".repeat(4);
 const TIMEOUT_US = 2_000_000;
 
+export type Objects = ReadonlyMap<string, Uint8Array>;
+
+export const keyFileOf = ({ directory }: World): string => join(directory, "backup.key");
+
 type Condition = "good" | "down" | "loses answers" | "slow";
 
 /** The store of all nodes' backups, in place of their thread and S3. A request may take effect after its sender has given up, or died. */
 export class SimulatedStore {
-  /** Reads and writes at once, without faults. */
-  readonly direct: ObjectStore = new EncryptedStore(new MemoryObjectStore(), KEY);
+  static readonly open = (world: World): SimulatedStore => new SimulatedStore(world);
+
+  /** The encrypted objects. */
+  volume: MemoryObjectStore = new MemoryObjectStore();
   /** Options of the nodes. */
   readonly args: readonly string[];
   readonly faults: Readonly<Record<string, Fault>> = {
@@ -30,10 +36,25 @@ export class SimulatedStore {
 
   constructor(private readonly world: World) {
     this.#random = world.newRandom();
-    const keyFile = join(world.directory, "backup.key");
+    const keyFile = keyFileOf(world);
     writeFileSync(keyFile, KEY);
     this.args = ["--backup", "s3://simulated", "--backup-key-file", keyFile];
     Object.assign(ThreadedStore.prototype, { open: async () => {}, call: this.#call.bind(this) });
+  }
+
+  /** Reads and writes at once, without faults. */
+  get direct(): ObjectStore {
+    return new EncryptedStore(this.volume, KEY);
+  }
+
+  /** Returns what would be left if all nodes were lost at this instant. */
+  copy(): Objects {
+    return new Map(this.volume.objects);
+  }
+
+  /** @param host the only one that meets this condition */
+  become(condition: Condition, host?: string): void {
+    this.#trouble = { condition, host };
   }
 
   #call(method: keyof ObjectStore, given: readonly unknown[]): Promise<unknown> {
@@ -43,7 +64,7 @@ export class SimulatedStore {
     const { host = caller.host } = this.#trouble;
     const condition = host === caller.host ? this.#trouble.condition : "good";
     // Most reads succeed, so that a node gets as far as its next write.
-    const isHit = this.#random.chance(method === "get" || method === "list" ? 0.05 : 0.35);
+    const isHit = this.#random.chance(["get", "has", "list"].includes(method) ? 0.05 : 0.35);
     const delayUs = 1_000 + this.#random.below(condition === "slow" && isHit ? 5 * TIMEOUT_US : 50_000);
     this.world.count("requests to the store");
     return new Promise((resolve, reject) => {
@@ -53,6 +74,7 @@ export class SimulatedStore {
       if (condition === "down") return;
       this.world.outside.post(delayUs, () => {
         const outcome = (this.direct[method] as (...all: readonly unknown[]) => Promise<unknown>)(...args);
+        outcome.catch(() => {}); // The caller gets the error later, unless the answer is lost.
         if (!(condition === "loses answers" && isHit)) caller.post(1_000, () => resolve(outcome));
       });
     });
@@ -60,9 +82,9 @@ export class SimulatedStore {
 
   #fault(condition: Condition): Fault {
     return async ({ leader, world }, random) => {
-      this.#trouble = { condition, host: random.chance(0.3) ? leader?.host : undefined };
+      this.become(condition, random.chance(0.3) ? leader?.host : undefined);
       await world.sleep(random.pick([1_500, 4_000, 12_000]));
-      this.#trouble = { condition: "good" };
+      this.become("good");
     };
   }
 }

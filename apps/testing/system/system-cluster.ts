@@ -1,12 +1,15 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { readKeyFile } from "@lockstep/cli/connection/credentials";
 import { openClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import type { Api } from "@lockstep/gateway/client/api";
 import { LockstepClient, type LockstepClientOptions } from "@lockstep/gateway/client/client";
 import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
+import { Signer } from "@lockstep/gateway/client/requests/credentials";
 import { HttpClient } from "@lockstep/gateway/client/requests/http-client";
 import { openSecretBox } from "@lockstep/host/node/files/key-file";
 import { type Deployment, SystemNode } from "./system-node.ts";
+import { lockstep } from "./tools.ts";
 import type { World } from "./world.ts";
 
 const READY_MS_MAX = 30_000;
@@ -19,7 +22,19 @@ export interface AnyApi extends Api {
   readonly queries: AnyApi["commands"];
 }
 
+/** In production there is no development key; the demo begins with its data and simulates providers. */
+export type Mode = keyof typeof MODE_OPTIONS;
+const MODE_OPTIONS = {
+  development: "--no-demo",
+  demo: "",
+  production: "--public-url https://venue.example",
+} as const;
+
 export interface ClusterOptions extends Deployment {
+  /** Commands between two snapshots. The seed draws one of these, or takes no snapshots. */
+  readonly snapshotIntervals?: readonly number[];
+  /** Default: development. */
+  readonly mode?: Mode;
   /** Drawn from the seed unless given: mostly 3, else 1. */
   readonly nodes?: number;
   /** Number of the cluster, from 1, if a scenario has several. */
@@ -31,46 +46,116 @@ export interface Key {
   readonly secret?: string;
 }
 
+export interface Account {
+  readonly principalId: number;
+  readonly key: Required<Key>;
+  readonly accountId: number;
+}
+
 /** The nodes of one cluster, and what its operator does with them. */
 export class SystemCluster {
-  readonly nodes: readonly SystemNode[];
+  /** The present members. */
+  readonly nodes: SystemNode[];
+  /** Addresses that users know. They stay when a member is replaced. */
   readonly urls: readonly string[];
   /** Directory with the secrets, which all clusters of a run share. */
   readonly secrets: string;
-  /** Has the development key, and outlasts any trouble. */
-  readonly operator: HttpClient<AnyApi>;
+  /** An operator's key: the development key, except in production. */
+  key: Key = { key: "dev" };
+  /** Has that key, and outlasts any trouble. */
+  operator: HttpClient<AnyApi>;
+  readonly #args: string;
+  readonly #clients: { close(): void }[] = [];
+  /** The demo has the principals up to here. */
+  #lastPrincipalId = 100;
 
+  /** @param deployment the one with which the cluster begins */
   private constructor(
     readonly world: World,
-    options: ClusterOptions,
+    readonly deployment: ClusterOptions,
   ) {
     const { random } = world;
-    const { nodes: count = random.pick([1, 3, 3, 3]), number = 1 } = options;
+    const {
+      nodes: count = random.pick([1, 3, 3, 3]),
+      mode = "development",
+      snapshotIntervals = [100, 300],
+    } = deployment;
     this.secrets = join(world.directory, "secrets");
     mkdirSync(this.secrets, { recursive: true });
     openClientSecret(this.secrets);
     openSecretBox(this.secrets);
-    const hosts = Array.from({ length: count }, (_, at) => `127.0.${number}.${at + 1}`);
-    const members = hosts.map((host, at) => `${at + 1}=${host}:8080:9001:9101`).join();
-    const shared = [
-      ...`--members ${members} --init 4711 --no-demo --no-history --gateways 0 --log-level warn`.split(" "),
-      ...`--disk-reserve 1M --snapshot-commands ${random.pick([100, 300, 100_000])}`.split(" "),
-    ];
-    this.nodes = hosts.map((host, at) => {
-      const nodeId = at + 1;
-      const name = options.number === undefined ? `node ${nodeId}` : `node ${nodeId} of cluster ${number}`;
-      const args = [...shared, "--node", String(nodeId)];
-      return new SystemNode(world, { name, nodeId, host, args, secrets: this.secrets }, options);
-    });
+    const snapshotCommands = random.pick([...snapshotIntervals, 100_000]);
+    this.#args = `--gateways 0 --log-level warn --disk-reserve 1M --snapshot-commands ${snapshotCommands} ${MODE_OPTIONS[mode]}`;
+    // Without an archive, the histories are the only copy of the past.
+    if (deployment.hasFiles && count > 1 && random.chance(0.3)) this.#args += " --archive none";
+    this.nodes = Array.from({ length: count }, (_, at) => this.newNode(at + 1, "--init 4711"));
     this.urls = this.nodes.map(({ url }) => url);
-    this.operator = new HttpClient({ urls: this.urls, key: "dev", timeoutMs: PATIENT_MS });
+    this.operator = this.clientOf(this.urls);
   }
 
   /** Starts a cluster, and waits until all its nodes are ready. */
   static async start(world: World, options: ClusterOptions): Promise<SystemCluster> {
     const cluster = new SystemCluster(world, options);
     await cluster.heal();
+    if (options.mode === "production") await cluster.#createFirstKey();
+    if (options.mode === "demo") {
+      for (const { process, running } of cluster.nodes) await world.runIn(process!, () => running!.filled);
+    }
     return cluster;
+  }
+
+  /** Makes a machine with the cluster's secrets and options. It is neither started nor a member. */
+  newNode(nodeId: number, ownArgs = ""): SystemNode {
+    const { world, deployment, secrets } = this;
+    const { number } = deployment;
+    const name = number === undefined ? `node ${nodeId}` : `node ${nodeId} of cluster ${number}`;
+    const args = (): string[] => {
+      const members = [...new Set([...this.nodes, node])].map(
+        (each) => `${each.nodeId}=${each.host}:8080:9001:9101`,
+      );
+      return `--node ${nodeId} --members ${members.join()} ${ownArgs} ${this.#args}`.trim().split(/ +/);
+    };
+    const node = new SystemNode(
+      world,
+      { name, nodeId, host: `127.0.${number ?? 1}.${nodeId}`, args, secrets },
+      deployment,
+    );
+    return node;
+  }
+
+  /** Makes the only node of another cluster, with this one's options. It is not started. */
+  newSingleNode(name: string, host: string, ownArgs: string, secrets: string = this.secrets): SystemNode {
+    const args = (): string[] =>
+      `--node 1 --members 1=${host}:8080:9001:9101 ${ownArgs} ${this.#args}`.trim().split(/ +/);
+    return new SystemNode(this.world, { name, nodeId: 1, host, args, secrets }, this.deployment);
+  }
+
+  /** Makes an HTTP client with the operator's key. */
+  clientOf(urls: readonly string[], timeoutMs: number = PATIENT_MS): HttpClient<AnyApi> {
+    return new HttpClient({ urls, timeoutMs, ...this.key });
+  }
+
+  /** Sends one request with the operator's key, and does not repeat it. @param fields makes it a POST */
+  async fetch(url: string, timeoutMs: number, fields?: object): Promise<Response> {
+    const { pathname, search } = new URL(url);
+    const request =
+      fields === undefined
+        ? { method: "GET" as const }
+        : { method: "POST" as const, body: JSON.stringify(fields) };
+    const signed = {
+      key: this.key.key,
+      ...(await new Signer(this.key).sign({ ...request, path: pathname + search })),
+    };
+    const headers = Object.fromEntries(
+      Object.entries(signed).map(([name, value]) => [`x-lockstep-${name}`, value]),
+    );
+    if (fields !== undefined) headers["content-type"] = "application/json";
+    return fetch(url, { ...request, headers, signal: AbortSignal.timeout(timeoutMs) });
+  }
+
+  /** Returns an id that no other actor uses. */
+  newPrincipalId(): number {
+    return ++this.#lastPrincipalId;
   }
 
   /** The node that believes that it leads; faults aim at it. */
@@ -85,11 +170,18 @@ export class SystemCluster {
     const all = [...this.urls.slice(first), ...this.urls.slice(0, first)];
     const urls = random.chance(0.4) ? all.slice(0, 1) : all;
     const followLeader = random.chance(0.3);
-    return new LockstepClient<A>({ urls, followLeader, timeoutMs: PATIENT_MS, ...key, ...options });
+    const client = new LockstepClient<A>({ urls, followLeader, timeoutMs: PATIENT_MS, ...key, ...options });
+    this.#clients.push(client);
+    return client;
+  }
+
+  /** Closes all clients from `connect`, and so their sessions. */
+  closeClients(): void {
+    for (const client of this.#clients.splice(0)) client.close();
   }
 
   /** Creates a principal with an API key. */
-  async addUser(principalId: number, roles: readonly string[]): Promise<Key> {
+  async addUser(principalId: number, roles: readonly string[]): Promise<Required<Key>> {
     await this.operator.command("access.create-principal", {
       principalId,
       name: `user ${principalId}`,
@@ -98,8 +190,21 @@ export class SystemCluster {
     return this.addKey(principalId);
   }
 
+  /** Creates a trader with an API key and an account. @param funds amounts by asset id */
+  async addTrader(funds: Readonly<Record<number, number>> = {}): Promise<Account> {
+    const principalId = this.newPrincipalId();
+    const key = await this.addUser(principalId, ["trader"]);
+    const { accountId } = await this.operator.command("accounts.open-account", {
+      ownerPrincipalId: principalId,
+    });
+    for (const [assetId, amount] of Object.entries(funds)) {
+      await this.operator.command("accounts.deposit", { accountId, assetId: Number(assetId), amount });
+    }
+    return { principalId, key, accountId };
+  }
+
   /** Creates an API key. A key whose answer is lost stays unused. */
-  async addKey(principalId: number): Promise<Key> {
+  async addKey(principalId: number): Promise<Required<Key>> {
     for (;;) {
       try {
         const made = await this.operator.command("keys", { principalId });
@@ -136,7 +241,7 @@ export class SystemCluster {
         if (!(await isReady(node))) node.replaceDisk();
         node.start();
       }
-      const hasHealed = await world.within(READY_MS_MAX, () => isReady(node));
+      const hasHealed = await world.within(READY_MS_MAX, () => node.isRetired || isReady(node));
       world.check("a healed group makes progress", hasHealed, () => `${node.name} does not become ready`);
     }
   }
@@ -149,9 +254,16 @@ export class SystemCluster {
       this.world.check("the services' own invariants", broken.length === 0, () => `${name}: ${broken[0]}`);
     }
   }
+
+  async #createFirstKey(): Promise<void> {
+    const path = join(this.world.directory, "operator.key");
+    await lockstep(this, "create-key 1 --out", path);
+    this.key = readKeyFile(path) as Key;
+    this.operator = this.clientOf(this.urls);
+  }
 }
 
-async function isReady({ url, running }: SystemNode): Promise<boolean> {
+export async function isReady({ url, running }: SystemNode): Promise<boolean> {
   if (running === undefined) return false;
   try {
     return (await fetch(`${url}/readyz`, { signal: AbortSignal.timeout(1_000) })).ok;

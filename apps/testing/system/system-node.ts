@@ -1,5 +1,6 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import type { NodeStatus } from "@lockstep/cluster/client/admin-messages";
 import { type Application, fingerprintsOf, versionOf } from "@lockstep/host/application";
 import { type ApplicationNode, type NodeParts, startApplicationNode } from "@lockstep/host/application-node";
 import { takeSecrets } from "@lockstep/host/node/files/key-file";
@@ -10,6 +11,9 @@ import { SimulatedSnapshotDisk } from "../simulator/world/simulated-snapshots.ts
 import type { VirtualProcess } from "./runtime/event-loop.ts";
 import type { World } from "./world.ts";
 
+/** Less than the command line allows: 32 batches, so that a short run trims its log. */
+const SEGMENT_MIB = 0.125;
+
 export interface SystemNodeOptions {
   readonly name: string;
   readonly nodeId: number;
@@ -17,13 +21,15 @@ export interface SystemNodeOptions {
   /** Directory with the secrets that all nodes share. */
   readonly secrets: string;
   /** Command line, without `--data`. */
-  readonly args: readonly string[];
+  readonly args: () => readonly string[];
 }
 
 /** What an operator deploys: an application and further arguments. */
 export interface Deployment {
   readonly application: Application;
   readonly args?: readonly string[];
+  /** True to keep the log, the snapshots and a history in files, as tools and threads need them. That takes more CPU time. */
+  readonly hasFiles?: boolean;
   /** Limits of the cluster's own tables. */
   readonly limits?: NodeParts["machineLimits"];
   /** Changes the parsed options, for those that no command line has. */
@@ -31,8 +37,8 @@ export interface Deployment {
 }
 
 /**
- * A machine that runs the application as `npm start` does. Its log and snapshots are on a simulated disk, its other files
- * in a real directory, and it keeps no history.
+ * A machine that runs the application as `npm start` does, in a real directory. Unless it `hasFiles`, its log and snapshots
+ * are on the engine simulator's disk, and it keeps no history.
  */
 export class SystemNode {
   readonly nodeId: number;
@@ -50,6 +56,10 @@ export class SystemNode {
   refusal: Error | undefined;
   /** True if its files were damaged, so that it may refuse to start or to serve. */
   isDamaged = false;
+  /** True once it is being removed from its cluster. It is not started again. */
+  isRetired = false;
+  /** Name of its installed build. Under a new one, a node replays its log and compares the replies. */
+  commit = "simulated";
   readonly #disk: SimulatedDisk;
 
   constructor(
@@ -76,9 +86,14 @@ export class SystemNode {
     return join(this.data, `node-${this.nodeId}`);
   }
 
+  /** What it reports at this instant; undefined unless it runs. */
+  get status(): NodeStatus | undefined {
+    return this.running?.node.status();
+  }
+
   /** Starts its process, unless it has one. */
   start(): void {
-    if (this.process !== undefined) return;
+    if (this.process !== undefined || this.isRetired) return;
     const { world, name } = this;
     const process = (this.process = world.newProcess(name, this.host));
     this.refusal = undefined;
@@ -126,19 +141,31 @@ export class SystemNode {
   }
 
   async #begin(process: VirtualProcess): Promise<ApplicationNode> {
-    const { application, args = [], options: change = (same: NodeOptions) => same } = this.deployment;
-    const argv = ["node", "main.js", ...this.options.args, "--data", this.data, ...args];
-    const options = change(parseOptions(application, argv).options as NodeOptions);
+    const {
+      application,
+      args = [],
+      hasFiles,
+      options: change = (same: NodeOptions) => same,
+    } = this.deployment;
+    const argv = ["node", "main.js", ...this.options.args(), "--data", this.data, ...args];
+    if (!hasFiles) argv.push("--no-history");
+    const options = change({
+      ...(parseOptions(application, argv).options as NodeOptions),
+      segmentMib: SEGMENT_MIB,
+    });
     const disk = this.#disk;
     const version = versionOf(application);
-    const parts: NodeParts = {
-      build: { commit: "simulated", version, node: "", contracts: fingerprintsOf(application) },
+    const inMemory: NodeParts = {
       openLog: (listener) => {
         disk.assess(options.cluster);
         process.resources.add(() => disk.crash());
         return disk.open(options.cluster, listener, process);
       },
       openSnapshots: (makeMachine, listener) => disk.snapshots.open(process, makeMachine, listener, () => {}),
+    };
+    const parts: NodeParts = {
+      ...(!hasFiles && inMemory),
+      build: { commit: this.commit, version, node: "", contracts: fingerprintsOf(application) },
       machineLimits: this.deployment.limits,
       logOutput: { write: (line) => this.#hear(line) },
     };
@@ -156,7 +183,7 @@ export class SystemNode {
     const isRepeated = this.said.at(-1)?.endsWith(line.slice(line.indexOf(',"name"'))) === true;
     this.said.push(line);
     if (!isRepeated) {
-      this.world.note(`${this.name} logs: ${String(msg)} ${JSON.stringify(facts).slice(0, 200)}`);
+      this.world.note(`${this.name} logs: ${String(msg)} ${JSON.stringify(facts).slice(0, 400)}`);
     }
   }
 

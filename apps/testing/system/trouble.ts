@@ -65,6 +65,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     // One node of three: the others have everything that it may lose.
     if (nodes.length < 3) return;
     const node = nodes.find(({ isDamaged }) => isDamaged) ?? random.pick(nodes);
+    if (!isDispensable(node, nodes)) return;
     const files = readdirSync(node.data, { recursive: true, encoding: "utf8" })
       .filter((name) => statSync(join(node.data, name)).isFile())
       .toSorted();
@@ -78,28 +79,51 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   },
 };
 
+/** False while a node may have the only whole history: another one may have caught up from a snapshot. */
+export function isDispensable(node: SystemNode, nodes: readonly SystemNode[]): boolean {
+  const hasHistory = node.deployment.hasFiles && node.deployment.application.projections !== undefined;
+  return (
+    !hasHistory ||
+    nodes.every((other) => {
+      const { history, snapshot } = other.status ?? {};
+      return (
+        other === node || (history?.completeSince === 0 && history.position >= (snapshot?.position ?? 1))
+      );
+    })
+  );
+}
+
 /** Damages a file as disks and people do. @returns what has happened to it */
 export function damageFile(path: string, random: Random): string {
-  const bytes = readFileSync(path);
+  const { kind, bytes } = damaged(readFileSync(path), random);
+  if (bytes === undefined) rmSync(path);
+  else writeFileSync(path, bytes);
+  return kind;
+}
+
+/** Damages the content of a file or an object, in place. @returns no bytes if it is deleted */
+export function damaged(bytes: Uint8Array, random: Random): { kind: string; bytes?: Uint8Array } {
   const at = random.below(bytes.length);
   const kind = random.pick(["is deleted", "is cut short", "has zeros", "has a flipped bit"]);
-  if (kind === "is deleted") rmSync(path);
-  else if (kind === "is cut short") writeFileSync(path, bytes.subarray(0, at));
-  else if (kind === "has zeros") {
-    writeFileSync(path, bytes.fill(0, at & ~31, Math.min(bytes.length, (at & ~31) + 128)));
-  } else {
-    writeFileSync(path, bytes.fill(bytes[at]! ^ (1 << random.below(8)), at, Math.min(bytes.length, at + 1)));
+  if (kind === "is deleted") return { kind };
+  if (kind === "is cut short") return { kind, bytes: bytes.subarray(0, at) };
+  if (kind === "has zeros") {
+    return { kind, bytes: bytes.fill(0, at & ~31, Math.min(bytes.length, (at & ~31) + 128)) };
   }
-  return kind;
+  return { kind, bytes: bytes.fill(bytes[at]! ^ (1 << random.below(8)), at, Math.min(bytes.length, at + 1)) };
 }
 
 export interface TroubleOptions {
   /** Default 20. */
-  readonly seconds?: number;
+  readonly seconds?: number | undefined;
+  /** True to draw no faults. */
+  readonly isCalm?: boolean | undefined;
   /** Faults of the scenario, beside the general ones. */
   readonly faults?: Readonly<Record<string, Fault>>;
   /** Users' steps. Each is called again and again until the trouble is over, and waits by itself. */
   readonly users?: readonly (() => Promise<void>)[];
+  /** Work that is done once, from a drawn moment on. */
+  readonly tasks?: readonly (() => Promise<void>)[];
 }
 
 /**
@@ -107,7 +131,7 @@ export interface TroubleOptions {
  * some kinds of faults, so that rare combinations are frequent in some runs (swarm testing).
  */
 export async function trouble(clusters: readonly SystemCluster[], options: TroubleOptions): Promise<void> {
-  const { seconds = 20, faults = {}, users = [] } = options;
+  const { seconds = 20, faults = {}, users = [], tasks = [] } = options;
   const { world } = clusters[0]!;
   const endMs = world.nowMs + seconds * 1_000;
   const repeat = async (step: () => Promise<void>): Promise<void> => {
@@ -115,7 +139,7 @@ export async function trouble(clusters: readonly SystemCluster[], options: Troub
   };
   const strike = (kinds: Readonly<Record<string, Fault>>, share: number): Promise<void> => {
     const random = world.newRandom();
-    const chosen = Object.entries(kinds).filter(() => random.chance(share));
+    const chosen = Object.entries(kinds).filter(() => !options.isCalm && random.chance(share));
     return repeat(async () => {
       await world.sleep(random.exponential(1_500));
       if (chosen.length === 0) return;
@@ -125,7 +149,9 @@ export async function trouble(clusters: readonly SystemCluster[], options: Troub
       await fault(random.pick(clusters), random);
     });
   };
-  const working = Promise.all(users.map(repeat));
+  const once = (task: () => Promise<void>): Promise<void> =>
+    world.sleep(world.random.below(seconds * 800)).then(task);
+  const working = Promise.all([...users.map(repeat), ...tasks.map(once)]);
   // The scenario's faults may wait for a cluster that works.
   const operating = strike(faults, 0.7);
   await Promise.race([strike(FAULTS, 0.5), failureOf(working), failureOf(operating)]);
@@ -134,6 +160,7 @@ export async function trouble(clusters: readonly SystemCluster[], options: Troub
   world.note("the trouble is over");
   for (const cluster of clusters) await cluster.heal();
   await working;
+  if (tasks.length > 0) for (const cluster of clusters) await cluster.heal(); // A task may have restarted a node.
   for (const cluster of clusters) cluster.checkServices();
 }
 

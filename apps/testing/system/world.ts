@@ -1,10 +1,10 @@
 import { Random } from "../drawing/random.ts";
 import { type Invariant, InvariantViolation } from "../simulator/history/violation.ts";
 import { EventLoop, VirtualProcess } from "./runtime/event-loop.ts";
-import { VirtualNetwork } from "./runtime/network.ts";
+import { OUTSIDE_HOST, VirtualNetwork } from "./runtime/network.ts";
 
-/** Host of the users and of the providers' stand-ins. */
-export const OUTSIDE_HOST = "127.0.9.1";
+export { OUTSIDE_HOST };
+
 const NOTES_MAX = 60;
 const POLL_MS = 100;
 const SECONDS_MAX = 3_600;
@@ -20,6 +20,8 @@ export class World {
   readonly notes: string[] = [];
   /** Numbers of faults and of checked things, which show that a run has proved something. */
   readonly counts: Record<string, number> = {};
+  /** Names of the actors and of the mode that run together. */
+  features: readonly string[] = [];
   /** The first broken invariant. */
   violation: InvariantViolation | undefined;
   readonly #loop: EventLoop;

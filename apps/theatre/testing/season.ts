@@ -20,13 +20,13 @@ export interface SeasonShape {
   readonly dayCount?: number;
 }
 
-/** Builds a hall of 400 seats in a cluster without demo data. @param office requests of an operator */
-export async function openVenue(office: Office): Promise<SeasonVenue> {
-  const { assetId } = await office.command("accounts.create-asset", { code: "EUR", decimals: 2 });
+/** Builds a hall of 400 seats, with a new currency. @param office requests of an operator */
+export async function openVenue(office: Office, code = "EUR", chartId = 1): Promise<SeasonVenue> {
+  const { assetId } = await office.command("accounts.create-asset", { code, decimals: 2 });
   const { accountId } = await office.command("accounts.open-account", { ownerPrincipalId: 1 });
-  await office.command("ticketing.build-chart", { chartId: 1, name: "Main stage", plan: HALL });
-  await office.command("ticketing.set-time-zone", { chartId: 1, timeZone: "Europe/Berlin" });
-  return { chartId: 1, assetId, payeeAccountId: accountId };
+  await office.command("ticketing.build-chart", { chartId, name: "Main stage", plan: HALL });
+  await office.command("ticketing.set-time-zone", { chartId, timeZone: "Europe/Berlin" });
+  return { chartId, assetId, payeeAccountId: accountId };
 }
 
 /** Announces shows in productions of ten dates, named `Play 1`, `Play 2` and so on. @returns their ids */

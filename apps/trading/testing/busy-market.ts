@@ -35,9 +35,11 @@ export class BusyMarket {
     operator: HttpClient<AnyApi>,
     random: Random,
     ownerIds: readonly number[],
+    symbol: string = BUSY_SYMBOL,
   ): Promise<BusyMarket> {
-    const gold = (await operator.command("accounts.create-asset", { code: "GOLD", decimals: 0 })).assetId;
-    const euro = (await operator.command("accounts.create-asset", { code: "EUR", decimals: 2 })).assetId;
+    const [base, quote] = symbol.split("-");
+    const gold = (await operator.command("accounts.create-asset", { code: base, decimals: 0 })).assetId;
+    const euro = (await operator.command("accounts.create-asset", { code: quote, decimals: 2 })).assetId;
     const accountIds: number[] = [];
     for (const ownerPrincipalId of ownerIds) {
       const { accountId } = await operator.command("accounts.open-account", { ownerPrincipalId });
@@ -47,7 +49,7 @@ export class BusyMarket {
       }
     }
     const { marketId } = await operator.command("exchange.create-market", {
-      symbol: BUSY_SYMBOL,
+      symbol,
       baseAssetId: gold,
       quoteAssetId: euro,
       feeAccountId: accountIds[0],

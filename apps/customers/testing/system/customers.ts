@@ -1,10 +1,10 @@
 import { HttpClient } from "@lockstep/gateway/client";
-import { access, accounts, defineApplication } from "@lockstep/host/features";
+import { access, accounts, email } from "@lockstep/host/features";
 import type { Random } from "@lockstep/test-kit/drawing/random";
+import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { attempt, checkConservation } from "@lockstep/test-kit/system/checkers/money";
-import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
-import { type AnyApi, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
-import { trouble } from "@lockstep/test-kit/system/trouble";
+import { openMail } from "@lockstep/test-kit/system/mail";
+import type { AnyApi, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
 import { trading } from "@lockstep/trading/feature";
 import { Bank, bankProvider } from "@lockstep/trading/testing/system/bank";
 import { openVenue, type Venue } from "@lockstep/trading/testing/system/exchange";
@@ -15,7 +15,6 @@ import { Mailbox } from "../visitor.ts";
 
 export const BOOKS = "our books equal the provider's";
 const FEE_CENTS = 100;
-const FEE_ACCOUNT = 1;
 const DAY_MS = 86_400_000;
 
 interface Customer {
@@ -28,25 +27,27 @@ interface Customer {
  * Customers sign up, pay in, trade and withdraw: euros through a bank's files, and gold through a provider. Both reverse
  * deposits, the bank returns payouts, and staff upload overlapping statements in any format and order.
  */
-export const customersScenario: SystemScenario = {
+export const customersScenario: Actor = defineActor({
   name: "customers",
-  async play(world) {
-    const [mailbox, custodian] = [new Mailbox(), new Bank(world)];
-    const features = [accounts, mailbox.feature, trading, access, customers, bankProvider];
-    const application = defineApplication({
-      name: "trading",
-      description: "An exchange.",
-      module: import.meta.url,
-      features,
-    });
-    const cluster = await SystemCluster.start(world, { application, args: ["--sign-up"] });
+  features: [accounts, email, trading, access, customers, bankProvider],
+  builtIn: ["mail", "sign-in"],
+  mustSee: ["payouts by bank file"],
+  async act(stage) {
+    const [mailbox, custodian] = [new Mailbox(), stage.shared(Bank.open)];
+    const { mail, args } = await stage.shared(openMail);
+    mail.onEmail = ({ to: [to], text }) => {
+      const [, subject = ""] = /^Subject: (.*)/m.exec(text) ?? [];
+      mailbox.emails.push({ to, subject, text: text.slice(text.indexOf("\r\n\r\n") + 4) });
+    };
+    const cluster = await stage.start({ args: [...args, "--sign-up"] });
+    const { world } = cluster;
     const business = new Business(await openVenue(cluster), mailbox, custodian);
     await business.open();
     const [ofStaff, ofBank, ofVisitor] = [world.newRandom(), world.newRandom(), world.newRandom()];
     const users = business.customers.map((customer) =>
       business.act.bind(business, customer, world.newRandom()),
     );
-    await trouble([cluster], {
+    await stage.trouble({
       seconds: 10,
       users: [
         ...users,
@@ -59,7 +60,7 @@ export const customersScenario: SystemScenario = {
     await business.checkCustomers();
     await business.checkReports();
   },
-};
+});
 
 class Business {
   readonly customers: Customer[] = [];
@@ -90,8 +91,9 @@ class Business {
       cluster: { urls },
       euro,
       gold,
+      feeAccountId,
     } = this.venue;
-    const bank = { iban: VENUE_IBAN, holder: "Venue", feeAmount: FEE_CENTS, feeAccountId: FEE_ACCOUNT };
+    const bank = { iban: VENUE_IBAN, holder: "Venue", feeAmount: FEE_CENTS, feeAccountId };
     await this.#operator.command("customers.set-funding-method", { assetId: euro, delayS: 1, ...bank });
     await this.#operator.command("customers.set-funding-method", { assetId: gold, delayS: 0 });
     for (const name of ["ann", "ben", "cem"]) {
@@ -170,7 +172,9 @@ class Business {
     for (const { withdrawalId, accountId, status } of (
       await this.#operator.query("accounts.waiting-withdrawals", {})
     ).withdrawals) {
-      if (status !== "awaitingApproval") continue;
+      if (status !== "awaitingApproval" || !this.customers.some((each) => each.accountId === accountId)) {
+        continue;
+      }
       if (random.chance(0.7)) await this.#try("accounts.approve-withdrawal-request", { withdrawalId });
       else await this.#try("accounts.cancel-withdrawal", { accountId, withdrawalId });
     }
@@ -231,7 +235,10 @@ class Business {
     }
     const payouts = async (): Promise<
       { id: number; state: string; idempotencyKey: string; fields: string }[]
-    > => (await operator.query("cluster.effects", { kind: "PayWithdrawal" })).effects;
+    > =>
+      (await operator.query("cluster.effects", { kind: "PayWithdrawal" })).effects.filter(
+        ({ fields }: { fields: string }) => /"(GOLD|EUR)"/.test(fields),
+      );
     await this.#world.within(60_000, async () => (await payouts()).every(({ state }) => state === "unknown"));
     for (const { id, idempotencyKey, fields } of await payouts()) {
       const status = this.custodian.payouts.has(idempotencyKey) ? "completed" : "failed";
@@ -245,7 +252,9 @@ class Business {
 
   async checkCustomers(): Promise<void> {
     const world = this.#world;
-    const found = (await this.#operator.query("customers.find-customers", {})).customers;
+    const found = (await this.#operator.query("customers.find-customers", {})).customers.filter(
+      ({ name }: { name: string }) => name !== "Developer",
+    );
     world.check(
       "a sign-up makes one customer",
       found.length === 4,
@@ -285,6 +294,7 @@ class Business {
           () => `withdrawal ${withdrawalId} is ${status}, and the bank has booked [${booked}]`,
         );
         world.count(`withdrawals ${status}`);
+        if (booked !== "") world.count("payouts by bank file");
       }
       const { debts } = await bot.query("customers.customer", { accountId });
       const { suspended } = await bot.query("accounts.account", { accountId });
@@ -302,7 +312,9 @@ class Business {
     const { cluster, euro, gold } = this.venue;
     const inVault =
       total(this.#gold.filter(({ status }) => status === "credited")) -
-      total([...this.custodian.payouts.values()]);
+      total(
+        [...this.custodian.payouts.values()].filter(({ destination }) => destination.startsWith("vault-")),
+      );
     const bankFees = sumOf(this.#bank.bookings.filter(({ text }) => text === "Account fee"));
     await this.#operator.command("customers.report-balance", {
       assetId: gold,

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { binanceViews } from "@lockstep/binance/testing/binance-views";
+import { fixViews } from "@lockstep/fix/testing/fix-views";
 import type { SignedKey, Watch } from "@lockstep/test-kit/torture/load/watchers";
 import { BusyMarket } from "@lockstep/trading/testing/busy-market";
-import { binanceViews } from "./binance-views.ts";
-import { fixViews } from "./fix-views.ts";
 import { pageViews } from "./page-views.ts";
 
 const OWNER_IDS = [201, 202, 203];

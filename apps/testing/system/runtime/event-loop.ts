@@ -26,6 +26,10 @@ export class VirtualProcess {
   readonly listeners: EventEmitter = new EventEmitter();
   /** Functions that release what it has opened. */
   readonly resources: Set<() => void> = new Set();
+  /** Its running threads, each named after its main file. */
+  readonly threads: Set<VirtualProcess> = new Set();
+  /** Names of the threads that fail when it starts them. */
+  readonly failingThreads: Set<string> = new Set();
   /** Called when its own code ends it, by `process.exit` or an uncaught error. */
   onExit: (cause: unknown) => void = () => {};
   /** Streams for `Math.random`, for `node:crypto`, and for pools that libraries fill at times that depend on earlier runs. */
@@ -82,12 +86,14 @@ export class VirtualProcess {
 
   pause(): void {
     this.#backlog ??= [];
+    for (const thread of this.threads) thread.pause();
   }
 
   resume(): void {
     const backlog = this.#backlog ?? [];
     this.#backlog = undefined;
     for (const run of backlog) this.post(0, run);
+    for (const thread of this.threads) thread.resume();
   }
 
   kill(): void {

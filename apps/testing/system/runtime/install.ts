@@ -1,16 +1,15 @@
 import childProcess from "node:child_process";
 import crypto from "node:crypto";
 import dgram from "node:dgram";
-import { appendFileSync, statfsSync } from "node:fs";
-import files from "node:fs/promises";
 import { createRequire, syncBuiltinESMExports } from "node:module";
 import os from "node:os";
-import workerThreads from "node:worker_threads";
 import type { Random } from "../../drawing/random.ts";
 import { current } from "./event-loop.ts";
 import { virtualFetch } from "./fetch.ts";
+import { replaceFiles } from "./files.ts";
 import { replaceNetwork } from "./network.ts";
 import { replace } from "./replace.ts";
+import { replaceThreads } from "./threads.ts";
 import { replaceTime } from "./timers.ts";
 
 /**
@@ -21,6 +20,8 @@ export function installRuntime(): void {
   replaceTime();
   replaceRandomness();
   replaceNetwork();
+  replaceFiles();
+  replaceThreads();
   replaceProcess();
   replace(globalThis, "fetch", virtualFetch);
   syncBuiltinESMExports();
@@ -87,16 +88,6 @@ function replaceProcess(): void {
     current!.onExit(cause);
     throw cause;
   });
-  const { open } = files;
-  replace(files, "open", async (...given: Parameters<typeof open>) => {
-    const owner = current!;
-    const file = await open(...given);
-    if (owner.isDead) await file.close();
-    else owner.resources.add(() => void file.close());
-    // Nodes call these two all the time, and waiting for another thread would take most of a run.
-    return Object.assign(file, { appendFile: async (bytes: Uint8Array) => appendFileSync(file.fd, bytes) });
-  });
-  replace(files, "statfs", async (path: string) => statfsSync(path));
   replace(os, "availableParallelism", () => 3);
   replace(childProcess, "spawnSync", () => ({ status: 127, stdout: "", stderr: "" }));
   const refuse = (what: string) => (): never => {
@@ -106,8 +97,4 @@ function replaceProcess(): void {
     replace(childProcess, name, refuse("run programs"));
   }
   replace(dgram, "createSocket", refuse("use UDP"));
-  workerThreads.Worker = new Proxy(workerThreads.Worker, {
-    construct: (target, given) =>
-      current === undefined ? (Reflect.construct(target, given) as object) : refuse("start threads")(),
-  });
 }

@@ -24,6 +24,11 @@ interface ConnectOptions {
 /** Host of a server that gets the connections to its port of all hosts that have no server there. */
 export const ANY_HOST = "any.example";
 
+/** Host of the users and of the providers' stand-ins. */
+export const OUTSIDE_HOST = "127.0.9.1";
+/** Host of the operator's tools. Their answers have figures of the real machine, so the trace leaves out their sizes. */
+export const TOOLS_HOST = "127.0.9.2";
+
 const networks = new WeakMap<EventLoop, VirtualNetwork>();
 const listening = new WeakMap<net.Server, Listener>();
 
@@ -33,6 +38,8 @@ export class VirtualNetwork {
   /** Hash of the times and sizes of all deliveries. */
   trace = 0;
   readonly listeners: Map<string, Listener> = new Map();
+  /** Hosts that users reach under the name of another, as after a change in DNS. */
+  readonly aliases: Map<string, string> = new Map();
   #lastPort = 32_767;
   readonly #blocked = new Set<string>();
 
@@ -100,7 +107,8 @@ export class VirtualSocket extends Duplex {
   static connect({ host = "localhost", port, onread }: ConnectOptions, openEvents: string[]): VirtualSocket {
     const process = current!;
     const network = networks.get(process.loop)!;
-    const address = host === "localhost" ? process.host : host;
+    const alias = process.host === OUTSIDE_HOST ? network.aliases.get(host) : undefined;
+    const address = host === "localhost" ? process.host : (alias ?? host);
     const socket = new VirtualSocket(network, process, network.newPort(), address, Number(port));
     socket.#onread = onread;
     socket.connecting = true;
@@ -218,7 +226,8 @@ export class VirtualSocket extends Duplex {
 
   #onBytes(bytes: Buffer): void {
     const { network } = this;
-    network.trace = (Math.imul(network.trace, 31) + network.loop.events.now + bytes.length) >>> 0;
+    const size = this.localAddress === TOOLS_HOST ? 0 : bytes.length;
+    network.trace = (Math.imul(network.trace, 31) + network.loop.events.now + size) >>> 0;
     this.bytesRead += bytes.length;
     this.#idleTimer?.refresh();
     if (this.#onread === undefined) return void this.push(bytes);

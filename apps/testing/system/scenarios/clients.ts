@@ -1,14 +1,17 @@
 import { HttpClient } from "@lockstep/gateway/client/requests/http-client";
 import type { LockstepClient } from "@lockstep/gateway/client/client";
 import { type Application, hasKeys } from "@lockstep/host/application";
+import { access } from "@lockstep/host/features";
 import type { Random } from "../../drawing/random.ts";
+import { type Actor, defineActor } from "../actor.ts";
 import { Calls } from "../checkers/calls.ts";
 import type { VirtualSocket } from "../runtime/network.ts";
 import type { SystemScenario } from "../scenario.ts";
+import type { Stage } from "../stage.ts";
 import { type AnyApi, type Key, SystemCluster } from "../system-cluster.ts";
 import { type Fault, trouble } from "../trouble.ts";
 import { OUTSIDE_HOST } from "../world.ts";
-import { withJournal } from "./journal.ts";
+import { journal, withJournal } from "./journal.ts";
 
 const WRITERS = 4;
 
@@ -16,44 +19,61 @@ const WRITERS = 4;
  * Programs write to a journal through the client library, while an operator rotates and restricts their keys. The journal
  * then shows whether they were told the truth.
  */
+export const clients: Actor = defineActor({
+  name: "clients",
+  features: [access, journal],
+  mustSee: ["calls applied"],
+  act: async (stage) => write(await stage.start(), stage),
+});
+
+/** Does the same in a project's own application, which need not consist of features. */
 export function clientsScenario(application: Application): SystemScenario {
   const deployed = withJournal(application);
   return {
     name: "clients",
     async play(world) {
       const cluster = await SystemCluster.start(world, { application: deployed });
-      const writers: Writer[] = [];
-      for (let principalId = 101; principalId <= 100 + WRITERS; principalId++) {
-        const key = hasKeys(application) ? await cluster.addUser(principalId, ["trader"]) : { key: "dev" };
-        writers.push(new Writer(cluster, principalId, key));
-      }
-      const faults: Record<string, Fault> = {
-        "keys rotated": (_, random) => random.pick(writers).replaceKey("access.revoke-api-key", {}),
-        "keys restricted": (_, random) =>
-          random.pick(writers).replaceKey("access.limit-api-key", { rights: ["read"] }),
-        async "keys rotated after a lost answer"() {
-          const unanswered = (): VirtualSocket[] =>
-            [...world.network.sockets].filter(
-              (socket) =>
-                socket.remoteAddress === OUTSIDE_HOST && socket.bytesRead > 0 && socket.bytesWritten === 0,
-            );
-          for (let tries = 0; tries < 1_000 && unanswered().length === 0; tries++) await world.sleep(1);
-          const stalled = unanswered();
-          if (stalled.length === 0) return;
-          for (const socket of stalled) socket.isStalled = true;
-          await Promise.all(writers.map((writer) => writer.replaceKey("access.revoke-api-key", {})));
-          for (const socket of stalled) socket.reset();
-        },
-        "clients closed": (_, random) => random.pick(writers).reopen(),
-      };
-      const users = writers.map((writer) => () => writer.write());
-      await trouble([cluster], {
-        users,
-        faults: { "majorities lost": loseMajority, ...(hasKeys(application) && faults) },
-      });
-      for (const writer of writers) await writer.check();
+      await write(cluster, { trouble: (options) => trouble([cluster], options) });
     },
   };
+}
+
+async function write(cluster: SystemCluster, stage: Pick<Stage, "trouble">): Promise<void> {
+  const {
+    world,
+    deployment: { application },
+  } = cluster;
+  const writers: Writer[] = [];
+  while (writers.length < WRITERS) {
+    const principalId = cluster.newPrincipalId();
+    const key = hasKeys(application) ? await cluster.addUser(principalId, ["trader"]) : cluster.key;
+    writers.push(new Writer(cluster, principalId, key));
+  }
+  const faults: Record<string, Fault> = {
+    "keys rotated": (_, random) => random.pick(writers).replaceKey("access.revoke-api-key", {}),
+    "keys restricted": (_, random) =>
+      random.pick(writers).replaceKey("access.limit-api-key", { rights: ["read"] }),
+    async "keys rotated after a lost answer"() {
+      const unanswered = (): VirtualSocket[] =>
+        [...world.network.sockets].filter(
+          (socket) =>
+            socket.remoteAddress === OUTSIDE_HOST && socket.bytesRead > 0 && socket.bytesWritten === 0,
+        );
+      for (let tries = 0; tries < 1_000 && unanswered().length === 0; tries++) await world.sleep(1);
+      const stalled = unanswered();
+      if (stalled.length === 0) return;
+      for (const socket of stalled) socket.isStalled = true;
+      await Promise.all(writers.map((writer) => writer.replaceKey("access.revoke-api-key", {})));
+      for (const socket of stalled) socket.reset();
+    },
+    "clients closed": (_, random) => random.pick(writers).reopen(),
+  };
+  const users = writers.map((writer) => () => writer.write());
+  await stage.trouble({
+    users,
+    faults: { "majorities lost": loseMajority, ...(hasKeys(application) && faults) },
+  });
+  for (const writer of writers) await writer.check();
 }
 
 /** Leaves one node alone for longer than a gateway waits, so that it gives up some commands and keeps later ones. */

@@ -1,12 +1,11 @@
-import type { Application } from "@lockstep/host/application";
-import { access, defineApplication } from "@lockstep/host/features";
+import { access } from "@lockstep/host/features";
 import { webhooks } from "@lockstep/host/features/webhooks/feature";
 import { TestWebhookReceiver } from "../../providers/webhook-receiver.ts";
 import { ticker } from "../../ticker/application.ts";
-import { runReadersInline } from "../inline-readers.ts";
+import { defineActor } from "../actor.ts";
 import type { SystemSimulation } from "../scenario.ts";
-import { SystemCluster } from "../system-cluster.ts";
-import { trouble } from "../trouble.ts";
+import type { Stage } from "../stage.ts";
+import type { SystemCluster } from "../system-cluster.ts";
 import type { World } from "../world.ts";
 import { BAD_LABELS, printer } from "./printer.ts";
 
@@ -14,18 +13,10 @@ type Receiver = TestWebhookReceiver<{ readonly data: { readonly number: number }
 
 const WAIT_S = 8;
 
-export const application: Application = defineApplication({
-  name: "effects",
-  description: "Webhooks, and an effect with mistakes.",
-  module: import.meta.url,
-  features: [access, ticker, printer, webhooks],
-});
-
 /** Receivers of webhooks fail, ask to wait and go away, and an effect's function leaves errors uncaught. */
-async function play(world: World): Promise<void> {
-  runReadersInline();
-  const cluster = await SystemCluster.start(world, { application, args: ["--snapshot-commands", "1000000"] });
-  const { operator } = cluster;
+async function act(stage: Stage): Promise<void> {
+  const cluster = await stage.start();
+  const { operator, world } = cluster;
   const receivers = [
     await addWebhook(cluster),
     await addWebhook(cluster),
@@ -48,7 +39,7 @@ async function play(world: World): Promise<void> {
     labels.set((await operator.command("printer.print", { text })).labelId, text);
     await world.sleep(random.exponential(2_000));
   }
-  await trouble([cluster], { users: [note, print] });
+  await stage.trouble({ users: [note, print] });
 
   for (const receiver of receivers) receiver.faults = undefined;
   for (const receiver of receivers) await checkDelivered(world, receiver, noteCount);
@@ -120,7 +111,16 @@ async function checkDelivered(
 }
 
 export const effectsSimulation: SystemSimulation = {
-  scenarios: [{ name: "effects", play }],
+  scenarios: [
+    defineActor({
+      name: "effects",
+      features: [access, ticker, printer, webhooks],
+      builtIn: ["effects"],
+      needsFiles: true,
+      mustSee: ["events delivered", "labels"],
+      act,
+    }),
+  ],
   mutants: [
     {
       name: "an effect whose uncaught error ends the leader",

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { StoredKeys } from "@lockstep/cluster/personal/stored-keys";
 import type { LockstepClient } from "@lockstep/gateway/client/client";
 import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
-import { HttpClient } from "@lockstep/gateway/client/requests/http-client";
 import type { Application } from "@lockstep/host/application";
 import type { SystemMutant, SystemScenario } from "../scenario.ts";
 import { type AnyApi, SystemCluster } from "../system-cluster.ts";
@@ -14,7 +13,7 @@ import { withGuestList } from "./guest-list.ts";
 const READABLE = "the erased are unreadable, and all others readable";
 const LIMITS = { personalKeysMax: 28, personalKeysPerDayMax: 3, provisionalKeyKeptUs: 2_000_000 };
 /** Guests who are never erased, and later ones who are known at a time. */
-const REGULARS = 6;
+export const REGULARS = 6;
 const VISITORS = 3;
 
 interface ListedGuest {
@@ -79,7 +78,7 @@ export function erasureScenario(application: Application): SystemScenario {
 }
 
 /** Registers and erases guests, and knows what each of them has to read as. */
-class Venue {
+export class Venue {
   count = 0;
   /** Guests whose erasure was asked for, and confirmed: up to these ids, apart from the regulars. */
   #erasing = REGULARS;
@@ -89,7 +88,7 @@ class Venue {
   readonly #client: LockstepClient<AnyApi>;
 
   constructor(private readonly cluster: SystemCluster) {
-    this.#client = cluster.connect({ key: "dev" });
+    this.#client = cluster.connect(cluster.key);
   }
 
   async register(isWelcome = true): Promise<void> {
@@ -114,11 +113,7 @@ class Venue {
   async look(node: SystemNode, isQuiet: boolean): Promise<void> {
     const { world } = this.cluster;
     const erased = this.#erased;
-    const client = new HttpClient<AnyApi>({
-      urls: [node.url],
-      key: "dev",
-      timeoutMs: isQuiet ? 10_000 : 1_000,
-    });
+    const client = this.cluster.clientOf([node.url], isQuiet ? 10_000 : 1_000);
     const guests: ListedGuest[] = await client.query("guests.list", {}).then(
       (reply) => reply.guests as ListedGuest[],
       (error: Error) => (world.check(READABLE, !isQuiet, () => `${node.name}: ${error.message}`), []),

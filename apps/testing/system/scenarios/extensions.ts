@@ -1,11 +1,9 @@
 import { defineExtension, table, u32 } from "@lockstep/host/extension";
-import { accounts, defineApplication } from "@lockstep/host/features";
-import { application as accountsOnly } from "../../application.ts";
+import { access, accounts } from "@lockstep/host/features";
+import { defineActor } from "../actor.ts";
 import { checkChannels } from "../checkers/channels.ts";
 import type { SystemSimulation } from "../scenario.ts";
-import { SystemCluster } from "../system-cluster.ts";
-import { trouble } from "../trouble.ts";
-import type { World } from "../world.ts";
+import type { Stage } from "../stage.ts";
 
 const INVARIANT = "an extension serves exactly those whom its rules name";
 const accountId = u32("the account");
@@ -34,17 +32,16 @@ const stamps = defineExtension(accounts, {
   events: { Stamped: { channel: "cards", fields: { accountId, count } }, Counted: { fields: { count } } },
   access: { Stamp: "owner", cards: "owner" },
 });
-const application = defineApplication({ ...accountsOnly, features: [...accountsOnly.features!, stamps] });
 
 /** Two customers try their own and each other's account while nodes fail and restart from snapshots. */
-async function play(world: World): Promise<void> {
-  const cluster = await SystemCluster.start(world, { application });
-  const customerOf = async (ownerPrincipalId: number) => {
-    const key = await cluster.addUser(ownerPrincipalId, ["trader"]);
-    const opened = await cluster.operator.command("accounts.open-account", { ownerPrincipalId });
-    return { key, own: opened.accountId as number, client: cluster.connect(key), random: world.newRandom() };
+async function act(stage: Stage): Promise<void> {
+  const cluster = await stage.start();
+  const { world } = cluster;
+  const newCustomer = async () => {
+    const { key, accountId: own } = await cluster.addTrader();
+    return { key, own, client: cluster.connect(key), random: world.newRandom() };
   };
-  const customers = [await customerOf(100), await customerOf(101)];
+  const customers = [await newCustomer(), await newCustomer()];
   const users = customers.map(({ own, client, random }) => async (): Promise<void> => {
     const [path, target] = [random.pick(["stamps.stamp", "stamps.clear"]), random.pick(customers).own];
     const outcome = await client.command(path, { accountId: target }).then(
@@ -60,7 +57,7 @@ async function play(world: World): Promise<void> {
     world.count(`commands ${outcome}`);
     await world.sleep(random.exponential(300));
   });
-  await trouble([cluster], { seconds: 8, users });
+  await stage.trouble({ seconds: 8, users });
   const streams = [
     { channel: "stamps.events" },
     ...customers.map(({ own }) => ({ channel: "stamps.cards", key: `${own}` })),
@@ -75,7 +72,14 @@ async function play(world: World): Promise<void> {
 }
 
 export const extensionsSimulation: SystemSimulation = {
-  scenarios: [{ name: "extensions", play }],
+  scenarios: [
+    defineActor({
+      name: "extensions",
+      features: [accounts, access, stamps],
+      mustSee: ["commands applied", "commands FORBIDDEN"],
+      act,
+    }),
+  ],
   mutants: [
     {
       name: "an extension's channel that is open unless it has a rule",

@@ -7,6 +7,7 @@ import { bool, group, personal, u32, utf8 } from "@lockstep/domain/contract/fiel
 import { protocol } from "@lockstep/domain/contract/protocol";
 import * as codec from "@lockstep/domain/contract/runtime";
 import type { Application } from "@lockstep/host/application";
+import { defineFeature, type Feature } from "@lockstep/host/features";
 
 /** Rows stay after an erasure, as in a history, until so many newer ones follow. */
 const ROWS_MAX = 24;
@@ -106,12 +107,19 @@ class GuestList {
   }
 }
 
+const makeService = codec.serviceMaker<codec.HandlersOf<typeof contract>>(messages);
+
+export const guestList: Feature = defineFeature({
+  name: "guests",
+  services: () => [makeService(new GuestList())],
+  protocols: [protocol(contract, messages.codecs())],
+});
+
 /** Adds the service `guests` to an application. */
 export function withGuestList(application: Application): Application {
-  const makeService = codec.serviceMaker<codec.HandlersOf<typeof contract>>(messages);
   return {
     ...application,
     services: (isCompiled) => [...application.services(isCompiled), makeService(new GuestList())],
-    protocols: [...application.protocols, protocol(contract, messages.codecs())],
+    protocols: [...application.protocols, ...guestList.protocols!],
   };
 }

@@ -4,6 +4,7 @@ import { group, u32 } from "@lockstep/domain/contract/fields";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import * as codec from "@lockstep/domain/contract/runtime";
 import type { Application } from "@lockstep/host/application";
+import { defineFeature, type Feature } from "@lockstep/host/features";
 
 const client = u32("the client that writes");
 const number = u32("number of its call");
@@ -56,12 +57,19 @@ class Journal {
   }
 }
 
+const makeService = codec.serviceMaker<codec.HandlersOf<typeof contract>>(messages);
+
+export const journal: Feature = defineFeature({
+  name: "journal",
+  services: () => [makeService(new Journal())],
+  protocols: [protocol(contract, messages.codecs())],
+});
+
 /** Adds the service `journal` to an application. */
 export function withJournal(application: Application): Application {
-  const makeService = codec.serviceMaker<codec.HandlersOf<typeof contract>>(messages);
   return {
     ...application,
     services: (isCompiled) => [...application.services(isCompiled), makeService(new Journal())],
-    protocols: [...application.protocols, protocol(contract, messages.codecs())],
+    protocols: [...application.protocols, ...journal.protocols!],
   };
 }

@@ -3,18 +3,15 @@ import { defineContract } from "@lockstep/domain/contract/define-contract";
 import { u32 } from "@lockstep/domain/contract/fields";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import * as codec from "@lockstep/domain/contract/runtime";
-import type { Application } from "@lockstep/host/application";
-import { application as accountsOnly } from "../../application.ts";
+import { access, defineFeature } from "@lockstep/host/features";
+import { type Actor, defineActor } from "../actor.ts";
 import { checkChannels } from "../checkers/channels.ts";
-import type { SystemScenario } from "../scenario.ts";
-import { SystemCluster } from "../system-cluster.ts";
-import { trouble } from "../trouble.ts";
 
 const fields = { number: u32("number of the newest secret") };
 const roles = Role.Operator;
 const contract = defineContract({
   name: "vault",
-  schemaId: 251,
+  schemaId: 249,
   version: 1,
   doc: "Has a private channel without a key, as a venue's books do.",
   commands: { Add: { id: 1, doc: "Adds a secret.", roles, fields: {}, reply: "Newest" } },
@@ -48,11 +45,11 @@ class Vault {
 }
 
 const makeService = codec.serviceMaker<codec.HandlersOf<typeof contract>>(messages);
-const application: Application = {
-  ...accountsOnly,
-  services: (isCompiled) => [...accountsOnly.services(isCompiled), makeService(new Vault())],
-  protocols: [...accountsOnly.protocols, protocol(contract, messages.codecs())],
-};
+const vault = defineFeature({
+  name: "vault",
+  services: () => [makeService(new Vault())],
+  protocols: [protocol(contract, messages.codecs())],
+});
 
 const LOSSES: readonly ((keyId: string, principalId: number) => [string, object])[] = [
   (keyId) => ["access.revoke-api-key", { keyId }],
@@ -67,19 +64,20 @@ const LOSSES: readonly ((keyId: string, principalId: number) => [string, object]
  * Staff follow a private channel until they lose their key, its rights or their role. None may learn a secret that is added
  * after that, whichever node it is connected to and however far that is behind; nor may a customer learn any.
  */
-export const secretsScenario: SystemScenario = {
+export const secretsScenario: Actor = defineActor({
   name: "secrets",
-  async play(world) {
-    const cluster = await SystemCluster.start(world, { application });
-    const { operator } = cluster;
+  features: [access, vault],
+  mustSee: ["subscribers dismissed", "refused streams tried"],
+  async act(stage) {
+    const cluster = await stage.start();
+    const { operator, world } = cluster;
     const add = async (): Promise<number> => (await operator.command("vault.add", {})).number;
-    await cluster.addUser(99, ["operator"]); // The last operator cannot be dismissed.
-    const customer = await cluster.addUser(100, ["trader"]);
-    let lastPrincipalId = 100;
+    await cluster.addUser(cluster.newPrincipalId(), ["operator"]); // The last operator cannot be dismissed.
+    const customer = await cluster.addUser(cluster.newPrincipalId(), ["trader"]);
 
     const [random, others] = [world.newRandom(), world.newRandom()];
     const dismissOne = async (): Promise<void> => {
-      const principalId = ++lastPrincipalId;
+      const principalId = cluster.newPrincipalId();
       const key = await cluster.addUser(principalId, ["operator"]);
       let firstForbidden = Infinity;
       let newest = 0;
@@ -104,8 +102,8 @@ export const secretsScenario: SystemScenario = {
     };
 
     const addOften = (): Promise<void> => add().then(() => world.sleep(others.exponential(500)));
-    await trouble([cluster], { seconds: 12, users: [addOften, dismissOne] });
+    await stage.trouble({ seconds: 12, users: [addOften, dismissOne] });
     const refused = await checkChannels(random.pick(cluster.urls), customer, [{ channel: "vault.secrets" }]);
     world.count("refused streams tried", refused);
   },
-};
+});

@@ -1,36 +1,29 @@
-import { access, accounts, defineApplication, email } from "@lockstep/host/features";
-import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
+import { access, accounts, email } from "@lockstep/host/features";
+import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { attempt, checkConservation } from "@lockstep/test-kit/system/checkers/money";
-import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
-import { SystemCluster } from "@lockstep/test-kit/system/system-cluster";
-import { trouble } from "@lockstep/test-kit/system/trouble";
+import { openMail } from "@lockstep/test-kit/system/mail";
 import { giftCards } from "../../extensions/gift-cards.ts";
 import { theatre } from "../../feature.ts";
 import type { Office } from "../../site/office.ts";
 import { announceSeason, openVenue } from "../season.ts";
 
-const [CARDS_SHOW, CARD_VALUE, SEAT_PRICE] = [9, 5_000, 3_000];
+const [SHOW, CARDS_SHOW] = [301, 309];
+const [CARD_VALUE, SEAT_PRICE] = [5_000, 3_000];
 
 /**
  * Guests buy a card in cash, read its code in their email, and spend it. They pay the rest in cash or give up, and return
  * tickets. The cash in the drawer then equals the valid tickets and the open cards.
  */
-export const giftCardsScenario: SystemScenario = {
+export const giftCardsScenario: Actor = defineActor({
   name: "gift-cards",
-  async play(world) {
-    const mail = await TestMailServer.start();
-    const features = [accounts, email, theatre, access, giftCards];
-    const application = defineApplication({
-      name: "theatre",
-      description: "A theatre.",
-      module: import.meta.url,
-      features,
-    });
-    const args = ["--mail", `smtp://127.0.0.1:${mail.port}`, "--mail-from", "tickets@theatre.example"];
-    const cluster = await SystemCluster.start(world, { application, args });
-    const { operator } = cluster;
-    const venue = await openVenue(operator as unknown as Office);
-    await announceSeason(operator as unknown as Office, venue, { showCount: 1 });
+  features: [accounts, email, theatre, access, giftCards],
+  mustSee: ["tickets refunded"],
+  async act(stage) {
+    const { mail, args } = await stage.shared(openMail);
+    const cluster = await stage.start({ args });
+    const { operator, world } = cluster;
+    const venue = await openVenue(operator as unknown as Office, "SGD", SHOW);
+    await announceSeason(operator as unknown as Office, venue, { showCount: 1, firstShowId: SHOW });
     await operator.command("ticketing.create-show", {
       ...venue,
       showId: CARDS_SHOW,
@@ -42,9 +35,9 @@ export const giftCardsScenario: SystemScenario = {
 
     async function visit(): Promise<void> {
       const [random, number] = [world.newRandom(), ++books.guestCount];
-      const address = `guest${number}@example.org`;
+      const address = `giver${number}@example.org`;
       const { accountId } = await operator.command("accounts.open-account", {
-        ownerPrincipalId: 100 + number,
+        ownerPrincipalId: cluster.newPrincipalId(),
       });
       await operator.command("ticketing.store-contact", { accountId, name: "Guest", mail: address });
       const hold = async (showId: number, seatCount: number): Promise<string> =>
@@ -71,7 +64,7 @@ export const giftCardsScenario: SystemScenario = {
       async function buy(): Promise<void> {
         await world.sleep(random.exponential(300));
         const seatCount = random.between(1, 2);
-        const holdId = await hold(1, seatCount);
+        const holdId = await hold(SHOW, seatCount);
         await operator.command("ticketing.set-custom-fields", {
           holdId,
           customFields: { giftCardCode: codeInInbox() },
@@ -100,13 +93,13 @@ export const giftCardsScenario: SystemScenario = {
       await Promise.all([buy(), buy(), buy()]);
       await world.sleep(random.exponential(1_500));
     }
-    await trouble([cluster], { seconds: 8, users: [visit, visit] });
+    await stage.trouble({ seconds: 8, users: [visit, visit] });
 
     await world.sleep(500);
     const { assetId } = venue;
     await checkConservation(cluster, { [assetId]: books.cash });
     const { openAmount, cardCount } = await operator.query("gift-cards.open-balance", { assetId });
-    const [{ held }] = (await operator.query("accounts.conservation", {})).assets;
+    const [{ held }] = (await operator.query("accounts.conservation", { afterId: assetId - 1 })).assets;
     const isRight =
       openAmount === books.cash - books.seatCount * SEAT_PRICE &&
       cardCount === books.guestCount &&
@@ -117,4 +110,4 @@ export const giftCardsScenario: SystemScenario = {
       () => `${cardCount} cards have ${openAmount}, ${held} of it held: ${JSON.stringify(books)}`,
     );
   },
-};
+});

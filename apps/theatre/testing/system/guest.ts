@@ -113,7 +113,7 @@ export class Guest {
     const [random, { cluster, stripe }, { number, mail, showId }] = [this.#random, this.venue, this];
     const { operator, world } = cluster;
     const { accountId } = await operator.command("accounts.open-account", {
-      ownerPrincipalId: 1_000 + number,
+      ownerPrincipalId: cluster.newPrincipalId(),
     });
     this.accountId = accountId;
     await operator.command("ticketing.store-contact", { accountId, name: `Guest ${number}`, mail });
@@ -139,10 +139,7 @@ export class Guest {
     const { cluster, stripe } = this.venue;
     const address = `${this.#random.pick(cluster.urls)}/v1/ticketing/payment-page?paymentId=${this.#paymentId}`;
     try {
-      const answer = await fetch(address, {
-        headers: { "x-lockstep-key": "dev" },
-        signal: AbortSignal.timeout(5_000),
-      });
+      const answer = await cluster.fetch(address, 5_000);
       const { url } = (await answer.json()) as { url?: string };
       return [...stripe.sessions.values()].find((session) => session.url === url);
     } catch (error) {

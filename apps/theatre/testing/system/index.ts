@@ -2,9 +2,11 @@ import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
 import { theatreScenario } from "./theatre.ts";
 import { giftCardsScenario } from "./gift-cards.ts";
 import { invoicesScenario } from "./invoices.ts";
+import { demoGuests } from "./demo.ts";
+import { members } from "./members.ts";
 
 export const system: SystemSimulation = {
-  scenarios: [theatreScenario, invoicesScenario, giftCardsScenario],
+  scenarios: [theatreScenario, invoicesScenario, giftCardsScenario, members, demoGuests],
   mutants: [
     {
       name: "a sale that forgets what was paid too much",

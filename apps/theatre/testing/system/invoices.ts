@@ -1,38 +1,35 @@
-import { mkdirSync } from "node:fs";
-import { join } from "node:path";
-import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
-import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
-import { SystemCluster } from "@lockstep/test-kit/system/system-cluster";
-import { type Fault, trouble } from "@lockstep/test-kit/system/trouble";
+import type { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
+import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
+import { openMail } from "@lockstep/test-kit/system/mail";
+import type { Fault } from "@lockstep/test-kit/system/trouble";
 import type { World } from "@lockstep/test-kit/system/world";
 import { application } from "../../application.ts";
 import type { Office } from "../../site/office.ts";
 import { announceSeason, openVenue } from "../season.ts";
 import { School, unlessRejected } from "./school.ts";
+import { openSite } from "./site.ts";
 
-const SHOW_IDS = [1, 2, 3];
+const SHOW_IDS = [201, 202, 203];
 
 /**
  * Schools pay invoices in parts and by any method, too much, too late or never. Shows are cancelled, buyers erased, and a
  * clerk pays back what is owed. Then the drawer, the terminal and the bank must hold what the orders say, and each school must
  * have been told how its order has ended.
  */
-export const invoicesScenario: SystemScenario = {
+export const invoicesScenario: Actor = defineActor({
   name: "invoices",
-  async play(world) {
-    const [mail, site] = [await TestMailServer.start(), join(world.directory, "site")];
-    mkdirSync(site);
-    const args = [
-      "--site",
-      site,
-      "--mail",
-      `smtp://127.0.0.1:${mail.port}`,
-      "--mail-from",
-      "tickets@theatre.example",
-    ];
-    const cluster = await SystemCluster.start(world, { application, args });
+  features: application.features!,
+  mustSee: ["payments by transfer"],
+  async act(stage) {
+    const { mail, args } = await stage.shared(openMail);
+    const cluster = await stage.start({ args: [...args, ...stage.shared(openSite)] });
+    const { world } = cluster;
     const office = cluster.operator as unknown as Office;
-    await announceSeason(office, await openVenue(office), { showCount: SHOW_IDS.length });
+    const [firstShowId] = SHOW_IDS;
+    await announceSeason(office, await openVenue(office, "CHF", firstShowId), {
+      firstShowId,
+      showCount: SHOW_IDS.length,
+    });
     const schools: School[] = [];
     async function visit(): Promise<void> {
       schools.push(new School(cluster, schools.length + 1, world.random.pick(SHOW_IDS)));
@@ -45,21 +42,22 @@ export const invoicesScenario: SystemScenario = {
         office.command("ticketing.cancel-show", { showId: random.pick(SHOW_IDS.slice(1)) }),
       );
     };
-    await trouble([cluster], { users: [visit, visit, serve], faults: { "shows cancelled": cancel } });
+    await stage.trouble({ users: [visit, visit, serve], faults: { "shows of schools cancelled": cancel } });
     await world.sleep(5_000);
     await payBack(office, schools);
     for (const school of schools) await check(world, office, mail, school);
-    cluster.checkServices();
   },
-};
+});
 
 /** A clerk pays each listed refund by its method. */
 async function payBack(office: Office, schools: readonly School[]): Promise<void> {
   for (const { refundId, orderId, way, amount } of (await office.query("ticketing.owed-money", {})).refunds) {
+    const school = schools.find((each) => each.orderId === orderId);
+    if (orderId === undefined || school === undefined) continue;
     if ((await unlessRejected(office.command("ticketing.pay-refund", { refundId, amount }))) === undefined) {
       continue;
     }
-    schools.find((school) => school.orderId === orderId)!.paid[way as keyof School["paid"]] -= amount;
+    school.paid[way as keyof School["paid"]] -= amount;
   }
 }
 

@@ -33,7 +33,9 @@ export class School {
       this.cluster,
       this,
     ];
-    const { accountId } = await office.command("accounts.open-account", { ownerPrincipalId: 1_000 + number });
+    const { accountId } = await office.command("accounts.open-account", {
+      ownerPrincipalId: this.cluster.newPrincipalId(),
+    });
     await office.command("ticketing.store-contact", { accountId, name: `School ${number}`, mail });
     const hold = await unlessRejected(
       office.command("ticketing.hold-best-available", {
@@ -64,7 +66,8 @@ export class School {
       await this.#pay(invoice, `${10 * number + nth}`, amount);
     }
     this.isErased = random.chance(0.1);
-    if (this.isErased) await office.command("ticketing.forget-customer", { mail });
+    // The retry of an erasure has a new key, and so conflicts with the attempt that was applied.
+    if (this.isErased) await unlessRejected(office.command("ticketing.forget-customer", { mail }));
   }
 
   async #pay(

@@ -1,19 +1,21 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
-import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
-import { SystemCluster } from "@lockstep/test-kit/system/system-cluster";
+import type { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
+import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
+import { openMail } from "@lockstep/test-kit/system/mail";
+import type { SystemCluster } from "@lockstep/test-kit/system/system-cluster";
 import type { Deployment } from "@lockstep/test-kit/system/system-node";
-import { type Fault, trouble } from "@lockstep/test-kit/system/trouble";
+import type { Fault } from "@lockstep/test-kit/system/trouble";
 import type { World } from "@lockstep/test-kit/system/world";
 import { application } from "../../application.ts";
 import type { Office } from "../../site/office.ts";
 import { STRIPE_KEY, TestStripeServer } from "../providers/stripe-server.ts";
 import { announceSeason, openVenue } from "../season.ts";
 import { Guest, type Venue } from "./guest.ts";
+import { openSite } from "./site.ts";
 
 const WEBHOOK_SECRET = "whsec_simulated";
-const SHOW_IDS = [1, 2, 3];
+const SHOW_IDS = [101, 102, 103];
 /** Addresses that the mail server refuses, defers or does not answer for. Some have the words by which servers speak of limits. */
 const BAD_ADDRESSES = [
   "gone@accuratelimited.example",
@@ -26,19 +28,40 @@ const BAD_ADDRESSES = [
  * Guests pay by card and return tickets, shows are cancelled, staff refund in Stripe's dashboard, and banks dispute charges and send
  * refunds back. Stripe's books, the clerk's cash and the mail server's inboxes then show whether everybody got what was due.
  */
-export const theatreScenario: SystemScenario = {
+export const theatreScenario: Actor = defineActor({
   name: "theatre",
-  async play(world) {
+  features: application.features!,
+  builtIn: ["mail"],
+  mustSee: ["charges", "refunds", "emails"],
+  async act(stage) {
+    const { world } = stage;
     const { random } = world;
-    const [stripe, mail] = [await TestStripeServer.start(), await TestMailServer.start()];
-    const [deployment, withoutStripe] = deploymentsOf(world, stripe, mail);
-    const cluster = await SystemCluster.start(world, deployment);
+    const [stripe, { mail, args }] = [await TestStripeServer.start(), await stage.shared(openMail)];
+    const cluster = await stage.start({
+      args: [...args, ...stage.shared(openSite)],
+      options: withStripe(world, stripe),
+    });
+    const { deployment } = cluster;
+    const withoutStripe: Deployment = {
+      ...deployment,
+      options: (parsed) => ({ ...deployment.options!(parsed), payments: undefined }),
+    };
     const office = cluster.operator as unknown as Office;
-    await announceSeason(office, await openVenue(office), { showCount: SHOW_IDS.length });
+    const [firstShowId] = SHOW_IDS;
+    await announceSeason(office, await openVenue(office, "GBP", firstShowId), {
+      firstShowId,
+      showCount: SHOW_IDS.length,
+    });
     const balancer = world.newRandom();
     stripe.deliverTo({ url: () => `${balancer.pick(cluster.urls)}/webhooks/stripe`, secret: WEBHOOK_SECRET });
     if (random.chance(0.8)) stripe.faults = world.newRandom();
-    if (random.chance(0.5)) mail.faults = world.newRandom();
+    const mailFaults = random.chance(0.5) ? world.newRandom() : undefined;
+    // As a step, so that other actors can rely on the server before and after the trouble.
+    async function disturbMail(): Promise<void> {
+      mail.faults = mailFaults;
+      await world.sleep(1_000);
+      mail.faults = undefined;
+    }
     if (random.chance(0.5)) stripe.refundStatus = "pending";
 
     const venue: Venue = { cluster, stripe, cancelledIds: new Set() };
@@ -65,47 +88,30 @@ export const theatreScenario: SystemScenario = {
         await redeploy(cluster, deployment);
       },
     };
-    await trouble([cluster], { users: [visit, visit, visit, serve], faults });
+    await stage.trouble({ users: [visit, visit, visit, serve, disturbMail], faults });
 
-    stripe.faults = mail.faults = undefined;
+    stripe.faults = undefined;
     await checkEmails(
       world,
       mail,
       guests.filter((guest) => guest.mail !== badAddress),
     );
     await checkMoney(venue, guests);
-    cluster.checkServices();
     world.count("refunds", stripe.refunds.length);
     world.count("disputes", stripe.disputes.length);
     world.count("emails", mail.received.length);
   },
-};
+});
 
-function deploymentsOf(
-  world: World,
-  stripe: TestStripeServer,
-  mail: TestMailServer,
-): [Deployment, Deployment] {
-  const [site, paymentsKeyFile, paymentsWebhookFile] = ["site", "key", "webhook"].map((name) =>
+function withStripe(world: World, stripe: TestStripeServer): NonNullable<Deployment["options"]> {
+  const [paymentsKeyFile, paymentsWebhookFile] = ["key", "webhook"].map((name) =>
     join(world.directory, name),
   );
-  mkdirSync(site!);
   writeFileSync(paymentsKeyFile!, STRIPE_KEY);
   writeFileSync(paymentsWebhookFile!, WEBHOOK_SECRET);
-  const args = [
-    "--site",
-    site!,
-    "--mail",
-    `smtp://127.0.0.1:${mail.port}`,
-    "--mail-from",
-    "tickets@theatre.example",
-  ];
   // On the command line, --payments needs a public URL, which would disable the development key.
   const payments = { payments: `stripe@${stripe.url}`, paymentsKeyFile, paymentsWebhookFile };
-  return [
-    { application, args, options: (parsed) => ({ ...parsed, ...payments }) },
-    { application, args },
-  ];
+  return (parsed) => ({ ...parsed, ...payments });
 }
 
 /** The nodes must agree on the payment service, so all restart at once. */
@@ -137,9 +143,16 @@ function faultsOf({ cluster: { operator, world }, stripe, cancelledIds }: Venue)
   };
 }
 
-/** A clerk pays what the Money screen offers to pay. */
-async function payInCash({ operator, world }: SystemCluster, guests: readonly Guest[]): Promise<void> {
+/** Lists the refunds to these guests on the Money screen. */
+async function owedTo(guests: readonly Guest[], { operator }: SystemCluster) {
   const { refunds } = await (operator as unknown as Office).query("ticketing.owed-money", {});
+  return refunds.filter(({ accountId }) => guests.some((guest) => guest.accountId === accountId));
+}
+
+/** A clerk pays what that screen offers to pay. */
+async function payInCash(cluster: SystemCluster, guests: readonly Guest[]): Promise<void> {
+  const { operator, world } = cluster;
+  const refunds = await owedTo(guests, cluster);
   for (const { refundId, accountId, amount } of refunds.filter(({ isRefused }) => isRefused)) {
     try {
       await operator.command("ticketing.pay-refund", { refundId, isByTransfer: false });
@@ -162,7 +175,7 @@ async function checkMoney({ cluster, stripe }: Venue, guests: readonly Guest[]):
     await operator.command("cluster.effects/retry", { kind: "RefundCard" });
     await world.sleep(3_000);
     await payInCash(cluster, guests);
-    const { refunds } = await operator.query("ticketing.owed-money", {});
+    const refunds = await owedTo(guests, cluster);
     wrong = undefined;
     for (const guest of guests) wrong ??= await guest.imbalance();
     if (refunds.length > 0) wrong ??= `a refund stays listed: ${JSON.stringify(refunds[0])}`;

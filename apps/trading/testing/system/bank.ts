@@ -48,6 +48,8 @@ export class Bank {
   readonly #random: Random;
   readonly #failureRate: number;
 
+  static readonly open = (world: World): Bank => new Bank(world);
+
   constructor(private readonly world: World) {
     this.#random = world.newRandom();
     this.#failureRate = this.#random.pick([0, 0.2, 0.6]);

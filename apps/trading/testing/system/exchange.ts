@@ -1,34 +1,26 @@
 import { type LockstepClient, LockstepError } from "@lockstep/gateway/client";
-import type { Application } from "@lockstep/host/application";
-import { access, accounts, defineApplication, type Feature } from "@lockstep/host/features";
+import { access, accounts } from "@lockstep/host/features";
 import type { Random } from "@lockstep/test-kit/drawing/random";
+import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { checkChannels, streamsOf } from "@lockstep/test-kit/system/checkers/channels";
 import { checkView } from "@lockstep/test-kit/system/checkers/views";
-import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
-import { type Key, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
-import { type Fault, trouble } from "@lockstep/test-kit/system/trouble";
+import { applicationOf } from "@lockstep/test-kit/system/stage";
+import type { Key, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
+import type { Fault } from "@lockstep/test-kit/system/trouble";
 import { OrderBook } from "../../client/order-book.ts";
 import { OwnAccount } from "../../client/own-account.ts";
 import { trading } from "../../feature.ts";
 import { accountViews, bookView } from "../account-views.ts";
+import { MARKET_RULES } from "../busy-market.ts";
 import { Bank, bankProvider } from "./bank.ts";
 
 const GRACE_MS = 2_000;
 const CENTS = 100_000_000;
 
-const build = (...features: Feature[]): Application =>
-  defineApplication({
-    name: "trading",
-    description: "An exchange.",
-    module: import.meta.url,
-    features: [accounts, trading, access, ...features],
-  });
-const withBank = build(bankProvider);
-const withoutBank = build();
-
 export interface Venue {
   readonly cluster: SystemCluster;
   readonly marketId: number;
+  readonly feeAccountId: number;
   readonly gold: number;
   readonly euro: number;
 }
@@ -37,64 +29,66 @@ export interface Venue {
  * Bots trade, follow their accounts and the book, and withdraw money through a bank. The operator approves withdrawals,
  * deploys a build without the bank, and rolls it back.
  */
-export const exchangeScenario: SystemScenario = {
+export const exchangeScenario: Actor = defineActor({
   name: "exchange",
-  async play(world) {
-    const bank = new Bank(world);
-    const cluster = await SystemCluster.start(world, { application: withBank });
-    const venue = await openVenue(cluster);
+  features: [accounts, trading, access, bankProvider],
+  mustSee: ["trades", "payouts", "views compared"],
+  async act(stage) {
+    const bank = stage.shared(Bank.open);
+    const cluster = await stage.start();
+    const { world, deployment, operator } = cluster;
+    const venue = await openVenue(cluster, "IRON-CAD");
     const traders: Trader[] = [];
-    for (const principalId of [101, 102, 103]) traders.push(await Trader.join(venue, principalId));
+    while (traders.length < 3) traders.push(await Trader.join(venue));
+    const withoutBank = applicationOf(
+      deployment.application.features!.filter((each) => each !== bankProvider),
+    );
+    let mayRedeploy = stage.mode !== "demo"; // The demo would pretend to pay.
     const faults: Record<string, Fault> = {
       async "builds without a provider"() {
-        await cluster.deploy({ application: withoutBank });
+        if (!mayRedeploy) return;
+        mayRedeploy = false;
+        await cluster.deploy({ ...deployment, application: withoutBank });
         await world.sleep(1_000);
-        await cluster.deploy({ application: withBank });
+        await cluster.deploy(deployment);
       },
-      "withdrawals decided": (_, random) => decideWithdrawals(cluster, random),
+      "withdrawals decided": (_, random) => decideWithdrawals(venue, random),
     };
-    await trouble([cluster], { faults, users: traders.map((trader) => () => trader.act()) });
+    await stage.trouble({ faults, users: traders.map((trader) => () => trader.act()) });
     for (const trader of traders) await trader.finish();
     for (const trader of traders) await trader.checkPayouts(bank);
     for (const trader of traders) await trader.checkViews();
     const [first, second] = traders as [Trader, Trader];
     await first.checkAccessTo(second);
     await first.checkCancelOnDisconnect();
+    world.count("trades", (await operator.query("exchange.market", { marketId: venue.marketId })).tradeCount);
   },
-};
+});
 
-export async function openVenue(cluster: SystemCluster): Promise<Venue> {
+/** Creates a market with two new assets. Whatever their codes, `gold` is its base asset and `euro` its quote asset. */
+export async function openVenue(cluster: SystemCluster, symbol = "GOLD-EUR"): Promise<Venue> {
+  const [base, quote] = symbol.split("-");
   const { operator } = cluster;
-  const gold = (await operator.command("accounts.create-asset", { code: "GOLD", decimals: 0 })).assetId;
-  const euro = (await operator.command("accounts.create-asset", { code: "EUR", decimals: 2 })).assetId;
+  const gold = (await operator.command("accounts.create-asset", { code: base, decimals: 0 })).assetId;
+  const euro = (await operator.command("accounts.create-asset", { code: quote, decimals: 2 })).assetId;
   const { accountId: feeAccountId } = await operator.command("accounts.open-account", {
     ownerPrincipalId: 1,
   });
   const { marketId } = await operator.command("exchange.create-market", {
-    symbol: "GOLD-EUR",
+    symbol,
     baseAssetId: gold,
     quoteAssetId: euro,
     feeAccountId,
-    lotSize: 1,
-    tickSize: 100,
-    referencePriceTicks: 0,
-    priceBandPpm: 0,
-    minimumQuantityLots: 1,
-    maximumQuantityLots: 1_000,
-    minimumNotional: 0,
-    maximumNotional: CENTS,
-    openOrdersMax: 1_000,
-    makerFeePpm: 500,
-    takerFeePpm: 1_000,
+    ...MARKET_RULES,
   });
   await operator.command("accounts.set-withdrawal-limit", { assetId: euro, amount: 50_000 });
-  return { cluster, marketId, gold, euro };
+  return { cluster, marketId, feeAccountId, gold, euro };
 }
 
-async function decideWithdrawals({ operator }: SystemCluster, random: Random): Promise<void> {
+async function decideWithdrawals({ cluster: { operator }, euro }: Venue, random: Random): Promise<void> {
   const { withdrawals } = await operator.query("accounts.waiting-withdrawals", {});
-  for (const { withdrawalId, accountId, status } of withdrawals) {
-    if (status !== "awaitingApproval") continue;
+  for (const { withdrawalId, accountId, assetId, status } of withdrawals) {
+    if (assetId !== euro || status !== "awaitingApproval") continue;
     await (random.chance(0.5)
       ? operator.command("accounts.approve-withdrawal-request", { withdrawalId })
       : operator.command("accounts.cancel-withdrawal", { accountId, withdrawalId, note: "" }));
@@ -111,6 +105,7 @@ class Trader {
 
   private constructor(
     private readonly venue: Venue,
+    readonly principalId: number,
     readonly accountId: number,
     private readonly key: Key,
   ) {
@@ -121,14 +116,12 @@ class Trader {
     this.#book = new OrderBook(this.#client, { marketId, intervalMs: this.#random.pick([0, 0, 200]) });
   }
 
-  static async join(venue: Venue, principalId: number): Promise<Trader> {
-    const { operator } = venue.cluster;
-    const key = await venue.cluster.addUser(principalId, ["trader"]);
-    const { accountId } = await operator.command("accounts.open-account", { ownerPrincipalId: principalId });
-    for (const assetId of [venue.gold, venue.euro]) {
-      await operator.command("accounts.deposit", { accountId, assetId, amount: CENTS });
-    }
-    const trader = new Trader(venue, accountId, key);
+  static async join(venue: Venue): Promise<Trader> {
+    const { principalId, accountId, key } = await venue.cluster.addTrader({
+      [venue.gold]: CENTS,
+      [venue.euro]: CENTS,
+    });
+    const trader = new Trader(venue, principalId, accountId, key);
     await Promise.all([trader.#own.synced, trader.#book.synced]);
     const graceUs = GRACE_MS * 1_000;
     await trader.#client.command("exchange.cancel-on-disconnect", { accountId, isWanted: true, graceUs });
@@ -167,6 +160,7 @@ class Trader {
         `a withdrawal of ${amount} is ${status} (${note}), and the bank has paid ${paid}`;
       world.check("our books equal the provider's", possible.includes(paid), detail);
       world.count(`withdrawals ${status}`);
+      if (paid > 0) world.count("payouts");
     }
   }
 
@@ -182,8 +176,8 @@ class Trader {
 
   /** Tries every channel with the keys of another trader, and without a key. */
   async checkAccessTo(other: Trader): Promise<void> {
-    const { urls, world } = this.venue.cluster;
-    const streams = streamsOf(withBank, [String(other.accountId), "102"]);
+    const { urls, world, deployment } = this.venue.cluster;
+    const streams = streamsOf(deployment.application, [other.accountId, other.principalId].map(String));
     world.count("refused streams tried", await checkChannels(this.#random.pick(urls), this.key, streams));
   }
 

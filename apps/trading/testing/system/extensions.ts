@@ -1,10 +1,7 @@
-import { access, accounts, defineApplication, type Feature } from "@lockstep/host/features";
+import { access, accounts } from "@lockstep/host/features";
 import type { Random } from "@lockstep/test-kit/drawing/random";
+import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { attempt, checkConservation } from "@lockstep/test-kit/system/checkers/money";
-import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
-import { SystemCluster } from "@lockstep/test-kit/system/system-cluster";
-import { trouble } from "@lockstep/test-kit/system/trouble";
-import type { World } from "@lockstep/test-kit/system/world";
 import { marginLending } from "../../extensions/margin-lending.ts";
 import { predictionMarket } from "../../extensions/prediction-market.ts";
 import { trading } from "../../feature.ts";
@@ -28,14 +25,23 @@ interface Question {
 type Request = readonly [path: string, fields: object];
 
 /** Traders mint, trade, transfer and redeem shares, while questions come and go. */
-export const predictionScenario: SystemScenario = {
+export const predictionScenario: Actor = defineActor({
   name: "prediction-market",
-  async play(world) {
-    const venue = await start(world, predictionMarket);
+  features: [accounts, trading, access, predictionMarket],
+  mustSee: ["prediction-market.mint-pairs accepted"],
+  async act(stage) {
+    const venue = await openVenue(await stage.start(), "LEAD-AUD");
     const { cluster, euro: assetId } = venue;
-    const { operator } = cluster;
-    const create = (): Promise<Question> =>
-      operator.command("prediction-market.create-question", { text: "Rain?", assetId });
+    const { operator, world } = cluster;
+    const shareIds = new Set<number>();
+    const create = async (): Promise<Question> => {
+      const question: Question = await operator.command("prediction-market.create-question", {
+        text: "Rain?",
+        assetId,
+      });
+      shareIds.add(question.yesAssetId).add(question.noAssetId);
+      return question;
+    };
     const resolve = ({ questionId }: Question, random: Random): Promise<unknown> =>
       operator.command("prediction-market.resolve-question", {
         questionId,
@@ -60,7 +66,7 @@ export const predictionScenario: SystemScenario = {
       await resolve(open[0]!, oracle);
       open.splice(0, 2, open[1]!, await create());
     };
-    await trouble([cluster], { seconds: 8, users: [...users, replace] });
+    await stage.trouble({ seconds: 8, users: [...users, replace] });
 
     const check = async (openCount: number): Promise<void> => {
       const list = (): Promise<{ questions: Question[]; vaultAccountId: number }> =>
@@ -78,26 +84,29 @@ export const predictionScenario: SystemScenario = {
         );
       }
       const { free } = await operator.query("accounts.balance", { accountId, assetId });
+      const shareCount = [...shareIds].filter((id) => totals.has(id)).length;
       const needed = questions.reduce((sum, { collateral }) => sum + collateral, 0);
       world.check(
         PAIRS,
-        free === needed && totals.size === 2 + 2 * openCount,
-        () => `the vault has ${free} of ${needed} cents, and there are ${totals.size} assets`,
+        free === needed && shareCount === 2 * openCount,
+        () => `the vault has ${free} of ${needed} cents, and there are ${shareCount} kinds of shares`,
       );
     };
     await check(2);
     for (const question of open) await resolve(question, oracle);
     await check(0);
   },
-};
+});
 
 /** Traders borrow, buy gold and pay money away, while its price jumps and bids come and go. */
-export const marginScenario: SystemScenario = {
+export const marginScenario: Actor = defineActor({
   name: "margin-lending",
-  async play(world) {
-    const venue = await start(world, marginLending);
+  features: [accounts, trading, access, marginLending],
+  mustSee: ["margin-lending.borrow accepted"],
+  async act(stage) {
+    const venue = await openVenue(await stage.start(), "ZINC-NZD");
     const { cluster, marketId, gold, euro: assetId } = venue;
-    const { operator } = cluster;
+    const { operator, world } = cluster;
     const funds = await operator.command("margin-lending.set-up-lending", { assetId, interestPpm: 0 });
     await operator.command("margin-lending.accept-collateral", { marketId });
     const { accountId: makerId } = await operator.command("accounts.open-account", { ownerPrincipalId: 1 });
@@ -144,7 +153,7 @@ export const marginScenario: SystemScenario = {
       await world.sleep(maker.exponential(2_000));
       await quote(maker.between(60, 130), maker.pick([0, 3, 50]));
     };
-    await trouble([cluster], { seconds: 8, users: [...users, move] });
+    await stage.trouble({ seconds: 8, users: [...users, move] });
 
     const margins = (): Promise<{ debt: number; levelPercent?: number; isLiquidating: boolean }[]> =>
       Promise.all(accountIds.map((accountId) => operator.query("margin-lending.margin", { accountId })));
@@ -167,29 +176,17 @@ export const marginScenario: SystemScenario = {
     await checkConservation(cluster, { [assetId]: 10_012 * CENTS, [gold]: 100_000 });
     world.count("loans liquidated by the last fall", before - loanCount);
   },
-};
-
-async function start(world: World, extension: Feature): Promise<Venue> {
-  const features = [accounts, trading, access, extension];
-  const application = defineApplication({
-    name: "trading",
-    description: "An exchange.",
-    module: import.meta.url,
-    features,
-  });
-  return openVenue(await SystemCluster.start(world, { application }));
-}
+});
 
 async function joinTraders(
   { cluster, euro }: Venue,
   draw: (accountId: number, random: Random, otherId: number) => Request,
 ): Promise<{ readonly users: (() => Promise<void>)[]; readonly accountIds: number[] }> {
-  const { operator, world } = cluster;
+  const { world } = cluster;
   const [users, accountIds]: [(() => Promise<void>)[], number[]] = [[], []];
-  for (const ownerPrincipalId of [101, 102, 103]) {
-    const client = cluster.connect(await cluster.addUser(ownerPrincipalId, ["trader"]));
-    const { accountId } = await operator.command("accounts.open-account", { ownerPrincipalId });
-    await operator.command("accounts.deposit", { accountId, assetId: euro, amount: CENTS });
+  while (users.length < 3) {
+    const { key, accountId } = await cluster.addTrader({ [euro]: CENTS });
+    const client = cluster.connect(key);
     const random = world.newRandom();
     accountIds.push(accountId);
     users.push(async () => {

@@ -1,11 +1,21 @@
 import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
+import { demoTraders } from "./demo.ts";
 import { exchangeScenario } from "./exchange.ts";
 import { marginScenario, predictionScenario } from "./extensions.ts";
 import { listingsScenario } from "./listings.ts";
+import { orderHooks } from "./order-hooks.ts";
 import { viewsScenario } from "./views.ts";
 
 export const system: SystemSimulation = {
-  scenarios: [exchangeScenario, viewsScenario, listingsScenario, predictionScenario, marginScenario],
+  scenarios: [
+    exchangeScenario,
+    viewsScenario,
+    listingsScenario,
+    predictionScenario,
+    marginScenario,
+    orderHooks,
+    demoTraders,
+  ],
   mutants: [
     {
       name: "a rejection that leaves an extension's transfer",
@@ -24,7 +34,7 @@ export const system: SystemSimulation = {
     {
       name: "a leader that does not reckon with attempts of the one before",
       scenario: "exchange",
-      foundBy: 3,
+      foundBy: 6,
       invariant: "our books equal the provider's",
       edits: [{ module: "/effects/effect-runner.js", from: " || effectId <= this.inheritedId", to: "" }],
     },

@@ -1,11 +1,11 @@
 import { isTransient, LockstepError } from "@lockstep/gateway/client";
-import { HttpClient } from "@lockstep/gateway/client/requests/http-client";
-import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
-import { type AnyApi, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
+import type { HttpClient } from "@lockstep/gateway/client/requests/http-client";
+import { access, accounts } from "@lockstep/host/features";
+import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
+import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 import type { SystemNode } from "@lockstep/test-kit/system/system-node";
-import { trouble } from "@lockstep/test-kit/system/trouble";
+import { trading } from "../../feature.ts";
 import { MARKET_RULES } from "../busy-market.ts";
-import { application } from "./views.ts";
 
 const INVARIANT = "every node knows what was created";
 
@@ -13,17 +13,19 @@ const INVARIANT = "every node knows what was created";
  * An operator creates assets, markets and accounts, and at once others use them at every node, by id and by name. One
  * symbol passes from market to market meanwhile.
  */
-export const listingsScenario: SystemScenario = {
+export const listingsScenario: Actor = defineActor({
   name: "listings",
-  async play(world) {
-    const cluster = await SystemCluster.start(world, { application, nodes: 3 });
-    const { operator } = cluster;
-    const ownerPrincipalId = 101;
+  features: [accounts, trading, access],
+  mustSee: ["markets listed", "relisted markets with orders by symbol"],
+  async act(stage) {
+    const cluster = await stage.start({ nodes: 3 });
+    const { operator, world } = cluster;
+    const ownerPrincipalId = cluster.newPrincipalId();
     await cluster.addUser(ownerPrincipalId, ["trader"]);
-    const euro = (await operator.command("accounts.create-asset", { code: "EUR", decimals: 2 })).assetId;
+    const zloty = (await operator.command("accounts.create-asset", { code: "PLN", decimals: 2 })).assetId;
     const fees = (await operator.command("accounts.open-account", { ownerPrincipalId })).accountId;
     const readers = cluster.urls.map((url) =>
-      cluster.connect({ key: "dev" }, { urls: [url], followLeader: false }),
+      cluster.connect(cluster.key, { urls: [url], followLeader: false }),
     );
 
     const judge = (error: unknown): void => {
@@ -34,8 +36,7 @@ export const listingsScenario: SystemScenario = {
       for (const reader of readers) reader.subscribe({ channel, key }, { onError: judge });
     };
     // A client that has seen no reply knows no position to wait for.
-    const strangers = (): HttpClient<AnyApi>[] =>
-      cluster.urls.map((url) => new HttpClient({ urls: [url], key: "dev" }));
+    const strangers = (): HttpClient<AnyApi>[] => cluster.urls.map((url) => cluster.clientOf([url], 30_000));
 
     const random = world.newRandom();
     let count = 0;
@@ -44,11 +45,11 @@ export const listingsScenario: SystemScenario = {
       const { assetId } = await operator.command("accounts.create-asset", { code, decimals: 0 });
       const deposit = { accountId: fees, asset: code, amountDecimal: "1" };
       for (const reader of readers) reader.command("accounts.deposit", deposit).catch(judge);
-      const symbol = `${code}-EUR`;
+      const symbol = `${code}-PLN`;
       const market = {
         symbol,
         baseAssetId: assetId,
-        quoteAssetId: euro,
+        quoteAssetId: zloty,
         feeAccountId: fees,
         ...MARKET_RULES,
       };
@@ -61,24 +62,19 @@ export const listingsScenario: SystemScenario = {
       await world.sleep(random.exponential(1_000));
     };
 
-    const gold = (await operator.command("accounts.create-asset", { code: "GOLD", decimals: 0 })).assetId;
-    await operator.command("accounts.deposit", { accountId: fees, assetId: euro, amount: 100_000_000 });
+    const salt = (await operator.command("accounts.create-asset", { code: "SALT", decimals: 0 })).assetId;
+    await operator.command("accounts.deposit", { accountId: fees, assetId: zloty, amount: 100_000_000 });
     const relist = async (): Promise<void> => {
       const tickSize = random.pick([1, 10, 100]);
-      const terms = { ...MARKET_RULES, baseAssetId: gold, quoteAssetId: euro, feeAccountId: fees, tickSize };
-      const { marketId } = await operator.command("exchange.create-market", { ...terms, symbol: "GOLD-EUR" });
-      const bid = { accountId: fees, market: "GOLD-EUR", side: "buy", price: "3.00", quantity: "1" };
-      const bidAt = async (node: SystemNode, at: number): Promise<void> => {
+      const terms = { ...MARKET_RULES, baseAssetId: salt, quoteAssetId: zloty, feeAccountId: fees, tickSize };
+      const { marketId } = await operator.command("exchange.create-market", { ...terms, symbol: "SALT-PLN" });
+      const bid = { accountId: fees, market: "SALT-PLN", side: "buy", price: "3.00", quantity: "1" };
+      const bidAt = async (node: SystemNode): Promise<void> => {
         const mayBeReplaced = node.running?.node.status().role === "leader";
-        const response = await fetch(`${cluster.urls[at]}/v1/exchange/place-order?forward=true`, {
-          method: "POST",
-          headers: { "x-lockstep-key": "dev", "content-type": "application/json" },
-          body: JSON.stringify(bid),
-          signal: AbortSignal.timeout(12_000),
-        });
+        const response = await cluster.fetch(`${node.url}/v1/exchange/place-order?forward=true`, 12_000, bid);
         // Only a leader reads without asking the others, and may have been replaced.
         const isRight = response.status !== 404 || mayBeReplaced;
-        world.check(INVARIANT, isRight, () => `${node.name} took GOLD-EUR for a delisted market`);
+        world.check(INVARIANT, isRight, () => `${node.name} took SALT-PLN for a delisted market`);
       };
       await Promise.allSettled(cluster.nodes.map(bidAt)); // A node may be down.
       const { bids } = await operator.query("exchange.book", { marketId });
@@ -92,7 +88,7 @@ export const listingsScenario: SystemScenario = {
       await world.sleep(random.exponential(500));
       await operator.command("exchange.delist-market", { marketId });
     };
-    await trouble([cluster], { seconds: 8, users: [listOne, relist] });
+    await stage.trouble({ seconds: 8, users: [listOne, relist] });
     await world.sleep(1_000);
   },
-};
+});

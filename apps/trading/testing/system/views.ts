@@ -1,44 +1,37 @@
-import type { Application } from "@lockstep/host/application";
-import { access, accounts, defineApplication } from "@lockstep/host/features";
+import { access, accounts } from "@lockstep/host/features";
+import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { checkView, type View } from "@lockstep/test-kit/system/checkers/views";
-import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
-import { type Key, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
-import { trouble } from "@lockstep/test-kit/system/trouble";
+import type { Key, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
 import { OrderBook } from "../../client/order-book.ts";
 import { OwnAccount } from "../../client/own-account.ts";
 import { trading } from "../../feature.ts";
 import { accountViews, bookView } from "../account-views.ts";
 import { BusyMarket } from "../busy-market.ts";
 
-const OWNER_IDS = [101, 102, 103];
-
-export const application: Application = defineApplication({
-  name: "trading",
-  description: "An exchange.",
-  module: import.meta.url,
-  features: [accounts, trading, access],
-});
-
 /** Clients only watch, while another changes their orders and money: by trades, fees, busts, transfers and withdrawals. */
-export const viewsScenario: SystemScenario = {
+export const viewsScenario: Actor = defineActor({
   name: "views",
-  async play(world) {
-    const cluster = await SystemCluster.start(world, { application });
-    const market = await BusyMarket.open(cluster.operator, world.newRandom(), OWNER_IDS);
+  features: [accounts, trading, access],
+  mustSee: ["views compared"],
+  async act(stage) {
+    const cluster = await stage.start();
+    const { world } = cluster;
+    const ownerIds = [1, 2, 3].map(() => cluster.newPrincipalId());
+    const market = await BusyMarket.open(cluster.operator, world.newRandom(), ownerIds, "TIN-CZK");
     const views: View[] = [];
     for (const [at, accountId] of market.accountIds.entries()) {
-      const key = await cluster.addUser(OWNER_IDS[at]!, ["trader"]);
+      const key = await cluster.addUser(ownerIds[at]!, ["trader"]);
       views.push(...(await watch(cluster, key, accountId, market.marketId)));
     }
     const random = world.newRandom();
     // In a quiet market, the first event of a stream may be one that a client misses.
     const pauseMs = random.pick([100, 300, 2_000]);
     const act = (): Promise<void> => world.sleep(random.exponential(pauseMs)).then(() => market.act());
-    await trouble([cluster], { seconds: 12, users: [act, act] });
+    await stage.trouble({ seconds: 12, users: [act, act] });
     for (const view of views) await checkView(view);
     world.count("views compared", views.length);
   },
-};
+});
 
 async function watch(cluster: SystemCluster, key: Key, accountId: number, marketId: number): Promise<View[]> {
   const { operator, world } = cluster;

@@ -1,4 +1,5 @@
 import { createHmac } from "node:crypto";
+import type { Random } from "@lockstep/test-kit/drawing/random";
 import type { View } from "@lockstep/test-kit/system/checkers/views";
 import type { SignedKey, WatchTools } from "@lockstep/test-kit/torture/load/watchers";
 import { WebSocket } from "ws";
@@ -16,8 +17,20 @@ type UserEvent =
   | ({ readonly e: "executionReport"; readonly i: number } & Record<"X" | "q" | "z", string>)
   | { readonly e: "eventStreamTerminated" | "serverShutdown" | "balanceUpdate" | "listStatus" };
 
-/** Keeps an account as Binance's manual says: subscribe, query, apply the events, and begin anew when the stream ends. */
+/** Follows an account until a torture run ends. */
 export function binanceViews({ urls, random, undo }: WatchTools, key: SignedKey, whose: string): View[] {
+  const view = followAccount(urls, random, key, whose);
+  undo.add("Binance's user stream", () => view.close());
+  return [view];
+}
+
+/** Keeps an account as Binance's manual says: subscribe, query, apply the events, and begin anew when the stream ends. */
+export function followAccount(
+  urls: readonly string[],
+  random: Random,
+  key: SignedKey,
+  whose: string,
+): View & { close(): void } {
   let account: Account | undefined;
   let connection: Connection;
   let isClosed = false;
@@ -39,17 +52,22 @@ export function binanceViews({ urls, random, undo }: WatchTools, key: SignedKey,
     void own.closed.then(() => setTimeout(() => isClosed || follow(), RECONNECT_MS).unref());
   };
   follow();
-  undo.add("Binance's user stream", () => {
+  const close = (): void => {
     isClosed = true;
     connection.close();
-  });
+  };
+  // No event tells of an asset that is added or removed while the account has none of it.
   const shown = (of: Account | undefined): unknown =>
-    of && [...of.balances, ...of.orders].map(String).toSorted();
+    of &&
+    [...of.balances, ...of.orders]
+      .map(String)
+      .filter((line) => !/,[0.]+ [0.]+$/.test(line))
+      .toSorted();
   const fresh = async (): Promise<unknown> => {
     const other = new Connection(random.pick(urls), key);
     return shown(await other.readAccount().finally(() => other.close()));
   };
-  return [{ name: `Binance's user stream of ${whose}`, kept: () => shown(account), fresh }];
+  return { name: `Binance's user stream of ${whose}`, kept: () => shown(account), fresh, close };
 }
 
 function apply({ balances, orders }: Account, event: UserEvent): void {

@@ -1,0 +1,15 @@
+import type { Application } from "@lockstep/host/application";
+
+/** Applications by number. Threads import an application by its module, and those that a seed composes have none. */
+export const deployed: Application[] = [];
+
+/** Gives an application a module that exports it. */
+export function withModule(application: Application): Application {
+  const number = deployed.length;
+  deployed.push({
+    ...application,
+    module: new URL(`deployed-application.js?${number}`, import.meta.url).href,
+    services: () => application.services(), // Threads ask for the compiled core, which takes ten times as long to make.
+  });
+  return deployed[number];
+}
