@@ -81,8 +81,9 @@ export class ApiKeys {
     if (keyId === "") return context.reject(RejectionCode.ApiKeyIdEmpty);
     if (taken !== undefined) return context.reject(RejectionCode.ApiKeyExists, taken.principalId);
     if (one.encryptedSecret.length === 0) return context.reject(RejectionCode.SecretEmpty);
-    if (this.keys.size - this.revokedCount >= apiKeysMax)
+    if (this.keys.size - this.revokedCount >= apiKeysMax) {
       return context.reject(RejectionCode.TooManyApiKeys, apiKeysMax);
+    }
     if (context.version >= FORGOTTEN_KEYS) this.makeRoom(principalId, size, context);
     if (this.keys.size >= size) return context.reject(RejectionCode.TooManyApiKeys, apiKeysMax);
     if (this.keyIdsOf(principalId).length >= apiKeysPerPrincipalMax) {

@@ -39,8 +39,9 @@ export function* copiedRows(buffers: readonly ArrayBuffer[]): Iterable<object> {
       unknown
     >[];
     for (const row of rows) {
-      for (const [name, value] of Object.entries(row))
+      for (const [name, value] of Object.entries(row)) {
         if (Array.isArray(value)) row[name] = new Uint8Array(value);
+      }
       yield row;
     }
   }

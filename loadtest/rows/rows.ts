@@ -68,9 +68,9 @@ export async function measureRows(
   const replayNs = (cpuNs() - beganNs) / flow.lastPosition;
 
   const timedAfter = flow.lastPosition - (1 - WARMUP_SHARE) * options.commands;
-  const time = async (open: (store: LmdbHistoryStore) => Writer): Promise<number> => {
+  const time = async (open: (store: LmdbHistoryStore) => Writer, format?: "unchecked"): Promise<number> => {
     const directory = mkdtempSync(join(workplace.directory, "rows-"));
-    const store = new LmdbHistoryStore(directory);
+    const store = new LmdbHistoryStore(directory, "write", format);
     const ns = timeWriter(open(store), stretches, timedAfter);
     await store.close();
     rmSync(directory, { recursive: true });
@@ -80,7 +80,7 @@ export async function measureRows(
   for (let round = 1; round <= options.rounds; round++) {
     tell(`round ${round} of ${options.rounds}`);
     const rows = await time((store) => new History(store, definition, () => {}));
-    rounds.push({ rows, baseline: await time((store) => new PlainPuts(store)) });
+    rounds.push({ rows, baseline: await time((store) => new PlainPuts(store), "unchecked") });
   }
   return {
     rowsNs: median(rounds.map(({ rows }) => rows)),

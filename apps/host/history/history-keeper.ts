@@ -314,8 +314,9 @@ export class HistoryKeeper {
     if (this.room.isFull) return "the disk is full";
     if (this.isRenewing) return this.scrubber.problem;
     if (this.isOutdated) return "its rows cannot be rebuilt for this build's projections";
-    if (this.needsConversion && !this.room.fitsCopy())
+    if (this.needsConversion && !this.room.fitsCopy()) {
       return "the disk has no room to convert it to version 6";
+    }
     return this.scrubber.problem;
   }
 

@@ -54,8 +54,9 @@ export class HistoryQuestions {
 
   private answer(question: Question, history: History): FromHistory {
     if (question.kind === "reach") return { kind: "reached", id: question.id };
-    if (question.kind === "read")
+    if (question.kind === "read") {
       return { kind: "page", id: question.id, page: this.readPage(question, history) };
+    }
     const { id, message, principalId, roles } = question;
     const reply = history.query(message, principalId, roles, Date.now() * 1_000).slice();
     return { kind: "answer", id, message: reply, position: history.taken.position };

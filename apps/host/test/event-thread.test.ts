@@ -1,9 +1,11 @@
+import { EventEmitter } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { constants, getPriority, platform, tmpdir } from "node:os";
 import { join } from "node:path";
 import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { EventThread } from "../history/event-thread.ts";
+import { threadPort } from "../history/thread-port.ts";
 
 const APPLICATION_MODULE = `
   import { readlinkSync } from "node:fs";
@@ -54,3 +56,30 @@ test.runIf(platform() === "linux")(
     rmSync(directory, { recursive: true });
   },
 );
+
+test("a failed thread is a problem until it takes events again, and for a minute if it keeps failing", () => {
+  const running = Object.assign(new EventEmitter(), { postMessage() {} });
+  const start = vi.spyOn(threadPort, "start").mockImplementation(() => running.removeAllListeners());
+  vi.useFakeTimers();
+  onTestFinished(() => {
+    vi.useRealTimers();
+    start.mockRestore();
+  });
+  const feed = { position: 0, next: () => "nothing", onceChanged: () => () => {} } as unknown as HistoryFeed;
+  const logger = { info() {}, warn() {}, error() {} };
+  const data = () => ({ directory: "", application: "" });
+  const thread = new EventThread({ name: "the test", path: "", data, feed, gatherMs: 0, logger }, () => {});
+  thread.start();
+  const failAndResume = (): string | undefined => {
+    running.emit("error", new Error("no space"));
+    running.emit("exit");
+    vi.advanceTimersByTime(5_000);
+    expect(thread.problem).toContain("no space");
+    running.emit("message", { kind: "next" });
+    return thread.problem;
+  };
+  expect(failAndResume()).toBeUndefined();
+  expect(failAndResume()).toContain("no space");
+  vi.advanceTimersByTime(60_000);
+  expect(thread.problem).toBeUndefined();
+});

@@ -34,8 +34,9 @@ export class CheckedBlocks {
   read(reference: BlockReference): Buffer {
     const id = idOf(reference);
     const bytes = this.store.get(id);
-    if (bytes === undefined)
+    if (bytes === undefined) {
       throw new HistoryDamagedError({ reason: `block ${id} is missing`, isContained: false });
+    }
     if (referenceTo(id, bytes) === reference) return bytes;
     throw new HistoryDamagedError({ reason: `block ${id} fails its checksum`, isContained: true });
   }

@@ -61,8 +61,9 @@ export function checkPages(path: string, { pageSize, lastTxnId }: FileStats, goe
     const meta = [0, 1]
       .map((number) => read(number, META.bytes))
       .find((each) => u64(each, META.txnId) === lastTxnId);
-    if (meta !== undefined)
+    if (meta !== undefined) {
       for (const tree of [META.freeTree, META.mainTree]) visit(u64(meta, tree + TREE_ROOT));
+    }
   } catch (error) {
     throw error instanceof RangeError ? unreadable("one of LMDB's pages has an invalid offset") : error;
   } finally {

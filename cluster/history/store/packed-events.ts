@@ -50,8 +50,9 @@ function packWords(words: Int32Array, packed: Int32Array): number {
   for (let event = 0, end = 0; event < words.length; event = end) {
     const bytes = words[event];
     end = event + (bytes >> 2);
-    if (bytes <= EVENT_HEADER_BYTES || bytes >= EVENT_BYTES_MAX || (bytes & 3) !== 0 || end > words.length)
+    if (bytes <= EVENT_HEADER_BYTES || bytes >= EVENT_BYTES_MAX || (bytes & 3) !== 0 || end > words.length) {
       return RAW;
+    }
     const slot = (words[event + TEMPLATE_WORD] >> 16) & (SLOTS - 1);
     const distance = models[slot] < 0 ? 0 : event - models[slot];
     const modelBits = distance === 0 ? 0 : -1; // Without a model, zeros are left out.

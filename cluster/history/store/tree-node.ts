@@ -23,8 +23,9 @@ const scratch = Buffer.alloc(32_768);
 export function encodeNode({ isLeaf, keys, values }: TreeNode): Uint8Array {
   scratch.writeUInt16LE(Number(isLeaf), 0);
   let end = scratch.writeUInt16LE(keys.length, 2);
-  for (let at = 0; at < keys.length; at++)
+  for (let at = 0; at < keys.length; at++) {
     end = scratch.writeUInt32LE(keys[at].length | (values[at].length << 16), end);
+  }
   end += scratch.write(keys.join(""), end, "latin1");
   end += scratch.write(values.join(""), end, "latin1");
   return scratch.subarray(0, end);

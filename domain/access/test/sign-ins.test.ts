@@ -225,8 +225,9 @@ test("the copy for a snapshot has the state of its beginning, whatever changes b
   const { scenario, access } = given();
   scenario.activate(MILLION_CUSTOMERS);
   scenario.as(7, Role.Operator | Role.Gateway);
-  for (let nth = 0; nth < 600; nth++)
+  for (let nth = 0; nth < 600; nth++) {
     scenario.when("SignUp", { ...passkey, name: 'Zoë "😀"', identity: `key-${nth}` });
+  }
   begin(scenario, "session");
   scenario.when("CreateApiKey", { principalId: 7, keyId: "key", encryptedSecret: publicKey });
   scenario.when("OpenFixSession", { accountId: 2, name: "FUND", isReset: false });

@@ -38,9 +38,9 @@ export async function copyFromBackup(options: BackupCopyOptions): Promise<boolea
 
 async function rollForward(fetched: string, options: BackupCopyOptions): Promise<boolean> {
   const making = join(fetched, "history");
-  if (existsSync(join(making, "data.mdb")) && hasRowsOf(making, options.application))
+  if (existsSync(join(making, "data.mdb")) && hasRowsOf(making, options.application)) {
     await verifyHistory(making);
-  else emptyHistoryDirectory(making, options.application);
+  } else emptyHistoryDirectory(making, options.application);
   const log = await LogReader.open(fetched, { archive: false });
   const position = Math.min(positionsOf(log).last, options.position());
   await log.close();

@@ -184,7 +184,8 @@ export class KeptRows implements EventTaker {
     try {
       return this.isUsable ? work(this.history) : undefined;
     } catch (error) {
-      return void this.note(error, onDamage);
+      this.note(error, onDamage);
+      return undefined;
     }
   }
 

@@ -125,8 +125,9 @@ export class RowsRenewal {
     const stored = await rows.digest(range, pause);
     // The next start checks again.
     if (history !== rows.history || rows.damage !== undefined || history.completeSince > range.after) return;
-    if (stored === undefined || stored.events >= count.events)
+    if (stored === undefined || stored.events >= count.events) {
       return rows.write(() => history.markContiguous());
+    }
     notice(
       `the history has a gap: it has ${stored.events} of the log's ${count.events} events up to position ${through}`,
     );
