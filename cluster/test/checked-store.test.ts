@@ -34,7 +34,7 @@ function drawKey(random: Random): RowKey {
 function change(random: Random, ...stores: Omit<HistoryStore, "close">[]): void {
   const changes = Array.from({ length: random.pick([1, 20, 600]) }, () => {
     const row = {
-      [`field${random.below(50)}`]: "x".repeat(random.pick([1, 200, 400])),
+      [`field${random.below(50)}`]: "x".repeat(random.pick([1, 200, 200, 400, 4_500])),
       inner: { at: random.below(9) },
     };
     return { key: drawKey(random), row: random.chance(0.3) ? undefined : row };

@@ -1,8 +1,8 @@
-import type { BlockReference, ByteString, CheckedBlocks } from "./blocks.ts";
+import { type BlockReference, type ByteString, type CheckedBlocks, PAGE, REFERENCE_BYTES } from "./blocks.ts";
 import { HistoryDamagedError } from "./history-damage.ts";
 import { childFor, countBefore, decodeNode, encodeNode, splitNode, type TreeNode } from "./tree-node.ts";
 
-/** A leaf's value: `INLINE` and the bytes, or `APART` and a reference to them. */
+/** A leaf's value: `INLINE` and the bytes, or `APART` and references to their one or two blocks. */
 export type StoredValue = ByteString;
 
 const INLINE = "i";
@@ -54,12 +54,16 @@ export class BlockTree {
 
   /** @returns bytes that are valid until the next read */
   bytesOf(value: StoredValue): Buffer {
-    return value[0] === APART ? this.blocks.read(value.slice(1)) : Buffer.from(value.slice(1), "latin1");
+    if (value[0] === INLINE) return Buffer.from(value.slice(1), "latin1");
+    const [head, tail] = referencesIn(value);
+    if (tail === undefined) return this.blocks.read(head);
+    const end = Buffer.from(this.blocks.read(tail));
+    return Buffer.concat([this.blocks.read(head), end]);
   }
 
   set(key: ByteString, bytes: Buffer): void {
     const isSmall = bytes.length <= INLINE_BYTES_MAX;
-    this.change(key, isSmall ? INLINE + bytes.toString("latin1") : APART + this.blocks.write(bytes));
+    this.change(key, isSmall ? INLINE + bytes.toString("latin1") : APART + this.writeApart(bytes));
   }
 
   delete(key: ByteString): void {
@@ -98,8 +102,15 @@ export class BlockTree {
     }
     for (const value of node.values) {
       if (!node.isLeaf) yield* this.scrub(value);
-      else if (value[0] === APART) yield* this.scrub(value.slice(1), false);
+      else for (const part of referencesIn(value)) yield* this.scrub(part, false);
     }
+  }
+
+  /** A short end gets a block of its own, which shares a page with others. */
+  private writeApart(bytes: Buffer): ByteString {
+    const tail = (PAGE.headerBytes + bytes.length) % PAGE.bytes;
+    if (tail === 0 || tail > Math.min(bytes.length, PAGE.sharedBytesMax)) return this.blocks.write(bytes);
+    return this.blocks.write(bytes.subarray(0, -tail)) + this.blocks.write(bytes.subarray(-tail));
   }
 
   private change(key: ByteString, value: StoredValue | undefined): void {
@@ -108,7 +119,7 @@ export class BlockTree {
   }
 
   private release(value: StoredValue | undefined): void {
-    if (value?.[0] === APART) this.blocks.delete(value.slice(1));
+    if (value?.[0] === APART) for (const part of referencesIn(value)) this.blocks.delete(part);
   }
 
   /** Applies the changes of some ascending keys below a node. @returns a branch of the nodes that replace it */
@@ -167,6 +178,11 @@ export class BlockTree {
     }
     return node;
   }
+}
+
+function referencesIn(value: StoredValue): BlockReference[] {
+  if (value[0] === INLINE) return [];
+  return [value.slice(1, 1 + REFERENCE_BYTES), value.slice(1 + REFERENCE_BYTES)].filter(Boolean);
 }
 
 /** @returns `to` */

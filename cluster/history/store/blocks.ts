@@ -18,7 +18,10 @@ export type ByteString = string;
 export type BlockReference = ByteString;
 
 const ID_BYTES = 6;
-const scratch = Buffer.alloc(ID_BYTES + 4);
+export const REFERENCE_BYTES: number = ID_BYTES + 4;
+/** LMDB gives a block of over half a page whole pages, of which the first has a header. */
+export const PAGE = { bytes: 4_096, headerBytes: 24, sharedBytesMax: 2_000 };
+const scratch = Buffer.alloc(REFERENCE_BYTES);
 
 /** Reads and writes blocks by references. The checksum is not in the block, so a stale or misplaced one fails it, too. */
 export class CheckedBlocks {

@@ -60,15 +60,13 @@ function packWords(words: Int32Array, packed: Int32Array): number {
     packed[written++] = (bytes << 6) | slot;
     for (let from = event + 1; from < end; from += 32) {
       const maskAt = written++;
-      const count = Math.min(32, end - from);
+      const to = Math.min(from + 32, end);
       let mask = 0;
-      for (let bit = 0; bit < count; bit++) {
-        const word = words[from + bit];
-        const difference = word ^ (words[from + bit - distance] & modelBits);
-        const differs = (difference | (0 - difference)) >>> 31; // No branch: the CPU could not predict it.
-        packed[written] = word;
-        written += differs;
-        mask |= differs << bit;
+      for (let at = from, bit = 1; at < to; at = (at + 1) | 0, bit <<= 1) {
+        const word = words[at];
+        if (word === (words[(at - distance) | 0] & modelBits)) continue;
+        packed[written++] = word;
+        mask |= bit;
       }
       packed[maskAt] = mask;
     }

@@ -1,4 +1,4 @@
-import type { ByteString } from "./blocks.ts";
+import { type ByteString, PAGE } from "./blocks.ts";
 
 /**
  * A node of a `BlockTree`, with ascending keys. A branch's values refer to its children, and its keys are their first ones.
@@ -14,8 +14,8 @@ export interface TreeNode {
 
 const HEADER_BYTES = 4;
 const LENGTHS_BYTES = 4;
-/** Room for entries in a block that takes one of LMDB's pages, whose header has 24 bytes. */
-const ENTRIES_BYTES_MAX = 4_096 - 24 - HEADER_BYTES;
+/** Room for entries in a block that takes one of LMDB's pages. */
+const ENTRIES_BYTES_MAX = PAGE.bytes - PAGE.headerBytes - HEADER_BYTES;
 
 const scratch = Buffer.alloc(32_768);
 
