@@ -56,8 +56,7 @@ import { writeAddresses } from "./node/node-addresses.ts";
 import { nodePlugin } from "./node/node-plugin.ts";
 import type { NodeOptions } from "./node/options/options.ts";
 import { originsOf } from "./node/options/origins.ts";
-import { watchFilledFields } from "./node/versions/filled-watch.ts";
-import { checkLostData } from "./node/versions/lost-data.ts";
+import { writeServiceNotes } from "./node/versions/declared-services.ts";
 import { serviceVersionsOf } from "./node/versions/service-versions.ts";
 import { answerWhileStarting, LONG_BALANCED_START_MS } from "./node/start-page.ts";
 import { RELEASE } from "./node/release.ts";
@@ -150,7 +149,6 @@ async function stop(started: Started, gateway: Gateway, threadsMsMax: number): P
   // The threads continue from their saved progress. They have low priority, so on a busy machine they may end late.
   const threads = Promise.all([history, ...features].map(async (each) => each?.stop?.()));
   await Promise.race([threads, delay(threadsMsMax, undefined, { ref: false })]);
-  started.endFilledWatch();
   await node.stop();
   for (const feature of features) await feature.close?.();
   rmSync(join(directory, "pid"), { force: true });
@@ -172,15 +170,13 @@ interface Started
   readonly ownPort: ReturnType<RunningNode["connect"]>;
   /** The own port, with the history's queries. */
   readonly port: ClusterPort;
-  readonly endFilledWatch: () => void;
 }
 
 /** Refuses a start that cannot work or would damage the data, and opens the node's directory and its logger. */
 async function prepare(application: Application, given: NodeOptions, parts: NodeParts): Promise<Setup> {
   const options = { ...given, production: given.production || given.publicUrl !== undefined };
   if (options.production && !hasKeys(application)) throw new NoKeysError(application);
-  checkLostData(application, options.data, options.node);
-  await claimDirectory(options.data, application);
+  await claimDirectory(options.data, application, options.node);
   if (options.members === undefined) {
     checkFounders(options.data, [options.node]);
     checkNoOtherNode(options.data, options.node, options.cluster);
@@ -284,13 +280,7 @@ function nodeOptionsOf(
 /** Attaches the gateway processes, the history and the features to a running node. */
 function attach(setup: Setup, features: readonly NodeHooks[], node: RunningNode): Started {
   const { application, options, directory, logger } = setup;
-  const endFilledWatch = watchFilledFields(
-    application,
-    directory,
-    () => node.node.applier.machine,
-    logger,
-    node.node.report.tasks,
-  );
+  writeServiceNotes(directory, application);
   writeFileSync(join(directory, "pid"), `${process.pid}\n`);
   const gateways =
     (options.gateways ?? 0) === 0
@@ -307,7 +297,7 @@ function attach(setup: Setup, features: readonly NodeHooks[], node: RunningNode)
     features.map((each) => Promise.resolve(each.onStarted?.(node, port, rows))),
   ).then(() => {});
   filled.catch(() => {}); // The error reaches those who await it.
-  const own = { gateways, history, ownPort, port, endFilledWatch };
+  const own = { gateways, history, ownPort, port };
   return { ...setup, ...own, features, node, nativeAddress, developmentKey, filled };
 }
 

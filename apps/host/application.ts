@@ -16,7 +16,7 @@ import type { CommandGroup, Feature } from "./feature.ts";
 import type { EffectsLoader } from "./features/effects/effect-functions.ts";
 import type { Unit, WordingUnit } from "./node/forms/units.ts";
 import type { NodeOption } from "./node/options/node-option.ts";
-import type { DeclaredService } from "./node/versions/lost-data.ts";
+import type { DeclaredService } from "./node/versions/declared-services.ts";
 import { isOfPackage } from "./node/versions/package-contracts.ts";
 import { TimeZone } from "./node/time-zone.ts";
 import type { Roles } from "@lockstep/domain/contract/roles";
@@ -51,8 +51,8 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   /** Roles that its requests name, from `defineRoles`. */
   readonly roles?: Roles;
   /**
-   * The highest version of the application's own services that this build supports, unless a contract names a higher
-   * one. The log activates versions (`context.version`). Services of the package have versions of their own.
+   * Lowest version of all the application's own services, from before each had its own. Raise the version where the
+   * service is declared instead.
    */
   readonly version?: number;
   /** Applications in other clusters whose services this application calls; `--link` gives their addresses. */

@@ -10,11 +10,12 @@ import type {
   Texts,
 } from "@lockstep/domain/contract/services/declaration/declaration";
 import { withFormerMessages } from "@lockstep/domain/contract/services/declaration/former-messages";
-import type {
-  AnyExtension,
-  CustomFieldDefinitions,
-  CustomValuesOf,
-  HookHandlers,
+import {
+  type AnyExtension,
+  type CustomFieldDefinitions,
+  type CustomValuesOf,
+  EXTENSION_MEMBERS,
+  type HookHandlers,
 } from "@lockstep/domain/contract/services/extensions/extension-declaration";
 import {
   allCustomFields,
@@ -48,6 +49,8 @@ import { type MessageTypes, type Protocol, protocol } from "@lockstep/domain/con
 import type { Roles } from "@lockstep/domain/contract/roles";
 import { defineEffects, type EffectCall } from "./features/effects/effect-functions.ts";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
+import { withMigrationParts } from "@lockstep/domain/contract/services/declaration/migrations";
+import { devService } from "./node/versions/dev-service.ts";
 import type { Feature, NodeHooks, NodeSetup, PartitionRouting } from "./feature.ts";
 import {
   noNumbers,
@@ -80,12 +83,6 @@ export interface Extension<
   /** Carries the types for `ExtendedApi` of the client. No value has it. */
   readonly types?: { readonly customFields: Values; readonly api: ApiOf<C> & Lists };
 }
-
-/** Members of a declaration beside its hooks. */
-const MEMBERS =
-  "name doc module version dropped roles state commands queries events timers effects channels rejections enums sets customFields partitions access history uses".split(
-    " ",
-  );
 
 /**
  * Defines an extension of a product: a service as with `defineService`, with hooks that run inside the product's commands, and
@@ -127,6 +124,7 @@ export function defineExtension<
   const H extends Texts = {},
   Api extends AnyRequests = AnyRequests,
   const U extends PathOf<Api> = never,
+  Channels extends string = never,
 >(
   product: Feature<Hooks, MessageTypes, Api>,
   declaration: Behaviour<
@@ -161,9 +159,10 @@ export function defineExtension<
     /** Fields that requests may have in `customFields`. The description of each is its label in forms. */
     readonly customFields?: F;
     /** Who may use each command, query and channel. With this table, all that it leaves out is for operators. */
-    readonly access?: Readonly<Record<string, AccessRule>>;
+    readonly access?: NoInfer<Readonly<Partial<Record<CN | QN | Channels | "events", AccessRule>>>>;
+    readonly channels?: Readonly<Record<Channels, unknown>>;
     /** Queries that list past events, each with the name of its event: `{ Payouts: "PaidOut" }`. */
-    readonly history?: H;
+    readonly history?: H & NoInfer<Readonly<Record<string, keyof E>>>;
     /** Commands and queries of the product that its handlers may send, with an operator's rights: `"accounts.transfer"`. */
     readonly uses?: readonly U[];
   } & NoInfer<
@@ -178,9 +177,10 @@ export function defineExtension<
   const { name, module } = declaration;
   const path = numbersPathOf(module, name);
   const known = readNumbers(path) ?? noNumbers(schemaIdFor(name));
-  const extension = withCompleteAccess(withImpliedRejections(untyped(product, declaration), known));
-  const since = known.version + 1;
-  const numbered = numberedAfter(extension, known, (next) =>
+  const extension = withCompleteAccess(
+    withImpliedRejections(withMigrationParts(untyped(product, declaration), known), known),
+  );
+  const numbered = numberedAfter(extension, known, (next, since) =>
     withUses(
       declaration.uses ?? [],
       withAccessRules(extension, withHooksAndFields(extension, next, since), since),
@@ -196,7 +196,7 @@ export function defineExtension<
     needs: [product.name],
     services({ extensions, ledger }) {
       const checked = withAccessChecks(extension, numbers, (accountId) => ledger.ownerOf(accountId));
-      return [new RunningExtension(checked, numbers, messages, extensions).service];
+      return [devService(new RunningExtension(checked, numbers, messages, extensions).service, numbers)];
     },
     start: async ({ logger }) => accessWarnings(extension, numbers, logger),
     ...(history && { projections: () => [history] }),
@@ -240,7 +240,7 @@ function untyped(
   declaration: { readonly name: string; readonly uses?: readonly string[] },
 ): AnyExtension {
   const { name, uses = [] } = declaration;
-  const hooks = Object.entries(declaration).filter(([member]) => !MEMBERS.includes(member));
+  const hooks = Object.entries(declaration).filter(([member]) => !EXTENSION_MEMBERS.includes(member));
   if (extensible === undefined && (hooks.length > 0 || "customFields" in declaration)) {
     throw new RangeError(`${name} cannot extend ${product}, which has no hooks or custom fields`);
   }
@@ -264,7 +264,7 @@ function untyped(
     ...declaration,
     product,
     requests,
-    movesMoney: used.some(({ definition }) => definition.movesMoney),
+    moneyUses: uses.filter((path) => requests.get(path)!.definition.movesMoney),
     needs: {
       ...extensible?.needs,
       ...Object.fromEntries(used.map((each) => [each.protocol.contract.name, each.since])),

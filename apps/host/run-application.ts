@@ -1,19 +1,22 @@
-import inspector from "node:inspector";
-import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { type Application, type CoreChoice, coreChoices, withCore } from "./application.ts";
+import type { Application } from "./application.ts";
+import { asOnNode } from "./node/node-application.ts";
 import { keepTicksFast } from "./node/fast-ticks.ts";
-import { featuresOf, withImpliedFeatures } from "./node-features.ts";
+import { featuresOf } from "./node-features.ts";
 import { takeSecrets } from "./node/files/key-file.ts";
 import { saveCompileCache, useCompileCache } from "./node/loading/compile-cache.ts";
 import { startLocalCluster } from "./node/local-cluster/local-cluster.ts";
 import type { NetworkCommand } from "./node/local-cluster/node-control.ts";
 import { type Ready, readyText } from "./node/local-cluster/ready.ts";
-import { reopenLogOnSignals, type Running, stopOnSignals } from "./node/local-cluster/signals.ts";
+import {
+  endWithStarter,
+  reopenLogOnSignals,
+  type Running,
+  stopOnSignals,
+} from "./node/local-cluster/signals.ts";
 import { type NodeOptions, parseOptions } from "./node/options/options.ts";
 import { startPartitioned } from "./node/partitioned-start.ts";
 import { startError } from "./node/start-error.ts";
-import { checkLostData } from "./node/versions/lost-data.ts";
-import { keepNumbers } from "./node/versions/numbers-file.ts";
+import { keepNumbers, releaseFirstVersions } from "./node/versions/numbers-file.ts";
 
 /**
  * Main program of an application, the only call of its `main.ts`. Runs a local cluster of processes, or one node, as
@@ -26,11 +29,10 @@ export async function runApplication(defined: Application): Promise<void> {
   reopenLogOnSignals(() => running);
   try {
     if (await startPartitioned(defined)) return;
-    const application = await withCore(await withImpliedFeatures(defined), chosenCore());
+    const application = await asOnNode(defined);
     const parsed = parseOptions(application, process.argv);
-    // First: numbers for an undeclared rename would stay in the file.
-    checkLostData(application, parsed.options.data, parsed.kind === "node" ? parsed.options.node : undefined);
-    keepNumbers(application, parsed.options.production);
+    if (parsed.options.production) keepNumbers(application, true);
+    else releaseFirstVersions(application);
     // Also for a local cluster, which would otherwise check or create secrets before its nodes take theirs.
     if (parsed.options.secrets !== undefined) takeSecrets(parsed.options.secrets, parsed.options.data);
     saveCompileCache(); // For the nodes and threads that follow.
@@ -47,18 +49,6 @@ export async function runApplication(defined: Application): Promise<void> {
     else await new Promise((resolve) => process.send!({ failed: text }, resolve));
     process.exit(1); // After a failed start, the process must release its ports and its directory.
   }
-}
-
-/** @throws CodedError UNKNOWN_CORE */
-function chosenCore(): CoreChoice {
-  const isDebugged = inspector.url() !== undefined; // A debugger shows no lines of WebAssembly.
-  const named = process.env["LOCKSTEP_CORE"] || (isDebugged ? "none" : "webassembly");
-  const core = coreChoices.find((choice) => choice === named);
-  if (core !== undefined) return core;
-  throw new CodedError(
-    "UNKNOWN_CORE",
-    `LOCKSTEP_CORE is ${named}: set it to one of ${coreChoices.join(", ")}`,
-  );
 }
 
 /** Runs one node and reports its addresses to the terminal, or to the process that started it. */
@@ -90,12 +80,4 @@ async function runNode(application: Application, options: NodeOptions): Promise<
     });
   }
   return running;
-}
-
-/** Ends this process when the process that started it ends. Call it first of all: that may happen during the start. */
-function endWithStarter(): void {
-  if (process.send === undefined) return;
-  const end = (): boolean => process.kill(process.pid, "SIGTERM");
-  if (process.connected) process.once("disconnect", end);
-  else end();
 }

@@ -10,13 +10,19 @@ import type {
 } from "@lockstep/domain/contract/services/declaration/declaration";
 import { declaredService } from "@lockstep/domain/contract/services/declaration/declared-service";
 import { withFormerMessages } from "@lockstep/domain/contract/services/declaration/former-messages";
-import { fromTheBeginning } from "@lockstep/domain/contract/services/declaration/from-the-beginning";
+import { withMigrationParts } from "@lockstep/domain/contract/services/declaration/migrations";
 import { type Codecs, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import type { Application } from "./application.ts";
 import { defineEffects, type EffectCall } from "./features/effects/effect-functions.ts";
 import { withSignIn } from "./features/sign-in/with-sign-in.ts";
-import { numbersFor, numbersMember, numbersPathOf } from "./node/versions/numbers-file.ts";
+import { devService } from "./node/versions/dev-service.ts";
+import {
+  numberedAfter,
+  numbersMember,
+  numbersPathOf,
+  releasedNumbers,
+} from "./node/versions/numbers-file.ts";
 
 export {
   type EffectCall,
@@ -71,9 +77,10 @@ export function defineService<
   },
 ): Application<MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR>>> {
   const { name, doc, module } = declaration;
-  const any = declaration as unknown as AnyDeclaration;
   const path = numbersPathOf(module);
-  const numbered = numbersFor(any, path);
+  const known = releasedNumbers(path);
+  const any = withMigrationParts(declaration as unknown as AnyDeclaration, known);
+  const numbered = numberedAfter(any, known);
   const { contract, numbers } = numbered;
   const messages = new ContractMessages<Contract>(contract);
   const codecs = messages.codecs() as Codecs<
@@ -85,10 +92,7 @@ export function defineService<
     name,
     description: doc,
     module,
-    services() {
-      const service = declaredService(any, numbers, messages);
-      return [process.env["LOCKSTEP_DEV"] === "1" ? fromTheBeginning(service, numbers.version) : service];
-    },
+    services: () => [devService(declaredService(any, numbers, messages), numbers)],
     protocols: [withFormerMessages(protocol(contract, codecs), any, numbers)],
     effects: [async () => defineEffects(contract, any.effects ?? {})],
     ...(declaration.roles !== undefined && { roles: declaration.roles }),

@@ -38,9 +38,15 @@ const CAPTURE = /\.capture$/;
  * @throws ScenarioError with the commands whose answers differ
  */
 export function comparePast(tested: Tested, vocabulary: Vocabulary, file: string): void {
-  const { count, changed } = CAPTURE.test(file)
+  const {
+    count,
+    changed,
+    changedState = [],
+  } = CAPTURE.test(file)
     ? changedAnswers(tested as Application, Capture.open(file))
     : playLines(tested, vocabulary, file);
+  if (count === 0 && changedState.length > 0)
+    {throw new ScenarioError(`${file} leads to other values in ${changedState.join(", ")}`);}
   if (count === 0) return;
   throw new ScenarioError([`${count} commands of ${file} have other answers:`, ...changed].join("\n  "));
 }
@@ -49,7 +55,7 @@ function playLines(
   tested: Tested,
   vocabulary: Vocabulary,
   file: string,
-): Pick<ChangedAnswers, "count" | "changed"> {
+): Pick<ChangedAnswers, "count" | "changed" | "changedState"> {
   const lines = readFileSync(file, "utf8")
     .split("\n")
     .filter((line) => line.trim() !== "");

@@ -123,13 +123,17 @@ export class Scenario<Types extends MessageTypes> {
   /** Lists the effects of a kind that have not ended, the oldest first. */
   readonly effects = <Name extends NameIn<Types, "effects">>(name: Name): WaitingEffect<Types, Name>[] => {
     const { effects, services } = this.run.machine;
-    if (!services.all.some(({ service }) => service.effectKinds?.has(name))) {
+    if (
+      !services.all.some(({ service }) =>
+        [...(service.effectKinds?.values() ?? [])].some((kind) => kind.declaredName === name),
+      )
+    ) {
       throw new ScenarioError(`no effect is called ${name}`);
     }
     return [...effects].flatMap(({ id, schemaId, message, isUnknown, name: own }) => {
-      if (own !== name) return [];
       const served = services.find(schemaId)!;
-      const kind = served.service.effectKinds!.get(name)!;
+      const kind = served.service.effectKinds?.get(own);
+      if (kind?.declaredName !== name) return [];
       const end = (verdict: Verdict, data: Uint8Array, how: string): Outcome<Types, never> => {
         const waiting = [...effects];
         const nth = waiting.findIndex((effect) => effect.id === id);

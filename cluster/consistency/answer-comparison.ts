@@ -3,12 +3,21 @@ import { Batch } from "../log/batches/batch.ts";
 import { CommandCursor } from "../log/batches/command-cursor.ts";
 import type { Outputs } from "../state-machine/tables/outputs.ts";
 import { type ReplayLog, skipsIn } from "../state-machine/replay.ts";
+import type { HandlerFailure } from "../state-machine/services/service-context.ts";
 import { schemaIdOf } from "../state-machine/system-messages.ts";
 import { commandOutputs, messageOf } from "../time-travel/command-outputs.ts";
 import type { StoredAnswers } from "./answer-files.ts";
-import { type AnswerKind, answerKindAt, AnswerNotes, differenceOf, noteAt } from "./answer-notes.ts";
+import {
+  type AnswerKind,
+  answerKindAt,
+  AnswerNotes,
+  differenceOf,
+  differingWrites,
+  hasWrites,
+  noteAt,
+} from "./answer-notes.ts";
 
-/** Command to which this build gives another answer than the stored one, or other events. */
+/** Command to which this build gives another answer than the stored one, or for which it publishes or writes something else. */
 export interface AnswerDifference {
   /** Index of the command's batch. */
   readonly index: number;
@@ -24,6 +33,10 @@ export interface AnswerDifference {
   readonly was: AnswerKind;
   /** SBE message of the reply that this build gives. */
   readonly is: DataView;
+  /** Set if replies and events are the same: parts of declared services that this build writes differently. */
+  readonly writes?: readonly string[];
+  /** Exception of a handler in this batch of the replay, which may be the cause. */
+  readonly failure?: HandlerFailure | undefined;
 }
 
 const READ_BYTES = 1_048_576;
@@ -32,6 +45,8 @@ const READ_BYTES = 1_048_576;
 export class AnswerComparison {
   /** Commands whose answers were compared. */
   compared = 0;
+  /** Index of the last batch whose note had all that this build would note. */
+  completeIndex = 0;
   private readonly notes = new AnswerNotes();
   /** First index to compare. The log skips a command before it, so earlier answers may depend on that command. */
   private comparedFrom = 0;
@@ -55,7 +70,10 @@ export class AnswerComparison {
     this.notes.add(batch, outputs);
     const now = noteAt(this.notes.bytes, 0)!;
     this.compared += count;
-    const found = differenceOf(then, now);
+    if (hasWrites(then) || !hasWrites(now)) this.completeIndex = index;
+    const ofOutputs = differenceOf(then, now);
+    const writes = ofOutputs === undefined ? differingWrites(then, outputs.writes) : [];
+    const found = writes.length > 0 ? { first: 0, last: count - 1 } : ofOutputs;
     if (found === undefined) return undefined;
 
     const copy = new Batch(Uint8Array.from(batch.bytes)); // Reading further in the log may overwrite the batch.
@@ -75,6 +93,7 @@ export class AnswerComparison {
       command: new DataView(message.buffer, message.byteOffset, message.byteLength),
       was: answerKindAt(then, found.first, schemaIdOf(copy.view, messageOffset)),
       is: messageOf(commandOutputs(outputs, copy)[found.first].reply),
+      ...(writes.length > 0 && { writes }),
     };
   }
 
@@ -101,11 +120,11 @@ export class AnswerComparison {
  */
 export class AnswersDifferError extends CodedError {
   constructor(readonly difference: AnswerDifference) {
-    const { position, command, was } = difference;
+    const { position, command, was, writes } = difference;
     super(
       "ANSWERS_DIFFER",
       `position ${position}: the command with schema ${command.getUint16(4, true)}, template ${command.getUint16(2, true)} ` +
-        `was answered with template ${was.templateId}, and this build answers otherwise`,
+        `was answered with template ${was.templateId}, and this build ${writes === undefined ? "answers" : `writes ${writes.join(", ")}`} otherwise`,
     );
   }
 }

@@ -9,17 +9,22 @@ import { SystemTemplate } from "../state-machine/system-messages.ts";
  * Notes of a node's answers, so that a later build cannot change them unnoticed. Each batch with commands has one:
  *
  *     0 u32 checksum     CRC-32 of the bytes behind it
- *     4 u32 count        commands
+ *     4 u16 count        commands
+ *     6 u16 writes       1 + the number of written parts; 0 if the build had no declared service, or noted no writes
  *     8 u53 index        of the batch
  *    16 u32 hash         of the batch, which identifies the log up to it: notes of other logs are ignored
  *    20 u32 digest       CRC-32 of all replies to the batch, and then all its events
  *    24 for each command, in order:
  *       0 u16 template   of the reply; 65,535: the service refused the command, 65,534: the cluster did
  *       2 u16 detail     the schema id of the reply, or the code of the refusal
+ *       then for each part of a declared service that the batch has written:
+ *       0 i32 id         of the part
+ *       4 i32 digest     of its changes
  */
 export const NOTE_HEADER_BYTES = 24;
 export const NOTE_BYTES_PER_COMMAND = 4;
 
+const WRITE_BYTES = 8;
 const REFUSED_BY_CLUSTER = 65_534;
 const INITIAL_BYTES = 65_536;
 
@@ -44,14 +49,21 @@ export class AnswerNotes implements AnswerKeeper {
     const { index, hash, count } = batch;
     if (outputs.runCount === 0) return;
     const from = this.end;
-    const to = from + NOTE_HEADER_BYTES + count * NOTE_BYTES_PER_COMMAND;
+    const { known, written } = outputs.writes;
+    const writesAt = from + NOTE_HEADER_BYTES + count * NOTE_BYTES_PER_COMMAND;
+    const to = writesAt + written.length * WRITE_BYTES;
     if (to > this.bytes.length) this.grow(to);
     const { view } = this;
-    view.setUint32(from + 4, count, true);
+    view.setUint16(from + 4, count, true);
+    view.setUint16(from + 6, known.size === 0 ? 0 : 1 + written.length, true);
     writeU53(view, from + 8, index);
     view.setUint32(from + 16, hash, true);
     view.setUint32(from + 20, outputs.checksum, true);
     this.addCommands(from + NOTE_HEADER_BYTES, outputs);
+    for (let nth = 0; nth < written.length; nth++) {
+      view.setInt32(writesAt + nth * WRITE_BYTES, written[nth].id, true);
+      view.setInt32(writesAt + nth * WRITE_BYTES + 4, written[nth].digest, true);
+    }
     view.setUint32(from, checksum(this.bytes.subarray(from + 4, to)), true);
     this.end = to;
   }
@@ -98,8 +110,11 @@ export interface AnswerNote {
 export function noteAt(bytes: Uint8Array, offset: number): AnswerNote | undefined {
   if (offset + NOTE_HEADER_BYTES > bytes.byteLength) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset + offset, bytes.byteLength - offset);
-  const count = view.getUint32(4, true);
-  const length = NOTE_HEADER_BYTES + count * NOTE_BYTES_PER_COMMAND;
+  const count = view.getUint16(4, true);
+  const length =
+    NOTE_HEADER_BYTES +
+    count * NOTE_BYTES_PER_COMMAND +
+    Math.max(0, view.getUint16(6, true) - 1) * WRITE_BYTES;
   if (length > view.byteLength) return undefined;
   const note = bytes.subarray(offset, offset + length);
   if (checksum(note.subarray(4)) !== view.getUint32(0, true)) return undefined;
@@ -141,6 +156,24 @@ export function differenceOf(then: AnswerNote, now: AnswerNote): NoteDifference 
   }
   // Another field of a reply or event: any command of the batch may have it.
   return then.digest === now.digest ? undefined : { first: 0, last: then.count - 1 };
+}
+
+/** False for a note of a build that had no declared service, or noted no writes. */
+export function hasWrites({ bytes }: AnswerNote): boolean {
+  return bytes[6] !== 0 || bytes[7] !== 0;
+}
+
+/** Lists the parts that a replay has written differently. Those that this build lacks are dropped, which it has to declare. */
+export function differingWrites(then: AnswerNote, { known, written }: Outputs["writes"]): string[] {
+  const from = then.count * NOTE_BYTES_PER_COMMAND;
+  if (!hasWrites(then) || (written.length === 0 && NOTE_HEADER_BYTES + from === then.bytes.length)) return [];
+  const view = commandsOf(then);
+  const noted = new Map(written.map((part) => [part, 0]));
+  for (let at = from; at < view.byteLength; at += WRITE_BYTES) {
+    const part = known.get(view.getInt32(at, true));
+    if (part !== undefined) noted.set(part, view.getInt32(at + 4, true));
+  }
+  return [...noted].flatMap(([part, digest]) => (part.digest === digest ? [] : [part.path]));
 }
 
 /** @param schemaId schema id of the command, which is that of its service's refusals */

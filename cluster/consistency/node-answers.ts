@@ -7,6 +7,7 @@ import { oldestIndexIn } from "../log/batches/oldest-batch.ts";
 import type { Logger } from "../node/ports.ts";
 import type { LoadableSnapshots, SnapshotInfo } from "../snapshots/snapshot-store.ts";
 import type { Outputs } from "../state-machine/tables/outputs.ts";
+import type { HandlerFailure } from "../state-machine/services/service-context.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { AnswerComparison, AnswersDifferError } from "./answer-comparison.ts";
 import { ANSWERS_NAME, StoredAnswers } from "./answer-files.ts";
@@ -17,11 +18,9 @@ import { compareWithSnapshot } from "./snapshot-comparison.ts";
 interface NodeAnswersOptions {
   /** Directory of the node. */
   readonly directory: string;
-  readonly log: LogStore;
+  readonly log: Pick<LogStore, "firstIndex" | "lastIndex" | "read" | "hashAt">;
   /** `undefined` if the node takes no snapshots. */
   readonly snapshots: LoadableSnapshots | undefined;
-  /** True if another build ran before. The node may still refuse this build, so its answers are not noted yet. */
-  readonly isOtherBuild: boolean;
   /** Makes a new, empty state machine. */
   readonly makeMachine: () => StateMachine;
   readonly logger: Logger;
@@ -36,18 +35,23 @@ export class NodeAnswers implements AnswerKeeper {
   private readonly writer: AnswerWriter;
   /** Position of the last snapshot whose state the replay has reproduced; 0 before one. */
   private agreedPosition = 0;
-  /** Index up to which batches have a note already. */
-  private readonly notedIndex: number;
+  /** Index of the last batch that this node is known to have applied. After a crash, it may lie beyond the high-water mark. */
+  readonly notedIndex: number;
+  /** Last exception of a handler. */
+  failure: HandlerFailure | undefined;
+  private isNoting = false;
 
   constructor(private readonly options: NodeAnswersOptions) {
     const { directory, log, logger } = options;
     const answers = join(directory, ANSWERS_NAME);
     const stored = new StoredAnswers(answers);
     this.comparison = new AnswerComparison(stored, log);
-    this.notedIndex = stored.lastIndex;
+    const last = Math.min(stored.lastIndex, log.lastIndex);
+    this.notedIndex = last >= log.firstIndex && stored.at(last, log.hashAt(last)) !== undefined ? last : 0;
     this.writer = new AnswerWriter({
       directory: answers,
       number: stored.highestNumber + 1,
+      isProvisional: true,
       notice: (message) => logger.warn({}, message),
       onNewFile: () => void this.removeOld(answers),
     });
@@ -65,13 +69,20 @@ export class NodeAnswers implements AnswerKeeper {
 
   /** Checks a replayed batch. @throws AnswersDifferError, StateDiffersError */
   check(machine: StateMachine, outputs: Outputs, batch: Batch): void {
-    if (batch.index <= this.notedIndex) {
-      const difference = this.comparison.compare(batch, outputs);
-      if (difference !== undefined) throw new AnswersDifferError(difference);
-    } else if (!this.options.isOtherBuild) {
-      this.writer.add(batch, outputs); // A crash lost the note of this batch.
+    const difference = this.comparison.compare(batch, outputs);
+    if (difference !== undefined) {
+      const failure = (this.failure?.position ?? 0) >= difference.position ? this.failure : undefined;
+      throw new AnswersDifferError({ ...difference, failure });
     }
+    // A crash or an earlier release has left no complete note. A new file voids all later notes, so it has those, too.
+    this.isNoting ||= outputs.runCount > 0 && this.comparison.completeIndex !== batch.index;
+    if (this.isNoting) this.writer.add(batch, outputs);
     this.checkState(machine);
+  }
+
+  /** Ends the replay: the build is not refused, so its notes count. */
+  accept(): void {
+    this.writer.confirm();
   }
 
   add(batch: Batch, outputs: Outputs): void {

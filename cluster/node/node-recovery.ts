@@ -18,6 +18,8 @@ export interface RecoveryOptions extends RestoreOptions {
   log: LogStore;
   /** Ring that is refilled with the newest events, so that returning subscribers can resume. */
   events: EventRing;
+  /** Index of a batch that is committed although the high-water mark may not say so. */
+  committedIndex?: number | undefined;
   /** Called with each replayed batch; an error that it throws ends the recovery. */
   onBatch?: ((machine: StateMachine, outputs: Outputs, batch: Batch) => void) | undefined;
 }
@@ -53,7 +55,7 @@ export interface RecoveryProgress {
  */
 export function* recover(options: RecoveryOptions): Generator<RecoveryProgress, StateMachine> {
   const { log, events, onBatch } = options;
-  const toIndex = log.highWater.index;
+  const toIndex = Math.max(log.highWater.index, options.committedIndex ?? 0);
   const machine = restore(options, toIndex);
   if (machine.appliedPosition > 0) events.startAfter(machine.appliedPosition);
   yield { appliedIndex: machine.appliedIndex, toIndex, position: machine.appliedPosition };

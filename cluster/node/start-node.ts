@@ -25,6 +25,7 @@ import { PipeDialer } from "../transport/pipe.ts";
 import { TcpDialer, TcpListener } from "../transport/tcp.ts";
 import { ApplyWatch } from "./watches/apply-watch.ts";
 import { StorageScrub } from "./watches/storage-scrub.ts";
+import type { HandlerFailures } from "./watches/handler-failures.ts";
 import { connectionsOf } from "./member-connections.ts";
 import { Node, TICK_MS } from "./node.ts";
 import { type Logger, type PeerTransport, SILENT_LOGGER } from "./ports.ts";
@@ -50,6 +51,7 @@ export interface RunningNode {
   /** Free space on the disk of the data directory. */
   readonly disk: DiskSpace;
   readonly scrub: StorageScrub;
+  readonly failures: HandlerFailures;
   status(): NodeStatus;
   /** Opens a feed for a thread of this process that takes all events: a history, or a stream to other programs. */
   openFeed(): HistoryFeed;
@@ -136,7 +138,7 @@ async function startOn(
   const opening = openState(log, watch?.options ?? options, logger);
   // A refused build has not ended the process.
   const opened = await opening.finally(() => watch?.mark.end());
-  const { machine, makeMachine, events, answers, running, snapshots } = opened;
+  const { machine, makeMachine, events, answers, failures, running, snapshots } = opened;
   for (const { schemaId } of machine.links) {
     const isKnown = options.links?.some((target) => target.schemaId === schemaId) === true;
     if (!isKnown) throw new LinkMissingError(schemaId);
@@ -225,6 +227,7 @@ async function startOn(
   const scrub = new StorageScrub(options.dataDirectory, node.snapshots, logger);
   const { tasks } = node.report;
   tasks.watch("effects", () => node.effects.problem);
+  tasks.watch("hooks", () => failures.problem(Date.now()));
   tasks.watch("scrub", () => scrub.problem);
   tasks.watch("disk", () => space.problem);
   tasks.watch("certificates", () => peers?.certificateProblem);
@@ -258,6 +261,7 @@ async function startOn(
     secretPath: clientSecretPath(secretDirectory),
     disk: space,
     scrub,
+    failures,
     status: () => node.report.status(),
     openFeed: () => new HistoryFeed(events),
     connect: (clientOptions) =>

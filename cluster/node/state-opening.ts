@@ -16,7 +16,7 @@ import { StateMachine } from "../state-machine/state-machine.ts";
 import { NoSnapshotError, recover, type RecoveryOptions, type RecoveryProgress } from "./node-recovery.ts";
 import type { Logger } from "./ports.ts";
 import { peerAddressOf, type StartNodeOptions } from "./start-options.ts";
-import { failureLog } from "./watches/failure-log.ts";
+import { HandlerFailures } from "./watches/handler-failures.ts";
 
 /** Digits that members send each other of the name of a build's compiled services: 52 bits. */
 const CODE_DIGITS = 13;
@@ -28,6 +28,7 @@ interface OpenedState {
   /** Newest events that the machine has published. */
   readonly events: EventRing;
   readonly answers: NodeAnswers;
+  readonly failures: HandlerFailures;
   readonly running: Omit<RunningCode, "isLeaving">;
   /** `undefined` if the node takes no snapshots. */
   readonly snapshots: NodeSnapshots | undefined;
@@ -47,7 +48,7 @@ export async function openState(
   const { clusterId, version = 1, versions = [] } = options;
   const notice = (message: string): void => logger.warn({}, message);
   const seed = options.seed ?? seedOf(clusterId);
-  const logFailure = failureLog(logger);
+  const failures = new HandlerFailures(logger);
   const makeMachine = (skips: Skips): StateMachine => {
     const made: StateMachine = new StateMachine({
       services: options.services,
@@ -60,7 +61,8 @@ export async function openState(
       onQueryError: (error) => logger.error({ error: String(error) }, "a query's handler failed"),
       replaysBeforeUs: Date.now() * 1_000,
       onHandlerError(failure) {
-        if (!made.isReplaying) logFailure(failure);
+        answers.failure = failure;
+        if (!made.isReplaying) failures.add(failure, Date.now());
       },
     });
     return made;
@@ -82,11 +84,10 @@ export async function openState(
           notice,
         }));
   const isOther = isOtherBuild(options);
-  const answers = new NodeAnswers({
+  const answers: NodeAnswers = new NodeAnswers({
     directory: options.dataDirectory,
     log,
     snapshots: store,
-    isOtherBuild: isOther,
     makeMachine: () => makeMachine(new Skips()),
     logger,
   });
@@ -97,11 +98,12 @@ export async function openState(
     snapshots: store,
     notice,
     fromAfar: isOther,
+    committedIndex: isOther ? answers.notedIndex : undefined,
     onBatch: (...applied: Parameters<NodeAnswers["check"]>) => answers.check(...applied),
   };
   const recoverNow = (): Promise<StateMachine> => recoverInSlices(recovery, options.onRecovery, logger);
   const newest = store?.list.at(0); // Recovery takes those that do not load off the list.
-  const machine = await recoverNow().catch(async (error: unknown) => {
+  const recovered = recoverNow().catch(async (error: unknown) => {
     const { members = [] } = options;
     if (!(error instanceof NoSnapshotError) || !(store instanceof FileSnapshots)) throw error;
     const [foreign] = error.foreign;
@@ -126,6 +128,11 @@ export async function openState(
     await fetchSnapshotFromMembers(log, store, completions, { ...options, members, listen, logger });
     return recoverNow();
   });
+  const machine = await recovered.catch(async (error: unknown) => {
+    await answers.close();
+    throw error;
+  });
+  answers.accept();
   const policy = snapshotPolicyOf(options.snapshotPolicy);
   // Only now: a refused build, which answers otherwise, must count as another one at its next start, too.
   const running = noteOwnBuild(options, log, logger);
@@ -134,6 +141,7 @@ export async function openState(
     makeMachine,
     events,
     answers,
+    failures,
     running,
     snapshots: store && { store, completions, policy },
   };

@@ -201,6 +201,7 @@ export function loadSnapshot(
       `it builds a state with ${built}, but was written with ${info.stateHash} at ${info.index}`,
     );
   }
+  for (const service of machine.services.inOrder) service.forgetDropped?.();
   return info;
 }
 

@@ -23,7 +23,6 @@ const REPORTED: Readonly<Record<string, string>> = {
   certificates: "peer-certificates",
   disk: "disk-space",
   effects: "stray-errors",
-  "field-notes": "filled-watch",
   gateways: "gateway-keeper gateway-process gateway-processes",
   history: "event-thread thread-port",
   jetstream: "node-log log-servers",

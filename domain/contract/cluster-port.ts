@@ -240,6 +240,8 @@ export interface ClusterStatus {
   readonly hasClientSessions?: boolean | undefined;
   /** True if the log has activated `Sequence.after`. */
   readonly keepsOrder?: boolean | undefined;
+  /** Active versions, by schema id, of the extensions of which the node's build has a higher one. */
+  readonly olderVersions?: Readonly<Record<number, number>> | undefined;
   /** Number of batches that this node had lost, and got from others when it started. */
   readonly repairedBatches: number;
   /** Clock of this machine minus the median of the voters' clocks; absent while it is unknown. */

@@ -32,6 +32,8 @@ export interface Context {
   readonly effects?: EffectQueues | undefined;
   /** Services of this state machine, for the requests of extensions. */
   readonly local?: LocalServices | undefined;
+  /** Takes the digests of a declared service's changes; absent where nothing is kept, as in queries and backtests. */
+  readonly writes?: WriteDigests | undefined;
 
   /**
    * Refuses the command: its one reply is a rejection.
@@ -89,12 +91,36 @@ export interface Context {
    * position is that of the outputs' stamp.
    */
   joinCompiled?(principalId: number, roles: number): void;
-  /** Logs an exception that the service has caught and survived. @param handler such as "beforeOrder of daily-limit" */
-  report?(error: unknown, handler: string): void;
+  /**
+   * Logs and counts an exception that the service has caught and survived.
+   *
+   * @param handler such as "beforeOrder of daily-limit"
+   * @param isCommand true for the handler of a command, whose caller learns of the failure
+   */
+  report?(error: unknown, handler: string, isCommand?: boolean): void;
   /** Answers a command with the cluster's rejection COMMAND_FAILED. The service has taken back all changes of its handler. */
   fail?(): void;
   /** @throws RangeError unless so many events and timers, and a reply and an event of these lengths, fit into the outputs */
   checkRoom?(events: number, timers: number, replyBytes: number, eventBytes: number): void;
+}
+
+export interface WriteDigests {
+  /** Set by each handler that runs. */
+  hasRun: boolean;
+  add(part: WrittenPart, change: number): void;
+}
+
+/** Field, table, timer or effect of a declared service. */
+export interface WrittenPart {
+  /** Such as `referral.owed`. */
+  readonly path: string;
+  /** Signed 32 bits, the same in every build. */
+  readonly id: number;
+  /** These two belong to `WriteDigests`, and describe the present batch. */
+  digest: number;
+  isWritten: boolean;
+  /** Sum of its digests since the service was made. */
+  total: number;
 }
 
 /** Lets a handler use other services of its state machine at once. An answer is valid until the next request. */
@@ -224,9 +250,10 @@ export interface Service {
   /**
    * Checks foreign bytes in full, before they are sequenced: template, lengths, enums, group bounds, ranges.
    *
+   * @param version the active one
    * @returns the fault, for the sender; `undefined` when the message is well-formed
    */
-  validate(view: DataView, offset: number, length: number): string | undefined;
+  validate(view: DataView, offset: number, length: number, version?: number): string | undefined;
   /**
    * Handles one well-formed message with exactly one reply or rejection and any number of events.
    *
@@ -283,12 +310,10 @@ export interface Service {
   copyState?(copy: ArrayCopier): unknown;
   /** Gives an empty service the copied state, so that its `takeSnapshot` writes the same. It need do nothing else. */
   adoptState?(copied: unknown): void;
-  /**
-   * Lists the fields of a declared service that have data, by their places (declaration/lost-fields.ts).
-   *
-   * @param isExact scans all rows. Otherwise it adds the fields that handlers have changed since the last scan
-   */
-  filledFields?(isExact: boolean): readonly string[];
+  /** Empties what a snapshot has of parts that the service no longer declares: a replay would not fill them either. */
+  forgetDropped?(): void;
+  /** Parts whose changes it adds to `Context.writes`. */
+  writtenParts?: readonly WrittenPart[];
   /** Lists the broken invariants; for tests. */
   violations?(): readonly string[];
   /** Executes the commands that compiled code knows. A cluster uses that of one service. */

@@ -90,6 +90,8 @@ export interface CommandDefinition extends MessageDefinition {
   readonly roles: number;
   /** True if the command moves money into, out of or between accounts: an API key needs a right of its own for it. */
   readonly movesMoney?: true;
+  /** Version from which it needs that right, if it did not from the beginning. */
+  readonly movesMoneySince?: number;
   /** True if the command can give a credential more rights: an API key with limits may not send it. */
   readonly grantsAccess?: true;
   /**
@@ -145,6 +147,8 @@ export const TIMER_FIELDS_BYTES_MAX = 248;
 export interface EffectDefinition extends MessageDefinition {
   /** Fields that its function returns. */
   readonly result?: Fields;
+  /** Name of its queue, if the effect has been renamed: snapshots have waiting effects by name. */
+  readonly storedAs?: string;
   /** Template id of the result; by default `id`. */
   readonly resultId?: number;
   /** Field whose value orders effects: those with the same value run one at a time, in the order of their start. */
@@ -283,6 +287,8 @@ export interface CustomFieldsField extends VariableField<"utf8"> {
 /** Field that an extension adds to a product's orders or purchases. */
 export interface CustomField {
   readonly name: string;
+  /** Names before its renames, the first one first. Requests may still use them. */
+  readonly formerNames?: readonly string[];
   /** Label in forms, and description in the documentation. */
   readonly doc: string;
   readonly type: "integer" | "flag" | "text" | "ascii" | "choice";

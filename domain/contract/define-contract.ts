@@ -256,6 +256,11 @@ function effectsInByteOrder(effects: Effects): Effects {
 
 function checkEffects(contract: Contract, takenNames: readonly string[]): void {
   const { commands, effects = {} } = contract;
+  checkUnique(
+    "first names of effects",
+    Object.entries(effects).map(([name, { storedAs = name }]) => storedAs),
+    Object.keys(effects),
+  );
   for (const [name, { fields, result = {}, orderBy, queueMax = 1 }] of Object.entries(effects)) {
     checkFields(contract, `${name}.result`, result, takenNames);
     checkInteger(`${name}.queueMax`, queueMax, 1, 500_000);

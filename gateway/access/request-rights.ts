@@ -10,8 +10,11 @@ import type { KeyLimits, KeyRight } from "./key-limits.ts";
 /** Field by which requests, replies and the entries of their lists name an account. */
 export const ACCOUNT_FIELD = "accountId";
 
+/** Returns the active version of a service if it is known not to be the newest. */
+type OlderVersionOf = (schemaId: number) => number | undefined;
+
 interface Rule {
-  readonly right: KeyRight;
+  readonly rightNow: () => KeyRight;
   readonly grantsAccess: boolean;
   /** Reads the account's number; undefined if the request names no account. */
   readonly accountOf: ((view: DataView, offset: number) => string) | undefined;
@@ -32,7 +35,10 @@ export class RequestRights {
   /** Rules by message, made when a key with limits first sends it. */
   readonly #rules = new Map<MessageProtocol, Rule>();
 
-  constructor(protocols: readonly Protocol[]) {
+  readonly #olderVersionOf: OlderVersionOf;
+
+  constructor(protocols: readonly Protocol[], olderVersionOf: OlderVersionOf = () => undefined) {
+    this.#olderVersionOf = olderVersionOf;
     this.#protocols = protocols;
   }
 
@@ -41,9 +47,9 @@ export class RequestRights {
     const view = viewOf(message);
     const rule = this.#ruleAt(view);
     if (rule === undefined) return undefined; // The cluster refuses a message of no contract.
-    const { right, grantsAccess, accountOf, isCheckedByReply, isForRoles } = rule;
+    const { rightNow, grantsAccess, accountOf, isCheckedByReply, isForRoles } = rule;
     const reason =
-      limits.lackOf(right) ??
+      limits.lackOf(rightNow()) ??
       (grantsAccess ? NO_GRANTS : undefined) ??
       (isCheckedByReply ? undefined : limits.lackOfAccount(accountOf?.(view, 0)));
     return reason === undefined ? undefined : { reason, isForRoles };
@@ -85,7 +91,7 @@ export class RequestRights {
   #ruleAt(view: DataView): Rule | undefined {
     const found = this.#find(view);
     if (found === undefined) return undefined;
-    const rule = this.#rules.get(found[0]) ?? ruleOf(...found);
+    const rule = this.#rules.get(found[0]) ?? ruleOf(...found, this.#olderVersionOf);
     this.#rules.set(found[0], rule);
     return rule;
   }
@@ -95,15 +101,18 @@ interface OfAccount {
   readonly [ACCOUNT_FIELD]: number;
 }
 
-function ruleOf(request: MessageProtocol, { contract }: Protocol): Rule {
+function ruleOf(request: MessageProtocol, { contract }: Protocol, olderVersionOf: OlderVersionOf): Rule {
   const definition = request.definition as CommandDefinition;
   const { roles = 0, grantsAccess = false, fields } = definition as Partial<CommandDefinition>;
   const hasAccount = ACCOUNT_FIELD in fields!;
   const isAboutOneAccount = replyNames(definition).every(
     (name) => ACCOUNT_FIELD in contract.replies[name].fields,
   );
+  const { movesMoney = false, movesMoneySince: since } = definition;
+  const [before, right] = [rightOf(request, false), rightOf(request, movesMoney)];
   return {
-    right: rightOf(request),
+    rightNow: () =>
+      since !== undefined && (olderVersionOf(contract.schemaId) ?? since) < since ? before : right,
     grantsAccess,
     accountOf: hasAccount ? fieldReader(contract, request, ACCOUNT_FIELD) : undefined,
     isCheckedByReply: request.kind === "query" && !hasAccount && (roles === 0 || isAboutOneAccount),
@@ -111,10 +120,10 @@ function ruleOf(request: MessageProtocol, { contract }: Protocol): Rule {
   };
 }
 
-function rightOf({ kind, definition }: MessageProtocol): KeyRight {
+function rightOf({ kind, definition }: MessageProtocol, movesMoney: boolean): KeyRight {
   if (kind === "query") return "read";
-  const { movesMoney, roles } = definition as CommandDefinition;
-  if (movesMoney === true) return "moveMoney";
+  const { roles } = definition as CommandDefinition;
+  if (movesMoney) return "moveMoney";
   return (roles & ~Role.Gateway) === Role.Operator ? "operate" : "trade"; // No key has the gateway's role.
 }
 

@@ -52,7 +52,10 @@ export class Requests {
     this.#port = port;
     this.#pendingAnswers = pendingAnswers;
     this.#options = options;
-    this.#rights = new RequestRights(options.protocols);
+    this.#rights = new RequestRights(
+      options.protocols,
+      (schemaId) => port.status().olderVersions?.[schemaId],
+    );
     this.#answerTimeoutMs = requestTimeoutMs + answerGraceMs;
     this.#plainOptions = { timeoutMs: requestTimeoutMs };
   }

@@ -8,7 +8,7 @@ import { boundsOf } from "@lockstep/cluster/state-machine/bounds";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { addCounters, addGauges } from "@lockstep/gateway/metrics/gauges";
 import type {} from "@lockstep/gateway/metrics/metrics"; // app.metrics
-import { Gauge } from "prom-client";
+import { Counter, Gauge } from "prom-client";
 import { lastBackupSeconds } from "./files/backup-note.ts";
 import { DirectorySize } from "./files/directory-size.ts";
 
@@ -97,6 +97,16 @@ export function clusterMetrics(node: RunningNode, directory: string): GatewayPlu
       collect() {
         for (const task of report.tasks.names) this.set({ task }, 0);
         for (const { task } of report.tasks.failures) this.set({ task }, 1);
+      },
+    });
+    void new Counter({
+      name: "lockstep_handler_failures_total",
+      help: "Exceptions in commands, hooks, timers and migrations of one-file services and extensions.",
+      labelNames: ["handler"] as const,
+      registers: [registry],
+      collect() {
+        this.reset();
+        for (const [handler, { count }] of node.failures.byHandler) this.inc({ handler }, count);
       },
     });
     void new Gauge({

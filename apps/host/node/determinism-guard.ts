@@ -101,9 +101,9 @@ function allowReports(context: Partial<Context>): void {
   if (context.report === undefined || reporting.has(context)) return;
   reporting.add(context);
   const report = context.report.bind(context);
-  context.report = unguarded((error, handler) => {
+  context.report = unguarded((error, ...where) => {
     reported = error;
-    report(error, handler);
+    report(error, ...where);
   });
 }
 
@@ -225,11 +225,20 @@ function forbid<T extends object>(owner: T, key: keyof T, call: string, instead:
   });
 }
 
+/** True if a getter's caller is Node itself: with source maps, it reads its environment to compile code or to print a stack. */
+function isReadByNode(): boolean {
+  const handler = running;
+  running = undefined;
+  const reader = new Error().stack?.split("\n")[3] ?? "";
+  running = handler;
+  return /[ (]node:/.test(reader);
+}
+
 function forbidReading<T extends object>(owner: T, key: keyof T, call: string, instead: string): void {
   let value = owner[key];
   Object.defineProperty(owner, key, {
     get(): T[keyof T] {
-      refuse(call, instead);
+      if (running !== undefined && !isReadByNode()) refuse(call, instead);
       return value;
     },
     set(changed: T[keyof T]) {

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FileQuarantineMark, QUARANTINE_NAME } from "@lockstep/cluster/consistency/quarantine";
 import { expect, onTestFinished, test } from "vitest";
-import { readFilled } from "../node/versions/lost-data.ts";
+import { DECLARED_FILE, readServiceNotes } from "../node/versions/declared-services.ts";
 
 function directoryWith(name: string, text: string): string {
   const directory = mkdtempSync(join(tmpdir(), "lockstep-damaged-"));
@@ -12,11 +12,10 @@ function directoryWith(name: string, text: string): string {
   return directory;
 }
 
-test.for(["", '{"position":3,"serv', "\0\0\0\0", '{"position":3,"servicer":{}}'])(
-  "a note of filled fields that reads %j is named as damaged",
+test.for(["", '[{"name":"de', "\0\0\0\0", '[{"numbers":{}}]'])(
+  "a note of declared services that reads %j is named as damaged",
   (text) => {
-    const path = join(directoryWith("note", text), "note");
-    expect(() => readFilled(path)).toThrow(`${path} is damaged`);
+    expect(() => readServiceNotes(directoryWith(DECLARED_FILE, text))).toThrow(`${DECLARED_FILE} is damaged`);
   },
 );
 

@@ -167,7 +167,7 @@ test("the loop follows imports, and reports timers, forbidden calls and lost dat
     return printed.slice(from).join("\n");
   };
   await loop!.start();
-  expect(existsSync(join(folder, "service/lottery.numbers.json"))).toBe(true);
+  expect(existsSync(join(folder, "service/lottery.numbers.json"))).toBe(false);
   await command(url, "lottery/enter", {});
   await until(async () => (await paid()) === 1, "the draw");
   for (const ticket of [1, 2, 3]) await command(url, "lottery/check", { ticket });
@@ -193,4 +193,47 @@ test("the loop follows imports, and reports timers, forbidden calls and lost dat
   edit("total: cents", 'total: renamedFrom("paid", cents)');
   await runs(3);
   expect(await paid()).toBe(10);
+});
+
+/** A guest book with these fields in `Sign`, and these parts in front of it and of its effect. */
+const book = (fields: string, commands = "", effects = "", more = ""): string => `
+import { defineService, personal, renamedFrom, u32, u53, utf8 } from "@lockstep/host/service";
+const [n, name] = [u32("a number"), personal(utf8(5, "a name"))];
+export const application = defineService({
+  name: "book", module: import.meta.url, doc: "Keeps the last entry.",
+  state: { stars: n, sent: n, name },
+  commands: { ${commands} Sign: { fields: { name, ${fields} }, handle(given: any, { state, start }) {
+    state.stars += given.stars ?? given.points; state.name = given.name; start("Thank"); ${more}
+  } } },
+  effects: { ${effects} Thank: { result: { n }, run: async () => ({ n: 1 }), handle(outcome, { state }) {
+    if (outcome.status === "succeeded") state.sent += outcome.result.n;
+  } } },
+  queries: { Last: { reply: { stars: n, sent: n, name }, handle: (_, { state }) => state } },
+});`;
+
+test("the log follows a draft through new ids, layouts and names, and a new effect leaves the past alone", async () => {
+  writeFileSync(file, book("stars: n"));
+  const url = await openLoop();
+  const last = async (): Promise<unknown> => (await query(url, "book/last")).body;
+  await loop!.start();
+  await command(url, "book/sign", { name: "Ada", stars: 3 });
+  await expect.poll(last).toEqual({ stars: 3, sent: 1, name: "Ada" });
+
+  const spam = "Spam: { run: async () => {}, handle(_, { state }) { state.sent += 100; } },";
+  const drafts = [
+    book("age: n, stars: u53('wider')", "Clear: { handle() {} },", spam, 'start("Spam");'),
+    book("points: renamedFrom('stars', u53('wider'))", "", spam, 'start("Spam");'),
+  ];
+  for (const [at, draft] of drafts.entries()) {
+    edit(readFileSync(file, "utf8"), draft);
+    await runs(at + 2);
+    expect(await last()).toEqual({ stars: 3, sent: 1, name: "Ada" });
+  }
+  expect(questions).toEqual([]);
+  await command(url, "book/sign", { name: "Bob", points: 2 });
+  await expect.poll(last).toEqual({ stars: 5, sent: 102, name: "Bob" });
+
+  edit("state.stars +=", "state.stars =");
+  await runs(4);
+  expect(printed.join("\n")).toContain("would leave other values in book.stars");
 });

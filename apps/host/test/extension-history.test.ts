@@ -95,5 +95,7 @@ test.each([
   [{ List: "Timed" }, /without the field timeUs/],
 ])("a list that cannot be made is refused: %j", (history: Record<string, string>, cause) => {
   const events = { Earned: { fields }, Timed: { fields: { timeUs: u32("a time") } } };
-  expect(() => defineExtension(accounts, { ...named, name: "bad", events, history })).toThrow(cause);
+  expect(() => defineExtension(accounts, { ...named, name: "bad", events, history: history as {} })).toThrow(
+    cause,
+  );
 });

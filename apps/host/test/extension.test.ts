@@ -6,7 +6,7 @@ import type { AccountsHooks } from "@lockstep/domain/accounts/accounts-hooks";
 import { contractShape } from "@lockstep/domain/contract/wire/schema/contract-shape";
 import { type ScenarioOptions, testKit } from "@lockstep/test-kit/test-kit";
 import { describe, expect, test } from "vitest";
-import { defineExtension, renamedFrom, Role, table, u8, u32, u53 } from "../extension.ts";
+import { defineExtension, Role, table, u8, u32, u53 } from "../extension.ts";
 import { accounts, defineApplication, type Feature } from "../features.ts";
 
 const bank = {
@@ -252,15 +252,4 @@ test("a hook searches an index, which a later rejection leaves as it was, and pu
     when(operator, "Withdraw", of(500)).expectRejection("OverTheCap", 100);
     when(operator, "Withdraw", of(20)).expect("Ranked", { rank: 2 });
   });
-});
-
-test("an extension names a field that it has lost, unless the rename is declared", () => {
-  const module = pathToFileURL(join(mkdtempSync(join(tmpdir(), "extension-")), "tally.js")).href;
-  const tally = { ...named("tally"), module };
-  const { path, text } = defineExtension(bank, { ...tally, state: { count: u32("a count") } }).numbers!;
-  writeFileSync(path, text);
-  const lostWith = (total: ReturnType<typeof u32>) =>
-    defineExtension(bank, { ...tally, state: { total } }).numbers!.service!.lost;
-  expect(lostWith(u32("a count"))).toMatchObject([{ path: "count", what: "is gone" }]);
-  expect(lostWith(renamedFrom("count", u32("a count")))).toEqual([]);
 });

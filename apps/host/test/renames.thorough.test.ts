@@ -1,4 +1,4 @@
-import { rmSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type {
@@ -11,8 +11,9 @@ import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { describe, expect, test } from "vitest";
 import type { Application } from "../application.ts";
 import type { ApplicationNode } from "../application-node.ts";
-import { group, renamedFrom, table, u8, u32, u53, utf8 } from "../service.ts";
-import { checkLostData, FILLED_FILE } from "../node/versions/lost-data.ts";
+import { group, renamedFrom, table, u8, u32, utf8 } from "../service.ts";
+import { DECLARED_FILE } from "../node/versions/declared-services.ts";
+import { checkEdits } from "../node/versions/edit-check.ts";
 import { project } from "./declared-builds.ts";
 import { startNodeInProcess } from "./node-in-process.ts";
 
@@ -34,9 +35,9 @@ interface Change {
   readonly names?: Partial<Names>;
   /** Names that the renames are declared with. */
   readonly from?: Partial<Names>;
-  readonly key?: ReturnType<typeof utf8>;
   readonly count?: FieldDefinition;
   readonly roomId?: FieldDefinition;
+  readonly isCountNew?: boolean;
   readonly dropped?: readonly string[];
 }
 
@@ -44,10 +45,10 @@ interface Change {
 function desk({
   names = {},
   from = {},
-  key,
   count,
   roomId,
   dropped = [],
+  isCountNew = false,
 }: Change = {}): Partial<AnyDeclaration> {
   const n = { ...NAMES, ...names };
   const part = <Part extends object>(name: keyof Names, definition: Part): Record<string, Part> => ({
@@ -65,7 +66,7 @@ function desk({
     { state, now, schedule, publish }: Record<string, (...all: unknown[]) => void>,
   ): void => {
     const values = state as unknown as Row;
-    values[n.count] = (values[n.count] as number) + 1;
+    if (!isCountNew) values[n.count] = (values[n.count] as number) + 1;
     roomsOf(values).set(given["roomId"], given);
     schedule!(n.Leaves, Number(now) + 3_600_000_000, given["roomId"]);
     publish!(n.CheckedIn, given);
@@ -74,7 +75,7 @@ function desk({
     dropped,
     state: {
       ...part("count", count ?? u32("guests so far")),
-      ...part("rooms", table(key ?? u32("a room"), stay)),
+      ...part("rooms", table(u32("a room"), stay)),
     },
     commands: part("CheckIn", { fields, handle: checkIn as AnyHandler }),
     queries: {
@@ -170,29 +171,18 @@ test("two fields cannot swap their names in one step", () => {
 });
 
 describe("a node with data", () => {
-  test("refuses each build that would lose some, and names the field", async () => {
+  test("refuses a build that would lose some, and names the field", async () => {
     const { build, data } = await filled();
-    const losses: readonly (readonly [Change, string])[] = [
-      [{ names: { count: "total" } }, "count has data, and is gone"],
-      [{ names: { rooms: "suites" } }, "rooms has data, and is gone"],
-      [{ names: { guest: "name" } }, "rooms.guest has data, and is gone"],
-      [{ names: { guest: "name" } }, "CheckIn.guest has data, and is gone"],
-      [{ names: { label: "tag" } }, "rooms.bags.label has data, and is gone"],
-      [{ names: { label: "tag" } }, "CheckIn.bags.label has data, and is gone"],
-      [{ names: { Leaves: "Ends" } }, "Leaves has data, and is gone"],
-      [{ count: utf8(9, "a text") }, "count has data, and has another kind"],
-      [{ roomId: u8("a room") }, "CheckIn.roomId has data, and has another kind"],
-      [{ key: utf8(9, "a room") }, "rooms has data, and has another kind of key"],
-    ];
-    for (const [change, line] of losses) {
-      await expect(startNodeInProcess(build(desk(change)), { data })).rejects.toThrow(line);
-    }
-    for (const change of [
-      { names: { note: "remark" } },
-      { roomId: u53("a room") },
-      { count: u53("guests") },
+    const start = startNodeInProcess(
+      build(desk({ names: { label: "tag" }, count: utf8(9, "a text"), roomId: u8("a room") })),
+      { data },
+    );
+    for (const line of [
+      "rooms.bags.label is gone",
+      "count was [u32], and is [utf8(9)]",
+      "CheckIn.roomId was [u32], and is [u8]",
     ]) {
-      expect(() => checkLostData(build(desk(change)), data)).not.toThrow();
+      await expect(start).rejects.toThrow(line);
     }
   });
 
@@ -200,18 +190,21 @@ describe("a node with data", () => {
     const { build, commit, data } = await filled();
     const names = { count: "arrivals" };
     for (const dropped of [["count"], []]) {
-      await running(commit(build(desk({ names, dropped }))), data, async ({ url }) => {
+      await running(commit(build(desk({ names, dropped, isCountNew: true }))), data, async ({ url }) => {
         expect((await query(url, "desk/room")).body).toMatchObject({ total: 0, guest: "Ada" });
       });
     }
   });
 
-  test("of a build that noted no fields refuses a new version that lacks one", async () => {
+  test("of an earlier release refuses a version that lacks a field which has data, or may have", async () => {
     const { build, data } = await filled();
-    rmSync(join(data, "node-1", FILLED_FILE));
-    expect(() => checkLostData(build(desk()), data)).not.toThrow();
-    expect(() => checkLostData(build(desk({ names: { rooms: "suites" } })), data)).toThrow(
-      "rooms may have data",
-    );
+    const directory = join(data, "node-1");
+    const check = (names: Partial<Names>): Promise<void> => checkEdits(build(desk({ names })), directory);
+    rmSync(join(directory, DECLARED_FILE));
+    await check({});
+    await expect(check({ rooms: "suites" })).rejects.toThrow("rooms may have data");
+    writeFileSync(join(directory, "filled-fields.json"), '{"position":3,"services":{"100":["state.1"]}}');
+    await check({ note: "remark" });
+    await expect(check({ rooms: "suites" })).rejects.toThrow("rooms has data");
   });
 });

@@ -50,6 +50,7 @@ export class MachineContext implements Context {
   /** `undefined` in queries and backtests, which erase nothing. */
   keys: KeyTable | undefined;
   local: Context["local"] = undefined;
+  writes: Context["writes"] = undefined;
   private servedSchemaId = 0;
   /** Number of calls of `random` at this position. */
   randomCalls = 0;
@@ -173,8 +174,8 @@ export class MachineContext implements Context {
     this.randomCalls = 0;
   }
 
-  report(error: unknown, handler: string): void {
-    this.onHandlerError?.({ error, handler, position: this.position });
+  report(error: unknown, handler: string, isCommand: boolean = false): void {
+    this.onHandlerError?.({ error, handler, position: this.position, isCommand });
   }
 
   fail(): void {
@@ -230,4 +231,6 @@ export interface HandlerFailure {
   /** Such as "beforeOrder of daily-limit". */
   readonly handler: string;
   readonly position: number;
+  /** True for the handler of a command, whose caller learns of the failure. */
+  readonly isCommand?: boolean;
 }

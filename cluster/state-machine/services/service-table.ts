@@ -35,6 +35,8 @@ export class ServiceTable {
   readonly bySchemaId: (ServedService | undefined)[];
   /** True if a running extension sends requests to other services. */
   hasActors = false;
+  /** See `ClusterStatus.olderVersions`. */
+  olderVersions: Readonly<Record<number, number>> | undefined;
   /** Schema ids of removed services that the build no longer has. */
   private readonly gone = new Set<number>();
 
@@ -96,6 +98,13 @@ export class ServiceTable {
     this.served = this.all.filter(({ isRunning }) => isRunning);
     served.service.optional?.switchTo(served.isRunning ? version : 0);
     this.hasActors = this.served.some(({ service }) => service.optional?.acts === true);
+    const older = this.served.filter(
+      (each) => each.service.optional !== undefined && each.version < each.supported.version,
+    );
+    this.olderVersions =
+      older.length === 0
+        ? undefined
+        : Object.fromEntries(older.map((each) => [each.service.schemaId, each.version]));
   }
 
   /**
@@ -132,6 +141,6 @@ export class ServiceTable {
     if (asked > version && asked > (versionAtLogEnd?.(schemaId) ?? version)) {
       return `the message has version ${asked} of ${service.name}, and version ${version} is active: it is accepted once version ${asked} is activated`;
     }
-    return service.validate(view, offset, length);
+    return service.validate(view, offset, length, version);
   }
 }

@@ -4,6 +4,7 @@ import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
 import { assert } from "../../assert.ts";
 import { checksum } from "../../checksum.ts";
 import { joinedChecksum } from "../../joined-checksum.ts";
+import { BatchWrites } from "./batch-writes.ts";
 import { hex32 } from "./digest.ts";
 
 /**
@@ -256,6 +257,7 @@ export class OutputBuffer implements CompiledOutput {
 export class Outputs {
   readonly replies: OutputBuffer;
   readonly events: OutputBuffer;
+  readonly writes: BatchWrites = new BatchWrites();
   /** Index of the batch. */
   index = 0;
   /** Position of the last command applied. */
@@ -281,6 +283,7 @@ export class Outputs {
   clear(): void {
     this.replies.clear();
     this.events.clear();
+    this.writes.clear();
     this.runCount = 0;
     this.runOffsets[0] = 0;
   }

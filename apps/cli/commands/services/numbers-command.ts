@@ -1,19 +1,67 @@
-import { checkLostData } from "@lockstep/host/node/versions/lost-data";
-import { keepNumbers } from "@lockstep/host/node/versions/numbers-file";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import type { Application } from "@lockstep/host/application";
+import {
+  declaredServicesOf,
+  isDraft,
+  readServiceNotes,
+} from "@lockstep/host/node/versions/declared-services";
+import { releaseRefusal } from "@lockstep/host/node/versions/edit-check";
+import { keepNumbers, writeNumbers } from "@lockstep/host/node/versions/numbers-file";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { print } from "../../output/terminal.ts";
 
-/** Adds `lockstep numbers`, which prepares a build for production without starting a node. */
+/** Adds `lockstep numbers`, the step that turns a draft into a version. */
 export function addCommands(program: Command, cluster: NamedCluster): void {
   program
     .command("numbers")
-    .description("write the numbers files of one-file services and extensions, from the compiled code")
-    .action(() => {
-      // First: numbers for an undeclared rename would stay in the file.
-      checkLostData(cluster.application, cluster.path);
-      const written = keepNumbers(cluster.application, false);
-      for (const path of written) print(`${path} written: commit it`);
-      if (written.length === 0) print("the numbers are up to date");
+    .description(
+      "release the drafts of one-file services and extensions: write their numbers files from the compiled code",
+    )
+    .option("--from <directory>", "release the drafts that this node has run instead")
+    .action(({ from }: { readonly from?: string }) => {
+      const lines =
+        from === undefined
+          ? releaseCompiled(cluster.application)
+          : releaseFromNode(cluster.application, from);
+      print(
+        lines.join("\n") ||
+          "the numbers are up to date; a change of behaviour alone needs a higher version in the declaration",
+      );
     });
+}
+
+function releaseCompiled(application: Application): string[] {
+  const services = declaredServicesOf(application);
+  const refusal = services.map(releaseRefusal).find((each) => each !== undefined);
+  if (refusal !== undefined) throw refusal;
+  return keepNumbers(application, false).map((path) => {
+    const service = services.find((each) => each.path === path && isDraft(each));
+    return service === undefined
+      ? `${path} written: commit it`
+      : releaseLine(service.name, service.numbers.version, path);
+  });
+}
+
+function releaseFromNode(application: Application, directory: string): string[] {
+  const notes = readServiceNotes(directory);
+  if (notes === undefined)
+    {throw new CodedError("NO_NODE", `${directory} is not the directory of a node, such as data/node-1`);}
+  return declaredServicesOf(application).flatMap(({ name, path, released }) => {
+    const note = notes.find((each) => each.name === name);
+    if (note === undefined || note.numbers.version === note.releasedVersion) return [];
+    if (released !== undefined && released.version >= note.numbers.version) {
+      if (JSON.stringify(released) === JSON.stringify(note.numbers)) return [];
+      throw new CodedError(
+        "ALREADY_RELEASED",
+        `${path} has another version ${note.numbers.version}: revert the file first`,
+      );
+    }
+    writeNumbers(path, note.numbers);
+    return [releaseLine(name, note.numbers.version, path)];
+  });
+}
+
+function releaseLine(name: string, version: number, path: string): string {
+  return `version ${version} of ${name} is released; ${path} written: commit it`;
 }

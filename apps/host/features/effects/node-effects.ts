@@ -108,7 +108,7 @@ export class NodeEffects {
       }
       this.provided.add(`${contract.name}.${name}`);
       this.node.node.effects.provide(
-        { schemaId: contract.schemaId, name },
+        { schemaId: contract.schemaId, name: contract.effects?.[name]?.storedAs ?? name },
         {
           // An attempt that waited for a thread would use up its time.
           ...(effect.worker === true && { concurrency: this.app.workers.threadsMax }),

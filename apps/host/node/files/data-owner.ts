@@ -11,6 +11,10 @@ import { dirname, join, resolve } from "node:path";
 import { checkSpace } from "@lockstep/cluster/log/disk/disk-space";
 import { keepFilesPrivate } from "@lockstep/cluster/log/disk/private-files";
 import { activatedVersions } from "@lockstep/cluster/maintenance/activated-versions";
+import { NOT_ADDED } from "@lockstep/cluster/state-machine/services/service-versions";
+import { declaredServicesOf, isExtension } from "../versions/declared-services.ts";
+import { isDeveloped } from "../versions/dev-service.ts";
+import { checkEdits } from "../versions/edit-check.ts";
 import type { Application } from "../../application.ts";
 import { checkContracts, ContractChangedError } from "../versions/contract-editions.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
@@ -22,9 +26,14 @@ export const OWNER_FILE = "application";
  * Claims a directory for this application. Another application would misread the logs in it, and so would this one with
  * changed contracts.
  *
- * @throws NoSpaceError, OtherApplicationError, StaleMessagesError, ContractChangedError, and the system's errors
+ * @param nodeId undefined for all nodes
+ * @throws those of `checkEdits`, NoSpaceError, OtherApplicationError, StaleMessagesError, ContractChangedError, and the system's errors
  */
-export async function claimDirectory(directory: string, application: Application): Promise<void> {
+export async function claimDirectory(
+  directory: string,
+  application: Application,
+  nodeId?: number,
+): Promise<void> {
   keepFilesPrivate();
   makeDirectory(directory);
   checkSpace(directory);
@@ -37,24 +46,36 @@ export async function claimDirectory(directory: string, application: Application
     );
   }
   if (owner === undefined) writeFileSync(join(directory, OWNER_FILE), `${name}\n`);
+  const nodes = nodeId === undefined ? nodesIn(directory) : [`node-${nodeId}`];
+  if (!isDeveloped()) for (const node of nodes) await checkEdits(application, join(directory, node));
   try {
     checkContracts(directory, application);
   } catch (error) {
     if (!(error instanceof ContractChangedError)) throw error;
     // A build whose version was never activated has left only the note of its contracts.
-    const activeVersionOf = await activeVersionsIn(directory);
+    const activeVersionOf = await activeVersionsIn(directory, application);
     if (activeVersionOf === undefined) throw error;
     checkContracts(directory, application, activeVersionOf);
   }
 }
 
+function nodesIn(directory: string): string[] {
+  return readdirSync(directory).filter((name) => /^node-\d+$/.test(name));
+}
+
 /** Reads the active versions from the nodes' logs, by schema id; undefined if a log cannot be read. */
-async function activeVersionsIn(directory: string): Promise<((schemaId: number) => number) | undefined> {
-  const nodes = readdirSync(directory).filter((name) => /^node-\d+$/.test(name));
+async function activeVersionsIn(
+  directory: string,
+  application: Application,
+): Promise<((schemaId: number) => number) | undefined> {
+  const nodes = nodesIn(directory);
   try {
     const versions = await Promise.all(nodes.map((name) => activatedVersions(join(directory, name))));
+    const extensions = declaredServicesOf(application).filter(isExtension);
     return (schemaId) =>
-      Math.max(1, ...versions.map((activated) => activated.get(schemaId) ?? activated.get(0) ?? 1));
+      extensions.some(({ numbers }) => numbers.schemaId === schemaId)
+        ? Math.max(NOT_ADDED, ...versions.flatMap((activated) => activated.get(schemaId) ?? []))
+        : Math.max(1, ...versions.map((activated) => activated.get(schemaId) ?? activated.get(0) ?? 1));
   } catch {
     return undefined;
   }

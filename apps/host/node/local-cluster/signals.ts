@@ -74,3 +74,11 @@ function endWithShell(end: () => void): void {
   };
   setInterval(check, SHELL_CHECK_MS).unref();
 }
+
+/** Ends this process when the process that started it ends. Call it first of all: that may happen during the start. */
+export function endWithStarter(): void {
+  if (process.send === undefined) return;
+  const end = (): boolean => process.kill(process.pid, "SIGTERM");
+  if (process.connected) process.once("disconnect", end);
+  else end();
+}

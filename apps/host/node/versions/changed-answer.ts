@@ -11,7 +11,24 @@ import { shellWord, toolCommandOf } from "../options/command-lines.ts";
 
 /** Describes a command and its answers before and now, one per line, with the names of the contracts. */
 export function changedAnswerLines(difference: AnswerDifference, protocols: readonly Protocol[]): string[] {
-  const { position, lastPosition, sessionId, correlationId, principalId, command, was, is } = difference;
+  const { failure } = difference;
+  const cause = failure === undefined ? [] : [`    ${failure.handler} throws ${String(failure.error)}`];
+  return [...differenceLines(difference, protocols), ...cause];
+}
+
+function differenceLines(difference: AnswerDifference, protocols: readonly Protocol[]): string[] {
+  const { position, lastPosition, sessionId, correlationId, principalId, command, was, is, writes } =
+    difference;
+  if (writes !== undefined) {
+    const where =
+      lastPosition > position
+        ? `one of the commands at positions ${position} to ${lastPosition} DIFFERS:`
+        : `position ${position} DIFFERS: ${messageText(command, protocols)}`;
+    return [
+      where,
+      `    the replies are the same, but this build writes something else to ${writes.join(", ")}`,
+    ];
+  }
   if (lastPosition > position) {
     return [
       `one of the commands at positions ${position} to ${lastPosition} DIFFERS: a reply has the same type but other fields, ` +
@@ -77,7 +94,7 @@ export class ChangedAnswersError extends Error {
         ...found,
         "Choose one:",
         `- start the build that answered${commit === undefined ? "" : `, commit ${commit}`}`,
-        "- put the new behaviour under a version, which is activated when all nodes have it (docs/building/versions.md)",
+        "- put the new behaviour under a version above the active one, which is activated when all nodes have it (docs/building/versions.md)",
         `- accept the new answers, with all nodes stopped, on each: ${tool} node accept-answers ${nodeId} --from ${position}`,
         `${tool} replay --data ${shellWord(directory)} shows more.`,
       ].join("\n"),

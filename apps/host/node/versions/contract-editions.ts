@@ -1,10 +1,13 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readBuildNotes } from "@lockstep/cluster/maintenance/build-notes";
+import { NOT_ADDED } from "@lockstep/cluster/state-machine/services/service-versions";
 import type { Contract, MessageDefinition } from "@lockstep/domain/contract/contract";
 import { type ContractChange, contractChanges } from "@lockstep/domain/contract/wire/schema/contract-changes";
 import { type Application, serviceVersionOf, versionOf } from "../../application.ts";
 import { fingerprintOf, shapeOf } from "./contract-fingerprint.ts";
+import { declaredServicesOf } from "./declared-services.ts";
+import { isDeveloped } from "./dev-service.ts";
 import { checkGenerated } from "./generated-messages.ts";
 
 /**
@@ -48,14 +51,12 @@ export function checkContracts(
     const { contract } = protocol;
     const edition = editionOf(application, contract);
     const earlier = known.filter(({ schemaId }) => schemaId === contract.schemaId);
-    const same = earlier.filter(({ fingerprint }) => fingerprint === edition.fingerprint);
     const last = earlier.at(-1);
-    if (last !== undefined && last.fingerprint !== edition.fingerprint) {
-      checkAgainst(last, contract, edition.shape, directory, activeVersionOf(contract.schemaId));
+    const isDeclared = declaredServicesOf(application).some(({ name }) => name === contract.name);
+    if (last !== undefined && last.fingerprint !== edition.fingerprint && !(isDeclared && isDeveloped())) {
+      checkAgainst(last, contract, directory, activeVersionOf(contract.schemaId), isDeclared);
     }
-    const isNoted = same.some(
-      (one) => one.shape !== undefined && one.serviceVersion === edition.serviceVersion,
-    );
+    const isNoted = last?.shape === edition.shape && last.serviceVersion === edition.serviceVersion;
     if (!isNoted) noteEdition(directory, edition);
   }
 }
@@ -84,10 +85,12 @@ export function noteEdition(directory: string, edition: ContractEdition): void {
 function checkAgainst(
   last: ContractEdition,
   contract: Contract,
-  shape: string,
   directory: string,
   activeVersion: number,
+  isDeclared: boolean,
 ): void {
+  if (activeVersion === NOT_ADDED) return;
+  const shape = shapeOf(contract);
   if (last.shape === undefined) {
     // Other versions cannot be compared; a lower one may be the build from before an upgrade.
     if (Math.max(1, contract.version) !== last.version) return;
@@ -100,7 +103,10 @@ function checkAgainst(
   const changes =
     own < version ? contractChanges(shape, last.shape, common) : contractChanges(last.shape, shape, common);
   const isOtherVersion = own !== version || common < own;
-  const refused = isOtherVersion ? changes.filter(({ isMisread }) => isMisread) : changes;
+  // The outline of a declared service has the versions of its new parts, and the contract only some.
+  const isMisread = (change: ContractChange): boolean =>
+    change.isMisread && !(isDeclared && change.what === "is new");
+  const refused = isOtherVersion ? changes.filter(isMisread) : changes;
   if (refused.length > 0) throw new ContractChangedError(directory, contract, last, refused);
 }
 

@@ -4,12 +4,14 @@ import { fileURLToPath } from "node:url";
 import type { Contract } from "@lockstep/domain/contract/contract";
 import type { AnyDeclaration } from "@lockstep/domain/contract/services/declaration/any-declaration";
 import { declaredContract } from "@lockstep/domain/contract/services/declaration/declared-contract";
-import { lostFields } from "@lockstep/domain/contract/services/declaration/lost-fields";
+import { numberedMigrations } from "@lockstep/domain/contract/services/declaration/migrations";
+import { outlineOf } from "@lockstep/domain/contract/services/declaration/outline";
 import { numbered, type Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
 import { contractShape } from "@lockstep/domain/contract/wire/schema/contract-shape";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { Application } from "../../application.ts";
 import { fingerprintOf } from "./contract-fingerprint.ts";
+import { declaredServicesOf, isDraft } from "./declared-services.ts";
 
 const ENDING = ".numbers.json";
 /** Services of applications begin here, behind those of the package. */
@@ -59,47 +61,76 @@ export function numbersMember(
   { numbers, text }: Numbered,
   path: string,
 ): NonNullable<Application["numbers"]> {
-  const { schemaId, version } = numbers;
-  const lost = lostFields(declaration, numbers);
-  return { path, text, service: { name: declaration.name, schemaId, version, lost } };
+  return {
+    path,
+    text,
+    service: { name: declaration.name, declaration, numbers, path, released: readNumbers(path) },
+  };
 }
 
-/** Numbers the parts of a declaration that are not in the file yet. Each change of the contract is a version. */
+/** Numbers the parts of a declaration that are not in the file yet. */
 export function numbersFor(declaration: AnyDeclaration, path: string): Numbered {
-  return numberedAfter(declaration, readNumbers(path) ?? noNumbers(nextSchemaId(dirname(path))));
+  return numberedAfter(declaration, releasedNumbers(path));
+}
+
+/** Reads the numbers of a one-file service, or begins them. */
+export function releasedNumbers(path: string): Numbers {
+  return readNumbers(path) ?? noNumbers(nextSchemaId(dirname(path)));
 }
 
 export function readNumbers(path: string): Numbers | undefined {
   return existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as Numbers) : undefined;
 }
 
-/** @param amend adds further parts of the next version; it returns its argument if there are none */
+/**
+ * Returns the released numbers if the declaration is the released one, and else those of the draft above them. A draft depends on
+ * nothing but these two, so every process computes the same, and an edit that is undone leaves no trace.
+ *
+ * @param amend adds further parts of the next version; it returns its argument if there are none
+ */
 export function numberedAfter(
   declaration: AnyDeclaration,
   known: Numbers,
-  amend: (numbers: Numbers) => Numbers = (numbers) => numbers,
+  amend: (numbers: Numbers, since: number) => Numbers = (numbers) => numbers,
 ): Numbered {
   const { version: least = 1 } = declaration;
-  const numbers = amend(numbered(declaration, known));
-  const contract = declaredContract(declaration, { ...numbers, version: Math.max(numbers.version, 1) });
-  if (numbers === known && known.contract === fingerprintIn(contract) && least <= known.version) {
-    return { contract, numbers, text: textOf(numbers) };
+  const version = Math.max(known.version + 1, least);
+  const since = known.version === 0 ? 1 : version;
+  const base = { ...known, version: since - 1 };
+  const migrations = numberedMigrations(declaration, known, version);
+  const parts = amend(numbered(declaration, base), since);
+  if (parts === base && least <= known.version && isSame(migrations, known.migrations ?? {})) {
+    const released = completed(declaration, known);
+    const { contract, outline } = released.numbers;
+    if (contract === known.contract && isSame(outline, known.outline ?? outline)) return released;
   }
-  return withFingerprint(declaration, { ...numbers, version: Math.max(known.version + 1, least) });
+  const strictSince = known.strictSince ?? since;
+  return completed(declaration, {
+    ...parts,
+    version,
+    strictSince,
+    ...(Object.keys(migrations).length > 0 && { migrations }),
+  });
 }
 
-function withFingerprint(declaration: AnyDeclaration, numbers: Numbers): Numbered {
+function completed(declaration: AnyDeclaration, numbers: Numbers): Numbered {
   const contract = declaredContract(declaration, numbers);
-  const complete = { ...numbers, contract: fingerprintIn(contract) };
+  const complete = {
+    ...numbers,
+    contract: fingerprintIn(contract),
+    outline: outlineOf(declaration, numbers),
+  };
   return { contract, numbers: complete, text: textOf(complete) };
 }
+
+const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** Identifies a contract in any version: a developer may raise the number for a change of behaviour alone. */
 const fingerprintIn = (contract: Contract): string =>
   fingerprintOf(contractShape({ ...contract, version: 0 }));
 
 /**
- * Writes the numbers of a service that has new parts.
+ * Releases the drafts: writes the numbers of each service that has changed.
  *
  * @param isProduction refuses instead: the numbers must be the same on all nodes, and in the next build
  * @returns the files that it has written
@@ -111,18 +142,36 @@ export function keepNumbers(application: Application, isProduction: boolean): st
   );
 }
 
-function keepFile({ path, text }: NonNullable<Application["numbers"]>, isProduction: boolean): boolean {
+function keepFile(
+  { path, text, service }: NonNullable<Application["numbers"]>,
+  isProduction: boolean,
+): boolean {
   if (existsSync(path) && readFileSync(path, "utf8") === text) return false;
-  if (isProduction) {
-    throw new CodedError(
-      "NUMBERS_MISSING",
-      `${path} lacks the numbers of new messages or fields: run lockstep numbers, and commit the file`,
-    );
+  if (!isProduction) {
+    writeWhole(path, text);
+    return true;
   }
-  const draft = `${path}.${process.pid}`;
-  writeFileSync(draft, text);
-  renameSync(draft, path); // Another node of this machine may read the file.
-  return true;
+  if (service !== undefined && !isDraft(service)) return false;
+  throw new CodedError(
+    "NUMBERS_MISSING",
+    `this build has a draft that ${path} lacks: run lockstep numbers, and commit the file`,
+  );
+}
+
+/** Releases the services that have no version yet, for a cluster that is about to keep their data. */
+export function releaseFirstVersions(application: Application): void {
+  for (const { path, numbers, released } of declaredServicesOf(application))
+    {if (released === undefined) writeNumbers(path, numbers);}
+}
+
+export function writeNumbers(path: string, numbers: Numbers): void {
+  writeWhole(path, textOf(numbers));
+}
+
+function writeWhole(path: string, text: string): void {
+  const unfinished = `${path}.${process.pid}`;
+  writeFileSync(unfinished, text);
+  renameSync(unfinished, path); // Another node of this machine may read the file.
 }
 
 function nextSchemaId(folder: string): number {

@@ -5,14 +5,18 @@ import {
   isSameOutput,
   messageOf,
 } from "@lockstep/cluster/time-travel/command-outputs";
-import { commandAt, machineBefore, positionsOf } from "@lockstep/cluster/time-travel/past";
+import { commandAt, machineBefore, type Past, positionsOf } from "@lockstep/cluster/time-travel/past";
 import type { HandlerFailure } from "@lockstep/cluster/state-machine/services/service-context";
 import { replay } from "@lockstep/cluster/state-machine/replay";
+import type { WrittenPart } from "@lockstep/domain/contract/context";
 import { REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import type { Application } from "../../application.ts";
 import { decodedMessageAt, type DecodedMessage } from "../../node/decoded-message.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
+import { convertedLog } from "./converted-log.ts";
+import { DraftConversion } from "./draft-conversion.ts";
+import type { DevManifest } from "./record-past.ts";
 import { withDates } from "./with-dates.ts";
 
 /** Number of changes with a description. The rest are only counted, because a description needs a copy of the batch. */
@@ -26,25 +30,32 @@ export interface ChangedAnswers {
   readonly count: number;
   /** Descriptions of the first changes: `command 12, Add {"amount":5}, was refused (TOO_MUCH), and would now be accepted with {}`. */
   readonly changed: readonly string[];
+  /** Parts of declared services that end up with other values: `referral.owed`. */
+  readonly changedState?: readonly string[];
+  /** Descriptions of the data that the build has no place for. */
+  readonly lost?: readonly string[];
 }
 
 /**
  * Applies a recorded log to new services, and compares their answers with the recorded ones. A field that only one of the two builds
  * knows is no difference.
  */
-export function changedAnswers(application: Application, past: Capture): ChangedAnswers {
+export function changedAnswers(application: Application, capture: Capture): ChangedAnswers {
   const { protocols } = application;
+  const { past, conversion } = pastFor(application, capture);
   const { first } = positionsOf(past.log);
   /** Exceptions in the present batch, by position. */
   const failures = new Map<number, string>();
   const onHandlerError = ({ position, handler, error }: HandlerFailure): void =>
     void failures.set(position, `${handler} throws ${String(error)}`);
-  const machine = machineBefore(past, { ...replayableOf(application, past), onHandlerError }, first - 1);
+  const machine = machineBefore(past, { ...replayableOf(application, capture), onHandlerError }, first - 1);
   const decode = (record: Uint8Array): DecodedMessage =>
     withDates(decodedMessageAt(messageOf(record), 0, protocols), protocols);
-  const answerOf = ({ reply, events }: CommandOutputs): Answer => ({
-    reply: decode(reply),
-    events: events.map(decode),
+  const decodeEarlier = (record: Uint8Array): DecodedMessage =>
+    withDates(conversion.output(messageOf(record)), protocols);
+  const answerOf = ({ reply, events }: CommandOutputs, read = decode): Answer => ({
+    reply: read(reply),
+    events: events.map(read),
   });
   const changed: string[] = [];
   let compared = 0;
@@ -66,7 +77,7 @@ export function changedAnswers(application: Application, past: Capture): Changed
     machine,
     onOutputs(outputs, batch) {
       for (const now of commandOutputs(outputs, batch)) {
-        const then = past.outputs[now.position - first];
+        const then = capture.outputs[now.position - first];
         // The cluster's own commands count only if timers or outcomes of effects have published something with them.
         const isOwn = [now, then ?? now].every(
           ({ reply, events }) => isOfCluster(reply) && events.length === 0,
@@ -77,18 +88,58 @@ export function changedAnswers(application: Application, past: Capture): Changed
           hadStopped = true; // The later commands had no answers.
           note(now.position, `stopped the service, and would now be ${result(decode(now.reply))}`);
         } else if (!isSameOutput(then, now)) {
-          note(now.position, changeOf(answerOf(then), answerOf(now)));
+          note(now.position, changeOf(answerOf(then, decodeEarlier), answerOf(now)));
         }
       }
       failures.clear();
     },
   });
   const { halt } = machine;
-  if (halt !== undefined && past.outputs[halt.position - first] !== undefined) {
+  if (halt !== undefined && capture.outputs[halt.position - first] !== undefined) {
     compared++;
     note(halt.position, `was answered, and would now stop the service: ${String(halt.error)}`);
   }
-  return { compared, count, changed };
+  return {
+    compared,
+    count,
+    changed,
+    ...changedWrites(capture.manifest, machine.outputs.writes.known, conversion),
+  };
+}
+
+/** Returns the log of a capture in the messages of this build. */
+export function pastFor(
+  application: Application,
+  capture: Capture,
+): { past: Past; conversion: DraftConversion } {
+  const conversion = new DraftConversion(application, (capture.manifest as DevManifest).services ?? []);
+  if (!conversion.isNeeded) return { past: capture, conversion };
+  const { name, clusterId, snapshots, skips } = capture;
+  const log = convertedLog(capture.log, conversion.command);
+  return { past: { name, clusterId, snapshots, skips, log, close: () => capture.close() }, conversion };
+}
+
+function changedWrites(
+  { writes = [] }: DevManifest,
+  known: ReadonlyMap<number, WrittenPart>,
+  { drafts }: DraftConversion,
+): Pick<ChangedAnswers, "changedState" | "lost"> {
+  const totals = new Map([...known.values()].map(({ path, total }) => [path, total]));
+  // A part that nothing had written is being put to use.
+  const filled = writes.filter(({ total }) => total !== 0);
+  const changedState = filled.flatMap(({ path, total }) =>
+    (totals.get(path) ?? total) === total ? [] : [path],
+  );
+  const lost = drafts.flatMap(({ service, lost: unreadable, discarded }) => {
+    const hadData = (path: string): boolean =>
+      filled.some(
+        (part) => part.path === `${service.name}.${path}` && known.get(part.id)?.total !== part.total,
+      );
+    return unreadable
+      .filter((field) => discarded.has(field) || hadData(field.path))
+      .map(({ path, what }) => `${service.name}.${path} has data, and ${what}`);
+  });
+  return { changedState, lost };
 }
 
 /** True for a reply of the cluster itself, unless it stands for a handler that has failed. */

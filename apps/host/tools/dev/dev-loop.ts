@@ -1,15 +1,15 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, type FSWatcher, mkdirSync, rmSync, watch } from "node:fs";
+import { existsSync, type FSWatcher, mkdirSync, watch } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { acceptAnswers } from "@lockstep/cluster/maintenance/answer-acceptance";
-import type { Ready } from "../../node/local-cluster/ready.ts";
+import { commitOfBuild } from "../../node/build.ts";
+import { useCompileCache } from "../../node/loading/compile-cache.ts";
 import type { DevReport, DevRequest } from "./dev-process.ts";
 import type { Source } from "./source.ts";
 
-/** Rows for queries about the past, in the node's directory. */
-const HISTORY = "history";
+/** Builds after which a process is replaced: Node never frees a module. */
+const RELOADS_MAX = 20;
 /** Editors write a file in several steps. */
 const SETTLED_MS = 50;
 const SOURCE_FILE = /\.(m?ts|tsx)$/;
@@ -31,14 +31,14 @@ export interface DevOptions {
   readonly ask: (question: string, signal: AbortSignal, isYes: boolean) => Promise<boolean>;
 }
 
-type Report = { readonly ready: Ready } | DevReport;
-
 /** Runs one node of an application, and answers all past commands again with each change of its source. */
 export class DevLoop {
   private readonly recording: string;
   private node: ChildProcess | undefined;
   /** Process that has loaded everything but the developer's code. */
   private spare: ChildProcess | undefined;
+  /** Builds that the node's process has loaded after its first. */
+  private reloads = 0;
   /** Watchers by folder. */
   private readonly watchers = new Map<string, FSWatcher>();
   private settling: NodeJS.Timeout | undefined;
@@ -58,6 +58,7 @@ export class DevLoop {
   /** Watches the source, and starts the node. */
   async start(): Promise<void> {
     mkdirSync(this.options.data, { recursive: true });
+    useCompileCache();
     this.spare = this.fork(); // It loads while the compiler runs.
     this.changed();
     await this.work;
@@ -69,7 +70,7 @@ export class DevLoop {
     clearTimeout(this.settling);
     this.question.abort();
     await this.work;
-    if (this.node !== undefined) await this.request(this.node, { record: this.recording });
+    if (this.node?.connected === true) await this.request(this.node, { record: this.recording });
     this.spare?.kill();
     await this.stopNode();
   }
@@ -103,6 +104,7 @@ export class DevLoop {
     if (signal.aborted) return; // The source has changed again.
     const startedMs = performance.now();
     this.watch();
+    if (this.node?.connected === false) this.node = undefined;
     if (this.serverSaves === this.adoptedSaves && this.node !== undefined) {
       return print((await source.compile()) || "The screens are compiled; open pages reload.");
     }
@@ -114,25 +116,26 @@ export class DevLoop {
     const isRunning = this.node !== undefined;
     const rest = isRunning ? "the last version keeps running" : "fix them and save";
     if (errors !== "") return print(`${errors}\n${source.name} has errors: ${rest}.`);
-    const next = this.takeSpare();
+    const next = this.processForBuild();
     if (existsSync(recording)) {
       const report = await this.request(next, { compare: recording });
       if (!("answers" in report)) {
         this.replaceSpare(next);
         return print("failed" in report ? report.failed : "comparing the replies failed");
       }
-      const { compared, count, changed } = report.answers;
+      const { compared, count, changed, changedState = [], lost = [] } = report.answers;
       const seconds = ((performance.now() - startedMs) / 1_000).toFixed(1);
       print(`${source.name} answers ${compared - count} of ${compared} commands as before (${seconds} s).`);
       for (const line of changed) print(`  ${line}`);
       if (count > changed.length) print(`  and ${count - changed.length} more`);
-      for (const line of report.backtests) print(line);
-      for (const line of report.lost) print(line);
-      const isLosing = report.lost.length > 0;
+      if (changedState.length > 0) print(`  and would leave other values in ${changedState.join(", ")}`);
+      for (const line of [...report.backtests, ...report.drafts, ...lost]) print(line);
+      const isLosing = lost.length > 0;
+      if (isLosing) print("If you renamed it, declare that with renamedFrom.");
       const question = isLosing
         ? "Use the state of the new code, without that data?"
         : "Use the state of the new code?";
-      if ((count > 0 || isLosing) && !(await ask(question, signal, !isLosing))) {
+      if ((count > 0 || changedState.length > 0 || isLosing) && !(await ask(question, signal, !isLosing))) {
         this.replaceSpare(next);
         if (signal.aborted) return;
         return print(
@@ -148,73 +151,75 @@ export class DevLoop {
 
   /** Lets a process with the compiled code run the node. It answers the whole log again. */
   private async adopt(next: ChildProcess): Promise<void> {
-    const { data, options, print } = this.options;
-    await this.stopNode();
-    const directory = join(data, "node-1");
-    if (existsSync(directory)) await answerAnew(directory);
-    rmSync(join(directory, HISTORY), { recursive: true, force: true }); // The rows come from the old events.
+    const { options, print } = this.options;
+    if (next !== this.node) await this.stopNode();
     const run = [...NO_SNAPSHOTS, "--activate", "auto", "--log-level", "error", ...options];
     const report = await this.request(next, { run });
-    this.replaceSpare();
+    this.node = next;
     if ("ready" in report) {
-      this.node = next;
+      this.replaceSpare(next);
       const { url, developmentKey, halted } = report.ready;
       if (halted !== undefined) print(halted);
       return print(
         `${this.source.name} runs at ${url}/ (key ${developmentKey}). Save a change to apply all past commands with it.`,
       );
     }
-    next.kill();
+    await this.stopNode(); // Only the end of its process releases all that a failed start has opened.
+    this.replaceSpare(next);
     print("failed" in report ? report.failed : "the node did not start");
   }
 
-  private takeSpare(): ChildProcess {
+  /** Most of a start is loading and optimizing Lockstep's own code, which the running process has done. */
+  private get mayReload(): boolean {
+    return this.node !== undefined && this.source.isSelfContained === true && this.reloads < RELOADS_MAX;
+  }
+
+  private processForBuild(): ChildProcess {
+    if (this.mayReload) {
+      this.reloads++;
+      return this.node!;
+    }
     const { spare } = this;
     this.spare = undefined;
     return spare?.connected === true ? spare : this.fork();
   }
 
-  /** Starts the process for the next change. @param used process that has loaded code which does not run */
-  private replaceSpare(used?: ChildProcess): void {
-    used?.kill();
-    this.spare = this.fork();
+  /** Prepares for the next change. @param used process that has loaded the last build */
+  private replaceSpare(used: ChildProcess): void {
+    if (used !== this.node) used.kill();
+    if (!this.mayReload) this.spare ??= this.fork();
   }
 
   private async stopNode(): Promise<void> {
     const { node } = this;
     this.node = undefined;
-    if (node === undefined || node.exitCode !== null) return;
+    this.reloads = 0;
+    if (node === undefined || node.exitCode !== null || node.signalCode !== null) return;
     node.kill("SIGTERM");
     await once(node, "exit");
   }
 
-  private request(node: ChildProcess, message: Omit<DevRequest, "module">): Promise<Report> {
-    return request(node, { ...message, module: this.source.module });
+  private request(node: ChildProcess, message: Omit<DevRequest, "module">): Promise<DevReport> {
+    const query = node === this.node ? `?build=${this.reloads}` : "";
+    return request(node, { ...message, module: this.source.module + query });
   }
 
   private fork(): ChildProcess {
     const program = fileURLToPath(new URL("./dev-process.js", import.meta.url));
     return fork(program, [this.options.data], {
       execArgv: ["--enable-source-maps"],
-      env: { ...process.env, LOCKSTEP_DEV: "1" },
+      env: { ...process.env, LOCKSTEP_DEV: "1", LOCKSTEP_BUILD: commitOfBuild() },
     });
   }
 }
 
-/** Lets the next build answer the whole log of a stopped node, if it has any command. */
-async function answerAnew(directory: string): Promise<void> {
-  await acceptAnswers(directory, 1).catch((error: Error & { readonly code?: string }) => {
-    if (error.code !== "ANSWER_ACCEPTANCE") throw error;
-  });
-}
-
 /** Sends a request, and waits for the next report of the process, or for its end. */
-function request(node: ChildProcess, message: DevRequest): Promise<Report> {
+function request(node: ChildProcess, message: DevRequest): Promise<DevReport> {
   node.send(message);
   return new Promise((resolve) => {
     const ended = (): void => resolve({ failed: "the process exited" });
     node.once("exit", ended);
-    node.once("message", (message: Report) => {
+    node.once("message", (message: DevReport) => {
       node.off("exit", ended);
       resolve(message);
     });

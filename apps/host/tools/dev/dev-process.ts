@@ -1,82 +1,113 @@
-import { join } from "node:path";
+import { register } from "node:module";
 import { Capture } from "@lockstep/cluster/time-travel/capture-file";
 import { HaltedError, machineBefore, type Past, positionsOf } from "@lockstep/cluster/time-travel/past";
 import type { Application } from "../../application.ts";
-import { runApplication } from "../../run-application.ts";
-import { FILLED_FILE, lostDataLines, readFilled } from "../../node/versions/lost-data.ts";
+import { endWithStarter, stopOnSignals } from "../../node/local-cluster/signals.ts";
+import { saveCompileCache } from "../../node/loading/compile-cache.ts";
+import { startError } from "../../node/start-error.ts";
+import {
+  declaredServicesOf,
+  isDraft,
+  isExtension,
+  readServiceNotes,
+} from "../../node/versions/declared-services.ts";
+import { releaseRefusal } from "../../node/versions/edit-check.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
 import { backtest } from "../backtest/backtest.ts";
 import { backtestLines } from "../backtest/report-text.ts";
-import { type ChangedAnswers, changedAnswers } from "./changed-answers.ts";
+import { type ChangedAnswers, changedAnswers, pastFor } from "./changed-answers.ts";
 import { guardedApplication } from "../../node/guarded-application.ts";
+import { DevNode } from "./dev-node.ts";
+import { newEffectsOf, withNewEffects } from "./new-effects.ts";
 import { recordPast } from "./record-past.ts";
 
 /** Request of `lockstep dev` to this process; it has one of the optional members. */
 export interface DevRequest {
-  /** URL of the compiled module with the application. The first request loads it. */
+  /** URL of the compiled module with the application. A query `?build=N` makes it load the developer's modules again. */
   readonly module: string;
   /** Compares the answers in this capture with those of this build. */
   readonly compare?: string;
-  /** Runs a node with these options. The node reports `ready` or `failed`. */
+  /** Runs the node with this build and these options. It reports `ready` or `failed`. */
   readonly run?: readonly string[];
-  /** Writes the node's past into this capture, with the answers of this build. */
+  /** Writes the node's past into this capture, with the answers of the build that runs. */
   readonly record?: string;
 }
 
 export type DevReport =
   | { readonly recorded: true }
+  | { readonly ready: Awaited<ReturnType<DevNode["run"]>> }
   | {
       readonly answers: ChangedAnswers;
       readonly backtests: readonly string[];
-      readonly lost: readonly string[];
+      /** Names the drafts, and the edits that `lockstep numbers` would refuse. */
+      readonly drafts: readonly string[];
     }
   | { readonly failed: string };
 
 /**
- * Program that `lockstep dev` starts for each build of the developer's code, because a process loads a module only once. It loads all
- * other code at once and waits for a request, so that a saved change does not wait for that.
+ * Program in which `lockstep dev` runs the developer's builds. It loads all other code at once and waits for a request.
  *
  *     dev-process.js DATA
  */
 const data = process.argv[2]!;
-void Promise.all([import("../../application-node.ts"), import("@lockstep/gateway/gateway")]);
-
-let loading: Promise<Application> | undefined;
-
-async function answer({ module, compare, record, run }: DevRequest): Promise<void> {
-  if (compare === undefined && record === undefined && run === undefined) return; // The node has other messages.
-  loading ??= import(module).then((loaded: { readonly application: Application }) =>
-    guardedApplication(loaded.application),
-  );
-  const application = await loading;
-  if (compare !== undefined) {
-    const past = Capture.open(compare);
-    const lost = lostDataLines(application, readFilled(join(data, FILLED_FILE)), data);
-    const answers = changedAnswers(application, past);
-    // A backtest compares with a replay, which is then no longer the past: the changed answers tell more.
-    report({ answers, backtests: answers.count === 0 ? backtestsOf(application, past) : [], lost });
-  }
-  if (record !== undefined) {
-    await recordPast(application, join(data, "node-1"), record);
-    report({ recorded: true });
-  }
-  if (run !== undefined) {
-    process.argv.splice(2, Number.POSITIVE_INFINITY, "--nodes", "1", "--data", data, ...run);
-    await runApplication(application);
-  }
-}
-
-function report(message: DevReport): void {
-  process.send!(message);
-}
-
+const node = new DevNode(data);
+void import("@lockstep/gateway/gateway");
+endWithStarter();
+stopOnSignals({ stop: () => node.stop(), reopenLog() {} });
 process.on("message", (request: DevRequest) => {
-  answer(request).catch((error: Error) => report({ failed: error.message }));
+  void answer(request)
+    .catch((error: unknown): DevReport => ({ failed: startError(error) }))
+    .then((report) => process.send!(report));
 });
 
-/** Describes what each extension of an application would have changed in a recorded log. */
+let hasReloadHooks = false;
+
+async function answer({ module, compare, record, run = [] }: DevRequest): Promise<DevReport> {
+  if (record !== undefined) {
+    await recordPast(node.application!, node.directory, record);
+    return { recorded: true };
+  }
+  const application = await load(module);
+  if (compare === undefined) return { ready: await node.run(application, run) };
+  const newEffects = newEffectsOf(
+    application,
+    readServiceNotes(node.directory) ?? [],
+    data,
+    Number.MAX_SAFE_INTEGER,
+  );
+  return withNewEffects(newEffects, () => {
+    const capture = Capture.open(compare);
+    const answers = changedAnswers(application, capture);
+    // A backtest compares with a replay, which is then no longer the past: the changed answers tell more.
+    const backtests = answers.count === 0 ? backtestsOf(application, pastFor(application, capture).past) : [];
+    return { answers, backtests, drafts: draftLines(application) };
+  });
+}
+
+async function load(module: string): Promise<Application> {
+  // Hooks slow every import down, so the first build loads the packages without them.
+  if (module.includes("?") && !hasReloadHooks) register("./reload-hooks.js", import.meta.url);
+  hasReloadHooks ||= module.includes("?");
+  const { application } = (await import(module)) as { readonly application: Application };
+  saveCompileCache();
+  return guardedApplication(application);
+}
+
+function draftLines(application: Application): string[] {
+  return declaredServicesOf(application)
+    .filter((service) => service.released !== undefined && isDraft(service))
+    .map((service) => {
+      const refusal = releaseRefusal(service);
+      const draft = `Version ${service.numbers.version} of ${service.name} is a draft`;
+      return refusal === undefined
+        ? `${draft}: lockstep numbers releases it.`
+        : `${draft} that cannot be released: ${refusal.message}`;
+    });
+}
+
+/** Describes what each draft of an extension would have changed in a recorded log. */
 function backtestsOf(application: Application, past: Past): string[] {
-  const extensions = (application.features ?? []).filter((feature) => feature.extends !== undefined);
+  const extensions = declaredServicesOf(application).filter(isExtension).filter(isDraft);
   return extensions.flatMap(({ name }) => {
     const machine = machineBefore(past, replayableOf(application, past), positionsOf(past.log).first - 1);
     try {

@@ -1,18 +1,23 @@
 import { rmSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { readBuildNotes } from "@lockstep/cluster/maintenance/build-notes";
 import { capture } from "@lockstep/cluster/time-travel/capture";
-import { writeCapture } from "@lockstep/cluster/time-travel/capture-file";
+import { type CaptureManifest, writeCapture } from "@lockstep/cluster/time-travel/capture-file";
 import { positionsOf } from "@lockstep/cluster/time-travel/past";
 import { StoredPast } from "@lockstep/cluster/time-travel/stored-past";
-import type { Service } from "@lockstep/domain/contract/context";
+import type { Service, WrittenPart } from "@lockstep/domain/contract/context";
 import type { Application } from "../../application.ts";
 import { buildOf } from "../../node/build.ts";
-import { FILLED_FILE, filledOf, writeFilled } from "../../node/versions/lost-data.ts";
+import { declaredServicesOf, noteOf, type ServiceNote } from "../../node/versions/declared-services.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
 
+/** Manifest of a capture by `lockstep dev`, which later drafts can read. */
+export interface DevManifest extends CaptureManifest {
+  readonly services?: readonly ServiceNote[];
+  readonly writes?: readonly Pick<WrittenPart, "id" | "path" | "total">[];
+}
+
 /**
- * Writes the whole log of a node into a capture, with the answers of this build, and beside it the fields that have data.
+ * Writes the whole log of a node into a capture, with the answers and writes of this build.
  *
  * @param directory directory of the node, which may run
  */
@@ -38,8 +43,14 @@ export async function recordPast(application: Application, directory: string, fi
         builds: readBuildNotes(directory),
       },
     });
-    writeFilled(join(dirname(file), FILLED_FILE), { position: last, services: filledOf(services, true) });
-    writeCapture(file, parts);
+    const manifest = {
+      ...parts.manifest,
+      services: declaredServicesOf(application).map(noteOf),
+      writes: services.flatMap(({ writtenParts = [] }) =>
+        writtenParts.map(({ id, path, total }) => ({ id, path, total })),
+      ),
+    };
+    writeCapture(file, { ...parts, manifest });
   } finally {
     await past.close();
   }

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { text } from "node:stream/consumers";
@@ -23,6 +23,8 @@ export interface Source {
   readonly module: string;
   /** Folders with its present files, and with those that they import. */
   readonly folders: readonly string[];
+  /** True if a compilation changes only modules that the application imports by relative paths. */
+  readonly isSelfContained?: boolean;
   /** @returns the errors of the compiler; empty if there are none */
   readonly compile: () => Promise<string>;
 }
@@ -40,11 +42,16 @@ export function sourceAt(place: string): Source {
   const [folder, module] = [dirname(file), basename(file)];
   /** Folder that `dist` mirrors. */
   let root = folder;
+  let compilations = 0;
   return {
     folder,
     name: module === "application.ts" ? basename(folder) : module,
     get folders() {
       return [...new Set([...foldersIn(folder), ...importedFiles(file).map(dirname)])];
+    },
+    get isSelfContained() {
+      const project = join(folder, "tsconfig.json");
+      return !existsSync(project) || !readFileSync(project, "utf8").includes('"references"');
     },
     get module() {
       return pathToFileURL(join(folder, "dist", relative(root, file).replace(/ts$/, "js"))).href;
@@ -52,7 +59,11 @@ export function sourceAt(place: string): Source {
     compile() {
       const isProject = existsSync(join(folder, "tsconfig.json"));
       root = isProject ? folder : commonFolderOf(importedFiles(file));
-      if (isProject) return compile(folder, ["-b"]);
+      // Another tool may have written `dist` since the last run, which the incremental state would not know.
+      const incremental = this.isSelfContained
+        ? ["--incremental", ...(compilations++ === 0 ? ["--force"] : [])]
+        : [];
+      if (isProject) return compile(folder, ["-b", ...incremental]);
       const dist = join(folder, "dist");
       mkdirSync(dist, { recursive: true });
       // A service finds its file of numbers by `sourceRoot`.
@@ -84,6 +95,7 @@ function fileIn(folder: string): string {
 async function compile(folder: string, words: readonly string[]): Promise<string> {
   const compiler = spawn(process.execPath, [compilerFor(folder), ...words], {
     cwd: folder,
+    env: { GOGC: "400", ...process.env }, // The compiler is a short-lived Go program.
     stdio: ["ignore", "pipe", "inherit"],
   });
   const [printed, code] = await Promise.all([

@@ -866,6 +866,7 @@ export const movedModules: Moves = {
 
   // Declarations and the determinism guard.
   "test-kit/machine/determinism-guard": "host/dev/determinism-guard",
+  "domain/contract/declaration/from-the-beginning": "domain/contract/legacy/from-the-beginning",
   "domain/contract/declaration/numbers#{messageFieldsOf, replyNameOf}":
     "domain/contract/declaration/declared-messages",
   "domain/contract/declaration/rows#{Row, RowType}": "domain/contract/declaration/row-type",

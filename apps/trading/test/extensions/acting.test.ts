@@ -110,6 +110,7 @@ test.each<[string, string, Script]>([
   ],
   ["a malformed request", "ActorFailed", ({ send }) => send("accounts.transfer", toBob(0.5))],
   ["an undeclared request", "ActorFailed", ({ commit }) => commit("accounts.deposit", money(1))],
+  // @ts-expect-error An order cannot be undone.
   ["an order without a commit", "ActorFailed", ({ send }) => send("exchange.place-order", bid(1))],
   [
     "a bad value before an order",

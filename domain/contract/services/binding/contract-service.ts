@@ -103,9 +103,9 @@ class ContractService implements Service {
     );
     this.called = new Map(calls.map((called) => [called.contract.schemaId, calledService(called, parts)]));
     this.calls = [...this.called.keys()];
-    this.effectKinds = messages.effectKinds;
+    this.effectKinds = new Map(Array.from(messages.effectKinds.values(), (kind) => [kind.name, kind]));
     this.effects = new Map(
-      Array.from(this.effectKinds.keys(), (effect) => [effect, handlerOf(parts, `${effect}Outcome`)]),
+      Array.from(messages.effectKinds, ([effect, kind]) => [kind.name, handlerOf(parts, `${effect}Outcome`)]),
     );
   }
 

@@ -21,11 +21,17 @@ export interface AnyDeclaration {
   readonly rejections?: Readonly<Record<string, string>>;
   readonly enums?: Enums;
   readonly sets?: Readonly<Record<string, SetDefinition>>;
+  readonly migrations?: Readonly<Record<string, AnyMigration>>;
+  readonly roles?: Readonly<Record<string, number>>;
   /** Lowest version; see `Declaration.version`. */
   readonly version?: number;
   readonly dropped?: readonly string[];
-  /** True if its commands may move money, for which a key needs a right of its own. */
-  readonly movesMoney?: boolean;
+  readonly immediate?: readonly string[];
+  /** These three belong to extensions. */
+  readonly hooks?: Readonly<Record<string, AnyHandler>>;
+  readonly uses?: readonly string[];
+  /** Those of its `uses` that move money, for which a key needs a right of its own. */
+  readonly moneyUses?: readonly string[];
 }
 
 /** Who may use a request or channel beside operators: any caller, the owner of its `accountId`, or bits of `Role`. */
@@ -52,8 +58,16 @@ interface AnyEffect extends AnyMessage {
   readonly handle?: AnyHandler;
 }
 
+interface AnyMigration {
+  readonly table?: string;
+  readonly renamedFrom?: string;
+  readonly handle: AnyHandler;
+}
+
 export interface AnyRequest extends AnyMessage {
   readonly roles?: number;
   readonly reply?: Fields;
+  /** Name of a channel that has no restriction but the access rule of this query. */
+  readonly guards?: string;
   readonly handle: AnyHandler;
 }

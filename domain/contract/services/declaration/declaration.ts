@@ -78,15 +78,18 @@ export interface Behaviour<
   readonly name: string;
   readonly doc: string;
   /**
-   * Raise it above the active version to change behaviour alone, and branch on `version` in handlers. A change of the
-   * messages or of the state raises the version by itself.
+   * To change behaviour alone, set it above the last released version, and branch on `version` in handlers. Any change of the
+   * declaration makes the next version by itself.
    */
   readonly version?: number;
-  /**
-   * Fields, tables and timers whose data may be lost, because they are removed or have another kind: `"rooms.guest"`,
-   * `"CheckIn.guest"`. Without this, a node that has such data refuses to start.
-   */
+  /** Released parts that are given up with their data: `"rooms.guest"`, `"afterTrade"`. Without this, their loss is refused. */
   readonly dropped?: readonly string[];
+  /** Released parts whose limit, default or roles change when the build is installed. Without this, such an edit is refused. */
+  readonly immediate?: readonly string[];
+  /** Steps that run once, in this order, when the version that has added them is activated. */
+  readonly migrations?: NoInfer<
+    Readonly<Record<string, Migration<S, N, CommandContext<S, E, T, TN, R, N, XN, X> & Writing>>>
+  >;
   readonly commands?: {
     readonly [Name in CN]: Request & {
       /** Fields in JSON that the documentation shows as an example. */
@@ -160,6 +163,23 @@ export interface Behaviour<
   readonly sets?: Readonly<Record<string, SetDefinition>>;
 }
 
+/** With a `table`, the handler runs for each row in the order of the keys, in slices between which other commands run. */
+type Migration<S, N, Context> = Described &
+  (
+    | { readonly table?: undefined; handle(subject: {}, context: Context): void | undefined }
+    | {
+        [Name in keyof S]: S[Name] extends TableField<infer Key, infer Row, unknown>
+          ? {
+              readonly table: Name;
+              handle(
+                subject: { readonly key: FieldValue<N, Key>; readonly row: FieldValues<N, Row> },
+                context: Context,
+              ): void | undefined;
+            }
+          : never;
+      }[keyof S]
+  );
+
 type Sent<Messages> = { readonly [Name in keyof Messages]: { readonly fields?: Messages[Name] & Fields } };
 type Replied<Replies> = { readonly [Name in keyof Replies]: { readonly reply?: Replies[Name] & Fields } };
 type Resulting<Results> = { readonly [Name in keyof Results]: { readonly result?: Results[Name] & Fields } };
@@ -224,7 +244,7 @@ export function table<
 
 /**
  * Declares that a field or table had another name, so that it keeps its data: `guestName: renamedFrom("guest", utf8(100, "name"))`.
- * Once the file of numbers has the rename, you can delete the call.
+ * Once `lockstep numbers` has released the rename, you can delete the call.
  */
 export function renamedFrom<const Part extends FieldDefinition | TableField<KeyField, Fields, Indexes>>(
   name: string,
@@ -330,7 +350,7 @@ export interface QueryContext<S, R, N> {
   readonly roles: number;
   /** Active version of the service. */
   readonly version: number;
-  /** Refuses the request: `return reject("BidTooLow", least)`. The number explains the refusal. */
+  /** Rejects the request and ends the handler: `return reject("BidTooLow", least)`. The number explains the rejection. */
   readonly reject: (name: keyof R & string, value?: number) => Refusal;
 }
 

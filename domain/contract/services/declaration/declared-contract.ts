@@ -1,5 +1,6 @@
 import type {
   ChannelDefinition,
+  CommandDefinition,
   Contract,
   ContractDefinition,
   FieldDefinition,
@@ -60,7 +61,7 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
       roles,
       reply: replyNameOf(of),
       ...(example === undefined ? {} : { example }),
-      ...((command.movesMoney ?? declaration.movesMoney) === true && { movesMoney: true as const }),
+      ...moneyRight(moneySinceOf(of, declaration, numbers)),
     })),
     queries: mapped(queries, ({ roles, ...query }, of) => ({
       ...message(of, query.doc, query.fields),
@@ -82,11 +83,13 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
       const result = message(resultNameOf(of), undefined, effect.result);
       // An effect exists since its first form: replays must start it wherever the log has its outcome.
       const { since = 0 } = numbers.former.find((former) => former.name === of) ?? numbers.messages[of]!;
+      const { storedAs } = numbers.messages[of]!;
       return {
         ...message(of, effect.doc, effect.fields),
         since,
         result: result.fields,
         resultId: result.id,
+        ...(storedAs !== undefined && { storedAs }),
         ...(orderBy !== undefined && { orderBy }),
         ...(queueMax !== undefined && { queueMax }),
       };
@@ -98,6 +101,21 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
     })),
   };
   return completeContract(definition, []);
+}
+
+/** Returns the version from which an API key needs the right to move money for a command; undefined if it never does. */
+export function moneySinceOf(
+  command: string,
+  { commands, moneyUses = [] }: AnyDeclaration,
+  { uses }: Numbers,
+): number | undefined {
+  const { movesMoney } = commands![command]!;
+  if (movesMoney !== undefined) return movesMoney ? 1 : undefined;
+  return moneyUses.length === 0 ? undefined : Math.min(...moneyUses.map((path) => uses![path]!));
+}
+
+function moneyRight(since: number | undefined): Partial<CommandDefinition> {
+  return since === undefined ? {} : { movesMoney: true, ...(since > 1 && { movesMoneySince: since }) };
 }
 
 /** Lists the declared channels, and those of the events that name none. */

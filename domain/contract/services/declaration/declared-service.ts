@@ -4,10 +4,12 @@ import type { Decoder, ReplyEncoder, TimerDecoder } from "../../wire/codec/flywe
 import type { Context, Service } from "../../context.ts";
 import { builtInRejections, type Contract, resultNameOf } from "../../contract.ts";
 import type { Lifecycle } from "../../service.ts";
+import { hasValue, laterValuesOf } from "./activation-checks.ts";
 import type { AnyDeclaration } from "./any-declaration.ts";
 import { replyNameOf } from "./declared-messages.ts";
 import { DeclaredState } from "./declared-state.ts";
 import { type FormerReader, formerMessages } from "./former-messages.ts";
+import { MIGRATION_TIMER, Migrations } from "./migrations.ts";
 import type { Numbers } from "./numbers.ts";
 import { fieldsReader } from "./row-functions.ts";
 import { Turn } from "./turn.ts";
@@ -53,14 +55,19 @@ export function declaredService(
       }
     }
   }
+  const migrations = numbers.migrations && new Migrations(declaration, numbers, turn);
+  if (migrations) handlers[`on${MIGRATION_TIMER}`] = (_, context) => migrations.runSlice(context);
   const lifecycle: Lifecycle = {
+    onVersionActivated: (context) => migrations?.onVersionActivated(context),
     takeSnapshot: (writer, version) => state.takeSnapshot(writer, version),
     loadSnapshot: (reader, version) => state.loadSnapshot(reader, version),
     copyState: (copy) => state.copyState(copy),
     adoptState: (copied) => state.adoptState(copied),
   };
   const service = serviceMaker<Lifecycle>(messages)({ ...handlers, ...lifecycle });
-  service.filledFields = (isExact) => state.filledFields(isExact);
+  service.writtenParts = state.writtenParts;
+  service.forgetDropped = () => state.forgetDropped();
+  refuseLaterValues(service, { declaration, messages, turn });
   return readingFormer(service, former, { declaration, messages, turn });
 }
 
@@ -68,6 +75,33 @@ interface Present {
   readonly declaration: AnyDeclaration;
   readonly messages: ContractMessages<Contract>;
   readonly turn: Turn;
+}
+
+/** Keeps commands with an enum's new values out of the log until their version is active: the previous build cannot apply them. */
+function refuseLaterValues(service: Service, { declaration, messages, turn }: Present): void {
+  const laterValues = laterValuesOf(declaration, turn.model.numbers);
+  if (laterValues.length === 0) return;
+  const validate = service.validate.bind(service);
+  const commands = new Map(
+    Object.entries(messages.contract.commands).map(([name, { id, fields }]) => [
+      id,
+      { fields, codec: messages.codec(name) },
+    ]),
+  );
+  service.validate = (view, offset, length, version = Infinity) => {
+    const fault = validate(view, offset, length);
+    const command = fault === undefined ? commands.get(view.getUint16(offset + 2, true)) : undefined;
+    if (command === undefined) return fault;
+    const early = laterValues.find(
+      (later) =>
+        later.since > version &&
+        hasValue(command.fields, command.codec.decode(view, offset) as Fields, later),
+    );
+    return (
+      early &&
+      `${early.type}.${early.name} is accepted once version ${early.since} of ${service.name} is activated`
+    );
+  };
 }
 
 /** Lets the service handle commands and timers of earlier versions from its log. */

@@ -1,4 +1,4 @@
-import type { ArrayCopier, StateReader, StateWriter } from "../../context.ts";
+import type { ArrayCopier, StateReader, StateWriter, WriteDigests, WrittenPart } from "../../context.ts";
 import type { Fields } from "../../contract.ts";
 import {
   key,
@@ -11,11 +11,11 @@ import {
 import { partOf, type StatePart, StoredState } from "../state/stored-state.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import { defaultOf, defaultOfForm, type Enums, storedFieldOf, valueCheck } from "./field-values.ts";
-import { FilledMessages } from "./lost-fields.ts";
 import type { Numbers, PartNumber, PartNumbers } from "./numbers.ts";
 import { storedName } from "./renames.ts";
 import { type Row, RowType } from "./row-type.ts";
 import { type Key, Rows } from "./rows.ts";
+import { recordIn, RowDigest } from "./write-digests.ts";
 
 /** State of a service that is declared by its fields. */
 export class DeclaredState {
@@ -23,33 +23,50 @@ export class DeclaredState {
   readonly tables: Readonly<Record<string, Rows>>;
   /** Values and tables by name, as handlers see them. */
   values: Readonly<Row>;
-  readonly filledMessages: FilledMessages;
+  /** Digests of the timers and effects by name. The cluster keeps these for the service. */
+  readonly messageDigests: ReadonlyMap<string, RowDigest>;
   private readonly type: RowType;
-  /** Declared tables, by their index among the parts of the state. */
-  private readonly tablePlaces: readonly (readonly [place: number, table: Rows])[];
+  private readonly valuesDigest: RowDigest;
+  private readonly tableDigests: readonly { readonly table: Rows; readonly digest: RowDigest }[];
   private readonly allTables: readonly Rows[];
   private readonly stored: StoredState<DeclaredState>;
   /** Values before the present command, if its handler has asked for them. */
   private before: Readonly<Row> | undefined;
 
-  constructor(declaration: AnyDeclaration, numbers: Numbers) {
-    const { state, enums = {} } = declaration;
-    const places = numbers.state;
+  constructor(
+    readonly declaration: AnyDeclaration,
+    readonly numbers: Numbers,
+  ) {
+    const { state, timers, effects, enums = {} } = declaration;
+    const { state: places, schemaId, strictSince } = numbers;
     this.tables = Object.fromEntries(
       Object.entries(places).flatMap(([name, { form, fields = {}, since = 0 }]): [string, Rows][] => {
         if (!isTable(form)) return [];
         const declared = state[name] as AnyTable | undefined;
-        const type = new RowType(name, declared?.fields ?? {}, fields, enums);
+        const type = new RowType(name, declared?.fields ?? {}, fields, enums, {}, strictSince);
         const isKey = declared && valueCheck({ ...declared.key, optional: false }, enums);
         return [[name, new Rows(type, since, isKey, declared?.indexes)]];
       }),
     );
     this.allTables = Object.values(this.tables);
-    this.tablePlaces = Object.keys(places).flatMap((name, at) =>
-      state[name]?.kind === "table" ? [[at, this.tables[name]!] as const] : [],
+    const record = { path: declaration.name, place: `${schemaId}`, fields: state, places };
+    this.valuesDigest = new RowDigest(record, enums);
+    this.tableDigests = Object.entries(this.tables).flatMap(([name, table]) =>
+      name in state ? [{ table, digest: new RowDigest(recordIn(record, name), enums) }] : [],
     );
-    this.filledMessages = new FilledMessages(declaration, numbers);
-    this.type = new RowType("state", state as Fields, places, enums, this.tables);
+    this.messageDigests = new Map(
+      Object.entries({ ...timers, ...effects }).map(([name, { fields = {} }]) => {
+        const { id, fields: own } = numbers.messages[name]!;
+        const message = {
+          path: `${declaration.name}.${name}`,
+          place: `${schemaId}.${id}`,
+          fields,
+          places: own,
+        };
+        return [name, new RowDigest(message, enums)];
+      }),
+    );
+    this.type = new RowType("state", state as Fields, places, enums, this.tables, strictSince);
     this.values = Object.freeze(this.type.complete({}));
     this.stored = new StoredState(storedParts(places, state, enums));
   }
@@ -98,6 +115,17 @@ export class DeclaredState {
     return hasChanges;
   }
 
+  /** Adds the checked changes of a command to the digests, before they are kept. */
+  addChanges(writes: WriteDigests): void {
+    if (this.before !== undefined) this.valuesDigest.add(writes, 0, this.before, this.values);
+    for (const { table, digest } of this.tableDigests) table.addChanges(digest, writes);
+  }
+
+  get writtenParts(): WrittenPart[] {
+    const ofTables = this.tableDigests.map(({ digest }) => digest);
+    return [this.valuesDigest, ...ofTables, ...this.messageDigests.values()].flatMap(({ parts }) => parts);
+  }
+
   /** Keeps the changes of a command, which are checked. */
   keep(): void {
     for (const table of this.allTables) table.keep();
@@ -124,17 +152,15 @@ export class DeclaredState {
     this.restore({});
   }
 
-  /** Lists the places of the declared fields and tables that have data; see `Service.filledFields`. */
-  filledFields(isExact: boolean): string[] {
-    if (isExact) {
-      this.type.scan([this.values]);
-      for (const table of this.allTables) table.type.scan(Array.from(table.all(), ([, row]) => row));
+  /** See `Service.forgetDropped`. */
+  forgetDropped(): void {
+    if (this.numbers.strictSince === undefined) return; // Nodes of the release that made these numbers keep the data.
+    this.restore(this.type.withoutDropped(this.values));
+    for (const [name, table] of Object.entries(this.tables)) {
+      if (!(name in this.declaration.state)) table.clear();
+      if (!table.type.hasDropped) continue;
+      for (const [rowKey, row] of table.all()) table.restore(rowKey, table.type.withoutDropped(row));
     }
-    const ofTables = this.tablePlaces.flatMap(([place, { size, type }]) =>
-      size === 0 ? [] : [`${place}`, ...type.filled().map((column) => `${place}.${column}`)],
-    );
-    const ofState = [...this.type.filled(), ...ofTables].map((place) => `state.${place}`);
-    return [...ofState, ...this.filledMessages.places];
   }
 
   takeSnapshot(writer: StateWriter, version: number): void {

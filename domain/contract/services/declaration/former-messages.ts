@@ -15,6 +15,8 @@ export interface FormerReader {
   readonly name: string;
   /** @returns the fields by their names; those that the old message lacks, or has in another form, have their defaults */
   readonly read: (view: DataView, offset: number) => Readonly<Record<string, unknown>>;
+  /** @returns the fields of the old message itself */
+  readonly readOld: (view: DataView, offset: number) => Readonly<Record<string, unknown>>;
 }
 
 export function formerMessages(declaration: AnyDeclaration, numbers: Numbers): FormerReader[] {
@@ -27,6 +29,7 @@ export function formerMessages(declaration: AnyDeclaration, numbers: Numbers): F
     return {
       id,
       name,
+      readOld: (view, offset) => codec.decode(view, offset) as Values,
       read: (view, offset) => convert(codec.decode(view, offset) as Values, view.getUint16(offset + 6, true)),
     };
   });

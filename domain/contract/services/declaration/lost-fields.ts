@@ -1,12 +1,11 @@
-import { type FieldDefinition, type Fields, type IntegerKind, resultNameOf } from "../../contract.ts";
+import { type FieldDefinition, type IntegerKind, resultNameOf } from "../../contract.ts";
 import { integerRange } from "../../values/integer-kinds.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import { messageFieldsOf } from "./declared-messages.ts";
-import { defaultOf, type Enums, isData, storedForm } from "./field-values.ts";
+import { storedForm } from "./field-values.ts";
 import type { Numbers, PartNumber, PartNumbers } from "./numbers.ts";
 
 type Parts = Readonly<Record<string, FieldDefinition | AnyTable>>;
-type Values = Readonly<Record<string, unknown>>;
 
 /**
  * Field, table or timer whose data a declaration can no longer read.
@@ -82,57 +81,4 @@ function canHold({ form }: PartNumber, field: FieldDefinition): boolean {
   const [oldMin, oldMax] = integerRange(kind as IntegerKind, false);
   const [min, max] = integerRange(field.kind as IntegerKind, false);
   return min <= oldMin && max >= oldMax;
-}
-
-interface Unfilled {
-  readonly place: string;
-  readonly hasData: (values: Values) => boolean;
-}
-
-/** Notes the fields of commands, timers and effects that have had data: a replay reads them again. */
-export class FilledMessages {
-  readonly places: string[] = [];
-  private readonly unfilled = new Map<string, readonly Unfilled[]>();
-
-  constructor(declaration: AnyDeclaration, { messages }: Numbers) {
-    const { commands = {}, timers = {}, effects = {}, enums = {} } = declaration;
-    for (const [name, { fields = {} }] of Object.entries({ ...commands, ...timers, ...effects })) {
-      const { id, fields: places } = messages[name]!;
-      // A removed command is no silent loss, because a replay answers it differently.
-      const itself = name in commands ? [] : [{ place: `${id}`, hasData: () => true }];
-      this.unfilled.set(name, [...itself, ...unfilledOf(places, fields, enums, `${id}.`)]);
-    }
-    for (const [name, { result = {} }] of Object.entries(effects)) {
-      const { id, fields: places } = messages[resultNameOf(name)]!;
-      const ofOutcome = unfilledOf(places, result, enums, `${id}.`).map(({ place, hasData }) => ({
-        place,
-        hasData: (outcome: Values) => hasData((outcome["result"] ?? {}) as Values),
-      }));
-      this.unfilled.set(`${name}Outcome`, ofOutcome);
-    }
-  }
-
-  note(name: string, values: object): void {
-    const unfilled = this.unfilled.get(name);
-    if (unfilled === undefined || !unfilled.some(({ hasData }) => hasData(values as Values))) return;
-    const rest = unfilled.filter(({ hasData }) => !hasData(values as Values));
-    this.places.push(...unfilled.filter((one) => !rest.includes(one)).map(({ place }) => place));
-    if (rest.length === 0) this.unfilled.delete(name);
-    else this.unfilled.set(name, rest);
-  }
-}
-
-function unfilledOf(places: PartNumbers, fields: Fields, enums: Enums, prefix: string): Unfilled[] {
-  return Object.entries(places).flatMap(([name, { fields: inner = {} }], at): Unfilled[] => {
-    const field = fields[name]!;
-    const initial = defaultOf(field, enums);
-    const ofEntries = field.kind === "group" ? unfilledOf(inner, field.fields, enums, `${prefix}${at}.`) : [];
-    return [
-      { place: `${prefix}${at}`, hasData: (values) => isData(values[name], initial) },
-      ...ofEntries.map(({ place, hasData }) => ({
-        place,
-        hasData: (values: Values) => ((values[name] ?? []) as Values[]).some(hasData),
-      })),
-    ];
-  });
 }

@@ -2,7 +2,7 @@ import type { CustomField, FieldDefinition, Fields } from "../../contract.ts";
 import { partOf } from "../../wire/schema/field-order.ts";
 import { storedForm } from "./field-values.ts";
 import type { AccessRule, AnyDeclaration, AnyTable } from "./any-declaration.ts";
-import { messageFieldsOf } from "./declared-messages.ts";
+import { messageFieldsOf, replyNameOf } from "./declared-messages.ts";
 import { retired, storedName, withRenames } from "./renames.ts";
 
 /**
@@ -35,6 +35,26 @@ export interface Numbers {
     readonly since: number;
     readonly rules: Readonly<Record<number, AccessRule>>;
   }[];
+  /** Migrations in the order in which they run, each with the version whose activation starts it. */
+  readonly migrations?: Readonly<Record<string, number>>;
+  /**
+   * First version in which `reject` ends its handler, and whose parts fail a handler that writes to them too early. Files from
+   * before format version 6 get it with their next version.
+   */
+  readonly strictSince?: number;
+  /** Absent in files from before format version 6. */
+  readonly outline?: Outline;
+}
+
+/** Parts that a version declares, by kind and path: `state rooms.guest`. See outline.ts. */
+export type Outline = Readonly<Record<string, OutlinePart>>;
+
+export interface OutlinePart {
+  /** Identifies it through renames; by default its path. */
+  readonly place?: string;
+  readonly since?: number;
+  /** Such as `utf8(20), default none`. */
+  readonly traits?: string;
 }
 
 export interface MessageNumbers {
@@ -44,6 +64,8 @@ export interface MessageNumbers {
   readonly fields: PartNumbers;
   /** Names before its renames, the first one first. */
   readonly formerNames?: readonly string[];
+  /** See `EffectDefinition.storedAs`. */
+  readonly storedAs?: string;
 }
 
 export interface FormerMessage extends MessageNumbers {
@@ -69,7 +91,7 @@ const FIRST_REJECTION = 10;
 /** Gives a number to each part that has none. @returns `before` itself if no part is new or renamed */
 export function numbered(declaration: AnyDeclaration, before: Numbers): Numbers {
   const known = withRenames(declaration, before);
-  const { enums = {}, sets = {}, state, rejections = {} } = declaration;
+  const { enums = {}, sets = {}, state, queries = {}, rejections = {} } = declaration;
   const isFirst = known.version === 0;
   const version = known.version + 1;
   const since = isFirst ? {} : { since: version };
@@ -86,7 +108,16 @@ export function numbered(declaration: AnyDeclaration, before: Numbers): Numbers 
       continue;
     }
     if (last !== undefined) former.push({ name, ...last });
-    messages[name] = { id: newId(), ...since, fields: numberedFields(fields, {}, {}, formOf) };
+    // No log has queries. So a new form replaces the old one at once, and a channel is readable while its new guard waits.
+    const query = Object.entries(queries).find(([each]) => name === each || name === replyNameOf(each))?.[1];
+    const isAtOnce = query !== undefined && (last !== undefined || query.guards !== undefined);
+    const from = isAtOnce ? last?.since !== undefined && { since: last.since } : since;
+    messages[name] = {
+      id: newId(),
+      ...from,
+      ...(last?.storedAs !== undefined && { storedAs: last.storedAs }),
+      fields: numberedFields(fields, {}, {}, formOf),
+    };
   }
   const codes: Record<string, number> = { ...known.rejections };
   for (const name of Object.keys(rejections)) {

@@ -21,7 +21,12 @@ export function withRenames(declaration: AnyDeclaration, known: Numbers): Number
     if (old === undefined || (young !== undefined && (present.has(from) || !isLater(young, old)))) continue;
     former = former.map((message) => (message.name === from ? { ...message, name: to } : message));
     if (young === undefined) {
-      messages = withName(messages, from, to, { ...old, formerNames: [...(old.formerNames ?? []), from] });
+      const queue = declaration.effects?.[to] && { storedAs: old.storedAs ?? from };
+      messages = withName(messages, from, to, {
+        ...old,
+        ...queue,
+        formerNames: [...(old.formerNames ?? []), from],
+      });
     } else {
       // The rename is declared late: the new name has a message of its own.
       messages = Object.fromEntries(Object.entries(messages).filter(([name]) => name !== from));
@@ -44,6 +49,11 @@ export function withRenames(declaration: AnyDeclaration, known: Numbers): Number
 export function storedName(name: string, { form, storedAs }: PartNumber): string {
   // A field that has changed its form is "note before 3".
   return storedAs ?? (form.startsWith("table") ? name : name.split(" ")[0]!);
+}
+
+/** Returns the name by which every build knows a part of the state, or a field of a message. */
+export function firstName(name: string, part: PartNumber): string {
+  return part.formerNames?.[0] ?? storedName(name, part);
 }
 
 /** Puts a part of the state aside under a name that no declaration has. */

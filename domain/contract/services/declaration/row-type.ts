@@ -1,5 +1,6 @@
 import type { Fields } from "../../contract.ts";
 import { ContractError } from "../../errors/contract-error.ts";
+import { NotActiveError } from "./activation-checks.ts";
 import { defaultOf, defaultOfForm, type Enums, formCheck, isData, valueCheck } from "./field-values.ts";
 import type { PartNumbers } from "./numbers.ts";
 import { type RowFunctions, rowFunctions } from "./row-functions.ts";
@@ -9,16 +10,14 @@ export type Row = Record<string, unknown>;
 
 interface Column {
   readonly name: string;
-  /** Index among the numbers of the row's parts; undefined for a removed field, and for a table. */
-  readonly place: number | undefined;
+  /** True for a field that the declaration no longer has. */
+  readonly isDropped: boolean;
   readonly since: number;
   readonly initial: unknown;
   /** Checks a value; of a list only the length. */
   readonly fits: (value: unknown) => boolean;
   /** Rules for the entries of a list. */
   readonly entries: RowType | undefined;
-  /** True if a row may have another value than the default. */
-  isFilled: boolean;
 }
 
 /** Rules for the rows of a table, the values of a state, or the entries of a list. */
@@ -33,12 +32,20 @@ export class RowType {
 
   /**
    * @param path name of the table in messages
-   * @param places all fields that the rows ever had. Rows keep the values of removed fields, which no handler sees
+   * @param places all fields that the rows ever had. Snapshots keep the removed ones, which no handler sees
    * @param tables further members, which no handler replaces
+   * @param strictSince see `Numbers.strictSince`
    */
-  constructor(path: string, fields: Fields, places: PartNumbers, enums: Enums, tables: Readonly<Row> = {}) {
+  constructor(
+    path: string,
+    fields: Fields,
+    places: PartNumbers,
+    enums: Enums,
+    tables: Readonly<Row> = {},
+    readonly strictSince: number = Infinity,
+  ) {
     this.path = path;
-    const columns = Object.entries(places).flatMap(([name, part], place): Column[] => {
+    const columns = Object.entries(places).flatMap(([name, part]): Column[] => {
       const { form, since = 0, fields: inner } = part;
       if (form.startsWith("table")) return [];
       const field = fields[name];
@@ -48,23 +55,21 @@ export class RowType {
       return [
         {
           name,
-          place: field === undefined ? undefined : place,
+          isDropped: field === undefined,
           since,
           initial: field === undefined ? defaultOfForm(form) : defaultOf(field, enums),
           fits: field === undefined ? formCheck(form) : form === "group" ? isList : valueCheck(field, enums),
-          entries: inner && new RowType(`${path}.${name}`, ofEntries, inner, enums),
-          isFilled: false,
+          entries: inner && new RowType(`${path}.${name}`, ofEntries, inner, enums, {}, strictSince),
         },
       ];
     });
     const fixed = Object.entries(tables).map(([name, initial]): Column => ({
       name,
-      place: undefined,
+      isDropped: false,
       since: 0,
       initial,
       fits: () => false,
       entries: undefined,
-      isFilled: false,
     }));
     this.columns = [...columns, ...fixed];
     this.initial = Object.fromEntries(this.columns.map(({ name, initial }) => [name, initial]));
@@ -111,9 +116,9 @@ export class RowType {
 
   /**
    * Checks the values that a handler has changed, and replaces lists and bytes by copies that have only what a snapshot keeps.
-   * Fields that are newer than the active version keep their defaults, so that all nodes have the same state when the version begins.
+   * Fields that are newer than the active version must keep their defaults, so that all nodes have the same state when the version begins.
    *
-   * @throws ContractError naming the field
+   * @throws ContractError naming the field; NotActiveError
    */
   check(row: Row, before: Readonly<Row> = this.initial, version: number): void {
     if (!this.isUnchanged(row, before)) this.checkChanged(row, before, version);
@@ -123,22 +128,18 @@ export class RowType {
     this.functions.compare(row, before, (index) => this.checkValue(row, before, index, version));
   }
 
-  /** Lists the places of the fields that may have data, such as `2` and `3.0`. */
-  filled(): string[] {
-    return this.columns.flatMap(({ place, isFilled, entries }) =>
-      place === undefined || !isFilled
-        ? []
-        : [`${place}`, ...(entries?.filled() ?? []).map((inner) => `${place}.${inner}`)],
-    );
+  get hasDropped(): boolean {
+    return this.columns.some(({ isDropped, entries }) => isDropped || entries?.hasDropped);
   }
 
-  /** Makes `filled` exact. @param rows all rows of this type */
-  scan(rows: readonly Readonly<Row>[]): void {
-    for (const column of this.columns) {
-      const { name, initial, entries } = column;
-      column.isFilled = rows.some((row) => isData(row[name], initial));
-      entries?.scan(rows.flatMap((row) => (row[name] ?? []) as Row[]));
+  /** Copies a row with the defaults of its removed fields. */
+  withoutDropped(row: Readonly<Row>): Row {
+    const copy = this.functions.copy(row);
+    for (const { name, isDropped, initial, entries } of this.columns) {
+      if (isDropped) copy[name] = initial;
+      else if (entries) copy[name] = (row[name] as Row[]).map((entry) => entries.withoutDropped(entry));
     }
+    return copy;
   }
 
   private checkValue(row: Row, before: Readonly<Row>, index: number, version: number): void {
@@ -146,13 +147,14 @@ export class RowType {
     const { name } = column;
     const value = row[name];
     if (column.since > version) {
+      if (column.since >= this.strictSince && isData(value, column.initial))
+        {throw new NotActiveError(`${this.path}.${name}`, column.since);}
       row[name] = column.initial;
       return;
     }
     if (!column.fits(value)) {
       throw new ContractError("OUT_OF_RANGE", `${this.path}.${name}`, value, "a value of its field");
     }
-    column.isFilled = true;
     if (typeof value !== "object") return;
     row[name] = column.entries?.checkedList(value as Row[], before[name], version) ?? frozenCopy(value);
   }
@@ -173,7 +175,7 @@ export class RowType {
       throw new ContractError("OUT_OF_RANGE", `an entry of ${this.path}`, given, "an object");
     }
     const entry = this.functions.copy(given);
-    for (const { name, place, initial } of this.columns) if (place === undefined) entry[name] ??= initial;
+    for (const { name, isDropped, initial } of this.columns) if (isDropped) entry[name] ??= initial;
     this.check(entry, this.initial, version);
     return Object.freeze(entry);
   }

@@ -1,7 +1,10 @@
+import type { WriteDigests } from "../../context.ts";
+import { NotActiveError } from "./activation-checks.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import type { Bounds, Indexes, Page, Table } from "./declaration.ts";
 import { type PendingRows, RowIndex } from "./row-index.ts";
 import type { Row, RowType } from "./row-type.ts";
+import { hashOf, type RowDigest } from "./write-digests.ts";
 
 export type Key = number | string;
 
@@ -40,7 +43,7 @@ export class Rows implements Table<Key, Row, Indexes> {
 
   private readonly isKey: (key: unknown) => boolean;
   private readonly declaredIndexes: ReadonlyMap<string, RowIndex>;
-  /** Index of the keys alone, from the first call of `range` on. */
+  /** Index of the keys alone, from the first call of `keyOrder` on. */
   private keyIndex: RowIndex | undefined;
   /** All indexes; undefined if there is none. They follow from the rows, so no snapshot has them. */
   private indexes: readonly RowIndex[] | undefined;
@@ -132,8 +135,12 @@ export class Rows implements Table<Key, Row, Indexes> {
   }
 
   range(keys: Bounds<Key> = {}, page: Page = {}): [Key, Row][] {
-    this.keyIndex ??= this.newKeyIndex();
-    return this.rowsOf(this.keyIndex.keys([keys], page, this.pending()));
+    return this.rowsOf(this.keyOrder().keys([keys], page, this.pending()));
+  }
+
+  /** The first call sorts the keys, and later changes keep their order. */
+  keyOrder(): RowIndex {
+    return (this.keyIndex ??= this.newKeyIndex());
   }
 
   /** Lists the rows themselves, for snapshots. Later commands change them. */
@@ -161,9 +168,13 @@ export class Rows implements Table<Key, Row, Indexes> {
     this.sorted = [];
   }
 
-  /** Checks the changes of a command. @throws ContractError */
+  /** Checks the changes of a command. @throws ContractError, NotActiveError */
   check(version: number): void {
-    if (version < this.since) this.drop();
+    if (version < this.since) {
+      if (this.count > 0 && this.since >= this.type.strictSince)
+        {throw new NotActiveError(`state.${this.type.path}`, this.since);}
+      this.drop();
+    }
     for (let slot = this.first; slot !== undefined; slot = slot.next) {
       if (slot.row !== undefined) this.type.check(slot.row, slot.before, version);
     }
@@ -175,6 +186,12 @@ export class Rows implements Table<Key, Row, Indexes> {
       if (slot.row === undefined || !this.type.isUnchanged(slot.row, slot.before)) return false;
     }
     return true;
+  }
+
+  /** Adds the checked changes of the present command to the digests. */
+  addChanges(digest: RowDigest, writes: WriteDigests): void {
+    for (let slot = this.first; slot !== undefined; slot = slot.next)
+      {digest.add(writes, hashOf(slot.key), slot.before, slot.row);}
   }
 
   /** Keeps the changes of a command. */

@@ -5,10 +5,12 @@ import type { Contract } from "../../contract.ts";
 import type { EffectKind } from "../effects/effect-kind.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import { MessageBuffer } from "../../message-buffer.ts";
+import { checkActive } from "./activation-checks.ts";
 import type { AnyHandler } from "./any-declaration.ts";
 import { Refusal } from "./declaration.ts";
 import type { DeclaredState } from "./declared-state.ts";
 import { refuseAsync } from "./refuse-async.ts";
+import { hashOf } from "./write-digests.ts";
 import type { Person } from "../../values/personal.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -20,7 +22,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export class Turn {
   /** Active version of the service. */
   version = 0;
-  /** Last refusal that the running handler has made. */
+  /** Refusal that the running handler has made. */
   refusal: Refusal | undefined;
   protected context!: Context;
   private readonly events = new Map<string, EventEncoder<Fields>>();
@@ -75,6 +77,11 @@ export class Turn {
     return this.context.roles;
   }
 
+  /** False in versions from before `Numbers.strictSince`, where a refusal counts only if a command returns it. */
+  protected get isStrict(): boolean {
+    return this.version >= (this.model.numbers.strictSince ?? Infinity);
+  }
+
   readonly random = (bound: number): number => this.context.random(bound);
   readonly nextId = (): number => this.context.nextId();
 
@@ -83,8 +90,9 @@ export class Turn {
       throw new ContractError("OUT_OF_RANGE", "reject", name, "a declared rejection");
     }
     if (value !== undefined) checkInteger(`value of ${name}`, value, Number.MIN_SAFE_INTEGER);
-    this.refusal = new Refusal(name, value);
-    return this.refusal;
+    if (!this.isStrict) return (this.refusal = new Refusal(name, value));
+    // oxlint-disable-next-line typescript/only-throw-error -- A rejection is an answer, and a stack trace would cost more than the command.
+    throw (this.refusal ??= new Refusal(name, value));
   };
 
   readonly publish = (name: string, fields: Fields = {}): void => {
@@ -104,21 +112,32 @@ export class Turn {
     checkInteger(`key of ${name}`, key, 0);
     const values = { ...fields };
     timer.claim(this.trial, this.version).set(values);
-    this.model.filledMessages.note(name, values);
+    checkActive(name, values, this.version, this.model.declaration, this.model.numbers);
     this.timerCount++;
-    this.waiting[this.waitingCount++] = (context) => timer.schedule(context, at, key).set(values);
+    this.waiting[this.waitingCount++] = (context) => {
+      timer.schedule(context, at, key).set(values);
+      this.addMessage(name, hashOf(Math.max(at, context.now), hashOf(key)), values, context);
+    };
   };
 
   readonly cancel = (name: string, key: number): void => {
     const timer = declared(this.timers, "timer", name);
     if (!Number.isSafeInteger(key) || key < 0) return; // No timer has such a key.
-    this.waiting[this.waitingCount++] = (context) => timer.cancel(context, key);
+    this.waiting[this.waitingCount++] = (context) => {
+      timer.cancel(context, key);
+      this.addMessage(name, hashOf(key), {}, context);
+    };
   };
 
   readonly start = (name: string, fields: Fields = {}): void => {
     const kind = declared(this.messages.effectKinds, "effect", name);
-    this.waiting[this.waitingCount++] = kind.prepare(this.context, fields);
-    this.model.filledMessages.note(name, fields);
+    const start = kind.prepare(this.context, fields);
+    checkActive(name, fields, this.version, this.model.declaration, this.model.numbers);
+    const values = copyOf(fields);
+    this.waiting[this.waitingCount++] = (context) => {
+      const effectId = start(context);
+      if (effectId !== 0) this.addMessage(name, hashOf(effectId), values, context);
+    };
     this.starting.set(kind, (this.starting.get(kind) ?? 0) + 1);
   };
 
@@ -148,7 +167,6 @@ export class Turn {
   ): void {
     let answer: object | undefined;
     try {
-      this.model.filledMessages.note(name, fields);
       answer = this.call(handle, fields, context, context.version);
       refuseAsync(answer, "a handler");
       if (reply !== undefined && !(answer instanceof Refusal)) answer = this.overload() ?? answer;
@@ -172,9 +190,11 @@ export class Turn {
   /** Runs the handler of a query. */
   answer(handle: AnyHandler, fields: object, context: Context, reply: ReplyEncoder<Fields>): void {
     const { now, version, principalId, roles } = context;
+    this.version = version;
     const answer = this.model.read((state) =>
-      handle(fields, { state, now, version, principalId, roles, reject: this.reject }),
+      this.invoke(handle, fields, { state, now, version, principalId, roles, reject: this.reject }),
     );
+    refuseAsync(answer, "a handler");
     if (answer instanceof Refusal) context.reject(this.codeOf(answer), answer.value);
     else reply.reply(context).set((answer ?? {}) as Fields);
   }
@@ -190,8 +210,8 @@ export class Turn {
   callUnchecked(handle: AnyHandler, fields: object, context: Context, version: number): object | undefined {
     this.context = context;
     this.version = version;
-    this.refusal = undefined;
-    return handle(fields, this);
+    if (context.writes !== undefined) context.writes.hasRun = true;
+    return this.invoke(handle, fields, this);
   }
 
   /** Checks the pending changes. @throws ContractError for a bad value */
@@ -205,6 +225,7 @@ export class Turn {
   /** @param context that of this service */
   readonly keep = (context: Context): void => {
     this.sendWaiting(context);
+    if (context.writes !== undefined) this.model.addChanges(context.writes);
     this.model.keep();
   };
 
@@ -216,6 +237,7 @@ export class Turn {
   /** Keeps the checked changes of a handler that goes on. */
   protected checkpoint(): void {
     this.sendWaiting(this.context);
+    if (this.context.writes !== undefined) this.model.addChanges(this.context.writes);
     this.model.checkpoint();
   }
 
@@ -225,9 +247,29 @@ export class Turn {
 
   protected fail(error: unknown, name: string, context: Context, hasCaller: boolean): void {
     if (this.failure === undefined && context.fail === undefined) throw error;
-    context.report?.(error, `${name} of ${this.messages.contract.name}`);
+    context.report?.(error, `${name} of ${this.messages.contract.name}`, hasCaller);
     if (!hasCaller) return;
     return this.failure === undefined ? context.fail!() : context.reject(this.codes[this.failure]!);
+  }
+
+  /** Returns the handler's first refusal, even if the handler has caught it and has gone on. */
+  private invoke(handle: AnyHandler, fields: object, context: object): object | undefined {
+    this.refusal = undefined;
+    if (!this.isStrict) return handle(fields, context);
+    try {
+      const answer = handle(fields, context);
+      return answer instanceof Promise ? answer : (this.refusal ?? answer);
+    } catch (error) {
+      if (this.refusal === undefined) throw error;
+      return this.refusal;
+    }
+  }
+
+  /** Adds a timer or effect to the digests. One whose present form is not active yet had other digests. */
+  private addMessage(name: string, key: number, values: Fields, { writes }: Context): void {
+    const { numbers, messageDigests } = this.model;
+    if (writes === undefined || this.version < (numbers.messages[name]!.since ?? 0)) return;
+    messageDigests.get(name)!.add(writes, key, undefined, values);
   }
 
   private sendWaiting(context: Context): void {
@@ -246,6 +288,14 @@ export class Turn {
     event.claim(this.trial, this.version).set(values);
     this.eventBytes = Math.max(this.eventBytes, this.trial.length);
   }
+}
+
+/** Copies checked fields with their lists, which the handler may change later. */
+function copyOf(fields: Fields): Fields {
+  const copy = { ...fields };
+  for (const name of Object.keys(copy))
+    {if (Array.isArray(copy[name])) copy[name] = (copy[name] as Fields[]).map(copyOf);}
+  return copy;
 }
 
 function declared<Encoder>(encoders: ReadonlyMap<string, Encoder>, kind: string, name: string): Encoder {

@@ -25,21 +25,26 @@ export function effectKindsOf(contract: Contract): ReadonlyMap<string, EffectKin
 
 /** One kind of effect: starts effects, and converts their fields and results. Cold path: plain values. */
 export class EffectKind implements EffectName, EffectStarter<Values> {
+  /** Name of its queue, which no rename changes. */
+  readonly name: string;
   readonly queueMax: number;
   /** Readers of the forms that a declared service had in earlier versions, by template id. */
   readonly formerReaders: Map<number, Reader> = new Map();
+  /** Set by `lockstep dev` for a kind that was added to an active draft: past commands must not reach the outside. */
+  afterPosition = -1;
   private readonly buffer = new MessageBuffer();
   private readonly encoders = new Map<string, Encoder<Values>>();
   private readonly readers = new Map<string, Reader>();
 
   constructor(
     readonly schemaId: number,
-    readonly name: string,
+    readonly declaredName: string,
     readonly definition: EffectDefinition,
     messages: MessageSet,
   ) {
+    this.name = definition.storedAs ?? declaredName;
     this.queueMax = definition.queueMax ?? EFFECT_QUEUE_DEFAULT;
-    for (const message of [name, resultNameOf(name)]) {
+    for (const message of [declaredName, resultNameOf(declaredName)]) {
       const codec = messages.codec(message);
       this.encoders.set(message, new (messages.encoder<Encoder<Values>>(message))());
       this.readers.set(message, (view, offset) => codec.decode(view, offset) as Values);
@@ -52,11 +57,11 @@ export class EffectKind implements EffectName, EffectStarter<Values> {
 
   /** Encodes the fields now. @returns a function that starts the effect, and cannot fail @throws ContractError */
   prepare(context: Context, fields: Values): (context: Context) => number {
-    // Under `dev`, `context.version` is the newest one for past commands too, which must not start new kinds.
+    // In a hook, the context's own version is the product's.
     const version = context.versionOf?.(this.schemaId) ?? context.version;
     const { since = 0, orderBy } = this.definition;
-    const message = this.encode(this.name, fields, version);
-    if (version < since) return () => 0;
+    const message = this.encode(this.declaredName, fields, version);
+    if (version < since || context.position <= this.afterPosition) return () => 0;
     const orderKey =
       orderBy === undefined
         ? ""
@@ -81,13 +86,13 @@ export class EffectKind implements EffectName, EffectStarter<Values> {
   }
 
   decodeFields(message: Uint8Array): Values {
-    return this.decode(this.name, message);
+    return this.decode(this.declaredName, message);
   }
 
   /** @param version the active one @throws ContractError */
   encodeResult(result: object | undefined | void, version: number): Uint8Array {
     const hasFields = Object.keys(this.definition.result ?? {}).length > 0;
-    return this.encode(resultNameOf(this.name), (hasFields ? (result ?? {}) : {}) as Values, version);
+    return this.encode(resultNameOf(this.declaredName), (hasFields ? (result ?? {}) : {}) as Values, version);
   }
 
   /** True if the message is a result of this kind, in the present form or an earlier one. */
@@ -101,7 +106,11 @@ export class EffectKind implements EffectName, EffectStarter<Values> {
     const { effectId, attempts } = outcome;
     const common = { effectId, attempts, fields: this.decodeFields(outcome.fields) };
     return outcome.status === "succeeded"
-      ? { ...common, status: outcome.status, result: this.decode(resultNameOf(this.name), outcome.result) }
+      ? {
+          ...common,
+          status: outcome.status,
+          result: this.decode(resultNameOf(this.declaredName), outcome.result),
+        }
       : { ...common, status: outcome.status, reason: outcome.reason };
   }
 

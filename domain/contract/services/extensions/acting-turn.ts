@@ -2,11 +2,13 @@ import { type Caller, type Context, Role } from "../../context.ts";
 import { builtInRejections, type Contract, REJECTED_TEMPLATE_ID } from "../../contract.ts";
 import type { ReplyEncoder } from "../../wire/codec/flyweights.ts";
 import type { ContractMessages } from "../binding/contract-messages.ts";
+import { NotActiveError } from "../declaration/activation-checks.ts";
 import type { AnyHandler } from "../declaration/any-declaration.ts";
 import { Refusal } from "../declaration/declaration.ts";
 import { DeclaredState } from "../declaration/declared-state.ts";
 import type { Numbers } from "../declaration/numbers.ts";
 import { Turn } from "../declaration/turn.ts";
+import { CustomFieldRenames } from "./custom-field-renames.ts";
 import type { AnyExtension } from "./extension-declaration.ts";
 import { failureOf, incompletionOf, principalOf } from "./extension-numbers.ts";
 import type { Extensions } from "./extensions.ts";
@@ -39,6 +41,7 @@ type Answer = { readonly reply: object } | { readonly code: number; readonly val
  */
 export class ActingTurn extends Turn {
   readonly self: number;
+  readonly renames: CustomFieldRenames;
   private readonly caller: Caller;
   /** Unless it is "hook", no command of the product is under way. */
   private place: "handler" | "query" | "hook" = "hook";
@@ -58,6 +61,7 @@ export class ActingTurn extends Turn {
     private readonly onTried?: (path: string) => void,
   ) {
     super(messages, new DeclaredState(declaration, numbers), failureOf(declaration));
+    this.renames = new CustomFieldRenames(numbers.customFields);
     this.self = principalOf(numbers);
     this.caller = { principalId: this.self, roles: Role.Operator };
   }
@@ -127,7 +131,6 @@ export class ActingTurn extends Turn {
   override answer(handle: AnyHandler, fields: object, context: Context, reply: Reply): void {
     const { self, ask } = this;
     this.context = context;
-    this.version = context.version;
     this.place = "query";
     try {
       super.answer((given, own) => handle(given, { ...own, self, ask }), fields, context, reply);
@@ -186,7 +189,8 @@ export class ActingTurn extends Turn {
     const request = this.declaration.requests?.get(path);
     if (request === undefined) throw new TypeError(`${path} is not in the extension's uses`);
     const since = this.numbers.uses![path]!;
-    if (this.version < since) throw new TypeError(`${path} needs version ${since}: branch on the version`);
+    if (this.version < since) throw new NotActiveError(`the use of ${path}`, since);
+    if (this.isStrict && this.refusal !== undefined) throw new TypeError(`${path} came after a rejection`);
     if (request.message.kind !== kind) {
       throw new TypeError(`${path} is no ${kind}: use ${kind === "query" ? "send or commit" : "ask"}`);
     }
@@ -217,9 +221,14 @@ export class ActingTurn extends Turn {
     const { actor } = extensions;
     extensions.actor = { name: this.declaration.name, undos };
     try {
-      const answer = this.context.local![method](request.encode(fields), this.caller);
+      const answer = this.context.local![method](
+        request.encode(this.renames.toProduct(fields, this.version)),
+        this.caller,
+      );
       const body = request.decode(answer);
-      return answer.getUint16(2, true) === REJECTED_TEMPLATE_ID ? (body as Answer) : { reply: body };
+      return answer.getUint16(2, true) === REJECTED_TEMPLATE_ID
+        ? (body as Answer)
+        : { reply: this.renames.toExtension(body) };
     } finally {
       extensions.actor = actor;
     }

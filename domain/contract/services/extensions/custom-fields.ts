@@ -48,12 +48,15 @@ export class CustomFields {
     if (text === "" && this.isOptional) return "";
     const given = text === "" ? {} : parsedObject(text);
     if (given === undefined) return rejected(context, undeclaredCode);
-    const unknown = Object.keys(given).findIndex((name) => !this.fields.some((field) => field.name === name));
+    const unknown = Object.keys(given).findIndex(
+      (name) => !this.fields.some((field) => field.name === name || field.formerNames?.includes(name)),
+    );
     if (unknown >= 0) return rejected(context, undeclaredCode, unknown + 1);
     let members = "";
     let bytesMax = CUSTOM_FIELDS_BYTES_MAX - 1;
     for (const field of this.fields) {
-      const value = given[field.name] === "" ? field.absent : (given[field.name] ?? field.absent);
+      const own = valueIn(given, field);
+      const value = own === "" ? field.absent : (own ?? field.absent);
       if (value === undefined && !(field.isRequired && isFinal)) continue;
       if (!fits(field, value)) return rejected(context, field.code);
       members += `,"${field.name}":${JSON.stringify(value)}`;
@@ -69,7 +72,7 @@ export class CustomFields {
   /** Finds the first required field that an admitted text lacks. */
   missingIn(text: string): ActiveField | undefined {
     const values = customValuesOf(text);
-    return this.fields.find(({ name, isRequired }) => isRequired && values[name] === undefined);
+    return this.fields.find((field) => field.isRequired && valueIn(values, field) === undefined);
   }
 
   /** Lists the fields as `customFieldList` has them. */
@@ -79,6 +82,10 @@ export class CustomFields {
     });
     return { fields };
   }
+}
+
+function valueIn(values: Readonly<Record<string, unknown>>, { name, formerNames }: CustomField): unknown {
+  return values[name] ?? formerNames?.map((former) => values[former]).find((value) => value !== undefined);
 }
 
 function rejected(context: Pick<Context, "reject">, code: number, value?: number): undefined {

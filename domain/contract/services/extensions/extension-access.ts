@@ -53,7 +53,12 @@ export function withCompleteAccess(extension: AnyExtension): AnyExtension {
     if (channel.image !== undefined) continue;
     if (image in access) refuse(extension, image, image, `another name: this one guards the channel ${name}`);
     const doc = `Succeeds if the caller may read the channel ${name}.`;
-    queries[image] = { doc, fields: keyFieldsOf(extension, name), handle: () => undefined };
+    queries[image] = {
+      doc,
+      fields: keyFieldsOf(extension, name),
+      handle: () => undefined,
+      ...(channel.private !== true && { guards: name }),
+    };
     access[image] = rule;
   }
   return { ...extension, access, queries, channels };

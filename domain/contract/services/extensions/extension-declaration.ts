@@ -96,3 +96,9 @@ export interface AnyExtension extends AnyDeclaration {
   readonly access?: Readonly<Record<string, AccessRule>>;
   readonly history?: Readonly<Record<string, string>>;
 }
+
+/** Members of a declaration beside its hooks. */
+export const EXTENSION_MEMBERS: readonly string[] =
+  "name doc module version dropped immediate migrations roles state commands queries events timers effects channels rejections enums sets customFields partitions access history uses".split(
+    " ",
+  );

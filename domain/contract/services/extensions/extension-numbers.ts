@@ -65,7 +65,8 @@ export function withImpliedRejections(extension: AnyExtension, known: Numbers): 
   ]);
   const rejections: Record<string, string> = {
     [failureOf(extension)]: `The extension ${extension.name} failed. The node's log has the cause.`,
-    ...((extension.requests?.size ?? 0) > 0 && {
+    ...(((extension.requests?.size ?? 0) > 0 ||
+      known.outline?.[`rejection ${incompletionOf(extension)}`] !== undefined) && {
       [incompletionOf(extension)]:
         `The extension ${extension.name} did only a part of this request, so do not repeat it. The node's log has the cause.`,
     }),
@@ -82,8 +83,25 @@ export function withHooksAndFields(
   since: number,
 ): Numbers {
   const newHooks = Object.keys(hooks).filter((name) => known.hooks?.[name] === undefined);
-  const fields = customFieldsOf(customFields, enums).map(({ doc: _doc, ...field }) => field);
-  const hasOtherFields = JSON.stringify(fields) !== JSON.stringify(known.customFields?.at(-1)?.fields ?? []);
+  const released = known.customFields?.at(-1)?.fields ?? [];
+  const fields = customFieldsOf(customFields, enums).map(({ doc: _doc, ...field }) => {
+    const named = (name?: string): Omit<CustomField, "doc"> | undefined =>
+      released.find((each) => each.name === name);
+    const last = named(field.name) ?? named(customFields[field.name]!.renamedFrom);
+    const formerNames = [
+      ...(last?.formerNames ?? []),
+      ...(last === undefined || last.name === field.name ? [] : [last.name]),
+    ];
+    const taken = formerNames.find((name) => name !== field.name && name in customFields);
+    if (taken === undefined) return { ...field, ...(formerNames.length > 0 && { formerNames }) };
+    throw new ContractError(
+      "BAD_CONTRACT",
+      `customFields.${taken}`,
+      taken,
+      `another name: stored values of ${field.name} have this one`,
+    );
+  });
+  const hasOtherFields = JSON.stringify(fields) !== JSON.stringify(released);
   if (newHooks.length === 0 && !hasOtherFields) return known;
   return {
     ...known,

@@ -2,17 +2,21 @@ import type { CommandDefinition, Contract, Fields } from "../../contract.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import { MessageBuffer } from "../../message-buffer.ts";
 import type { MessageProtocol, Protocol } from "../../protocol.ts";
-import type { ApiOf } from "../../wire/json/api-types.ts";
+import type { ApiOf, ReversiblePaths } from "../../wire/json/api-types.ts";
 import { kebab } from "../../wire/schema/names.ts";
 import type { Refusal } from "../declaration/declaration.ts";
 import type { Numbers } from "../declaration/numbers.ts";
 
 /** Requests of a contract as an extension writes them: as in JSON, except that ids are numbers, as they are in hooks. */
-export type RequestsOf<C extends Contract> = Pick<ApiOf<C, number>, "commands" | "queries">;
+export type RequestsOf<C extends Contract> = Pick<ApiOf<C, number>, "commands" | "queries"> & {
+  readonly reversible: Readonly<Record<ReversiblePaths<C>, true>>;
+};
 
 export interface AnyRequests {
   readonly commands: object;
   readonly queries: object;
+  /** Has a member for each command that `send` takes. */
+  readonly reversible?: object;
 }
 
 export type PathOf<Api extends AnyRequests> = (keyof Api["commands"] | keyof Api["queries"]) & string;
@@ -41,7 +45,7 @@ export interface Asking<Api extends AnyRequests, Used = PathOf<Api>> {
 /** What its commands, timers, outcomes and after-hooks have. */
 export interface Acting<Api extends AnyRequests, Used = PathOf<Api>> extends Asking<Api, Used> {
   /** Sends a reversible command, such as a transfer. If the handler is rejected or throws later, the command is undone. */
-  readonly send: Requester<Api["commands"], Used>;
+  readonly send: Requester<Api["commands"], Used & keyof Api["reversible"]>;
   /** Sends any command, such as an order. If the product accepts it, all that the handler has done so far stands. */
   readonly commit: Requester<Api["commands"], Used>;
 }

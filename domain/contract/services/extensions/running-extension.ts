@@ -85,7 +85,7 @@ export class RunningExtension implements OptionalService, HookOwner {
       this.acts && isAfterHook(hook)
         ? (subject) =>
             void this.afterHookCalls.push((context) =>
-              this.turn.run(hook, handle, subject, context, undefined),
+              this.turn.run(hook, handle, this.turn.renames.toExtension(subject), context, undefined),
             )
         : (subject, context, mayReject) => this.call(handle, subject, context, mayReject);
     return { extension: this, call };
@@ -95,7 +95,7 @@ export class RunningExtension implements OptionalService, HookOwner {
     const { fields = [] } = this.numbers.customFields?.findLast(({ since }) => since <= this.version) ?? {};
     return fields.map((field) => ({
       ...field,
-      doc: this.declaration.customFields[field.name]?.doc ?? field.name,
+      doc: this.declaration.customFields[this.turn.renames.presentName(field.name)]?.doc ?? field.name,
       code: this.codeOf({ name: rejectionOf(field) }),
     }));
   }
@@ -109,11 +109,11 @@ export class RunningExtension implements OptionalService, HookOwner {
     return this.turn.waitingCount;
   }
 
-  /** Calls a hook, whose changes are then pending. A refusal counts even if the hook forgets to return it. */
+  /** Calls a hook, whose changes are then pending. */
   private call(handle: AnyHandler, subject: object, context: Context, mayReject: boolean): unknown {
     const { turn } = this;
     this.isPending = true;
-    const answer = turn.callUnchecked(handle, subject, context, this.version);
+    const answer = turn.callUnchecked(handle, turn.renames.toExtension(subject), context, this.version);
     this.isPending = turn.model.dropUnchanged() || turn.waitingCount > 0; // Most hooks only read.
     if (this.isPending && !(answer instanceof Refusal)) turn.check();
     if (turn.waitingCount > 0) this.extensions.checkOutputs(context);

@@ -19,6 +19,13 @@ export interface ApiOf<C extends Contract, Id = string> {
   };
 }
 
+/** Paths of the commands that can be undone. */
+export type ReversiblePaths<C extends Contract, Commands = Part<C, "commands">> = {
+  [Name in keyof Commands & string]: Commands[Name] extends { readonly reversible: true }
+    ? PathOf<C, Name>
+    : never;
+}[keyof Commands & string];
+
 type RequestsOf<C extends Contract, Requests, Id> = {
   readonly [Name in keyof Requests & string as PathOf<C, Name>]: {
     readonly fields: JsonOf<C, Name, Id>;

@@ -34,6 +34,7 @@ const RULES = [
   "channel",
   "key",
   "formerNames",
+  "storedAs",
   "orderBy",
   "queueMax",
 ];

@@ -50,6 +50,7 @@ const LEFT_OUT: ReadonlySet<string> = new Set([
   "valueDoc",
   "absent",
   "movesMoney",
+  "movesMoneySince",
   "grantsAccess",
   "reducesRisk",
   "reversible",

@@ -1,0 +1,74 @@
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import type { AnyDeclaration } from "@lockstep/domain/contract/services/declaration/any-declaration";
+import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
+import type { Application } from "../../application.ts";
+
+/** File in a node's directory with the declared services of the build that ran last. */
+export const DECLARED_FILE = "declared-services.json";
+
+/** A service of `defineService` or `defineExtension`. */
+export interface DeclaredService {
+  readonly name: string;
+  readonly declaration: AnyDeclaration;
+  readonly numbers: Numbers;
+  /** Path of the numbers file. */
+  readonly path: string;
+  /** Content of that file. A higher version in `numbers` is a draft. */
+  readonly released: Numbers | undefined;
+}
+
+/** What the next build needs to know of a declared service that has run. */
+export interface ServiceNote {
+  readonly name: string;
+  readonly numbers: Numbers;
+  /** 0 without a numbers file. */
+  readonly releasedVersion: number;
+  /** Its `dropped` and `immediate`: a rollback undoes these edits, and cannot list them itself. */
+  readonly accepted: readonly string[];
+}
+
+export function declaredServicesOf(
+  application: Pick<Application, "numbers" | "features">,
+): DeclaredService[] {
+  const all = [application, ...(application.features ?? [])].flatMap(({ numbers }) => numbers?.service ?? []);
+  return [...new Set(all)];
+}
+
+export function isDraft({ numbers, released }: DeclaredService): boolean {
+  return numbers.version !== released?.version;
+}
+
+export function isExtension({ declaration }: DeclaredService): boolean {
+  return declaration.hooks !== undefined;
+}
+
+export function noteOf({ name, numbers, released, declaration }: DeclaredService): ServiceNote {
+  const { dropped = [], immediate = [] } = declaration;
+  return { name, numbers, releasedVersion: released?.version ?? 0, accepted: [...dropped, ...immediate] };
+}
+
+/** @param directory that of the node @throws the system's errors */
+export function writeServiceNotes(directory: string, application: Application): void {
+  const notes = declaredServicesOf(application).map(noteOf);
+  const [path, text] = [join(directory, DECLARED_FILE), `${JSON.stringify(notes)}\n`];
+  if (existsSync(path) ? readFileSync(path, "utf8") === text : notes.length === 0) return;
+  writeFileSync(`${path}.new`, text, { flush: true });
+  renameSync(`${path}.new`, path);
+}
+
+/** @returns undefined for a node that is new, restored, or of an earlier release @throws CodedError FILE_DAMAGED */
+export function readServiceNotes(directory: string): ServiceNote[] | undefined {
+  const path = join(directory, DECLARED_FILE);
+  if (!existsSync(path)) return undefined;
+  const text = readFileSync(path, "utf8");
+  try {
+    const notes = JSON.parse(text) as ServiceNote[];
+    if (notes.every(({ numbers, accepted }) => numbers.outline && Array.isArray(accepted))) return notes;
+    throw new TypeError("it lacks a member");
+  } catch (error) {
+    const advice = "delete it, and start the build that ran last, which writes it again";
+    throw new CodedError("FILE_DAMAGED", `${path} is damaged (${String(error)}): ${advice}`);
+  }
+}

@@ -1,0 +1,119 @@
+import { basename, dirname } from "node:path";
+import { activatedVersions } from "@lockstep/cluster/maintenance/activated-versions";
+import { NOT_ADDED, REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
+import {
+  editLines,
+  type UnsafeEdit,
+  unsafeEdits,
+} from "@lockstep/domain/contract/services/declaration/unsafe-edits";
+import type { Application } from "../../application.ts";
+import { shellWord } from "../options/command-lines.ts";
+import {
+  type DeclaredService,
+  declaredServicesOf,
+  isExtension,
+  readServiceNotes,
+  type ServiceNote,
+} from "./declared-services.ts";
+import { checkLostData } from "./legacy/lost-data.ts";
+
+/**
+ * Refuses a build whose declarations would change a version that a node has activated. The replay at its start then checks
+ * the handlers.
+ *
+ * @param directory that of the node
+ * @param versionsIn reads the log, which is needed only if something differs
+ * @throws CodedError DATA_WOULD_BE_LOST, UNSAFE_EDIT or DRAFT_CHANGED
+ */
+export async function checkEdits(
+  application: Application,
+  directory: string,
+  versionsIn: typeof activatedVersions = activatedVersions,
+): Promise<void> {
+  const notes = readServiceNotes(directory);
+  if (notes === undefined) return checkLostData(application, directory);
+  for (const service of declaredServicesOf(application)) {
+    const note = notes.find(({ numbers }) => numbers.schemaId === service.numbers.schemaId);
+    if (note === undefined || refusalOf(service, note, note.numbers.version, directory) === undefined)
+      {continue;}
+    const versions = await versionsIn(directory);
+    const active =
+      versions.get(note.numbers.schemaId) ?? (isExtension(service) ? NOT_ADDED : (versions.get(0) ?? 1));
+    if (active === NOT_ADDED || active === REMOVED) continue;
+    // A node with an old build stores an activation that it cannot apply.
+    const refusal = refusalOf(service, note, Math.min(active, note.numbers.version), directory);
+    if (refusal !== undefined) throw refusal;
+  }
+}
+
+/** Returns the reason why a draft cannot follow the last release. */
+export function releaseRefusal(service: DeclaredService): CodedError | undefined {
+  const { released, numbers, declaration, path } = service;
+  if (released?.outline === undefined) return undefined;
+  const edits = unsafeEdits(released.outline, numbers.outline!, released.version, declaration);
+  const undo = `${released.version === 1 ? "delete" : "revert"} ${basename(path)}`;
+  return editsError(
+    service,
+    edits,
+    released.version,
+    `If no data that you keep has activated that version, ${undo} instead.`,
+  );
+}
+
+function refusalOf(
+  service: DeclaredService,
+  note: ServiceNote,
+  active: number,
+  directory: string,
+): CodedError | undefined {
+  const {
+    name,
+    numbers,
+    declaration: { dropped = [], immediate = [] },
+  } = service;
+  const isAmongDrafts = active >= numbers.version || active > (service.released?.version ?? 0);
+  if (active > note.releasedVersion && note.releasedVersion > 0 && isAmongDrafts) {
+    const changed = changedParts(note.numbers, numbers);
+    if (changed.length === 0) return undefined;
+    return new CodedError(
+      "DRAFT_CHANGED",
+      `${directory} has activated a draft of version ${active} of ${name}, and this build differs from it in ${changed.join(", ")}.\n` +
+        `To keep the data, release that draft: lockstep numbers --from ${shellWord(directory)}. Otherwise, delete ${dirname(directory)}.`,
+    );
+  }
+  if (active > numbers.version) return undefined; // The replay names the build that it needs.
+  const accepted = {
+    dropped,
+    immediate: numbers.version < note.numbers.version ? [...immediate, ...note.accepted] : immediate,
+  };
+  const edits = unsafeEdits(note.numbers.outline!, numbers.outline!, active, accepted);
+  return editsError(service, edits, active, "Nothing was changed.");
+}
+
+function changedParts(one: Numbers, other: Numbers): string[] {
+  const differing = (before: object, now: object): string[] =>
+    Object.keys({ ...before, ...now }).filter(
+      (key) => JSON.stringify(Reflect.get(before, key)) !== JSON.stringify(Reflect.get(now, key)),
+    );
+  const parts = differing(one.outline!, other.outline!);
+  return parts.length > 0 ? parts : differing(one, other);
+}
+
+function editsError(
+  { name }: DeclaredService,
+  edits: readonly UnsafeEdit[],
+  version: number,
+  last: string,
+): CodedError | undefined {
+  if (edits.length === 0) return undefined;
+  return new CodedError(
+    edits.some(({ acceptedBy }) => acceptedBy === "dropped") ? "DATA_WOULD_BE_LOST" : "UNSAFE_EDIT",
+    [
+      `these edits would change version ${version} of ${name}:`,
+      ...editLines(edits),
+      `${last} See docs/building/versions.md.`,
+    ].join("\n"),
+  );
+}
