@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 
 const names = ["programming-model", "service-reference", "services", "versions", "scenarios"];
 const pages = names.map((name) => readFileSync(`docs/building/${name}.md`, "utf8"));
-const page = pages.join("\n");
+// The page on versions begins with an example that it edits step by step.
+const page = pages.map((text) => text.split("\n## Services in classes\n").at(-1)).join("\n");
 
 /** Blocks of code, each with the file that was named last before it. */
 const snippets = [...page.matchAll(/^(?:`([^`\n]+\.ts)`$|```ts\n([\s\S]*?)^```$)/gm)].reduce<
