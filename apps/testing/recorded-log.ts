@@ -45,8 +45,9 @@ export function comparePast(tested: Tested, vocabulary: Vocabulary, file: string
   } = CAPTURE.test(file)
     ? changedAnswers(tested as Application, Capture.open(file))
     : playLines(tested, vocabulary, file);
-  if (count === 0 && changedState.length > 0)
-    {throw new ScenarioError(`${file} leads to other values in ${changedState.join(", ")}`);}
+  if (count === 0 && changedState.length > 0) {
+    throw new ScenarioError(`${file} leads to other values in ${changedState.join(", ")}`);
+  }
   if (count === 0) return;
   throw new ScenarioError([`${count} commands of ${file} have other answers:`, ...changed].join("\n  "));
 }

@@ -62,8 +62,9 @@ export class AnswerWriter implements AnswerKeeper {
     const isUrgent =
       (outputs.writes.hasRun && this.provisional === undefined) || this.notes.end > WAITING_BYTES_MAX;
     if (isUrgent && this.problem === undefined) this.write();
-    else
-      {this.timer ??= setTimeout(() => this.write(), this.problem === undefined ? WRITE_MS : RETRY_MS).unref();}
+    else {
+      this.timer ??= setTimeout(() => this.write(), this.problem === undefined ? WRITE_MS : RETRY_MS).unref();
+    }
   }
 
   /** Lets the notes so far, and all later ones, count. */
@@ -107,10 +108,11 @@ export class AnswerWriter implements AnswerKeeper {
     } catch (error) {
       this.closeFile(); // A partly written note is then the end of its file.
       const { message } = error as Error;
-      if (this.problem === undefined)
-        {this.options.notice(
+      if (this.problem === undefined) {
+        this.options.notice(
           `cannot write reply digests, so a later build has fewer replies to compare: ${message}`,
-        );}
+        );
+      }
       this.problem = message;
     }
   }

@@ -157,8 +157,9 @@ export class StateMachine {
     context.effects = this.effects;
     context.keys = this.keys;
     context.writes = this.outputs.writes;
-    for (const part of services.all.flatMap(({ service }) => service.writtenParts ?? []))
-      {this.outputs.writes.known.set(part.id, part);}
+    for (const part of services.all.flatMap(({ service }) => service.writtenParts ?? [])) {
+      this.outputs.writes.known.set(part.id, part);
+    }
     const linkCommands = new LinkCommands(links, this.calls);
     this.systemCommands = new SystemCommands(this, context, this.skips, this.calls, linkCommands);
     this.queries = new QueryRunner(this, options.seed, options.onQueryError, options.onHandlerError);

@@ -45,8 +45,9 @@ function releaseCompiled(application: Application): string[] {
 
 function releaseFromNode(application: Application, directory: string): string[] {
   const notes = readServiceNotes(directory);
-  if (notes === undefined)
-    {throw new CodedError("NO_NODE", `${directory} is not the directory of a node, such as data/node-1`);}
+  if (notes === undefined) {
+    throw new CodedError("NO_NODE", `${directory} is not the directory of a node, such as data/node-1`);
+  }
   return declaredServicesOf(application).flatMap(({ name, path, released }) => {
     const note = notes.find((each) => each.name === name);
     if (note === undefined || note.numbers.version === note.releasedVersion) return [];

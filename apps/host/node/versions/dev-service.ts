@@ -16,8 +16,9 @@ export function isDeveloped(): boolean {
 export function devService(service: Service, { version, strictSince = version + 1 }: Numbers): Service {
   if (!isDeveloped()) return service;
   const newEffects = JSON.parse(process.env[NEW_EFFECTS] ?? "{}") as NewEffects;
-  for (const kind of service.effectKinds?.values() ?? [])
-    {kind.afterPosition = newEffects[`${service.name}.${kind.declaredName}`] ?? -1;}
+  for (const kind of service.effectKinds?.values() ?? []) {
+    kind.afterPosition = newEffects[`${service.name}.${kind.declaredName}`] ?? -1;
+  }
   return service.optional === undefined && strictSince > 2
     ? fromTheBeginning(service, strictSince - 1)
     : service;

@@ -36,8 +36,9 @@ export async function checkEdits(
   if (notes === undefined) return checkLostData(application, directory);
   for (const service of declaredServicesOf(application)) {
     const note = notes.find(({ numbers }) => numbers.schemaId === service.numbers.schemaId);
-    if (note === undefined || refusalOf(service, note, note.numbers.version, directory) === undefined)
-      {continue;}
+    if (note === undefined || refusalOf(service, note, note.numbers.version, directory) === undefined) {
+      continue;
+    }
     const versions = await versionsIn(directory);
     const active =
       versions.get(note.numbers.schemaId) ?? (isExtension(service) ? NOT_ADDED : (versions.get(0) ?? 1));

@@ -160,8 +160,9 @@ function keepFile(
 
 /** Releases the services that have no version yet, for a cluster that is about to keep their data. */
 export function releaseFirstVersions(application: Application): void {
-  for (const { path, numbers, released } of declaredServicesOf(application))
-    {if (released === undefined) writeNumbers(path, numbers);}
+  for (const { path, numbers, released } of declaredServicesOf(application)) {
+    if (released === undefined) writeNumbers(path, numbers);
+  }
 }
 
 export function writeNumbers(path: string, numbers: Numbers): void {

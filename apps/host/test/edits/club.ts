@@ -107,8 +107,9 @@ export function declarationOf(source: Source): Source {
     const seed = position + input + handler[ID] + (version >= handler[CHANGED] ? 100 : 0);
     Object.assign(state, samples(source["state"], seed, version));
     for (const [name, { kind, key, fields: columns }] of used(source["state"], version)) {
-      if (kind === "table")
+      if (kind === "table") {
         state[name].set(key.kind === "utf8" ? `${seed}` : seed, samples(columns, seed, version));
+      }
     }
     return seed;
   };
@@ -116,15 +117,17 @@ export function declarationOf(source: Source): Source {
     const { version, now, position } = context;
     write(own, sum(own.fields, given, version), context);
     const each = (parts: Source, act: (name: string, values: Source) => void): void => {
-      for (const [name, message] of used(parts, version))
+      for (const [name, message] of used(parts, version)) {
         act(name, samples(message["fields"], position, version));
+      }
     };
     each(source["events"], context.publish);
     each(source["timers"], (name, values) => context.schedule(name, now + 1, position, values));
     each(source["effects"], context.start);
     for (const [path] of used(uses, version)) {
-      if (path === "accounts.transfer")
+      if (path === "accounts.transfer") {
         context.send(path, { accountId: 1, toAccountId: 2, assetId: 1, amount: 1 });
+      }
     }
     return samples(own.reply, position, version);
   };

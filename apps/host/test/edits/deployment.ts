@@ -92,8 +92,9 @@ export class Deployment {
 
   activate(): void {
     for (const { service, version: from, supported } of this.machine.services.all) {
-      if (from < supported.version)
+      if (from < supported.version) {
         this.system(encodeVersionStep({ schemaId: service.schemaId, from, version: supported.version }));
+      }
     }
   }
 
@@ -143,11 +144,11 @@ export class Deployment {
       firstIndex: (this.snapshots.list.at(-1)?.index ?? 0) + 1,
       lastIndex: batches.length,
       hashAt: (index) => batches[index - 1]!.hash,
-      read: (from, bytesMax, visit, to = Infinity) =>
+      read: (from, bytesMax, visit, to?: number) =>
         readBatches(
           (index) => batches[index - 1]!.bytes,
           from,
-          Math.min(to, batches.length),
+          Math.min(to ?? Infinity, batches.length),
           bytesMax,
           visit,
         ),

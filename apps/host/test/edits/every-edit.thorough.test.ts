@@ -181,8 +181,9 @@ async function deployed(application: Application, hasSnapshots: boolean): Promis
   await node.start(application);
   node.activate();
   node.command(operator, encoded(node, "CreateAsset", { code: "EUR", decimals: 2 }));
-  for (const ownerPrincipalId of [1, 2])
+  for (const ownerPrincipalId of [1, 2]) {
     node.command(operator, encoded(node, "OpenAccount", { ownerPrincipalId }));
+  }
   node.command(operator, encoded(node, "Deposit", { accountId: 1, assetId: 1, amount: 1_000 }));
   for (let round = 0; round < 2; round++) {
     play(node, club());

@@ -37,8 +37,9 @@ test("a build that would write another value is refused, on the files as they we
   await command(first.url, "referral/charge", {});
   cpSync(data, killed, { recursive: true, filter: (path) => !/(lock|pid)$/.test(path) });
   await first.stop();
-  for (const _attempt of [1, 2])
+  for (const _attempt of [1, 2]) {
     await expect(start(10, killed)).rejects.toThrow("writes something else to referral.owed");
+  }
   const again = await start(20, killed);
   onTestFinished(() => again.stop());
   expect((await query(again.url, "referral/owed")).body).toEqual({ owed: 20 });

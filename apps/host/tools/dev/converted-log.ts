@@ -43,16 +43,15 @@ export async function convertDirectory(
   const log = await LogReader.open(directory);
   try {
     if (!hasChanges(log, convert)) return;
-    for (const left of [converted, `${converted}.unfinished`, replaced])
-      {rmSync(left, { recursive: true, force: true });}
+    for (const left of [converted, `${converted}.unfinished`, replaced]) {
+      rmSync(left, { recursive: true, force: true });
+    }
     const { clusterId, nodeId, hardState, incarnation, founders } = log.state;
     const target = await NewDataDirectory.make(converted, { clusterId, nodeId });
     const source = convertedLog(log, convert);
     for (let next = 1; next <= log.lastIndex; await target.room()) {
-      next = source.read(
-        next,
-        READ_BYTES,
-        (bytes) =>  target.log.append(sealedAnew(Uint8Array.from(bytes), target.log, clusterId)),
+      next = source.read(next, READ_BYTES, (bytes) =>
+        target.log.append(sealedAnew(Uint8Array.from(bytes), target.log, clusterId)),
       );
     }
     carryKeyrings([directory], target.unfinished);

@@ -44,16 +44,18 @@ export class DevNode {
       this.data,
       ...words,
     ]);
-    if (parsed.kind !== "node")
-      {throw new RangeError("lockstep dev runs one node: use npm start for a cluster");}
+    if (parsed.kind !== "node") {
+      throw new RangeError("lockstep dev runs one node: use npm start for a cluster");
+    }
     const { options } = parsed;
     await this.stop();
     await this.takeOverLog(defined);
     if (options.secrets !== undefined) takeSecrets(options.secrets, options.data);
     this.node = await startApplicationNode(application, options, { threadsStopMsMax: THREADS_STOP_MS_MAX });
     // The demo's bots outlive a node, and connect to the next one.
-    if (this.application === undefined)
-      {for (const feature of featuresOf(application)) feature.onLocalCluster?.(options);}
+    if (this.application === undefined) {
+      for (const feature of featuresOf(application)) feature.onLocalCluster?.(options);
+    }
     this.application = defined;
     const { url, developmentKey, node } = this.node;
     return { url, developmentKey, halted: node.status().halted };
@@ -77,8 +79,9 @@ export class DevNode {
     });
     rmSync(join(directory, "history"), { recursive: true, force: true }); // Its rows come from the old events.
     const { isNeeded, command } = new DraftConversion(application, notes);
-    if (isNeeded)
-      {await convertDirectory(directory, command, (converted) => writeServiceNotes(converted, application));}
+    if (isNeeded) {
+      await convertDirectory(directory, command, (converted) => writeServiceNotes(converted, application));
+    }
   }
 
   private async lastPosition(): Promise<number> {

@@ -90,8 +90,9 @@ export class DraftConversion {
   output(view: DataView): DecodedMessage {
     const schemaId = schemaIdOf(view, 0);
     const present = (): DecodedMessage => decodedMessageAt(view, 0, this.application.protocols);
-    if (templateIdOf(view, 0) !== REJECTED_TEMPLATE_ID)
-      {return this.draftOf(schemaId)?.decode(view) ?? present();}
+    if (templateIdOf(view, 0) !== REJECTED_TEMPLATE_ID) {
+      return this.draftOf(schemaId)?.decode(view) ?? present();
+    }
     const [code] = this.drafts.flatMap(
       (draft) => draft.rejectionLabel(schemaId, view.getUint16(8, true)) ?? [],
     );

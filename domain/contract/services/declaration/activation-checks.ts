@@ -48,8 +48,9 @@ function checkFields(
     if (!isData(values[name], defaultOf(field, enums))) continue;
     if (since >= firstInactive) throw new NotActiveError(`${path}.${name}`, since);
     if (field.kind !== "group") continue;
-    for (const entry of values[name] as Values[])
-      {checkFields(`${path}.${name}`, field.fields, inner, entry, firstInactive, enums);}
+    for (const entry of values[name] as Values[]) {
+      checkFields(`${path}.${name}`, field.fields, inner, entry, firstInactive, enums);
+    }
   }
 }
 
@@ -74,8 +75,9 @@ export function laterValuesOf({ enums, sets }: AnyDeclaration, { outline = {} }:
 export function hasValue(fields: Fields, values: Values, later: LaterValue): boolean {
   return Object.entries(fields).some(([name, field]) => {
     const value = values[name];
-    if (field.kind === "group")
-      {return (value as Values[]).some((entry) => hasValue(field.fields, entry, later));}
+    if (field.kind === "group") {
+      return (value as Values[]).some((entry) => hasValue(field.fields, entry, later));
+    }
     if (!("of" in field) || field.of !== later.type) return false;
     return field.kind === "enum" ? value === later.number : (((value as number) >>> later.number) & 1) === 1;
   });

@@ -40,8 +40,9 @@ export function withMigrationParts<Declared extends AnyDeclaration>(
   if (names.length === 0) return declaration;
   for (const [name, migration] of Object.entries(migrations)) {
     // The order of the names is stored, and JavaScript would sort those that are numbers.
-    if (!/^[A-Za-z]\w*$/.test(name))
-      {throw new ContractError("BAD_CONTRACT", "a migration", name, "a name such as FillTiers");}
+    if (!/^[A-Za-z]\w*$/.test(name)) {
+      throw new ContractError("BAD_CONTRACT", "a migration", name, "a name such as FillTiers");
+    }
     if (migration.table === undefined || state[migration.table]?.kind === "table") continue;
     throw new ContractError("BAD_CONTRACT", `${name}.table`, migration.table, "a table of the state");
   }
@@ -95,8 +96,9 @@ export class Migrations {
   ) {
     this.numbered = Object.entries(numbers.migrations ?? {});
     // Sorting all keys at the activation would be the long pause that slices avoid.
-    for (const migration of Object.values(declaration.migrations ?? {}))
-      {turn.model.tables[migration.table ?? ""]?.keyOrder();}
+    for (const migration of Object.values(declaration.migrations ?? {})) {
+      turn.model.tables[migration.table ?? ""]?.keyOrder();
+    }
   }
 
   onVersionActivated(context: Context): void {
@@ -139,6 +141,6 @@ export class Migrations {
   }
 
   private update(context: Context, change: (context: MigrationContext) => void): void {
-    this.turn.run(MIGRATION_TIMER, (_, own) =>  change(own as MigrationContext), {}, context, undefined);
+    this.turn.run(MIGRATION_TIMER, (_, own) => change(own as MigrationContext), {}, context, undefined);
   }
 }

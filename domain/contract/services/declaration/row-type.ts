@@ -147,8 +147,9 @@ export class RowType {
     const { name } = column;
     const value = row[name];
     if (column.since > version) {
-      if (column.since >= this.strictSince && isData(value, column.initial))
-        {throw new NotActiveError(`${this.path}.${name}`, column.since);}
+      if (column.since >= this.strictSince && isData(value, column.initial)) {
+        throw new NotActiveError(`${this.path}.${name}`, column.since);
+      }
       row[name] = column.initial;
       return;
     }

@@ -171,8 +171,9 @@ export class Rows implements Table<Key, Row, Indexes> {
   /** Checks the changes of a command. @throws ContractError, NotActiveError */
   check(version: number): void {
     if (version < this.since) {
-      if (this.count > 0 && this.since >= this.type.strictSince)
-        {throw new NotActiveError(`state.${this.type.path}`, this.since);}
+      if (this.count > 0 && this.since >= this.type.strictSince) {
+        throw new NotActiveError(`state.${this.type.path}`, this.since);
+      }
       this.drop();
     }
     for (let slot = this.first; slot !== undefined; slot = slot.next) {
@@ -190,8 +191,9 @@ export class Rows implements Table<Key, Row, Indexes> {
 
   /** Adds the checked changes of the present command to the digests. */
   addChanges(digest: RowDigest, writes: WriteDigests): void {
-    for (let slot = this.first; slot !== undefined; slot = slot.next)
-      {digest.add(writes, hashOf(slot.key), slot.before, slot.row);}
+    for (let slot = this.first; slot !== undefined; slot = slot.next) {
+      digest.add(writes, hashOf(slot.key), slot.before, slot.row);
+    }
   }
 
   /** Keeps the changes of a command. */

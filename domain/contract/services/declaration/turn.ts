@@ -293,8 +293,9 @@ export class Turn {
 /** Copies checked fields with their lists, which the handler may change later. */
 function copyOf(fields: Fields): Fields {
   const copy = { ...fields };
-  for (const name of Object.keys(copy))
-    {if (Array.isArray(copy[name])) copy[name] = (copy[name] as Fields[]).map(copyOf);}
+  for (const name of Object.keys(copy)) {
+    if (Array.isArray(copy[name])) copy[name] = (copy[name] as Fields[]).map(copyOf);
+  }
   return copy;
 }
 

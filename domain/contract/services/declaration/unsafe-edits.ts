@@ -106,8 +106,9 @@ function isAccepted({ path, acceptedBy }: UnsafeEdit, { dropped = [], immediate 
 }
 
 function removal({ kind, path }: ListedPart, isMoved: boolean): UnsafeEdit {
-  if (kind === "right")
-    {return { path, what: "is lifted", remedy: "Keep the restriction.", acceptedBy: "immediate" };}
+  if (kind === "right") {
+    return { path, what: "is lifted", remedy: "Keep the restriction.", acceptedBy: "immediate" };
+  }
   const rename = RENAMEABLE.has(kind)
     ? `If you renamed it, declare renamedFrom "${path.split(".").at(-1)}". Otherwise keep`
     : "Keep";

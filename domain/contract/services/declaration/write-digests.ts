@@ -88,8 +88,9 @@ export function recordIn({ path, place, fields, places }: DigestedRecord, name: 
 /** Hashes the value of a field to 32 bits. */
 export function hashOf(value: unknown, seed: number = 0): number {
   if (typeof value === "number") return mixed(mixed(seed, value), Math.floor(value / 4_294_967_296));
-  if (typeof value === "boolean" || value === undefined)
-    {return mixed(seed, value === undefined ? -1 : +value);}
+  if (typeof value === "boolean" || value === undefined) {
+    return mixed(seed, value === undefined ? -1 : +value);
+  }
   if (value instanceof Uint8Array) return value.reduce(mixed, mixed(seed, value.length));
   const text = `${value as string | bigint}`;
   let hash = mixed(seed, text.length);
