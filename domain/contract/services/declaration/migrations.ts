@@ -141,6 +141,12 @@ export class Migrations {
   }
 
   private update(context: Context, change: (context: MigrationContext) => void): void {
-    this.turn.run(MIGRATION_TIMER, (_, own) => change(own as MigrationContext), {}, context, undefined);
+    this.turn.run(
+      MIGRATION_TIMER,
+      (_, own) => change(own as MigrationContext) as undefined,
+      {},
+      context,
+      undefined,
+    );
   }
 }
