@@ -76,8 +76,8 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   private readonly principalIdBySubject = new Map<string, number>();
   /** Ascending. */
   private readonly principalIds: number[] = [];
-  /** The active version, for `bounds`. */
-  private version = 1;
+  /** The active version, for `bounds`, once an activation or a snapshot has named it. */
+  private version = Infinity;
   /** Set in the snapshot's thread only. */
   private adopted: AccessCopy | undefined;
   private operatorCount = 0;
