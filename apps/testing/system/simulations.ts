@@ -55,7 +55,7 @@ export async function loadSimulation(applicationUrl: string | undefined): Promis
   ];
   const all = parts.flatMap(({ scenarios }) => scenarios);
   return {
-    scenarios: [...swarmScenarios(await shippedApplication(), all.filter(isActor)), ...all],
+    scenarios: [...swarmScenarios(shippedApplication, all.filter(isActor)), ...all],
     // The others cannot share a cluster: they change its limits, send any command, or need several.
     rotation: all.flatMap((scenario) => (isActor(scenario) ? [] : [SWARM, scenario.name])),
     mutants: parts.flatMap(({ mutants }) => mutants),

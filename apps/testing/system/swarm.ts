@@ -15,7 +15,7 @@ const SECONDS = 12;
  * absence of one feature as much as the presence of another. `everybody` has all that the mode allows; its odd seeds are
  * short and draw no faults.
  */
-export function swarmScenarios(application: Application, actors: readonly Actor[]): SystemScenario[] {
+export function swarmScenarios(load: () => Promise<Application>, actors: readonly Actor[]): SystemScenario[] {
   const [users, operators] = [
     actors.filter((each) => !each.isOperator),
     actors.filter((each) => each.isOperator),
@@ -23,7 +23,7 @@ export function swarmScenarios(application: Application, actors: readonly Actor[
   return [
     {
       name: SWARM,
-      play(world) {
+      async play(world) {
         const { random } = world;
         const mode = random.pick(["production", ...MODES] as const);
         const cast = [
@@ -34,17 +34,17 @@ export function swarmScenarios(application: Application, actors: readonly Actor[
           ),
           ...subset(operators, random.between(1, 4), random),
         ];
-        return playTogether(world, cast, { application, mode, seconds: SECONDS });
+        return playTogether(world, cast, { application: await load(), mode, seconds: SECONDS });
       },
     },
     {
       name: EVERYBODY,
-      play(world) {
+      async play(world) {
         const mode = MODES[world.seed % MODES.length];
         const cast = [...users, ...operators].filter((actor) => fits(actor, mode));
         const isCalm = world.seed % 2 === 1;
         return playTogether(world, cast, {
-          application,
+          application: await load(),
           mode,
           isCalm,
           seconds: isCalm ? SECONDS / 2 : SECONDS,

@@ -25,7 +25,7 @@ interface Answered {
  */
 export class Answers {
   readonly #answered = new Map<string, Answered>();
-  /** Objects in the answers, each with the fields of those around it. */
+  /** Objects in the answers, each with the fields of those around it, and with its `service`. */
   readonly #rows: Row[] = [];
   readonly #random: Random;
 
@@ -90,7 +90,7 @@ export class Answers {
     if (this.#answered.has(name)) return;
     const answer = await ask(client, path, fields);
     this.#answered.set(name, { path, fields, answer });
-    if (answer.startsWith("{")) this.#collect(JSON.parse(answer), fields);
+    if (answer.startsWith("{")) this.#collect(JSON.parse(answer), { ...fields, service: path.split(".")[0] });
   }
 
   #collect(object: Row, around: Row): void {
@@ -102,12 +102,15 @@ export class Answers {
   }
 
   /** Takes the required fields from one row if it can, so that an order belongs to its account. */
-  #draw({ enums }: Contract, fields: Readonly<Record<string, FieldDefinition>>): Row {
+  #draw({ enums, name: service }: Contract, fields: Readonly<Record<string, FieldDefinition>>): Row {
     const random = this.#random;
-    const required = Object.entries(fields).filter(([, { optional }]) => optional !== true);
+    const required = Object.entries(fields).filter(
+      ([name, { optional }]) => optional !== true || (name === "orderId" && random.chance(0.5)),
+    );
     const rowWith = (names: readonly string[]): Row | undefined => {
       const rows = this.#rows.filter((row) => names.every((name) => name in row));
-      return rows.length === 0 ? undefined : random.pick(rows);
+      const own = rows.filter((row) => row["service"] === service);
+      return rows.length === 0 ? undefined : random.pick(own.length > 0 && random.chance(0.8) ? own : rows);
     };
     const row = rowWith(required.map(([name]) => name).filter((name) => name.endsWith("Id")));
     const valueOf = (name: string, field: FieldDefinition): unknown => {

@@ -16,12 +16,14 @@ export const operators: SystemSimulation = {
     {
       name: "a node that reports what it has sent, although the backup's log has a gap",
       scenario: "backup",
+      foundBy: 7,
       invariant: RESTORES,
       edits: [{ module: "/backup/chain-keeper.js", from: "await survey.gaps(", to: "[] ?? (" }],
     },
     {
       name: "a history that trusts the bytes of its file",
       scenario: "damage",
+      foundBy: 2,
       invariant: UNTRUSTED,
       edits: [
         { module: "/history/store/blocks.js", from: "referenceTo(id, bytes) === reference", to: "true" },
@@ -36,6 +38,7 @@ export const operators: SystemSimulation = {
     {
       name: "a backup that takes any cluster with its id for its own",
       scenario: "backup",
+      foundBy: 6,
       invariant: WHOLE,
       edits: [{ module: "/backup/backup-claim.js", from: "log.hashAt(index) !== hash", to: "false" }],
     },

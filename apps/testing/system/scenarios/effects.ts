@@ -76,6 +76,12 @@ async function act(stage: Stage): Promise<void> {
     !isEarly,
     () => `${toBusy.length} requests despite Retry-After`,
   );
+  const listed = JSON.stringify(await operator.query("cluster.effects", { kind: "PostWebhook" }));
+  world.check(
+    "a receiver's answer is obeyed",
+    /webhook \d+ .* 410, .* disabled/.test(listed),
+    () => `the operator sees ${listed}`,
+  );
   Object.assign(busy, { status: 200, faults: undefined });
   gone.status = 200;
   await operator.command("cluster.effects/retry", { kind: "PostWebhook", unknown: true });

@@ -3,6 +3,19 @@ import type { SystemMutant } from "../scenario.ts";
 /** Faults that the framework once had. */
 export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
+    name: "a log that applies the retry of a numbered command again",
+    scenario: "clients",
+    foundBy: 11,
+    invariant: "exactly once",
+    edits: [
+      {
+        module: "/state-machine/exactly-once.js",
+        from: "if (kept?.fingerprint === fingerprint)",
+        to: "if (kept !== undefined) return void machine.dispatch(view, message, length, command); if (false)",
+      },
+    ],
+  },
+  {
     name: "a log that lets a command overtake its predecessor",
     scenario: "clients",
     foundBy: 11,

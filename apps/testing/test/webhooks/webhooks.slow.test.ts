@@ -90,24 +90,3 @@ test("a receiver that was down gets every event in order, after a killed leader 
   expect(up.receiver.messages.size).toBe(1_300);
   await cluster.equalDigests();
 });
-
-test("410 disables a webhook until an operator retries, Retry-After delays one, and neither holds up another", async () => {
-  const cluster = await startCluster(1);
-  const [gone, busy, up] = [await receive(cluster), await receive(cluster), await receive(cluster)];
-  gone.receiver.status = 410;
-  Object.assign(busy.receiver, { status: 429, retryAfterS: 3 });
-  await send(cluster, "ticker/note", { desk: 1, times: 2, text: "" });
-  await up.messages(2);
-  await until(() => busy.receiver.calls.length >= 2, "a second attempt");
-  const [first, second] = busy.receiver.calls;
-  expect(second!.atMs - first!.atMs).toBeGreaterThanOrEqual(2_900);
-  expect(gone.receiver.calls).toHaveLength(1);
-
-  const [leader, filter] = [await cluster.leader(), { isUnknown: true } as const];
-  expect(await cluster.ask(leader, { ask: "effects", filter })).toMatchObject({
-    effects: { effects: [{ reason: expect.stringMatching(/webhook 1 .* 410, .* disabled/) as unknown }] },
-  });
-  gone.receiver.status = 200;
-  await cluster.ask(leader, { ask: "retryEffects", filter });
-  expect(numbersOf(await gone.messages(2))).toEqual([1, 2]);
-});
