@@ -24,7 +24,7 @@ import {
 } from "./access-messages.ts";
 import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
 import { type FixSessionLimits, FixSessions, type FixSessionsCopy } from "./fix-sessions.ts";
-import { copiedRows, GradualRows } from "./gradual-rows.ts";
+import { copiedRows, GradualRows } from "../contract/services/state/gradual-rows.ts";
 import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
 import { FIRST_SIGNED_UP_ID } from "./sign-in-part.ts";
 import { type SignInLimits, SignIns } from "./sign-ins.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ContractMessages } from "../services/binding/contract-messages.ts";
-import type { Service } from "../context.ts";
+import type { ArrayCopier, GradualCopy, Service } from "../context.ts";
 import type { Contract, Fields } from "../contract.ts";
 import type { AnyDeclaration } from "../services/declaration/any-declaration.ts";
 import { type Table, table } from "../services/declaration/declaration.ts";
@@ -273,6 +273,34 @@ test("every kind of field is kept in snapshots", () => {
     const names = [{ name: "ada" }, { name: "bob" }, { name: "zoe" }];
     expect(scenario.ask("Names").reply).toEqual({ template: "NamesReply", ...row, names });
   }
+});
+
+test("a large table is copied in steps as it was, although commands change it meanwhile", () => {
+  const fields = {
+    hash: u64("a hash"),
+    stars: whenAbsent(3, optional(u32("stars"))),
+    files: group(1, "files", { bytes: data(1, "content") }),
+  };
+  const fill = (given: object, context: object): undefined => {
+    const row = { ...given, stars: undefined, files: [{ bytes: new Uint8Array([7]) }] };
+    for (let key = 0; key < 10_000; key++) (context as Context).state.notes.set(key, row);
+  };
+  const declaration = declare({
+    state: { notes: table(u32("the note"), fields) },
+    commands: { Fill: { fields: { hash: fields.hash }, handle: fill } },
+  });
+  const { scenario, service } = hosted(declaration);
+  scenario.when("Fill", { hash: 1n });
+  const before = JSON.stringify(stateOf(service));
+  const rest: GradualCopy[] = [];
+  const atOnce: ArrayCopier = (array) => array;
+  const copied = service.copyState!(Object.assign(atOnce, { later: (each: GradualCopy) => rest.push(each) }));
+  scenario.when("Fill", { hash: 2n });
+  expect(rest).toHaveLength(2);
+  for (const each of rest) while (!each.step(1));
+  const other = hosted(declaration).service;
+  other.adoptState!(structuredClone(copied));
+  expect(JSON.stringify(stateOf(other))).toBe(before);
 });
 
 test("a part keeps its number whatever happens to the others", () => {

@@ -8,6 +8,7 @@ import {
   storedAs,
   text,
 } from "../state/stored-entity.ts";
+import { copiedRows } from "../state/gradual-rows.ts";
 import { partOf, type StatePart, StoredState } from "../state/stored-state.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import { defaultOf, defaultOfForm, type Enums, storedFieldOf, valueCheck } from "./field-values.ts";
@@ -224,7 +225,7 @@ function storedTable(
     ...keys,
     ...storedFields(fields, declared, enums),
   });
-  return partOf<DeclaredState, StoredFields>(
+  const whole = partOf<DeclaredState, StoredFields>(
     entity,
     (owner) =>
       Array.from(owner.tables[name]!.all(), ([rowKey, row]) => ({
@@ -235,6 +236,34 @@ function storedTable(
     (owner, row) => owner.tables[name]!.restore(row[KEY] as Key, row),
     { since },
   );
+  return { ...whole, ...gradualWhenLarge(name, whole) };
+}
+
+/** Rows of a table whose copy would pause commands for tens of milliseconds. */
+const LARGE_ROWS = 10_000;
+
+function gradualWhenLarge(
+  name: string,
+  whole: StatePart<DeclaredState>,
+): Pick<typeof whole, "copy" | "adopt"> {
+  return {
+    copy(owner, copier) {
+      const table = owner.tables[name]!;
+      if (table.size < LARGE_ROWS || copier.later === undefined || copier.isEstimate === true)
+        return whole.copy(owner, copier);
+      const [keys, rows] = table.copyGradually();
+      copier.later(keys);
+      copier.later(rows);
+      return { keys: keys.buffers, rows: rows.buffers };
+    },
+    adopt(owner, copied) {
+      if (Array.isArray(copied)) return whole.adopt(owner, copied);
+      const { keys, rows } = copied as Readonly<Record<"keys" | "rows", ArrayBuffer[]>>;
+      const ownKeys = (copiedRows(keys) as Iterable<unknown>)[Symbol.iterator]();
+      for (const row of copiedRows(rows))
+        owner.tables[name]!.restore(ownKeys.next().value as Key, row as Row);
+    },
+  };
 }
 
 /** Members beside a row's fields: its key, and the number by which snapshots have a row with a text as its key. */

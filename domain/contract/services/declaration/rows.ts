@@ -1,4 +1,5 @@
 import type { WriteDigests } from "../../context.ts";
+import { GradualRows } from "../state/gradual-rows.ts";
 import { NotActiveError } from "./activation-checks.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import type { Bounds, Indexes, Page, Table } from "./declaration.ts";
@@ -40,6 +41,9 @@ export class Rows implements Table<Key, Row, Indexes> {
   private last: Slot | undefined;
   /** Keys in their order; undefined after a change that has disturbed it. */
   private sorted: Key[] | undefined = [];
+
+  /** Unfinished copy. It holds the kept rows, so a change replaces its row meanwhile. */
+  private copy: GradualRows | undefined;
 
   private readonly isKey: (key: unknown) => boolean;
   private readonly declaredIndexes: ReadonlyMap<string, RowIndex>;
@@ -148,6 +152,18 @@ export class Rows implements Table<Key, Row, Indexes> {
     for (const { key, row } of this.slots.values()) yield [key, row!];
   }
 
+  /** Begins to copy the keys and the rows as they are now, between two commands. */
+  copyGradually(): readonly [keys: GradualRows, rows: GradualRows] {
+    const rows = new GradualRows(
+      Array.from(this.slots.values(), ({ row }) => row),
+      () => {
+        if (this.copy === rows) this.copy = undefined;
+      },
+    );
+    this.copy = rows;
+    return [new GradualRows([...this.slots.keys()]), rows];
+  }
+
   /** Adds a row of a snapshot. */
   restore(key: Key, row: Row): void {
     const slot = this.slots.get(key) ?? this.newSlot(key);
@@ -201,7 +217,7 @@ export class Rows implements Table<Key, Row, Indexes> {
     if (this.indexes !== undefined) this.updateIndexes(this.indexes);
     for (let slot = this.first; slot !== undefined; slot = this.release(slot)) {
       if (slot.row === undefined) this.slots.delete(slot.key);
-      else slot.row = this.type.store(slot.row, slot.before);
+      else slot.row = this.type.store(slot.row, this.copy === undefined ? slot.before : undefined);
     }
     this.countBefore = this.count;
   }
