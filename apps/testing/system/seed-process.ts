@@ -43,6 +43,7 @@ async function run(request: SystemRequest): Promise<SystemOutcome> {
     traceHash: world.network.trace,
     simulatedMs: world.nowMs,
     cpuMs: (user + system) / 1_000,
+    residentBytes: process.memoryUsage.rss(),
   };
 }
 

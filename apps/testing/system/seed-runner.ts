@@ -4,8 +4,8 @@ import { SHORT_RUN_OPTIONS } from "../v8-options.ts";
 import type { Invariant } from "../simulator/history/violation.ts";
 import type { SourceEdit } from "./scenario.ts";
 
-/** Seeds after which a process is replaced: libraries keep a little of every node that they have served. */
-const SEEDS_PER_PROCESS = 50;
+/** Memory at which a process is replaced: it keeps something of every node that it has run. */
+const RESIDENT_BYTES_MAX = 2 ** 31;
 
 export interface ProcessSetup {
   readonly edits: readonly SourceEdit[];
@@ -31,25 +31,26 @@ export interface SystemOutcome {
   readonly traceHash: number;
   readonly simulatedMs: number;
   readonly cpuMs: number;
+  readonly residentBytes: number;
 }
 
 /** Runs seeds of the whole system in a child process, one at a time. */
 export class SeedRunner {
   #child: ChildProcess | undefined;
-  #seeds = 0;
 
   constructor(private readonly setup: ProcessSetup = { edits: [] }) {}
 
   /** @throws an error if the process ends, as it does when it cannot load the code */
   async run(request: SystemRequest): Promise<SystemOutcome> {
-    if (++this.#seeds % SEEDS_PER_PROCESS === 0) this.close();
     if (this.#child === undefined) {
       const program = compiledBeside(import.meta.url, "seed-process.js");
       this.#child = fork(program, [JSON.stringify(this.setup)], { execArgv: [...SHORT_RUN_OPTIONS] });
       await answerOf(this.#child, request);
     }
     this.#child.send(request);
-    return (await answerOf(this.#child, request)) as SystemOutcome;
+    const outcome = (await answerOf(this.#child, request)) as SystemOutcome;
+    if (outcome.residentBytes > RESIDENT_BYTES_MAX) this.close();
+    return outcome;
   }
 
   close(): void {
