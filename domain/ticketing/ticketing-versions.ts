@@ -160,3 +160,5 @@ export const DOOR_PRESENCE = 5;
 export const STRICT_LIMITS = 6;
 /** A rejected change of a show or its sale has no effect, such as an offer to the waiting list. */
 export const REJECTED_SHOW_CHANGES = 6;
+/** Commands take shows and refunds in the order of their ids. That of their maps depends on whether a snapshot has filled them. */
+export const ORDER_OF_IDS = 6;

@@ -38,6 +38,7 @@ export class OwedMoneyHandlers {
     >,
   ) {}
 
+  /** Every list is sorted, because a snapshot changes the order of the maps. */
   onOwedMoney(_query: Decoder<"OwedMoney">, context: Context): void {
     this.list.reply(context).set({
       refunds: this.refunds(this.office.payments.refunds.values(), this.office.deposits.orderIds()),
@@ -151,6 +152,7 @@ export class OwedMoneyHandlers {
     const { accounts } = this.office;
     return accounts.owed
       .all()
+      .sort((a, b) => a.accountId - b.accountId || a.assetId - b.assetId)
       .map(({ accountId, assetId, amount }) => {
         const left = Math.min(amount, accounts.freeOf(accountId, assetId));
         return { accountId, assetId, amount: left, name: this.nameOf(accountId) };
@@ -165,7 +167,8 @@ export class OwedMoneyHandlers {
     orderIds: readonly number[],
   ): Message<"OwedMoneyList">["refunds"] {
     const { payments, ledger, refundAccounts } = this.office;
-    const ofTickets = [...dues].slice(0, listMax).map((due) => {
+    const inOrder = [...dues].sort((a, b) => a.refundId - b.refundId);
+    const ofTickets = inOrder.slice(0, listMax).map((due) => {
       const { accountId = 0, assetId = 0 } = payments.get(due.paymentId) ?? {};
       const showId = payments.showOf(due);
       const isDisputed = payments.reversals.isDisputed(due);
@@ -215,6 +218,7 @@ export class OwedMoneyHandlers {
         return { showId, assetId, name, amount: takings.owedAmount, ticketCount: takings.owedCount };
       })
       .filter(({ ticketCount }) => ticketCount > 0)
+      .sort((a, b) => a.showId - b.showId)
       .slice(0, listMax);
   }
 

@@ -9,7 +9,7 @@ import {
   RejectionCode,
   ReversalStatus,
 } from "../ticketing-messages.ts";
-import { BOOKS, REFUND_EFFECTS } from "../ticketing-versions.ts";
+import { BOOKS, ORDER_OF_IDS, REFUND_EFFECTS } from "../ticketing-versions.ts";
 import { type DueRefund, subjectOf } from "./payment-book.ts";
 import type { Office } from "../office/office.ts";
 
@@ -96,8 +96,11 @@ export class RefundHandlers {
     if (others.length >= reversalsMax) return context.reject(RejectionCode.LimitReached, reversalsMax);
     new encoders.ReversalNoted().reply(context).paymentId = paymentId;
     const owedAgain = reversals.note(paymentId, { reversalId, reference, status, amount });
-    for (const due of refunds.values()) {
-      if (due.paymentId !== paymentId || due.reference !== reference) continue;
+    const dues = [...refunds.values()].filter(
+      (due) => due.paymentId === paymentId && due.reference === reference,
+    );
+    if (context.version >= ORDER_OF_IDS) dues.sort((a, b) => a.refundId - b.refundId);
+    for (const due of dues) {
       const mayWork = due.isUnknown && status === ReversalStatus.Void;
       if (due.effectId === 0 && !due.isRefused) this.start(due.refundId, context);
       else if (mayWork && effects.RefundCard.retry(context, due.effectId)) {

@@ -4,6 +4,7 @@ import { shareOf } from "../prices/share.ts";
 import { earnedWith } from "./takings.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import { ORDER_OF_IDS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 
 /** Most shows that one command settles, so that other commands do not wait. */
@@ -51,6 +52,7 @@ export class Settlement {
       const isAsked = terms.organiserAccountId === organiserAccountId;
       return isAsked && terms.startsAt !== 0 && terms.startsAt <= context.now;
     });
+    if (context.version >= ORDER_OF_IDS) begun.sort((a, b) => a.terms.id - b.terms.id);
     const mayRunAll = begun.every((show) => permissions.mayRun(show, context));
     if (!mayRunAll) return context.reject(RejectionCode.Forbidden);
     const earned = this.earnedByShow(begun);

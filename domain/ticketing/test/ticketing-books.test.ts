@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { Role } from "../../contract/context.ts";
-import { PaymentOutcome, PaymentStatus, PaymentWay } from "../ticketing-messages.ts";
+import { PaymentOutcome, PaymentStatus, PaymentWay, ReversalStatus } from "../ticketing-messages.ts";
+import { ORDER_OF_IDS } from "../ticketing-versions.ts";
 import { type BoxOfficeHost, type Caller, customer, type Message } from "./ticketing-host.ts";
-import { buy, drawing, drawn, holdSeats, reply } from "./ticketing-office.ts";
+import { buy, drawing, drawn, holdSeats, reply, showTerms } from "./ticketing-office.ts";
 
 const clerk: Caller = { principalId: 20, roles: Role.Clerk };
 const day = 86_400_000_000;
@@ -95,9 +96,9 @@ test("a show that is cancelled takes its unpaid invoices along", () => {
 });
 
 /** Sells a seat by card, and takes it back. The payment service has to pay refund 1. */
-function returnedToCard(): BoxOfficeHost {
+function returnedToCard(seats = [0]): BoxOfficeHost {
   const host = open();
-  const { holdId } = holdSeats(host, [0])[0];
+  const { holdId } = holdSeats(host, seats)[0];
   host.send("StoreContact", { accountId: 2, name: "Ann", mail: "ann@example.org" }, customer(2));
   host.send("RequestPayment", { holdId }, customer(2));
   host.send("ReportPayment", { paymentId: 1, outcome: PaymentOutcome.Captured, reference: "charge" });
@@ -163,4 +164,42 @@ test("the list of owed money has accounts, and cancelled shows with cash tickets
     accounts: [{ accountId: 2, amount: 1_000 }],
     shows: [{ showId: 7, amount: 1_000, ticketCount: 1, name: "Hamlet" }],
   });
+});
+
+test("the list of owed money is in the order of ids, as after a snapshot", () => {
+  const host = open();
+  host.send("CreateShow", { ...showTerms, showId: 5 });
+  for (const [showId, accountId] of [
+    [7, 3],
+    [5, 2],
+  ]) {
+    const hold = (seat: number, by: Caller): unknown =>
+      host.send("HoldSeats", { showId, accountId, seats: [{ seat }] }, by)[0].holdId;
+    host.send("BuyHold", { holdId: hold(0, customer(accountId)) }, customer(accountId));
+    host.send("SellHold", { holdId: hold(1, clerk) }, clerk);
+    host.send("CancelShow", { showId });
+    host.advanceTo(host.now + 1_000_000);
+  }
+  expect(host.send("OwedMoney", {}, clerk)[0]).toMatchObject({
+    accounts: [{ accountId: 2 }, { accountId: 3 }],
+    shows: [{ showId: 5 }, { showId: 7 }],
+  });
+});
+
+test("a reopened refund takes its old place, in the list and for money that went back in another way", () => {
+  const host = returnedToCard([0, 1]);
+  host.send("ReportRefund", { refundId: 1, isPaid: true });
+  host.send("ReturnTickets", { tickets: [{ ticketId: 2 }] }, clerk);
+  for (const refundId of [2, 1]) host.send("ReopenRefund", { refundId, paymentId: 1, amount: 1_000 });
+  host.activate(ORDER_OF_IDS).send("ReportReversal", {
+    paymentId: 1,
+    reference: "charge",
+    reversalId: "re_1",
+    status: ReversalStatus.Refunded,
+    amount: 300,
+  });
+  expect(host.send("OwedMoney", {}, clerk)[0].refunds).toMatchObject([
+    { refundId: 1, amount: 700 },
+    { refundId: 2, amount: 1_000 },
+  ]);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { ORDER_OF_IDS } from "../ticketing-versions.ts";
 import { type BoxOfficeHost, customer, customerMoney, payee } from "./ticketing-host.ts";
 import { buy, drawn, holdPlaces, holdSeats, reply, showTerms } from "./ticketing-office.ts";
 
@@ -94,4 +95,22 @@ test("one step pays an organiser for all shows that have begun, as far as there 
   expect(settle()).toMatchObject({ showCount: 1, paidAmount: 1_800, dueAmount: 0 });
   expect(settle()).toMatchObject({ showCount: 0, paidAmount: 0, dueAmount: 0 });
   expect(settle(customer(2))).toEqual({ message: "Forbidden" });
+});
+
+test("shows are settled in the order of their ids, as after a snapshot, and not in that of their creation", () => {
+  const host = sold().activate(ORDER_OF_IDS);
+  host.send("CreateShow", {
+    ...showTerms,
+    organiserAccountId: 3,
+    commissionPpm: 0,
+    showId: 5,
+    startsAt: dayUs,
+  });
+  buy(host, host.send("HoldSeats", { showId: 5, accountId: 2, seats: [{ seat: 0 }] }, customer(2))[0].holdId);
+  host.advanceTo(2 * dayUs);
+  host.ledger.transfer(payee, 2, 1, 1_000); // The rest is enough for one of the two.
+  expect(host.send("SettleOrganiser", { organiserAccountId: 3 })[0]).toMatchObject({
+    paidAmount: 1_000,
+    dueAmount: 1_800,
+  });
 });
