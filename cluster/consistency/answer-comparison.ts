@@ -33,7 +33,11 @@ export interface AnswerDifference {
   readonly was: AnswerKind;
   /** SBE message of the reply that this build gives. */
   readonly is: DataView;
-  /** Set if replies and events are the same: parts of declared services that this build writes differently. */
+  /** True if only `writes` differ. */
+  readonly hasSameOutputs?: boolean;
+  /** Declared services whose handlers have run in the batch. */
+  readonly services?: readonly string[];
+  /** Parts of declared services that this build writes differently. */
   readonly writes?: readonly string[];
   /** Exception of a handler in this batch of the replay, which may be the cause. */
   readonly failure?: HandlerFailure | undefined;
@@ -72,8 +76,8 @@ export class AnswerComparison {
     this.compared += count;
     if (hasWrites(then) || !hasWrites(now)) this.completeIndex = index;
     const ofOutputs = differenceOf(then, now);
-    const writes = ofOutputs === undefined ? differingWrites(then, outputs.writes) : [];
-    const found = writes.length > 0 ? { first: 0, last: count - 1 } : ofOutputs;
+    const writes = differingWrites(then, outputs.writes);
+    const found = ofOutputs ?? (writes.length > 0 ? { first: 0, last: count - 1 } : undefined);
     if (found === undefined) return undefined;
 
     const copy = new Batch(Uint8Array.from(batch.bytes)); // Reading further in the log may overwrite the batch.
@@ -94,6 +98,8 @@ export class AnswerComparison {
       was: answerKindAt(then, found.first, schemaIdOf(copy.view, messageOffset)),
       is: messageOf(commandOutputs(outputs, copy)[found.first].reply),
       ...(writes.length > 0 && { writes }),
+      hasSameOutputs: ofOutputs === undefined,
+      services: [...outputs.writes.services],
     };
   }
 

@@ -60,7 +60,8 @@ export class AnswerWriter implements AnswerKeeper {
     this.notes.add(batch, outputs);
     this.lastIndex = index;
     const isUrgent =
-      (outputs.writes.hasRun && this.provisional === undefined) || this.notes.end > WAITING_BYTES_MAX;
+      (outputs.writes.services.size > 0 && this.provisional === undefined) ||
+      this.notes.end > WAITING_BYTES_MAX;
     if (isUrgent && this.problem === undefined) this.write();
     else {
       this.timer ??= setTimeout(() => this.write(), this.problem === undefined ? WRITE_MS : RETRY_MS).unref();

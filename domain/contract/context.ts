@@ -105,8 +105,8 @@ export interface Context {
 }
 
 export interface WriteDigests {
-  /** Set by each handler that runs. */
-  hasRun: boolean;
+  /** Names of the services whose handlers have run. */
+  readonly services: Set<string>;
   add(part: WrittenPart, change: number): void;
 }
 

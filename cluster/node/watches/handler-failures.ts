@@ -44,6 +44,8 @@ export class HandlerFailures {
           : `${count} times, at positions ${firstPosition} to ${position}`;
       return `${handler} has failed ${when}: ${String(error)}`;
     });
-    return lines.join("; ") || undefined;
+    return lines.length === 0
+      ? undefined
+      : `${lines.join("; ")} (since this node started; its log has earlier failures)`;
   }
 }

@@ -5,8 +5,7 @@ export class BatchWrites implements WriteDigests {
   /** Parts of this build's services, by id. */
   readonly known: Map<number, WrittenPart> = new Map();
   readonly written: WrittenPart[] = [];
-  /** True if a handler or hook of a declared service has run in the batch. */
-  hasRun = false;
+  readonly services: Set<string> = new Set();
 
   add(part: WrittenPart, change: number): void {
     if (!part.isWritten) this.written.push(part);
@@ -16,7 +15,7 @@ export class BatchWrites implements WriteDigests {
   }
 
   clear(): void {
-    this.hasRun = false;
+    if (this.services.size > 0) this.services.clear();
     for (let part = this.written.pop(); part !== undefined; part = this.written.pop()) {
       part.digest = 0;
       part.isWritten = false;

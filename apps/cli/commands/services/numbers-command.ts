@@ -26,7 +26,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
           : releaseFromNode(cluster.application, from);
       print(
         lines.join("\n") ||
-          "the numbers are up to date; a change of behaviour alone needs a higher version in the declaration",
+          "the numbers are up to date; to change what an active version does, raise version in the declaration",
       );
     });
 }

@@ -11,23 +11,21 @@ import { shellWord, toolCommandOf } from "../options/command-lines.ts";
 
 /** Describes a command and its answers before and now, one per line, with the names of the contracts. */
 export function changedAnswerLines(difference: AnswerDifference, protocols: readonly Protocol[]): string[] {
-  const { failure } = difference;
-  const cause = failure === undefined ? [] : [`    ${failure.handler} throws ${String(failure.error)}`];
-  return [...differenceLines(difference, protocols), ...cause];
+  const { failure, writes, services = [] } = difference;
+  const cause = failure
+    ? `${failure.handler} throws ${String(failure.error)}`
+    : writes
+      ? `this build writes something else to ${writes.join(", ")}`
+      : services.length > 0 && `it ran handlers or hooks of ${services.join(", ")}`;
+  return [...differenceLines(difference, protocols), ...(cause ? [`    ${cause}`] : [])];
 }
 
 function differenceLines(difference: AnswerDifference, protocols: readonly Protocol[]): string[] {
-  const { position, lastPosition, sessionId, correlationId, principalId, command, was, is, writes } =
-    difference;
-  if (writes !== undefined) {
-    const where =
-      lastPosition > position
-        ? `one of the commands at positions ${position} to ${lastPosition} DIFFERS:`
-        : `position ${position} DIFFERS: ${messageText(command, protocols)}`;
-    return [
-      where,
-      `    the replies are the same, but this build writes something else to ${writes.join(", ")}`,
-    ];
+  const { position, lastPosition, sessionId, correlationId, principalId, command, was, is } = difference;
+  if (difference.hasSameOutputs === true) {
+    return lastPosition > position
+      ? [`one of the commands at positions ${position} to ${lastPosition} DIFFERS in the state`]
+      : [`position ${position} DIFFERS in the state: ${messageText(command, protocols)}`];
   }
   if (lastPosition > position) {
     return [

@@ -11,6 +11,7 @@ import { replay } from "@lockstep/cluster/state-machine/replay";
 import type { WrittenPart } from "@lockstep/domain/contract/context";
 import { REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
+import { listedParts } from "@lockstep/domain/contract/services/declaration/outline";
 import type { Application } from "../../application.ts";
 import { decodedMessageAt, type DecodedMessage } from "../../node/decoded-message.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
@@ -34,6 +35,8 @@ export interface ChangedAnswers {
   readonly changedState?: readonly string[];
   /** Descriptions of the data that the build has no place for. */
   readonly lost?: readonly string[];
+  /** True if all that data belongs to edits since a release, which are being undone. */
+  readonly isUndo?: boolean;
 }
 
 /**
@@ -123,7 +126,7 @@ function changedWrites(
   { writes = [] }: DevManifest,
   known: ReadonlyMap<number, WrittenPart>,
   { drafts }: DraftConversion,
-): Pick<ChangedAnswers, "changedState" | "lost"> {
+): Pick<ChangedAnswers, "changedState" | "lost" | "isUndo"> {
   const totals = new Map([...known.values()].map(({ path, total }) => [path, total]));
   // A part that nothing had written is being put to use.
   const filled = writes.filter(({ total }) => total !== 0);
@@ -135,11 +138,16 @@ function changedWrites(
       filled.some(
         (part) => part.path === `${service.name}.${path}` && known.get(part.id)?.total !== part.total,
       );
+    const { name, released } = service;
+    const releasedPaths = released?.outline && listedParts(released.outline).map(({ path }) => path);
     return unreadable
       .filter((field) => discarded.has(field) || hadData(field.path))
-      .map(({ path, what }) => `${service.name}.${path} has data, and ${what}`);
+      .map(({ path, what }) => ({
+        text: `${name}: ${path} has data, and ${what}`,
+        isUndo: releasedPaths?.includes(path) === false,
+      }));
   });
-  return { changedState, lost };
+  return { changedState, lost: lost.map(({ text }) => text), isUndo: lost.every(({ isUndo }) => isUndo) };
 }
 
 /** True for a reply of the cluster itself, unless it stands for a handler that has failed. */

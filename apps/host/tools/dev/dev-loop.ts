@@ -123,7 +123,7 @@ export class DevLoop {
         this.replaceSpare(next);
         return print("failed" in report ? report.failed : "comparing the replies failed");
       }
-      const { compared, count, changed, changedState = [], lost = [] } = report.answers;
+      const { compared, count, changed, changedState = [], lost = [], isUndo = true } = report.answers;
       const seconds = ((performance.now() - startedMs) / 1_000).toFixed(1);
       print(`${source.name} answers ${compared - count} of ${compared} commands as before (${seconds} s).`);
       for (const line of changed) print(`  ${line}`);
@@ -131,11 +131,12 @@ export class DevLoop {
       if (changedState.length > 0) print(`  and would leave other values in ${changedState.join(", ")}`);
       for (const line of [...report.backtests, ...report.drafts, ...lost]) print(line);
       const isLosing = lost.length > 0;
-      if (isLosing) print("If you renamed it, declare that with renamedFrom.");
+      if (!isUndo)
+        print("If you renamed it, declare that with renamedFrom. To give it up, list it in dropped.");
       const question = isLosing
         ? "Use the state of the new code, without that data?"
         : "Use the state of the new code?";
-      if ((count > 0 || changedState.length > 0 || isLosing) && !(await ask(question, signal, !isLosing))) {
+      if ((count > 0 || changedState.length > 0 || isLosing) && !(await ask(question, signal, isUndo))) {
         this.replaceSpare(next);
         if (signal.aborted) return;
         return print(

@@ -79,7 +79,8 @@ async function answer({ module, compare, record, run = [] }: DevRequest): Promis
     const capture = Capture.open(compare);
     const answers = changedAnswers(application, capture);
     // A backtest compares with a replay, which is then no longer the past: the changed answers tell more.
-    const backtests = answers.count === 0 ? backtestsOf(application, pastFor(application, capture).past) : [];
+    const isSame = answers.count === 0 && answers.changedState?.length === 0;
+    const backtests = isSame ? backtestsOf(application, pastFor(application, capture).past) : [];
     return { answers, backtests, drafts: draftLines(application) };
   });
 }

@@ -210,7 +210,7 @@ export class Turn {
   callUnchecked(handle: AnyHandler, fields: object, context: Context, version: number): object | undefined {
     this.context = context;
     this.version = version;
-    if (context.writes !== undefined) context.writes.hasRun = true;
+    context.writes?.services.add(this.model.declaration.name);
     return this.invoke(handle, fields, this);
   }
 
