@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { NodeStatus } from "@lockstep/cluster/client/admin-messages";
+import { LogCorruptError } from "@lockstep/cluster/log/log-errors";
 import { type Application, fingerprintsOf, versionOf } from "@lockstep/host/application";
 import { type ApplicationNode, type NodeParts, startApplicationNode } from "@lockstep/host/application-node";
 import { takeSecrets } from "@lockstep/host/node/files/key-file";
@@ -96,6 +97,13 @@ export class SystemNode {
     if (this.process !== undefined || this.isRetired) return;
     const { world, name } = this;
     const process = (this.process = world.newProcess(name, this.host));
+    const { onExit } = process;
+    process.onExit = (cause): void => {
+      // A node that cannot read its log ends on purpose, and repairs it at its next start.
+      if (!this.isDamaged || !(cause instanceof LogCorruptError)) return onExit(cause);
+      this.kill();
+      world.outside.post(0, () => void this.#restartAfterDamage());
+    };
     this.refusal = undefined;
     world.note(`${name} starts`);
     world.count("starts of nodes");
@@ -170,6 +178,14 @@ export class SystemNode {
       logOutput: { write: (line) => this.#hear(line) },
     };
     return startApplicationNode(application, options, parts);
+  }
+
+  async #restartAfterDamage(): Promise<void> {
+    this.world.count("nodes ended by damage");
+    this.start();
+    await this.world.sleep(1_000);
+    if (this.refusal !== undefined) this.replaceDisk();
+    this.start();
   }
 
   #hear(line: string): void {
