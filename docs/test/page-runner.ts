@@ -122,9 +122,9 @@ export class PageRunner {
   private edit({ text, file, line }: Snippet): void {
     const path = join(this.directories[1], file!);
     let source = readFileSync(path, "utf8");
-    for (const [, before, after] of text.matchAll(/^- *(\S.*)\n\+ *(\S.*)$/gm)) {
+    for (const [, before, after] of text.matchAll(/^- *(\S.*)\n\+ *(\S.*(?:\n\+.*)*)$/gm)) {
       if (!source.includes(before!)) throw new Error(`line ${line}: ${file} does not have ${before}`);
-      source = source.replace(before!, () => after!);
+      source = source.replace(before!, () => after!.replaceAll("\n+", "\n"));
     }
     writeFileSync(path, source);
   }

@@ -40,7 +40,9 @@ export async function verifyBackups(places: readonly StorePlace[], readsPast: bo
     print(verifiedText(restore!));
     await note(place, { verifiedAt: now });
   }
-  if (error !== undefined) throw error;
+  if (error === undefined) return;
+  print("A running cluster now sends again what is missing or damaged: verify again in a minute.");
+  throw error;
 }
 
 interface Result {

@@ -272,7 +272,7 @@ function backupText(
 function warning(plan: ForcedRecoveryPlan, data: string): string {
   const { nodeId, clusterId, lastIndex, lastPosition, clusterTimeUs, acknowledgedIndex, tornTail } = plan;
   const lines = [
-    "FORCED RECOVERY TO A CLUSTER OF ONE. Use it only if a majority of the disks is permanently lost. If those nodes can start, start them instead.",
+    "FORCED RECOVERY TO A CLUSTER OF ONE. Use it only if a majority of the disks is permanently lost, or a node is behind its backup. If those nodes can start, start them instead.",
     `${basename(resolve(data))} is node ${nodeId} of cluster ${clusterId}. Its log ends at index ${lastIndex}, position ${lastPosition}, ` +
       `cluster time ${new Date(clusterTimeUs / 1_000).toISOString()}.`,
     "Commands that only the other nodes had are lost: if this node was lagging, everything acknowledged after that position.",

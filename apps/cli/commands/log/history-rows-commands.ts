@@ -66,7 +66,10 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
       if (!existsSync(join(path, "data.mdb"))) {
         throw new Error(`${directory} has no history; a running node creates it`);
       }
-      await verifyHistory(path);
+      await verifyHistory(path).catch((error: Error) => {
+        error.message += ". Restart the node to repair damage at once, and check its disk";
+        throw error;
+      });
       const store = new LmdbHistoryStore(path, "read");
       const { position, completeSince, rows, events, digest } = digestOf(store);
       await store.close();
