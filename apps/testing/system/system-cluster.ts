@@ -246,6 +246,15 @@ export class SystemCluster {
     }
   }
 
+  /** Waits until each history has what its node has applied. A node is ready before that, as when a crashed thread restarts. */
+  async awaitHistories(): Promise<void> {
+    for (const node of this.nodes) {
+      const { history, appliedPosition = 0 } = node.status ?? {};
+      if (history === undefined) continue;
+      await this.world.within(READY_MS_MAX, () => (node.status?.history?.position ?? 0) >= appliedPosition);
+    }
+  }
+
   /** Checks the invariants that the services state themselves. */
   checkServices(): void {
     for (const { running, name } of this.nodes) {

@@ -161,6 +161,7 @@ export async function trouble(clusters: readonly SystemCluster[], options: Troub
   for (const cluster of clusters) await cluster.heal();
   await working;
   if (tasks.length > 0) for (const cluster of clusters) await cluster.heal(); // A task may have restarted a node.
+  for (const cluster of clusters) await cluster.awaitHistories();
   for (const cluster of clusters) cluster.checkServices();
 }
 

@@ -34,9 +34,13 @@ export const monitor: Actor = defineActor({
   },
 });
 
-const crashThread: Fault = ({ nodes }, random) => {
+/** A node starts an ended thread again after five seconds. */
+const RESTART_MS = 5_500;
+
+const crashThread: Fault = async ({ nodes, world }, random) => {
   const threads = nodes.flatMap(({ process }) => [...(process?.threads ?? [])]);
   if (threads.length > 0) crash(random.pick(threads));
+  await world.sleep(RESTART_MS);
 };
 
 function failingThread(
