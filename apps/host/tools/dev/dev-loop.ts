@@ -131,8 +131,9 @@ export class DevLoop {
       if (changedState.length > 0) print(`  and would leave other values in ${changedState.join(", ")}`);
       for (const line of [...report.backtests, ...report.drafts, ...lost]) print(line);
       const isLosing = lost.length > 0;
-      if (!isUndo)
+      if (!isUndo) {
         print("If you renamed it, declare that with renamedFrom. To give it up, list it in dropped.");
+      }
       const question = isLosing
         ? "Use the state of the new code, without that data?"
         : "Use the state of the new code?";

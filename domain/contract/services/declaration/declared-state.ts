@@ -249,8 +249,9 @@ function gradualWhenLarge(
   return {
     copy(owner, copier) {
       const table = owner.tables[name]!;
-      if (table.size < LARGE_ROWS || copier.later === undefined || copier.isEstimate === true)
+      if (table.size < LARGE_ROWS || copier.later === undefined || copier.isEstimate === true) {
         return whole.copy(owner, copier);
+      }
       const [keys, rows] = table.copyGradually();
       copier.later(keys);
       copier.later(rows);
@@ -260,8 +261,9 @@ function gradualWhenLarge(
       if (Array.isArray(copied)) return whole.adopt(owner, copied);
       const { keys, rows } = copied as Readonly<Record<"keys" | "rows", ArrayBuffer[]>>;
       const ownKeys = (copiedRows(keys) as Iterable<unknown>)[Symbol.iterator]();
-      for (const row of copiedRows(rows))
+      for (const row of copiedRows(rows)) {
         owner.tables[name]!.restore(ownKeys.next().value as Key, row as Row);
+      }
     },
   };
 }

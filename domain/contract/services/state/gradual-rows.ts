@@ -42,8 +42,9 @@ export class GradualRows implements GradualCopy {
 
 /** Reads the `buffers` of a complete copy. */
 export function* copiedRows(buffers: readonly ArrayBuffer[]): Iterable<object> {
-  for (const buffer of buffers)
+  for (const buffer of buffers) {
     yield* revived(JSON.parse(readUtf8(new DataView(buffer), 0, buffer.byteLength))) as object[];
+  }
 }
 
 function revived(json: unknown): unknown {
