@@ -75,10 +75,10 @@ export interface PackedFile {
 }
 
 /**
- * Unpacks all files of a ZIP or gzip archive. Other bytes are one file.
+ * Unpacks all files of a ZIP or gzip archive, and of the archives in it. Other bytes are one file.
  *
  * @param path name of the file, for messages
- * @throws TextFileError, also if the files have more than `bytesMax` together
+ * @throws TextFileError, also if the files of all levels have more than `bytesMax` together
  */
 export function filesIn(path: string, packed: Buffer, bytesMax: number = BYTES_MAX): PackedFile[] {
   return unpack(path, packed, bytesMax, (entries) => entries);
@@ -86,16 +86,30 @@ export function filesIn(path: string, packed: Buffer, bytesMax: number = BYTES_M
 
 type Selection = (entries: readonly admZip.IZipEntry[]) => readonly admZip.IZipEntry[];
 
-function unpack(path: string, bytes: Buffer, bytesMax: number, select: Selection): PackedFile[] {
-  const [first, second, third] = bytes;
+/** All levels draw on one allowance, so an archive within an archive cannot multiply it. */
+function unpack(path: string, packed: Buffer, bytesMax: number, select: Selection): PackedFile[] {
+  let [bytesLeft, filesLeft] = [bytesMax, FILES_MAX];
+  const open = (name: string, bytes: Buffer, depth: number): PackedFile[] => {
+    if (depth > 0) bytesLeft -= bytes.length;
+    if (bytesLeft < 0) throw tooLarge(path, bytesMax);
+    const [first, second, third] = bytes;
+    const isGzip = first === 0x1f && second === 0x8b;
+    if (!isGzip && (first !== 0x50 || second !== 0x4b || third > 0x07)) return [{ name, bytes }];
+    if (depth === DEPTH_MAX)
+      throw new TextFileError(`${path} has more than ${DEPTH_MAX} levels of archives: unpack it`);
+    if (isGzip) return open(name, gunzipSync(bytes, { maxOutputLength: bytesLeft + 1 }), depth + 1);
+    // Loaded when a file needs it: every gateway has this module.
+    const AdmZip = createRequire(import.meta.url)("adm-zip") as typeof admZip;
+    const zip = new AdmZip(bytes);
+    filesLeft -= zip.getEntryCount();
+    if (filesLeft < 0) throw new TextFileError(`${path} holds more than ${FILES_MAX} files: split it`);
+    return select(entriesInZip(name || path, zip)).flatMap((entry) => {
+      if (entry.header.size > bytesLeft) throw tooLarge(path, bytesMax);
+      return open(name === "" ? entry.entryName : `${name}/${entry.entryName}`, entry.getData(), depth + 1);
+    });
+  };
   try {
-    if (first === 0x1f && second === 0x8b) {
-      return [{ name: "", bytes: gunzipSync(bytes, { maxOutputLength: bytesMax }) }];
-    }
-    if (first !== 0x50 || second !== 0x4b || third > 0x07) return [{ name: "", bytes }];
-    const entries = select(entriesInZip(path, bytes));
-    if (entries.reduce((sum, { header }) => sum + header.size, 0) > bytesMax) throw tooLarge(path, bytesMax);
-    return entries.map((entry) => ({ name: entry.entryName, bytes: entry.getData() }));
+    return open("", packed, 0);
   } catch (error) {
     if (error instanceof TextFileError) throw error;
     if ((error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE") throw tooLarge(path, bytesMax);
@@ -104,10 +118,8 @@ function unpack(path: string, bytes: Buffer, bytesMax: number, select: Selection
 }
 
 /** Lists the files of an archive, without those that macOS and Windows add. */
-function entriesInZip(path: string, bytes: Buffer): admZip.IZipEntry[] {
-  // Loaded when a file needs it: every gateway has this module.
-  const AdmZip = createRequire(import.meta.url)("adm-zip") as typeof admZip;
-  const entries = new AdmZip(bytes).getEntries();
+function entriesInZip(path: string, zip: admZip): admZip.IZipEntry[] {
+  const entries = zip.getEntries();
   if (entries.some(({ entryName }) => entryName === "[Content_Types].xml" || entryName === "mimetype")) {
     throw new TextFileError(`${path} is a workbook or a document; save it as CSV (UTF-8) or text`);
   }
@@ -127,10 +139,12 @@ function onlyFile(path: string, part: RegExp | undefined): Selection {
 }
 
 function tooLarge(path: string, bytesMax: number): TextFileError {
-  return new TextFileError(`${path} has more than ${bytesMax} bytes of text: split it`);
+  return new TextFileError(`${path} has more than ${bytesMax / 1e6} MB of text: split it`);
 }
 
 const SYSTEM_FILE = /(?:^|\/)(?:__MACOSX\/|\.DS_Store$|Thumbs\.db$)/;
 /** Text of Node.js has at most 2^29 - 24 characters. */
 const BYTES_MAX = 536_870_000;
+const FILES_MAX = 10_000;
+const DEPTH_MAX = 3;
 const HEAD_BYTES = 200;
