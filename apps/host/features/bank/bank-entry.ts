@@ -12,8 +12,9 @@ export interface BankEntry {
   readonly decimal?: string;
   /** ISO code; undefined if the file names none. */
   readonly currency: string | undefined;
+  /** The other party: for money out, and for its return, the payee. */
   readonly payer: string;
-  /** The payer's account, if the file certainly names it. */
+  /** That party's account, if the file certainly names it. */
   readonly iban?: string | undefined;
   /** Place in the upload, such as `march.csv, line 7`. */
   readonly place?: string;
@@ -37,20 +38,65 @@ export type EntryKind = "incoming" | "outgoing" | "pending" | "collective";
 export interface StatementLine extends BankEntry {
   readonly kind: EntryKind;
   readonly decimal: string;
-  /** True for a credit that is `pending`, or `outgoing` because it returns a payment. */
+  /** True exactly if money comes in, whatever the kind. */
   readonly isCredit?: true;
+  /** True if it takes back an earlier entry. Such a credit is not `incoming`, because it pays nothing. */
+  readonly isReturn?: true;
+  /** Index of its statement in `accounts`. */
+  readonly statement: number;
+  readonly references: EntryReferences;
+  readonly batch?: Batch;
+  /** Values that were read otherwise up to version 5, whose fingerprints are stored. */
+  readonly released?: Partial<StatementLine>;
 }
 
-/** The bank account that a statement is about. */
+/** All that a file gives to identify an entry. Another file may give less, or more. */
+export interface EntryReferences {
+  /** The bank's reference of the booking, which the transfers of a batch share. */
+  readonly entry?: string;
+  /** The bank's reference of the single transfer. */
+  readonly transaction?: string;
+  /** Chosen by the payer, so it need not be unique. */
+  readonly endToEnd?: string;
+  /** Ids between banks: UETR and TxId. */
+  readonly others?: readonly string[];
+  /** Ids of the file that ordered the transfer. MT940 may cut one to 16 characters. */
+  readonly paymentFile?: readonly string[];
+}
+
+/** One booking of several transfers. Its signed lines sum to its total. */
+export interface Batch {
+  /** The same for the lines of one booking, and for no other line of the upload. */
+  readonly booking: number;
+  /** Number of transfers, if the file tells. */
+  readonly count?: number;
+  /** Total, without a sign. */
+  readonly decimal: string;
+  /** True for the line with what the listed transfers leave: charges, or the other transfers if it is `collective`. */
+  readonly isRest?: true;
+}
+
+export type StatementFormat = "camt.052" | "camt.053" | "camt.054" | "MT940" | "MT942" | "CSV";
+
+/** A statement, notice or table. If it has both balances, its signed lines that are not pending lead from one to the other. */
 export interface StatedAccount {
   /** IBAN or national account number, as the bank writes it; may be empty. */
   readonly name: string;
-  /** Booked balance at the end of a day, which is written as `2027-01-31`. The decimal may have a minus sign. */
-  readonly closing?: {
-    readonly day: string;
-    readonly decimal: string;
-    readonly currency: string | undefined;
-  };
+  readonly format: StatementFormat;
+  /** Balance before the first line. Banks date it on the first day, or on the last day of the previous statement. */
+  readonly opening?: StatedBalance;
+  readonly closing?: StatedBalance;
+}
+
+/** A booked balance. */
+export interface StatedBalance {
+  /** `2027-01-31`; in a CSV file, as the bank writes it. */
+  readonly day: string;
+  /** May have a minus sign. */
+  readonly decimal: string;
+  readonly currency: string | undefined;
+  /** True if it may lie between two entries of that day. A CSV file never says that its days are complete. */
+  readonly isInterim?: true;
 }
 
 /** Reasons for which a row is not booked, as staff read them. */
@@ -75,7 +121,7 @@ export interface SkippedRow {
 export interface Rows {
   readonly lines: readonly StatementLine[];
   readonly skipped: readonly SkippedRow[];
-  /** One for each statement of a camt or MT940 file. */
+  /** One for each statement, notice or table. */
   readonly accounts?: readonly StatedAccount[];
 }
 
@@ -86,6 +132,9 @@ export const tooManyRows = (): BankFileError =>
   new BankFileError(`The upload has more than ${ROWS_MAX} rows. Download a shorter period.`);
 
 export const isIncoming = ({ kind }: StatementLine): boolean => kind === "incoming";
+
+export const kindOfBooked = (isCredit: boolean, isReturn: boolean): EntryKind =>
+  isCredit && !isReturn ? "incoming" : "outgoing";
 
 /** A bank statement that cannot be read. The message names the cause and the remedy. */
 export class BankFileError extends CodedError {

@@ -10,15 +10,21 @@ import {
   type SkippedRow,
   type StatedAccount,
   type StatementLine,
-  tooManyRows,
 } from "./bank-entry.ts";
 import { rowsInCamt } from "./camt-file.ts";
 import { detectColumns } from "./column-detection.ts";
 import type { Layouts, TablePreview } from "./column-mapping.ts";
 import { rowsInTable } from "./csv-file.ts";
 import { tableIn } from "./csv-table.ts";
-import { accountsInMt940, isMt940, linesInMt940 } from "./mt940-file.ts";
-import { withOccurrences } from "./transfer-identity.ts";
+import { inReleasedOrder } from "./legacy/released-line.ts";
+import { isMt940, rowsInMt940 } from "./mt940-file.ts";
+import {
+  checkEntryCounts,
+  headOfLongTable,
+  tooManyTransfers,
+  TRANSFERS_MAX,
+  UNPACKED_BYTES_MAX,
+} from "./upload-limits.ts";
 
 export interface Upload {
   readonly bytes: Uint8Array;
@@ -37,8 +43,6 @@ export interface Statement extends Rows {
 
 /** Encoding of files that are not UTF-8: banks export them for Windows. */
 const OF_WINDOWS = "windows-1252";
-const UNPACKED_BYTES_MAX = 100_000_000;
-const TRANSFERS_MAX = 5_000;
 const PREVIEW_ROWS = 5;
 
 /** Reads the money that has arrived from a statement. @throws BankFileError */
@@ -48,7 +52,7 @@ export function readBankFile(bytes: Buffer): BankEntry[] {
   return lines.filter(isIncoming);
 }
 
-/** Reads camt.052, camt.053, camt.054, MT940 and CSV, also from ZIP and gzip files. It is meant for a worker thread. */
+/** Reads camt.052, camt.053, camt.054, MT940, MT942 and CSV, also from ZIP and gzip files. It is meant for a worker thread. */
 export function readStatement({ bytes, layouts }: Upload): Statement {
   const reader = new StatementReader(layouts);
   let problem: string | undefined;
@@ -93,20 +97,29 @@ class StatementReader {
   }
 
   private add({ lines, skipped, accounts = [] }: Rows): void {
+    this.incomingCount += lines.filter(isIncoming).length;
+    this.checkTransferCount(this.incomingCount);
+    const inFile = (place = ""): string => (this.fileName === "" ? place : `${this.fileName}, ${place}`);
+    // A file numbers its bookings by itself. In the upload, each has the index of its first line.
+    const bookings = new Map<number, number>();
+    for (const line of inReleasedOrder(lines)) {
+      const { place, statement, batch } = line;
+      if (batch && !bookings.has(batch.booking)) bookings.set(batch.booking, this.lines.length);
+      this.lines.push({
+        ...line,
+        place: inFile(place),
+        statement: this.accounts.length + statement,
+        ...(batch && { batch: { ...batch, booking: bookings.get(batch.booking)! } }),
+      });
+    }
     for (const account of accounts) this.accounts.push(account);
-    const incoming = withOccurrences(lines.filter(isIncoming));
-    const inFile = (place = ""): string => [this.fileName, place].filter(Boolean).join(", ");
-    for (const line of [...incoming, ...lines.filter((each) => !isIncoming(each))]) {
-      this.lines.push({ ...line, place: inFile(line.place) });
-    }
     for (const row of skipped) this.skipped.push({ ...row, place: inFile(row.place) });
-    this.incomingCount += incoming.length;
-    if (this.incomingCount > TRANSFERS_MAX) {
-      this.table = undefined;
-      throw new BankFileError(
-        `The statement has more than ${TRANSFERS_MAX} incoming transfers. Download a shorter period.`,
-      );
-    }
+  }
+
+  private checkTransferCount(count: number): void {
+    if (count <= TRANSFERS_MAX) return;
+    this.table = undefined;
+    throw tooManyTransfers();
   }
 
   private rowsIn({ bytes }: PackedFile): Rows {
@@ -120,16 +133,24 @@ class StatementReader {
     this.formats.add(format);
     const rowsMax = ROWS_MAX - this.lines.length - this.skipped.length;
     if (format === "CSV") return this.rowsInCsv(text, rowsMax);
-    // Counted before a parser builds its tree.
-    if (text.split(/<(?:\w{1,20}:)?Ntry>|:61:/, rowsMax + 2).length > rowsMax + 1) throw tooManyRows();
-    const rows =
-      format === "camt"
-        ? rowsInCamt(text)
-        : { lines: linesInMt940(text), skipped: [], accounts: accountsInMt940(text) };
+    checkEntryCounts(text, rowsMax);
+    const rows = format === "camt" ? rowsInCamt(text) : rowsInMt940(text);
     return { ...rows, lines: rows.lines.map((line, at) => ({ ...line, place: `entry ${at + 1}` })) };
   }
 
+  private incomingCountIn(head: string): number {
+    try {
+      return new StatementReader(this.layouts).rowsInCsv(head, ROWS_MAX).lines.filter(isIncoming).length;
+    } catch (error) {
+      // The cut may have caused it. If not, reading the whole file reports it.
+      if (error instanceof BankFileError) return 0;
+      throw error;
+    }
+  }
+
   private rowsInCsv(text: string, rowsMax: number): Rows {
+    const head = headOfLongTable(text);
+    if (head !== undefined) this.checkTransferCount(this.incomingCountIn(head));
     const table = tableIn(text, rowsMax);
     const { layoutId, names, rows } = table;
     const corrections = this.layouts[layoutId] ?? { columns: {} };

@@ -45,7 +45,42 @@ export const COLUMN_NAMES: Readonly<Record<ColumnRole, readonly RegExp[]>> = {
     /^((vorgang\/)?verwendungszweck|vwz|purpose|payment reference|remittance|mededeling|communication|concepto|causale|motif)/,
     /^(reference|memo|message|omschrijving|description|descrizione|libelle|details|narrative|buchungstext|text)/,
   ],
+  entryId: [
+    /^((transaction|transaktions?|transactie|txn|booking|buchungs|umsatz|entry|record)[ _-]?id|id (de (la )?)?transa\w+)$/,
+    /^(id|bank[ _-]?referen(ce|z)|buchungsreferenz|transaction (reference )?(number|no)|transaktions-?(nummer|nr|code)|volgnr|fitid)$/,
+  ],
 };
+
+/** Whole names of columns that only add details, so that a clerk need not map them. */
+export const DETAIL_NAMES: Readonly<
+  Record<
+    | "ownAccount"
+    | "name"
+    | "payee"
+    | "payeeIban"
+    | "remark"
+    | "endToEnd"
+    | "paymentFile"
+    | "type"
+    | "returnReason",
+    RegExp
+  >
+> = {
+  ownAccount: /^((iban )?auftrag(s|geber)konto|iban\/bban|rekening|own (account|iban))$/,
+  name: /^(name|counter ?(party|account) name)$/,
+  payee: /^((zahlungs)?empfanger(in)?|begue?nstigter|(payee|beneficiary|recipient)( name)?)$/,
+  payeeIban: /^(payee|beneficiary|recipient)('s)? (iban|account)$/,
+  remark: /^(message for payee|transaktionsbeschreibung|description)$/,
+  endToEnd:
+    /^(end[ _-]?to[ _-]?end[ _-]?(id|referen(ce|z))?|kundenreferenz( \(end-to-end\))?|transactiereferentie)$/,
+  paymentFile: /^(sammlerreferenz|batch[ _-]?(id|reference))$/,
+  type: /^((transaction )?type|buchungstext|umsatzart|transaktionstyp|vorgang|mutatiesoort)$/,
+  returnReason: /^(return reason|reden retour|ruckgabegrund)$/,
+};
+/** Types of transactions, as the bank names them. */
+export const RETURN_TYPE: RegExp =
+  /\b(return(ed)?|reversal|recall|retoure?|storno|stornering|terugboeking|rue?ck(ue?berweisung|lastschrift|buchung|gabe))\b/;
+export const BATCH_TYPE: RegExp = /\b(batch|bulk|collective|sammel|sammler|verzamel)/;
 
 /** Names of amounts that are not the booked one. */
 export const OTHER_AMOUNT: RegExp = /balance|saldo|solde|origin|ursprung|foreign|fremd|fee\b|gebuhr/;

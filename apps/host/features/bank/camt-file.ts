@@ -3,13 +3,17 @@ import { checkBalances, exact, exactText, totalOf } from "./balances.ts";
 import {
   type BankEntry,
   BankFileError,
-  type EntryKind,
   isIncoming,
+  kindOfBooked,
   type Rows,
   type StatedAccount,
+  type StatedBalance,
+  type StatementFormat,
   type StatementLine,
 } from "./bank-entry.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
+import { referencesOf } from "./entry-references.ts";
+import { asReleased, withReleased, withReleasedWhole } from "./legacy/released-line.ts";
 import { idOf } from "./transfer-identity.ts";
 import { decimalOf } from "./written-amount.ts";
 
@@ -26,56 +30,84 @@ const PARSER_OPTIONS: X2jOptions = {
   htmlEntities: true, // For references to characters by number.
 };
 
-/** Message and list of entries in camt.052, camt.053 and camt.054. */
+/** Message and list of entries in each format. */
 const MESSAGES = [
-  ["BkToCstmrAcctRpt", "Rpt"],
-  ["BkToCstmrAcctRptV01", "Rpt"],
-  ["BkToCstmrStmtV01", "Stmt"],
-  ["BkToCstmrStmt", "Stmt"],
-  ["BkToCstmrDbtCdtNtfctn", "Ntfctn"],
+  ["camt.052", "BkToCstmrAcctRpt", "Rpt"],
+  ["camt.052", "BkToCstmrAcctRptV01", "Rpt"],
+  ["camt.053", "BkToCstmrStmtV01", "Stmt"],
+  ["camt.053", "BkToCstmrStmt", "Stmt"],
+  ["camt.054", "BkToCstmrDbtCdtNtfctn", "Ntfctn"],
 ] as const;
+/** Sub-families of bank transaction codes for returned and reversed transfers and direct debits. */
+const RETURN_CODES = new Set(["RRTN", "RPCR", "ARET", "AREV", "UPDD", "PRDD", "RCDD"]);
+
+/** An entry with its place in the file. */
+interface Booking {
+  readonly entry: Node;
+  readonly number: number;
+  readonly statement: number;
+  readonly ownAccount: string;
+}
 
 /** Reads an ISO 20022 account report, statement or notification. @throws BankFileError */
 export function rowsInCamt(text: string): Rows {
   const fault = XMLValidator.validate(text.trimStart());
   if (fault !== true) throw new BankFileError(`This is not a complete XML file: ${fault.err.msg}`);
   const documents = at(new XMLParser(PARSER_OPTIONS).parse(text) as Node, "Document");
-  const lists = MESSAGES.flatMap((path) => documents.flatMap((document) => at(document, ...path)));
+  const lists = MESSAGES.flatMap(([format, ...path]) =>
+    documents.flatMap((document) => at(document, ...path)).map((list) => ({ format, list })),
+  );
   if (lists.length === 0) {
     throw new BankFileError(
       "This XML file is not a bank statement. Ask the bank for camt.053, MT940 or CSV.",
     );
   }
-  const lines = lists.flatMap((list) => at(list, "Ntry")).flatMap(linesOf);
-  for (const list of lists) checkList(list);
-  return { lines, skipped: [], accounts: lists.map(accountOf) };
+  const accounts = lists.map(({ list, format }) => accountOf(list, format));
+  const lines = lists
+    .flatMap(({ list }, statement) => at(list, "Ntry").map((entry) => ({ entry, statement })))
+    .flatMap(({ entry, statement }, number) =>
+      linesOf({ entry, number, statement, ownAccount: accounts[statement]!.name }),
+    );
+  return { lines, skipped: [], accounts };
 }
 
 export const linesInCamt = (text: string): StatementLine[] => [...rowsInCamt(text).lines];
 
-function accountOf(list: Node): StatedAccount {
+/** @throws BankFileError if the booked entries do not lead from the opening balance to the closing balance */
+function accountOf(list: Node, format: StatementFormat): StatedAccount {
   const name = textAt(list, "Acct", "Id", "IBAN") || textAt(list, "Acct", "Id", "Othr", "Id");
-  const balance = at(list, "Bal").find((each) => textAt(each, "Tp", "CdOrPrtry", "Cd") === "CLBD");
-  if (balance === undefined) return { name };
-  const day = (textAt(balance, "Dt", "Dt") || textAt(balance, "Dt", "DtTm")).slice(0, 10);
+  const balances = (...types: string[]): Node[] =>
+    at(list, "Bal").filter((each) => types.includes(typeOf(each)));
+  const [[first], [last], interim] = [balances("OPBD", "PRCD"), balances("CLBD"), balances("ITBD")];
+  const movements = at(list, "Ntry")
+    .filter(isBooked)
+    .map((entry) => signed(entry));
+  if (first && last) checkBalances(signed(first), movements, signed(last));
+  const closing = last ?? interim.pop();
+  const opening = first ?? interim[0];
+  // An intraday report may have the morning's balance, but only the entries since the previous report.
+  const isWhole = opening && (!closing || signed(opening) + totalOf(movements) === signed(closing));
   return {
     name,
-    closing: { day, decimal: exactText(signed(balance)), currency: currencyOf(at(balance, "Amt")[0]) },
+    format,
+    ...(isWhole && { opening: balanceOf(opening, false) }),
+    ...(closing && { closing: balanceOf(closing, format === "camt.052") }),
   };
 }
 
-/** Checks a list that has an opening and a closing booked balance. */
-function checkList(list: Node): void {
-  const [opening, closing] = [/^(OPBD|PRCD)$/, /^CLBD$/].map((type) =>
-    at(list, "Bal").find((balance) => type.test(textAt(balance, "Tp", "CdOrPrtry", "Cd"))),
-  );
-  if (opening === undefined || closing === undefined) return;
-  const booked = at(list, "Ntry").filter(isBooked);
-  checkBalances(
-    signed(opening),
-    booked.map((entry) => signed(entry)),
-    signed(closing),
-  );
+const typeOf = (balance: Node): string => textAt(balance, "Tp", "CdOrPrtry", "Cd");
+const dayAt = (node: Node, name: string): string =>
+  (textAt(node, name, "Dt") || textAt(node, name, "DtTm")).slice(0, 10);
+
+function balanceOf(balance: Node, isIntraday: boolean): StatedBalance {
+  const isInterim =
+    isIntraday || typeOf(balance) === "ITBD" || textAt(balance, "Tp", "SubTp", "Cd") === "INTM";
+  return {
+    day: dayAt(balance, "Dt"),
+    decimal: exactText(signed(balance)),
+    currency: currencyOf(at(balance, "Amt")[0]),
+    ...(isInterim && { isInterim }),
+  };
 }
 
 /** Reads the amount of a balance or an entry, or that of one of an entry's transfers. */
@@ -96,56 +128,120 @@ const isBooked = (entry: Node): boolean =>
 /** Reads the money that has arrived from such a file. @throws BankFileError */
 export const entriesInCamt = (text: string): BankEntry[] => linesInCamt(text).filter(isIncoming);
 
-/** An entry is one booking, which may stand for several transfers. */
-function linesOf(entry: Node): StatementLine[] {
+/** An entry is one booking, which may stand for several transfers. Its lines always sum to its amount. */
+function linesOf(booking: Booking): StatementLine[] {
+  const { entry } = booking;
   const [total] = at(entry, "Amt");
-  const transfers = at(entry, "NtryDtls", "TxDtls");
-  const [first = entry] = transfers;
-  const count = Math.max(transfers.length, Number(textAt(entry, "NtryDtls", "Btch", "NbOfTxs")));
-  if (count <= 1) return [lineOf(entry, first, total, 0)];
-  const amounts = transfers.map((transfer) =>
-    [...at(transfer, "Amt"), ...at(transfer, "AmtDtls", "TxAmt", "Amt")].find(
-      (amount) => currencyOf(amount) === currencyOf(total),
-    ),
-  );
-  const isListed = transfers.length === count && !amounts.includes(undefined);
-  if (
-    isListed &&
-    totalOf(transfers.map((transfer, nth) => signed(entry, amounts[nth], transfer))) === signed(entry)
-  ) {
-    return transfers.map((transfer, nth) => lineOf(entry, transfer, amounts[nth], nth));
-  }
-  const whole = lineOf(entry, entry, total, 0);
-  return [isIncoming(whole) ? { ...whole, kind: "collective" } : whole];
+  const [transfers, batches] = [at(entry, "NtryDtls", "TxDtls"), at(entry, "NtryDtls", "Btch")];
+  const stated = batches.reduce<number>((sum, each) => sum + (Number(textAt(each, "NbOfTxs")) || 0), 0);
+  const count = Math.max(transfers.length, stated);
+  if (count === 1 || count + batches.length === 0) return [lineOf(booking, transfers[0] ?? entry, total, 0)];
+
+  const batch = { booking: booking.number, ...(count > 0 && { count }), decimal: decimalIn(total) };
+  const details = transfers.flatMap((transfer, nth) => {
+    const amount = [...at(transfer, "Amt"), ...at(transfer, "AmtDtls", "TxAmt", "Amt")].find(
+      (each) => currencyOf(each) === currencyOf(total),
+    );
+    return amount === undefined ? [] : { ...lineOf(booking, transfer, amount, nth, transfer), batch };
+  });
+  const rest = signed(entry) - totalOf(details.map(({ decimal, isCredit }) => exact(decimal, !isCredit)));
+  const areAllListed = count > 0 && details.length === count;
+  if (areAllListed && rest === 0n) return details;
+
+  const sum = lineOf(booking, entry, total, 0);
+  const { kind: formerKind } = asReleased(sum);
+  const whole: StatementLine = {
+    ...sum,
+    kind: isBooked(entry) ? "collective" : "pending",
+    references: referencesOf({
+      ...sum.references,
+      paymentFile: fileIdsIn([...batches, ...at(entry, "NtryDtls", "TxDtls", "Refs")]),
+    }),
+    batch,
+    released: { kind: formerKind === "incoming" && count > 0 ? "collective" : formerKind },
+  };
+  // Details that contradict their booking are not believed.
+  const isExplained = areAllListed
+    ? [[entry], transfers].some((each) => chargesOf(each) === -rest)
+    : rest * signed(entry) > 0n;
+  if (details.length === 0 || !isExplained) return [whole];
+  const amount = exactText(rest < 0n ? -rest : rest);
+  const others: StatementLine = {
+    ...whole,
+    amount,
+    decimal: decimalIn(amount),
+    batch: { ...batch, isRest: true },
+  };
+  return withReleasedWhole(details, areAllListed ? asCharges(others) : others, whole);
 }
 
-function lineOf(entry: Node, transfer: Node, amount: Node, nth: number): StatementLine {
+function asCharges({ isCredit: _isCredit, isReturn: _isReturn, ...line }: StatementLine): StatementLine {
+  return {
+    ...line,
+    kind: line.kind === "pending" ? "pending" : "outgoing",
+    text: "Bank charges",
+    purpose: "Bank charges",
+  };
+}
+
+function chargesOf(nodes: readonly Node[]): bigint {
+  const amounts = nodes.flatMap((node) => {
+    const single = [...at(node, "Chrgs", "Amt"), ...at(node, "Chrgs", "Rcrd", "Amt")];
+    return single.length > 0 ? single : at(node, "Chrgs", "TtlChrgsAndTaxAmt");
+  });
+  return totalOf(amounts.map((amount) => exact(decimalIn(amount))));
+}
+
+const fileIdsIn = (nodes: readonly Node[]): string[] =>
+  nodes.flatMap((node) => [textAt(node, "MsgId"), textAt(node, "PmtInfId")]);
+
+/** @param owner the element that the amount belongs to, and that has its direction */
+function lineOf(
+  booking: Booking,
+  transfer: Node,
+  amount: Node,
+  nth: number,
+  owner: Node = booking.entry,
+): StatementLine {
+  const { entry, statement, ownAccount } = booking;
   const remittance = [
     ...at(transfer, "RmtInf", "Strd", "CdtrRefInf", "Ref"),
     ...at(transfer, "RmtInf", "Ustrd"),
   ];
   const added = [...at(transfer, "Refs", "EndToEndId"), ...at(entry, "AddtlNtryInf")];
-  const [payer] = [
-    ...at(transfer, "RltdPties", "Dbtr", "Nm"),
-    ...at(transfer, "RltdPties", "Dbtr", "Pty", "Nm"),
-  ];
   const ownReference = textAt(transfer, "Refs", "AcctSvcrRef");
   const reference = ownReference || textAt(entry, "AcctSvcrRef");
   const written = {
-    bookedOn: (textAt(entry, "BookgDt", "Dt") || textAt(entry, "BookgDt", "DtTm")).slice(0, 10),
+    bookedOn: dayAt(entry, "BookgDt"),
     amount: textOf(amount),
     currency: currencyOf(amount),
-    payer: textOf(payer),
+    payer: nameOf(transfer, "Dbtr"),
     text: joined([...remittance, ...added]),
   };
-  const kind = kindOf(entry, transfer);
-  return {
-    ...written,
+  const direction = textAt(owner, "CdtDbtInd") || textAt(entry, "CdtDbtInd") || textAt(transfer, "CdtDbtInd");
+  if (isBooked(entry) && direction !== "CRDT" && direction !== "DBIT") {
+    throw new BankFileError("An entry does not say whether it is a credit or a debit (CdtDbtInd).");
+  }
+  const isCredit = direction !== "DBIT";
+  const isMarked = /^(true|1)$/.test(textAt(entry, "RvslInd")) || at(transfer, "RtrInf").length > 0;
+  const isReturn =
+    isMarked ||
+    [entry, transfer].some((each) => RETURN_CODES.has(textAt(each, "BkTxCd", "Domn", "Fmly", "SubFmlyCd")));
+  const line: StatementLine = {
+    bookedOn: written.bookedOn,
+    amount: written.amount,
+    currency: written.currency,
     id: idOf([reference, `${nth}`, ...Object.values(written)]),
-    kind,
-    ...(kind !== "incoming" && signed(entry, amount, transfer) > 0n && { isCredit: true }),
+    kind: isBooked(entry) ? kindOfBooked(isCredit, isReturn) : "pending",
     decimal: decimalIn(amount),
-    iban: ibanIn(textAt(transfer, "RltdPties", "DbtrAcct", "Id", "IBAN")),
+    statement,
+    references: referencesOf({
+      entry: textAt(entry, "AcctSvcrRef"),
+      transaction: ownReference,
+      endToEnd: textAt(transfer, "Refs", "EndToEndId"),
+      others: [textAt(transfer, "Refs", "UETR"), textAt(transfer, "Refs", "TxId")],
+      paymentFile: fileIdsIn([...at(transfer, "Refs"), ...at(entry, "NtryDtls", "Btch")]),
+    }),
     text: joined([
       written.text,
       ...at(transfer, "AddtlTxInf"),
@@ -153,31 +249,54 @@ function lineOf(entry: Node, transfer: Node, amount: Node, nth: number): Stateme
     ]),
     purpose: joined(remittance) || written.text,
     bankReference: /^(|NONREF|NOTPROVIDED)$/.test(reference) ? "" : `${reference} ${nth}`,
+    ...otherParty(transfer, isCredit, isReturn, ownAccount),
+    ...(isCredit && { isCredit }),
+    ...(isReturn && { isReturn }),
   };
+  const wasCredit = (textAt(transfer, "CdtDbtInd") || direction) === "CRDT";
+  return withReleased(line, {
+    payer: written.payer,
+    kind: isBooked(entry) ? kindOfBooked(wasCredit, isMarked) : "pending",
+  });
 }
 
-function kindOf(entry: Node, transfer: Node): EntryKind {
-  if (!isBooked(entry)) return "pending";
-  const direction = textAt(transfer, "CdtDbtInd") || textAt(entry, "CdtDbtInd");
-  if (direction !== "CRDT" && direction !== "DBIT") {
-    throw new BankFileError("An entry does not say whether it is a credit or a debit (CdtDbtInd).");
-  }
-  // A reversed debit is the venue's own money.
-  const isReturned = /^(true|1)$/.test(textAt(entry, "RvslInd")) || at(transfer, "RtrInf").length > 0;
-  return direction === "CRDT" && !isReturned ? "incoming" : "outgoing";
+/** A return keeps the roles of the transfer that it takes back, but some banks swap them. */
+function otherParty(
+  transfer: Node,
+  isCredit: boolean,
+  isReturn: boolean,
+  ownAccount: string,
+): Pick<BankEntry, "payer" | "iban"> {
+  const party = (role: string): Pick<BankEntry, "payer" | "iban"> => ({
+    payer: nameOf(transfer, role),
+    iban: ibanIn(textAt(transfer, "RltdPties", `${role}Acct`, "Id", "IBAN")),
+  });
+  if (!isReturn) return party(isCredit ? "Dbtr" : "Cdtr");
+  const parties = (isCredit ? ["Cdtr", "Dbtr"] : ["Dbtr", "Cdtr"])
+    .map(party)
+    .filter(({ iban }) => iban !== ownAccount);
+  return parties.find(({ iban }) => iban) ?? parties.find(({ payer }) => payer) ?? { payer: "" };
 }
 
+const nameOf = (transfer: Node, role: string): string =>
+  textAt(transfer, "RltdPties", role, "Nm") || textAt(transfer, "RltdPties", role, "Pty", "Nm");
 const currencyOf = (amount: Node): string | undefined =>
   typeof amount === "object" ? textOf(amount["@_Ccy"] as Node) || undefined : undefined;
 const joined = (nodes: readonly Node[]): string => nodes.map(textOf).filter(Boolean).join(" ");
 
 /** Lists the elements at a path. */
 function at(node: Node, ...path: readonly string[]): Node[] {
-  return path.reduce<Node[]>(
-    (nodes, name) =>
-      nodes.flatMap((each) => (typeof each === "object" ? ([each[name] ?? []].flat() as Node[]) : [])),
-    [node],
-  );
+  let nodes = [node];
+  for (const name of path) {
+    const children: Node[] = [];
+    for (const each of nodes) {
+      const child = typeof each === "object" ? each[name] : undefined;
+      if (Array.isArray(child)) for (const one of child as Node[]) children.push(one);
+      else if (child !== undefined) children.push(child as Node);
+    }
+    nodes = children;
+  }
+  return nodes;
 }
 
 const textAt = (node: Node, ...path: readonly string[]): string => textOf(at(node, ...path)[0]);

@@ -104,17 +104,16 @@ function withRole(all: readonly Column[], role: ColumnRole): Column[] {
 
 function columnOf({ rows }: Table, name: string, at: number): Column {
   const values = rows.map(({ cells }) => cells[at] ?? "").filter(Boolean);
-  const amountCount = values.filter((value) => writtenAmount(value) !== undefined).length;
-  const isMoney = amountCount > 0 || values.every((value) => value === "-");
+  const isMoney = (): boolean => values.some(writtenAmount) || values.every((value) => value === "-");
   for (const [role, patterns] of Object.entries(COLUMN_NAMES) as [ColumnRole, readonly RegExp[]][]) {
     const rank = patterns.findIndex((pattern) => pattern.test(plain(name)));
-    if (rank < 0 || (role === "balance" && !isMoney) || (role === "iban" && !values.some(ibanIn))) continue;
+    if (rank < 0 || (role === "balance" && !isMoney()) || (role === "iban" && !values.some(ibanIn))) continue;
     // "Debit/Credit" may also be the name of a column with signed amounts.
-    if (role === "direction" && 2 * amountCount > values.length) {
+    if (role === "direction" && 2 * values.filter(writtenAmount).length > values.length) {
       return { at, name, role: "amount", rank, values };
     }
     const isMisnamed =
-      MONEY_ROLES.some((each) => each === role) && (!isMoney || OTHER_AMOUNT.test(plain(name)));
+      MONEY_ROLES.some((each) => each === role) && (!isMoney() || OTHER_AMOUNT.test(plain(name)));
     if (!isMisnamed) return { at, name, role, rank, values };
   }
   return { at, name, role: undefined, rank: 0, values };

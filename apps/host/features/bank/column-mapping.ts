@@ -13,6 +13,7 @@ export const COLUMN_ROLES = {
   status: "Status",
   currency: "Currency",
   balance: "Balance",
+  entryId: "Bank's transaction ID",
 } as const;
 export type ColumnRole = keyof typeof COLUMN_ROLES;
 

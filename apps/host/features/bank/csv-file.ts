@@ -1,4 +1,4 @@
-import { brokenBalanceIn, checkBalances, exact, type Movement, totalOf } from "./balances.ts";
+import { checkBalances, exact, exactText, movementOf, totalOf } from "./balances.ts";
 import {
   type BankEntry,
   BankFileError,
@@ -6,6 +6,8 @@ import {
   isIncoming,
   type Rows,
   type SkippedRow,
+  type StatedAccount,
+  type StatedBalance,
   type StatementLine,
 } from "./bank-entry.ts";
 import {
@@ -22,11 +24,15 @@ import {
 } from "./bank-words.ts";
 import { detectColumns } from "./column-detection.ts";
 import type { ColumnMapping, ColumnRole } from "./column-mapping.ts";
+import { CsvDetails } from "./csv-details.ts";
 import { type Row, type Table, tableIn } from "./csv-table.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
+import { withoutRowNumbers } from "./entry-references.ts";
+import { brokenBalanceIn, type Movement, periodOf } from "./running-balance.ts";
 import { idOf } from "./transfer-identity.ts";
 import { paymentsIn } from "./transfer-reference.ts";
 import {
+  currencyIn,
   type DecimalMark,
   decimalMarkIn,
   decimalOf,
@@ -56,11 +62,13 @@ interface Amount extends WrittenAmount {
 class TableReader {
   /** Some banks spread the purpose over numbered columns, and break it anywhere. */
   private readonly purposeColumns: readonly number[];
+  private readonly details: CsvDetails;
 
   constructor(
     private readonly table: Table,
     private readonly mapping: ColumnMapping,
   ) {
+    this.details = new CsvDetails(table, mapping);
     const stemOf = (name: string): string => name.replace(/[ _-]?\d{1,2}$/, "");
     const stem = stemOf(this.nameOf("purpose"));
     const isPart = (name: string, at: number): boolean =>
@@ -86,29 +94,55 @@ class TableReader {
     const mark = this.mapping.decimalMark ?? this.decimalMarkOf(amounts);
     const isSigned = amounts.some(({ sign }) => sign === "-");
     const counts = new Map<string, number>();
+    // An export of several accounts is one statement for each.
+    const statements = new Map<string, number>();
+    let account = rows.map((row) => this.details.ownAccountOf(row)).find(Boolean) ?? "";
+    statements.set(account, 0);
     const lines = amounts.map((each) => {
-      const { cells } = each.row;
-      const nth = (counts.get(cells.join("\n")) ?? 0) + 1;
-      counts.set(cells.join("\n"), nth);
-      return {
-        ...this.entryOf(each, mark),
-        id: idOf([...cells, `${nth}`]),
-        kind: this.kindOf(each, isSigned),
+      const { row } = each;
+      const content = row.cells.join("\n");
+      const nth = (counts.get(content) ?? 0) + 1;
+      counts.set(content, nth);
+      account = this.details.ownAccountOf(row) || account;
+      if (!statements.has(account)) statements.set(account, statements.size);
+      const entry = this.entryOf(each, mark);
+      const isPending = this.isPending(row);
+      const direction = this.directionOf(each, isSigned);
+      if (direction === undefined && !isPending) {
+        throw fault(
+          row,
+          `${this.quote(row, "direction")} may mean money in or money out. Enter the value for money in.`,
+        );
+      }
+      const line: StatementLine = {
+        id: idOf([...row.cells, `${nth}`]),
+        kind: isPending ? "pending" : direction!,
+        statement: statements.get(account)!,
+        references: {},
+        ...entry,
+        ...(direction === "incoming" && { isCredit: true }),
       };
+      return this.details.added(line, row);
     });
     if (this.endsWithTotal(amounts.at(-1)?.row, lines)) {
       lines.pop();
       summaries.add(amounts.pop()!.row);
     }
     const lineOf = new Map(amounts.map(({ row }, at) => [row, lines[at]!]));
-    this.checkRunningBalance(lineOf, mark);
-    this.checkBalanceRows([...summaries], lines, mark);
+    const movements = this.checkedMovements(lineOf, mark);
+    const stated = this.checkedClosingRow([...summaries], lines, mark);
+    const balances = statements.size === 1 ? balancesOf(movements, stated) : {};
+    const accounts = Array.from(statements.keys(), (name): StatedAccount => ({
+      name,
+      format: "CSV",
+      ...balances,
+    }));
     const others = this.table.rows.filter((row) => !lineOf.has(row));
     const skipped = [
       ...this.table.headings.map((row) => skip(row, "heading")),
       ...others.map((row) => skip(row, summaries.has(row) ? "summary" : "noAmount")),
     ];
-    return { lines, skipped };
+    return { lines: withoutRowNumbers(lines), skipped, accounts };
   }
 
   /** True if the last row is called a total, and is the sum of the others, although it has a date. */
@@ -120,8 +154,11 @@ class TableReader {
     );
   }
 
-  private checkRunningBalance(lineOf: ReadonlyMap<Row, StatementLine>, mark: DecimalMark): void {
-    if (this.mapping.columns.balance === undefined) return;
+  /** Lists the booked rows of each currency. @throws BankFileError if their running balance does not add up */
+  private checkedMovements(
+    lineOf: ReadonlyMap<Row, StatementLine>,
+    mark: DecimalMark,
+  ): Map<string | undefined, Movement[]> {
     const byCurrency = new Map<string | undefined, Movement[]>();
     for (const [row, line] of lineOf) {
       if (line.kind === "pending") continue;
@@ -132,19 +169,19 @@ class TableReader {
         .push({ line: row.line, day: line.bookedOn, amount: movementOf(line), balance });
     }
     const line = Array.from(byCurrency.values(), brokenBalanceIn).find((each) => each !== undefined);
-    if (line === undefined) return;
+    if (line === undefined) return byCurrency;
     throw fault(
       { line },
       `The balances in the column "${this.nameOf("balance")}" do not add up. Export all rows of one account, or choose None as the balance if your export leaves rows out.`,
     );
   }
 
-  /** Checks a table with one row for the opening balance and one for the closing balance. */
-  private checkBalanceRows(
+  /** Checks a table with one row for the opening balance and one for the closing balance. @returns the latter */
+  private checkedClosingRow(
     summaries: readonly Row[],
     lines: readonly StatementLine[],
     mark: DecimalMark,
-  ): void {
+  ): bigint | undefined {
     const [opening, closing] = [OPENING_BALANCE, CLOSING_BALANCE].map((label) => {
       const [row, other] = summaries.filter((each) => label.test(this.wordsOf(each)[0]!));
       if (row === undefined || other !== undefined) return undefined;
@@ -155,12 +192,15 @@ class TableReader {
       const isDebit = role === "debit" || DEBIT_MARK.test(plain(this.cell(row, "direction")));
       return balance !== undefined && balance > 0n && isDebit ? -balance : balance;
     });
-    if (opening !== undefined && closing !== undefined) {
-      checkBalances(opening, lines.map(movementOf), closing);
-    }
+    if (opening === undefined || closing === undefined) return undefined;
+    checkBalances(opening, lines.map(movementOf), closing);
+    return closing;
   }
 
-  private entryOf(amount: Amount, mark: DecimalMark): Omit<StatementLine, "id" | "kind"> {
+  private entryOf(
+    amount: Amount,
+    mark: DecimalMark,
+  ): Omit<StatementLine, "id" | "kind" | "statement" | "references"> {
     const { row, digits, written } = amount;
     const decimal = decimalOf(digits, mark);
     if (decimal === undefined) {
@@ -208,8 +248,7 @@ class TableReader {
     return amount;
   }
 
-  private kindOf({ row, role, sign }: Amount, isSigned: boolean): EntryKind {
-    if (this.isPending(row)) return "pending";
+  private directionOf({ row, role, sign }: Amount, isSigned: boolean): EntryKind | undefined {
     if (sign === "-" || role === "debit") return "outgoing";
     const { columns, creditMark } = this.mapping;
     if (columns.direction === undefined) return "incoming";
@@ -219,10 +258,7 @@ class TableReader {
     if (CREDIT_MARK.test(mark) || (isSigned && !OUTGOING_HINT.test(mark)) || role === "credit") {
       return "incoming";
     }
-    throw fault(
-      row,
-      `${this.quote(row, "direction")} may mean money in or money out. Enter the value for money in.`,
-    );
+    return undefined;
   }
 
   private isPending(row: Row): boolean {
@@ -284,13 +320,9 @@ class TableReader {
 
   private currencyOf({ row, role, currency }: Amount): string | undefined {
     const cell = this.cell(row, "currency").toUpperCase();
-    const inName = /[ (_[]([A-Z]{3})[)\]]?$|([€£])/.exec(this.nameOf(role));
-    const named = inName === null ? undefined : writtenAmount(`1 ${inName[1] ?? inName[2]}`)?.currency;
-    const code =
-      writtenAmount(`1 ${cell.replace(/^EUROS?$/, "EUR")}`)?.currency ??
-      currency ??
-      named ??
-      this.mapping.currency;
+    // In its own column, an unknown code is kept: it must not pass for the account's currency.
+    const stated = /^([A-Z]{3})$|^(EUR)OS?$/.test(cell) ? cell.slice(0, 3) : currencyIn(cell);
+    const code = stated ?? currency ?? currencyIn(this.nameOf(role)) ?? this.mapping.currency;
     if (code !== undefined || cell === "") return code;
     throw fault(row, `${this.quote(row, "currency")} is not a currency code. Enter the account currency.`);
   }
@@ -314,8 +346,25 @@ const skip = ({ line, cells }: Row, reason: SkippedRow["reason"]): SkippedRow =>
   reason,
 });
 
-const movementOf = ({ kind, decimal }: StatementLine): bigint =>
-  kind === "pending" ? 0n : exact(decimal, kind === "outgoing");
+function balancesOf(
+  byCurrency: ReadonlyMap<string | undefined, readonly Movement[]>,
+  stated: bigint | undefined,
+): Pick<StatedAccount, "opening" | "closing"> {
+  if (byCurrency.size !== 1) return {};
+  const [currency, movements] = [...byCurrency][0]!;
+  const period = periodOf(movements, stated);
+  if (period === undefined) return {};
+  const balance = (day: string, amount: bigint): StatedBalance => ({
+    day,
+    decimal: exactText(amount),
+    currency,
+    isInterim: true,
+  });
+  return {
+    opening: balance(period.firstDay, period.opening),
+    closing: balance(period.lastDay, period.closing),
+  };
+}
 
 /** Reads a balance; undefined if the cell has none. */
 function signed(cell: string, mark: DecimalMark): bigint | undefined {

@@ -25,8 +25,6 @@ const PREAMBLE_ROWS_MAX = 50;
 const PREAMBLE_LENGTH_MAX = 200_000;
 const COLUMNS_MAX = 100;
 const ROW_LENGTH_MAX = 50_000;
-/** A name such as `VWZ1`, which would also be an amount with its currency. */
-const NUMBERED_NAME = /^[A-Z]{3} ?\d\d?$/;
 const NAME_PATTERNS = Object.values(COLUMN_NAMES).flat();
 
 /** Finds the separator and the header of a CSV file. A file without a header gets numbered columns. @throws BankFileError */
@@ -66,8 +64,7 @@ interface Header {
 
 /** The header is the row with the most known names, else the first of the widest rows, unless that one has an amount. */
 function headerIn(rows: readonly Row[], separator: string): Header {
-  const hasAmount = ({ cells }: Row): boolean =>
-    cells.some((cell) => writtenAmount(cell) !== undefined && !NUMBERED_NAME.test(cell));
+  const hasAmount = ({ cells }: Row): boolean => cells.some((cell) => writtenAmount(cell) !== undefined);
   const counts = rows.map((row) =>
     hasAmount(row)
       ? 0

@@ -1,78 +1,111 @@
-import { createRequire } from "node:module";
-import { unbalanced } from "./balances.ts";
-import { BankFileError, type StatedAccount, type StatementLine } from "./bank-entry.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
+import { checkBalances, exact, exactText, movementOf } from "./balances.ts";
+import {
+  BankFileError,
+  kindOfBooked,
+  type Rows,
+  type StatedAccount,
+  type StatedBalance,
+  type StatementLine,
+} from "./bank-entry.ts";
+import { countIn, detailsIn, type EntryDetails } from "./entry-details.ts";
+import { referencesOf, withoutRowNumbers } from "./entry-references.ts";
+import { releasedTexts } from "./legacy/mt940-texts.ts";
+import { withReleased } from "./legacy/released-line.ts";
 import { idOf } from "./transfer-identity.ts";
 import { decimalOf } from "./written-amount.ts";
 
-/** A transaction as mt940js, which has no types, reads it. */
-interface Transaction {
-  readonly date: Date;
-  readonly entryDate: Date | "";
-  readonly amount: number;
-  readonly currency: string;
-  readonly isReversal: boolean;
-  readonly reference: string;
-  readonly extraDetails: string;
-  /** Field 86, and its subfields if it has any. */
-  readonly details: string;
-  readonly structuredDetails?: Readonly<Record<string, string>>;
+/** Field 61, and the fields 86 that follow it. */
+interface Entry {
+  readonly field: string;
+  readonly information: string[];
 }
 
-const { Parser } = createRequire(import.meta.url)("mt940js") as {
-  Parser: new () => { parse(text: string): { readonly transactions: readonly Transaction[] }[] };
-};
-
-/** Subfields of field 86 in the German and the Dutch form. */
-const PURPOSE = /^(2\d|6[0-3]|REMI|USTD|STRD|CUR|ISO)$/;
-const PAYER = /^(3[23]|NAME)$/;
-const ACCOUNT = ["38", "31", "IBAN", "CNTP"];
+/** Value date, entry date, mark, funds code, amount, transaction type and references. Banks pad the type with blanks. */
+const ENTRY =
+  /^:61:(\d{6})(?:(\d{4})| {4})?([RE]?[CD])[A-Z]?\n?(\d{1,20}(?:,\d{0,8})?|,\d{1,8}) {0,15}[A-Z]([A-Z\d ]{3}|[A-Z\d ]{0,2}(?=\n|$))(.*)/s;
+const BALANCE = /^:6[02]([A-Z]?):([CD])(\d{6})([A-Z]{3})?(\d{1,20}(?:,\d{0,8})?|,\d{1,8})(?![\d.,])/;
 /** Fields that may follow the first entry of a statement. Any other line continues a field, even if it begins like `:26:37`. */
-const AMONG_ENTRIES = /^:(61:\d{6}|86:|NS:|6(2[FM]|[45]):[CD]\d{6})/;
+const AMONG_ENTRIES = /^:(61:\d{6}|86:|NS:|90[CD]:\d|6(2[FM]|[45]):[CD]\d{6})/;
 const HALF_YEAR_MS = 183 * 86_400_000;
 
 export const isMt940 = (text: string): boolean => /(^|@@):(25[A-Z]?|28C|6[02][FM]|6[14]):/m.test(text);
 
-/** Reads SWIFT MT940 statements, and checks that their transactions add up to their balances. @throws BankFileError */
-export function linesInMt940(text: string): StatementLine[] {
-  if (/^:34F:[A-Z]{3}/m.test(text)) {
-    throw new BankFileError(
-      "This is an MT942 interim report, whose entries may still change. Upload the day's MT940 statement.",
-    );
-  }
-  if (/^:61:\d{6}(?:\d{4})?R?[CD][A-Z]?\d+,\d\d[1-9]/m.test(text)) {
-    throw new BankFileError(
-      "This MT940 file has amounts with three decimals. Ask the bank for camt.053 or CSV.",
-    );
-  }
-  return statementsIn(text).flatMap(parse).map(lineOf);
+/** Reads SWIFT MT940 statements, and MT942 interim reports, whose entries may still change. @throws BankFileError */
+export function rowsInMt940(text: string): Rows {
+  const accounts: StatedAccount[] = [];
+  let bookingCount = 0;
+  const lines = statementsIn(text).flatMap((fields, statement) => {
+    const { account, currency } = accountIn(fields);
+    const { opening, closing } = account;
+    accounts.push(account);
+    const own = entriesIn(fields).map((entry) => lineOf(entry, currency, statement, bookingCount++));
+    if (!opening || !closing)
+      return withoutRowNumbers(own).map((line): StatementLine => ({
+        ...line,
+        kind: "pending",
+        released: {},
+      }));
+    checkBalances(exact(opening.decimal), own.map(movementOf), exact(closing.decimal));
+    return withoutRowNumbers(own);
+  });
+  return { lines, skipped: [], accounts };
 }
 
-/** Reads the account and the final balance of each statement, from a file that `linesInMt940` accepts. */
-export function accountsInMt940(text: string): StatedAccount[] {
-  return statementsIn(text).map((fields) => {
-    const all = fields.join("\n");
-    const name = /^:25[A-Z]?:(.*)/m.exec(all)?.[1] ?? "";
-    const [, mark, date, currency, digits] = /^:62F:([CD])(\d{6})([A-Z]{3})?(\d+(?:,\d*)?)/m.exec(all) ?? [];
-    if (date === undefined) return { name };
-    const day = `20${date.match(/../g)!.join("-")}`;
-    return {
-      name,
-      closing: { day, decimal: `${mark === "D" ? "-" : ""}${decimalOf(digits!, ",")}`, currency },
-    };
-  });
+function accountIn(fields: readonly string[]): { account: StatedAccount; currency: string } {
+  const field = (tag: string): string => {
+    const found = fields.find((each) => each.startsWith(`:${tag}`));
+    if (found === undefined) throw incomplete(`field ${tag} is missing`);
+    return found;
+  };
+  const name = /^:\w+:(.*)/.exec(field("25"))![1]!;
+  if (fields.some((each) => each.startsWith(":34F:"))) {
+    return { account: { name, format: "MT942" }, currency: field("34F").slice(5, 8) };
+  }
+  const opening = balanceIn(field("60"), undefined);
+  const { currency } = opening;
+  const closing = balanceIn(field("62"), currency);
+  if (currency === undefined || closing.currency !== currency)
+    throw incomplete("its balances are not in one currency");
+  return { account: { name, format: "MT940", opening, closing }, currency };
+}
+
+function balanceIn(field: string, knownCurrency: string | undefined): StatedBalance {
+  const [, option, mark, date, currency = knownCurrency, digits] = BALANCE.exec(field) ?? [];
+  if (date === undefined) throw unreadable(field);
+  return {
+    day: `20${date.match(/../g)!.join("-")}`,
+    decimal: `${mark === "D" ? "-" : ""}${decimalOf(digits!, ",")}`,
+    currency,
+    ...(option === "M" && { isInterim: true }),
+  };
+}
+
+function entriesIn(fields: readonly string[]): Entry[] {
+  const entries: Entry[] = [];
+  let open: Entry | undefined;
+  for (const field of fields) {
+    if (field.startsWith(":61:")) entries.push((open = { field, information: [] }));
+    else if (field.startsWith(":86:")) open?.information.push(field.slice(4));
+    else if (!field.startsWith(":NS:")) open = undefined;
+  }
+  return entries;
 }
 
 /** Splits a file into statements, as lists of fields. Banks put lines of their own, and SWIFT its blocks, around them. */
 function statementsIn(text: string): string[][] {
   const statements: string[][] = [];
   let part = "outside" as "outside" | "head" | "entries" | "end";
+  let isReport = false;
   for (const line of text.split(/\r\n?|\n|@@|\{4:/)) {
+    // An interim report has no closing balance that would end its entries.
+    if (isReport && line.startsWith(":20:")) part = "end";
     const isField = (part === "entries" ? AMONG_ENTRIES : /^:(\d\d[A-Z]?|NS):/).test(line);
     if (isField && line.startsWith(":20:")) {
       statements.push([]);
-      part = "head";
+      [part, isReport] = ["head", false];
     }
+    if (isField && line.startsWith(":34F:")) isReport = true;
     if (part === "end" && line.startsWith("-")) part = "outside";
     if (part === "outside" && isField && !line.startsWith(":86:")) {
       throw incomplete("it does not begin with field 20");
@@ -80,77 +113,100 @@ function statementsIn(text: string): string[][] {
     if (part === "outside") continue;
     const fields = statements.at(-1)!;
     if (isField) fields.push(line);
-    // The parser would take a colon at the beginning of a line for a field.
+    // A colon at the beginning of a line is within a word, such as a time of day.
     else fields[fields.length - 1] += line.trimStart().startsWith(":") ? line : `\n${line}`;
     if (isField && /^:6[12]/.test(line)) part = line.startsWith(":61") ? "entries" : "end";
   }
-  return statements;
-}
-
-/** Brings the forms that banks use to the standard one, which the parser insists on. */
-function parse(fields: readonly string[]): readonly Transaction[] {
-  const currency = /^:60[FM]:[CD]\d{6}([A-Z]{3})/m.exec(fields.join("\n"))?.[1] ?? "";
-  const standard = fields
-    .filter((field) => !field.startsWith(":NS:"))
-    .map((field) =>
-      field
-        .replace(/^(:61:\d{6}) {4}/, "$1") // No entry date.
-        .replace(/^(:61:\d{6,10}R?[CD][A-Z]?[\d,]{1,15}[A-Z]) {3}/, "$1MSC") // No transaction type.
-        .replace(/^(:62[FM]:[CD]\d{6})(?=\d)/, `$1${currency}`),
-    );
-  if (!standard.some((field) => field.startsWith(":28"))) standard.splice(1, 0, ":28C:1");
-  try {
-    return new Parser().parse(standard.join("\n")).flatMap(({ transactions }) => transactions);
-  } catch (error) {
-    const { message } = error as Error;
-    const [, entries, change] = /^Sum of lines \(([^)]+)\) != turnover \(([^)]+)\)/.exec(message) ?? [];
-    throw entries === undefined
-      ? incomplete(message)
-      : unbalanced(Number(entries).toFixed(2), Number(change).toFixed(2));
-  }
+  return statements.map((fields) => fields.map((field) => field.replaceAll(/\n-?(?=\n|$)/g, "")));
 }
 
 const incomplete = (cause: string): BankFileError =>
   new BankFileError(`This is not a complete MT940 statement: ${cause}.`);
+const unreadable = (field: string): BankFileError =>
+  incomplete(`"${field.split("\n", 1)[0]!.slice(0, 80)}" cannot be read`);
 
-function lineOf(transaction: Transaction): StatementLine {
-  const {
+function lineOf(
+  { field, information }: Entry,
+  currency: string,
+  statement: number,
+  booking: number,
+): StatementLine {
+  const [, valueDate, entryDate, mark = "", digits, type, rest = ""] = ENTRY.exec(field) ?? [];
+  if (valueDate === undefined) throw unreadable(field);
+  const [references = "", supplement = ""] = rest.split("\n");
+  const [ofCustomer = "", ofBank] = references.split("//");
+  const isReversal = mark.startsWith("R");
+  const isCredit = mark.endsWith("C") !== isReversal;
+  const written = information.join("\n");
+  const details = detailsIn(written, isCredit);
+  const party = partyIn(ofCustomer, supplement, written);
+  const isReturn = isReversal || type === "RTI" || details.isReturn === true;
+  const decimal = decimalOf(digits!, ",")!;
+  const [bookedOn, amount] = [bookingDayOf(valueDate, entryDate), exactText(exact(decimal))];
+  const purpose = tidy(party?.purpose ?? details.purpose);
+  const former = releasedTexts(rest, information[0]);
+  const line: StatementLine = {
+    id: idOf([bookedOn, amount, currency, former.payer, former.text]),
+    kind: details.isBatch ? "collective" : kindOfBooked(isCredit && decimal !== "0", isReturn),
+    bookedOn,
     amount,
+    decimal,
     currency,
-    isReversal,
-    reference,
-    extraDetails,
-    details,
-    structuredDetails = {},
-  } = transaction;
-  const subfields = (names: RegExp): string =>
-    Object.entries(structuredDetails)
-      .flatMap(([name, value]) => (names.test(name) ? value : []))
-      .join("");
-  // A line ends after 65 characters and a subfield after 27, also within a reference.
-  const whole = details.replaceAll("\n", "");
-  const purpose = subfields(PURPOSE) || whole;
-  const written = {
-    bookedOn: bookingDayOf(transaction),
-    amount: Math.abs(amount).toFixed(2),
-    currency,
-    payer: subfields(PAYER),
-    text: [purpose, details.replaceAll("\n", " | "), reference, extraDetails].join(" | "),
+    payer: tidy(details.name || (party?.name ?? "")),
+    iban: details.iban ?? party?.iban ?? ibanIn(supplement),
+    purpose,
+    // A line break may divide a reference, or be all that separates it from other digits.
+    text: [purpose, details.endToEnd, written.replaceAll("\n", " | "), ofCustomer, supplement]
+      .filter(Boolean)
+      .join(" | "),
+    statement,
+    references: referencesOf({
+      entry: ofBank,
+      endToEnd: details.endToEnd,
+      paymentFile: [details.paymentFile, party ? undefined : ofCustomer],
+    }),
+    ...(isCredit && { isCredit }),
+    ...(isReturn && { isReturn }),
+    ...(details.isBatch && { batch: { booking, decimal, ...countIn(`${purpose} ${written}`) } }),
   };
-  return {
-    ...written,
-    id: idOf(Object.values(written)),
-    kind: amount > 0 && !isReversal ? "incoming" : "outgoing",
-    ...(amount > 0 && isReversal && { isCredit: true }),
-    iban: ACCOUNT.map((name) => ibanIn(structuredDetails[name]?.split("/", 1)[0] ?? "")).find(Boolean),
-    decimal: decimalOf(written.amount, ".")!,
-    purpose: purpose.replace(/^SVWZ\+/, ""),
-  };
+  return withReleased(line, { kind: kindOfBooked(isCredit && decimal !== "0", isReversal), ...former });
 }
 
+/** Some Dutch banks have the other party's account in place of the customer's reference, and the name after or below it. */
+function partyIn(
+  reference: string,
+  supplement: string,
+  information: string,
+): Partial<EntryDetails> | undefined {
+  const heading = `${reference} ${supplement.trim()}`;
+  if (
+    /^([A-Z]{2}\d\d[A-Z]{4})?\d{10}$/.test(reference) &&
+    supplement !== "" &&
+    information.startsWith(heading)
+  ) {
+    return {
+      name: supplement,
+      iban: ibanIn(reference),
+      purpose: detailsIn(information.replace(/.*/, ""), true).purpose,
+    };
+  }
+  const name = /^(?:[P\d]\d{9}|NONREF {4}) {6}(\S.*)/.exec(reference)?.[1];
+  return name === undefined ? undefined : { name };
+}
+
+const tidy = (text: string): string => text.replaceAll(/\s{2,}/g, " ").trim();
+
 /** The entry date has no year of its own, and may be in the year before or after the value date. */
-function bookingDayOf({ date, entryDate }: Transaction): string {
-  const day = new Date(entryDate || date);
+function bookingDayOf(valueDate: string, entryDate: string = valueDate.slice(2)): string {
+  const inYear = (monthAndDay: string): Date =>
+    new Date(
+      Date.UTC(
+        2000 + Number(valueDate.slice(0, 2)),
+        Number(monthAndDay.slice(0, 2)) - 1,
+        Number(monthAndDay.slice(2)),
+      ),
+    );
+  const [date, day] = [inYear(valueDate.slice(2)), inYear(entryDate)];
   const apartMs = date.getTime() - day.getTime();
   if (Math.abs(apartMs) > HALF_YEAR_MS) day.setUTCFullYear(day.getUTCFullYear() + Math.sign(apartMs));
   return day.toISOString().slice(0, 10);

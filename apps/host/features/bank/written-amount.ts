@@ -10,12 +10,27 @@ export interface WrittenAmount {
 
 const AMOUNT_LENGTH_MAX = 60;
 const CURRENCY_SIGNS: Readonly<Record<string, string>> = { "€": "EUR", "£": "GBP" };
+/** ISO 4217, and codes that multi-currency accounts use beside it. */
+const CURRENCIES = new Set([...Intl.supportedValuesOf("currency"), "CNH", "RMB", "NIS", "BTC", "ETH"]);
+/** Codes such as ALL and TRY are also words, so lower case counts only in brackets and at the end. */
+const CODE = /(?<!\p{L})(?:[A-Z]{3}(?!\p{L})|[A-Za-z]{3}(?=[)\]]|$))/gu;
+
+/** Finds the currency that a text such as `Amount (EUR)` names. */
+export function currencyIn(text: string): string | undefined {
+  const code = text.match(CODE)?.findLast((word) => CURRENCIES.has(word.toUpperCase()));
+  return code?.toUpperCase() ?? CURRENCY_SIGNS[/[€£]/.exec(text)?.[0] ?? ""];
+}
 
 /** Reads an amount as banks write it: `1.234,50`, `1,234.50 EUR`, `1'234.50`, `45,00-`, `(45.00)`, `45.00 DR`. */
 export function writtenAmount(text: string): WrittenAmount | undefined {
-  if (text.length > AMOUNT_LENGTH_MAX) return undefined;
-  const currency = /[A-Z]{3}/.exec(text)?.[0] ?? CURRENCY_SIGNS[/[€£]/.exec(text)?.[0] ?? ""];
-  const plain = text.replaceAll(/[\s'’]|[A-Z]{3}|\p{Sc}/gu, "").replace(/[\u2212\u2013]/, "-");
+  if (text.length > AMOUNT_LENGTH_MAX || !/\d/.test(text)) return undefined;
+  const code = /[A-Z]{3}/.exec(text)?.[0];
+  if (code !== undefined && !CURRENCIES.has(code)) return undefined;
+  const currency = code ?? CURRENCY_SIGNS[/[€£]/.exec(text)?.[0] ?? ""];
+  const plain = text
+    .replace(code ?? "", "")
+    .replaceAll(/[\s'’\p{Sc}]/gu, "")
+    .replace(/[\u2212\u2013]/, "-");
   const [, open, before, digits, after, close] =
     /^(\()?([+-])?([.,]?\d[\d.,]*)([+-]|[CD][RB]?|[HS])?(\))?$/i.exec(plain) ?? [];
   if (digits === undefined) return undefined;

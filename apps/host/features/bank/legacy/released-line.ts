@@ -1,0 +1,42 @@
+// Up to version 5, both products stored fingerprints of what the readers gave them. Those entries stay known only while the
+// readers can still tell what they gave.
+import { isIncoming, type StatementLine } from "../bank-entry.ts";
+import { withOccurrences } from "../transfer-identity.ts";
+
+/** Gives a line as it was read up to version 5. */
+export const asReleased = (line: StatementLine): StatementLine =>
+  line.released === undefined ? line : { ...line, ...line.released };
+
+/** Notes the former values that differ from the line's. A value that is noted already stays. */
+export function withReleased(line: StatementLine, former: Partial<StatementLine>): StatementLine {
+  const changed = Object.entries(former).filter(
+    ([name, value]) => line[name as keyof StatementLine] !== value,
+  );
+  return changed.length === 0
+    ? line
+    : { ...line, released: { ...Object.fromEntries(changed), ...line.released } };
+}
+
+/** Puts a file's incoming transfers first, and numbers the equal ones: the fingerprints depend on both. */
+export function inReleasedOrder(lines: readonly StatementLine[]): StatementLine[] {
+  const wasIncoming = (line: StatementLine): boolean => isIncoming(asReleased(line));
+  const incoming = lines.filter(wasIncoming);
+  const numbered = withOccurrences(incoming.map(asReleased));
+  return [
+    ...incoming.map((line, at) => ({ ...line, occurrence: numbered[at]!.occurrence! })),
+    ...lines.filter((line) => !wasIncoming(line)),
+  ];
+}
+
+/** A batch with a rest was one line. The rest now stands for that line, and the details for lines that were never booked. */
+export function withReleasedWhole(
+  details: readonly StatementLine[],
+  rest: StatementLine,
+  whole: StatementLine,
+): StatementLine[] {
+  const { kind, decimal, payer, text, purpose = "" } = asReleased(whole);
+  return [
+    ...details.map((line): StatementLine => ({ ...line, released: { kind: "collective" } })),
+    { ...rest, released: { kind, decimal, payer, text, purpose } },
+  ];
+}
