@@ -1,42 +1,46 @@
-import type { BankAccount } from "@lockstep/domain/contract/values/iban";
 import { writeDecimal } from "@lockstep/gateway/client/units/decimals";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import {
+  checkAccount,
+  checkPayee,
+  isSepaAccount,
+  NAME_LENGTH_MAX,
+  type Party,
+  type PartyCheck,
+  type PostalAddress,
+} from "./payee.ts";
+import { sepaText } from "./sepa-text.ts";
 
 /** A SEPA credit transfer, which is always in euros. */
 export interface CreditTransfer {
-  readonly to: BankAccount;
+  readonly to: Party;
   readonly cents: number;
 }
 
 export interface TransferBatch {
   /** At most 35 characters. Banks use it to notice a file that is uploaded twice. */
   readonly id: string;
-  readonly from: BankAccount;
+  readonly from: Party;
   readonly createdAt: Date;
   /** Euros by default. In another currency, `cents` are its minor units, and the transfers are not SEPA's. */
   readonly currency?: { readonly code: string; readonly decimals: number };
   readonly transfers: readonly (CreditTransfer & { readonly id: string; readonly purpose: string })[];
 }
 
+/** A payment file that a bank would refuse. The message names the transfer and the remedy. */
+export class PaymentFileError extends CodedError {
+  constructor(problem: string) {
+    super("PAYMENT_FILE", problem);
+  }
+}
+
+/** Largest amount of a SEPA transfer. */
+export const CENTS_MAX = 99_999_999_999;
+
 const EURO = { code: "EUR", decimals: 2 };
-const NAME_LENGTH_MAX = 70;
 const PURPOSE_LENGTH_MAX = 140;
-/** Letters that Unicode does not decompose. */
-const SPELLINGS: Readonly<Record<string, string>> = {
-  ß: "ss",
-  æ: "ae",
-  Æ: "Ae",
-  œ: "oe",
-  Œ: "Oe",
-  ø: "o",
-  Ø: "O",
-  ł: "l",
-  Ł: "L",
-  đ: "d",
-  Đ: "D",
-  ı: "i",
-  "&": "+",
-  "’": "'",
-};
+/** An id neither begins nor ends with a slash, and has no two in a row. */
+const ID = /^(?!\/|.*\/(\/|$))[A-Za-z\d /?:().,'+-]{1,35}$/;
 
 /**
  * Writes the text of an EPC QR code (EPC069-12, version 2), from which a banking app fills in a transfer. The code must
@@ -60,32 +64,39 @@ export function epcCode({ to, cents }: CreditTransfer, reference: string): strin
   ].join("\n");
 }
 
-/** Writes transfers as a pain.001.001.09 file, for upload to online banking. The bank is asked to book each by itself. */
-export function pain001({ id, from, createdAt, transfers, currency = EURO }: TransferBatch): string {
-  const isSepa = currency.code === EURO.code;
+/**
+ * Writes transfers as a pain.001.001.09 file, for upload to online banking. The bank is asked to book each by itself.
+ *
+ * @throws PaymentFileError rather than write a transfer for which the bank would refuse the file
+ */
+export function pain001(batch: TransferBatch): string {
+  const { id, createdAt, transfers, currency = EURO } = batch;
+  const from = accepted(checkAccount(batch.from), "The paying account");
+  const isSepa = isSepaAccount(from, currency.code);
+  checkTransfers(batch, isSepa ? CENTS_MAX : Number.MAX_SAFE_INTEGER);
   const written = (amount: number): string => writeDecimal(amount, currency.decimals);
   const total = transfers.reduce((sum, { cents }) => sum + cents, 0);
   const totals = `<NbOfTxs>${transfers.length}</NbOfTxs><CtrlSum>${written(total)}</CtrlSum>`;
   const entries = transfers.map(
     (transfer) => `
       <CdtTrfTxInf>
-        <PmtId><EndToEndId>${latin(transfer.id, 35)}</EndToEndId></PmtId>
+        <PmtId><EndToEndId>${transfer.id}</EndToEndId></PmtId>
         <Amt><InstdAmt Ccy="${currency.code}">${written(transfer.cents)}</InstdAmt></Amt>
-        ${party("Cdtr", transfer.to)}
-        <RmtInf><Ustrd>${latin(transfer.purpose, PURPOSE_LENGTH_MAX)}</Ustrd></RmtInf>
+        ${party("Cdtr", accepted(checkPayee(transfer.to, from, currency.code), `Transfer ${transfer.id}`))}
+        <RmtInf><Ustrd>${sepaText(transfer.purpose, PURPOSE_LENGTH_MAX) || transfer.id}</Ustrd></RmtInf>
       </CdtTrfTxInf>`,
   );
   return `<?xml version="1.0" encoding="UTF-8"?>
 <Document xmlns="urn:iso:std:iso:20022:tech:xsd:pain.001.001.09">
   <CstmrCdtTrfInitn>
     <GrpHdr>
-      <MsgId>${latin(id, 35)}</MsgId>
+      <MsgId>${id}</MsgId>
       <CreDtTm>${createdAt.toISOString().slice(0, 19)}Z</CreDtTm>
       ${totals}
-      <InitgPty><Nm>${latin(from.holder, NAME_LENGTH_MAX)}</Nm></InitgPty>
+      <InitgPty><Nm>${from.holder}</Nm></InitgPty>
     </GrpHdr>
     <PmtInf>
-      <PmtInfId>${latin(id, 35)}</PmtInfId>
+      <PmtInfId>${id}</PmtInfId>
       <PmtMtd>TRF</PmtMtd>
       <BtchBookg>false</BtchBookg>
       ${totals}
@@ -100,16 +111,35 @@ export function pain001({ id, from, createdAt, transfers, currency = EURO }: Tra
 `;
 }
 
-function party(role: "Dbtr" | "Cdtr", { holder, iban }: BankAccount): string {
-  const account = `<${role}Acct><Id><IBAN>${latin(iban, 34)}</IBAN></Id></${role}Acct>`;
-  return `<${role}><Nm>${latin(holder, NAME_LENGTH_MAX)}</Nm></${role}>${account}`;
+function checkTransfers({ id, transfers }: TransferBatch, amountMax: number): void {
+  const ids = transfers.map((each) => each.id);
+  const badId = [id, ...ids].find((each) => !ID.test(each));
+  if (badId !== undefined) throw new PaymentFileError(`"${badId}" is not an id that banks accept.`);
+  if (ids.length === 0) throw new PaymentFileError("The file has no transfers to pay.");
+  if (new Set(ids).size < ids.length) throw new PaymentFileError("Two transfers have the same id.");
+  const bad = transfers.find(({ cents }) => !Number.isInteger(cents) || cents < 1 || cents > amountMax);
+  if (bad !== undefined)
+    throw new PaymentFileError(`Transfer ${bad.id}: A bank cannot pay this amount in one transfer.`);
 }
 
-/** Reduces a text to the characters that every SEPA bank must accept, none of which needs escaping in XML. */
-function latin(text: string, lengthMax: number): string {
-  const letters = text.normalize("NFKD").replaceAll(/\p{M}/gu, "").replaceAll(/\s+/g, " ").trim();
-  return (
-    letters.replaceAll(/[^A-Za-z\d /?:().,'+-]/gu, (sign) => SPELLINGS[sign] ?? ".").slice(0, lengthMax) ||
-    "."
+function accepted(check: PartyCheck, subject: string): Party {
+  if ("problem" in check) throw new PaymentFileError(`${subject}: ${check.problem}`);
+  return check;
+}
+
+function party(role: "Dbtr" | "Cdtr", { holder, iban, postalAddress }: Party): string {
+  const account = `<${role}Acct><Id><IBAN>${iban}</IBAN></Id></${role}Acct>`;
+  return `<${role}><Nm>${holder}</Nm>${postalAddress ? address(postalAddress) : ""}</${role}>${account}`;
+}
+
+/** Banks refuse an address without elements for town and country. A street with its number is a line of a hybrid address. */
+function address({ street, postcode, town, country }: PostalAddress): string {
+  const element = (name: string, text: string): string => (text === "" ? "" : `<${name}>${text}</${name}>`);
+  return element(
+    "PstlAdr",
+    element("PstCd", postcode) +
+      element("TwnNm", town) +
+      element("Ctry", country) +
+      element("AdrLine", street),
   );
 }
