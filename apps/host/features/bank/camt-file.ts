@@ -158,7 +158,7 @@ function linesOf(booking: Booking): StatementLine[] {
       paymentFile: fileIdsIn([...batches, ...at(entry, "NtryDtls", "TxDtls", "Refs")]),
     }),
     batch,
-    released: { kind: formerKind === "incoming" && count > 0 ? "collective" : formerKind },
+    released: { ...sum.released, kind: formerKind === "incoming" && count > 0 ? "collective" : formerKind },
   };
   // Details that contradict their booking are not believed.
   const isExplained = areAllListed
@@ -209,6 +209,7 @@ function lineOf(
     ...at(transfer, "RmtInf", "Ustrd"),
   ];
   const added = [...at(transfer, "Refs", "EndToEndId"), ...at(entry, "AddtlNtryInf")];
+  const notes = [...at(transfer, "AddtlTxInf"), ...at(transfer, "RmtInf", "Strd", "AddtlRmtInf")];
   const ownReference = textAt(transfer, "Refs", "AcctSvcrRef");
   const reference = ownReference || textAt(entry, "AcctSvcrRef");
   const written = {
@@ -242,12 +243,8 @@ function lineOf(
       others: [textAt(transfer, "Refs", "UETR"), textAt(transfer, "Refs", "TxId")],
       paymentFile: fileIdsIn([...at(transfer, "Refs"), ...at(entry, "NtryDtls", "Btch")]),
     }),
-    text: joined([
-      written.text,
-      ...at(transfer, "AddtlTxInf"),
-      ...at(transfer, "RmtInf", "Strd", "AddtlRmtInf"),
-    ]),
-    purpose: joined(remittance) || written.text,
+    text: joined([written.text, ...notes]),
+    purpose: joined(remittance) || joined(notes) || textAt(entry, "AddtlNtryInf"),
     bankReference: /^(|NONREF|NOTPROVIDED)$/.test(reference) ? "" : `${reference} ${nth}`,
     ...otherParty(transfer, isCredit, isReturn, ownAccount),
     ...(isCredit && { isCredit }),
@@ -256,6 +253,7 @@ function lineOf(
   const wasCredit = (textAt(transfer, "CdtDbtInd") || direction) === "CRDT";
   return withReleased(line, {
     payer: written.payer,
+    purpose: joined(remittance) || written.text,
     kind: isBooked(entry) ? kindOfBooked(wasCredit, isMarked) : "pending",
   });
 }

@@ -76,7 +76,7 @@ function rolesOf(all: readonly Column[]): Columns {
   // One account for different payers is the account of the statement.
   const distinctCount = (role: ColumnRole): number => new Set(withRole(all, role)[0]?.values).size;
   const isRepeated = distinctCount("iban") === 1 && withRole(all, "iban")[0]!.values.length > 1;
-  if (isRepeated && distinctCount("payer") !== 1) delete columns.iban;
+  if (isRepeated && withRole(all, "iban")[0]!.rank > 0 && distinctCount("payer") !== 1) delete columns.iban;
 
   const unnamed = all.filter(({ role }) => role === undefined);
   const status = unnamed.find(({ values }) => values.some((value) => PENDING_MARK.test(plain(value))));

@@ -74,7 +74,7 @@ function numberedDetails(text: string, code: string, separator: string): EntryDe
     sepaDetails(lines.find((line) => line.startsWith(keyword) && line.length < 27) ?? "");
   const name = (parts.get("32") ?? "") + (parts.get("33") ?? "");
   return {
-    purpose: purpose || (parts.get("00") ?? ""),
+    purpose: lines.length > 0 ? purpose : (parts.get("00") ?? ""),
     name,
     iban: ibanAt("38") ?? ibanAt("31"),
     endToEnd: short("EREF+").endToEnd || endToEnd,
