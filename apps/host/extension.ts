@@ -256,7 +256,6 @@ function untyped(
     );
   }
   const requests = productRequests(name, uses, extensible?.requests);
-  const used = [...requests.values()];
   return {
     state: {},
     customFields: {},
@@ -265,10 +264,7 @@ function untyped(
     product,
     requests,
     moneyUses: uses.filter((path) => requests.get(path)!.definition.movesMoney),
-    needs: {
-      ...extensible?.needs,
-      ...Object.fromEntries(used.map((each) => [each.protocol.contract.name, each.since])),
-    },
+    needs: extensible?.needs ?? {},
     hooks: Object.fromEntries(hooks),
   } as unknown as AnyExtension;
 }

@@ -194,7 +194,7 @@ export class Activation {
       };
     }
     const unmet = raised
-      .map((one) => this.unmetNeed(one, version, schemaId))
+      .map((one) => this.unmetNeed(one, this.goalOf(one, version, schemaId), version, schemaId))
       .find((each) => each !== undefined);
     if (unmet !== undefined) return unmet;
     if (this.parts.isChanging()) {
@@ -273,14 +273,16 @@ export class Activation {
     return isProposed || this.parts.activeVersion() === EACH_ITS_OWN;
   }
 
-  /** Refuses to add an extension before the version of its product that has the hooks. */
+  /** Refuses version `goal` of an extension before the version of its product that has its hooks and requests. */
   private unmetNeed(
     { schemaId, name }: CountedService,
+    goal: number,
     version: number,
     askedId: number,
   ): ActivationRefusal | undefined {
-    const { needs = {} } =
-      this.parts.services().find(({ service }) => service.schemaId === schemaId)?.service.optional ?? {};
+    const optional = this.parts.services().find(({ service }) => service.schemaId === schemaId)
+      ?.service.optional;
+    const needs = optional?.needsIn?.(goal) ?? optional?.needs ?? {};
     const versionOf = (one: CountedService): number =>
       Math.max(this.atLogEnd(one), askedId === ALL ? this.goalOf(one, version, ALL) : 0);
     const other = this.each.find((one) => one.name in needs && versionOf(one) < needs[one.name]!);
@@ -304,11 +306,13 @@ export class Activation {
 
   /**
    * Returns the version to activate: the highest that the service has, if it does not have the version asked for. When all
-   * services are asked for, an extension that needs a later version of its product is left out, and does not stop the others.
+   * services are asked for, an extension rises only as far as its product allows, and does not stop the others.
    */
   private goalOf(one: CountedService, version: number, askedId: number): number {
-    if (askedId === ALL && this.unmetNeed(one, version, ALL) !== undefined) return one.active;
-    return Math.min(version, supportedBy(this.parts.build, one.schemaId));
+    let goal = Math.min(version, supportedBy(this.parts.build, one.schemaId));
+    if (askedId !== ALL) return goal;
+    while (goal > one.active && this.unmetNeed(one, goal, version, ALL) !== undefined) goal--;
+    return goal;
   }
 
   private stepsTo(goalOf: (one: CountedService) => number): readonly VersionStep[] {

@@ -334,6 +334,8 @@ export interface Service {
 export interface OptionalService {
   /** Versions of other services, by name, that must be active before it is added. */
   readonly needs: Readonly<Record<string, number>>;
+  /** Returns the same for one of its versions, which may need more than the first. */
+  needsIn?(version: number): Readonly<Record<string, number>>;
   /** Follows the active version, from the log or from a snapshot. With 0 the service is removed, and drops its state. */
   switchTo(version: number): void;
   /** True if the active version sends requests to other services. */

@@ -232,3 +232,8 @@ export function cutToBytes(text: string, bytesMax: number): string {
   }
   return text.slice(0, end);
 }
+
+/** Removes case and accents, which a search ignores. */
+export function searchForm(text: string): string {
+  return (/[^ -~]/.test(text) ? text.normalize("NFKD").replaceAll(/\p{M}/gu, "") : text).toLowerCase();
+}

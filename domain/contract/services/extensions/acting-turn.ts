@@ -46,6 +46,7 @@ export class ActingTurn extends Turn {
   /** Unless it is "hook", no command of the product is under way. */
   private place: "handler" | "query" | "hook" = "hook";
   private hasCommitted = false;
+  private exemptAccountId: number | undefined;
   /** Functions that undo the commands since the last commit, the oldest first. */
   private readonly undos: (() => void)[] = [];
 
@@ -111,6 +112,16 @@ export class ActingTurn extends Turn {
       this.checkpoint();
     }
     return this.outcomeOf(answer, path, request, otherwise);
+  };
+
+  readonly despiteBlocks = <Result>(accountId: number, act: () => Result): Result => {
+    const { exemptAccountId } = this;
+    this.exemptAccountId = accountId;
+    try {
+      return act();
+    } finally {
+      this.exemptAccountId = exemptAccountId;
+    }
   };
 
   override run(
@@ -217,9 +228,9 @@ export class ActingTurn extends Turn {
     fields: object,
     undos?: (() => void)[],
   ): Answer {
-    const { extensions } = this;
+    const { extensions, exemptAccountId } = this;
     const { actor } = extensions;
-    extensions.actor = { name: this.declaration.name, undos };
+    extensions.actor = { name: this.declaration.name, undos, exemptAccountId, isLegacy: !this.isStrict };
     try {
       const answer = this.context.local![method](
         request.encode(this.renames.toProduct(fields, this.version)),

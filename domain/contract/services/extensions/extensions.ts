@@ -16,6 +16,10 @@ export interface Actor {
   readonly name: string;
   /** Set while the command may still be undone. Its handler adds a function that does so. */
   readonly undos: (() => void)[] | undefined;
+  /** Account whose blocks do not stop the request. */
+  readonly exemptAccountId?: number | undefined;
+  /** True if its active version was written before format version 6. */
+  readonly isLegacy?: boolean;
 }
 
 /** Connects the hooks of one state machine's products with its extensions. Products take their hooks when they are made. */
@@ -57,6 +61,10 @@ export class Extensions {
   add(extension: HookOwner): void {
     const at = this.all.findIndex(({ name }) => name === extension.name);
     this.all[at < 0 ? this.all.length : at] = extension;
+  }
+
+  isActive(name: string): boolean {
+    return this.all.some((extension) => extension.name === name && extension.isActive === true);
   }
 
   /** Makes a registry with the same hooks and no extensions, for a trial that the product does not notice. */

@@ -17,6 +17,8 @@ export interface HookOwner {
   readonly name: string;
   /** Name of the feature that it extends. */
   readonly product: string;
+  /** False until the log adds it, and after its removal. */
+  readonly isActive?: boolean;
   /** Rejection of a request whose hook has thrown. */
   readonly failure: Refusal;
   /** Custom fields of the active version. */

@@ -48,6 +48,8 @@ export interface Acting<Api extends AnyRequests, Used = PathOf<Api>> extends Ask
   readonly send: Requester<Api["commands"], Used & keyof Api["reversible"]>;
   /** Sends any command, such as an order. If the product accepts it, all that the handler has done so far stands. */
   readonly commit: Requester<Api["commands"], Used>;
+  /** Runs `act`, whose transfers and new orders pass the blocks of this account: for repayments and liquidations. */
+  readonly despiteBlocks: <Result>(accountId: number, act: () => Result) => Result;
 }
 
 export interface ProductRejection {
@@ -108,7 +110,8 @@ export function productRequests(
       (each) => (each.kind === "command" || each.kind === "query") && kebab(each.name) === request,
     );
     if (message !== undefined) {
-      return new ProductRequest(protocol!, message, offered!.since, offered!.inHooks.includes(path));
+      const since = Math.max(offered!.since, message.definition.since ?? 0);
+      return new ProductRequest(protocol!, message, since, offered!.inHooks.includes(path));
     }
     const services = protocols.map(({ contract }) => contract.name).join(" or ") || "its product";
     const expected = `a command or query of ${services}, such as accounts.transfer. The history is not part of the state`;

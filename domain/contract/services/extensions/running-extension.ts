@@ -49,7 +49,7 @@ export class RunningExtension implements OptionalService, HookOwner {
   ) {
     this.name = declaration.name;
     this.product = declaration.product;
-    this.needs = declaration.needs;
+    this.needs = this.needsIn(1);
     this.failure = new Refusal(failureOf(declaration), undefined);
     this.ofProduct = trial?.extensions ?? extensions;
     this.turn = new ActingTurn(declaration, numbers, messages, this.ofProduct, trial?.onTried);
@@ -68,6 +68,19 @@ export class RunningExtension implements OptionalService, HookOwner {
   twinIn(extensions: Extensions, onTried: TrialLink["onTried"] = () => undefined): RunningExtension {
     const trial = { extensions: this.extensions, onTried };
     return new RunningExtension(this.declaration, this.numbers, this.messages, extensions, trial);
+  }
+
+  get isActive(): boolean {
+    return this.version > 0;
+  }
+
+  needsIn(version: number): OptionalService["needs"] {
+    const needs = { ...this.declaration.needs };
+    for (const [path, { protocol, since }] of this.declaration.requests ?? []) {
+      const { name } = protocol.contract;
+      if (this.numbers.uses![path]! <= version) needs[name] = Math.max(needs[name] ?? 0, since);
+    }
+    return needs;
   }
 
   switchTo(version: number): void {
