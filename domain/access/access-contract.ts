@@ -14,8 +14,9 @@ import {
 } from "../contract/fields.ts";
 import { fixSessionPart } from "./fix-session-part.ts";
 import { keyLimitsPart, laterKeyFields } from "./key-limits-part.ts";
+import { noticePart } from "./notice-part.ts";
 import { signInPart } from "./sign-in-part.ts";
-import { ADDED_USERS } from "./access-versions.ts";
+import { ADDED_USERS, NOTICE_ADDRESSES } from "./access-versions.ts";
 
 const principalId = u32("the principal");
 const roles = setOf("Roles", "the actions that the principal may take");
@@ -79,6 +80,15 @@ export const accessContract = defineContract({
       reply: "PrincipalStored",
       fields: { principalId, roles, isEnabled, name, subject },
     },
+    ErasePrincipal: {
+      id: 15,
+      since: NOTICE_ADDRESSES,
+      doc: "Disables a trader, revokes its keys, and erases its name, addresses and sign-in methods from the state.",
+      roles: Role.Operator,
+      grantsAccess: true,
+      reply: "PrincipalStored",
+      fields: { principalId },
+    },
     CreateApiKey: {
       id: 3,
       doc: "Adds an API key for a principal. The gateway encrypts the secret before it sends the command.",
@@ -108,6 +118,7 @@ export const accessContract = defineContract({
       fields: { principalId },
     },
     ...signInPart.commands,
+    ...noticePart.commands,
     ...keyLimitsPart.commands,
     ...fixSessionPart.commands,
   },
@@ -149,6 +160,7 @@ export const accessContract = defineContract({
       fields: { principalId },
     },
     ...signInPart.queries,
+    ...noticePart.queries,
     ...fixSessionPart.queries,
   },
 
@@ -195,6 +207,7 @@ export const accessContract = defineContract({
       fields: { principalId, keys: group(1_000, "the keys", { isRevoked, keyId, ...laterKeyFields }) },
     },
     ...signInPart.replies,
+    ...noticePart.replies,
     ...fixSessionPart.replies,
   },
 
@@ -242,6 +255,7 @@ export const accessContract = defineContract({
     SecretEmpty: { code: 111, doc: "An API key needs a secret." },
     TooManyApiKeys: { code: 112, doc: "The cluster has reached its limit of[ {value}] API keys." },
     TooManyKeysOfPrincipal: { code: 113, doc: "The principal has reached its limit of[ {value}] API keys." },
+    StaffNotErased: { code: 150, doc: "This user has a role of staff. Remove that role first." },
     ...signInPart.rejections,
     ...keyLimitsPart.rejections,
     ...fixSessionPart.rejections,

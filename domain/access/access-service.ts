@@ -26,6 +26,7 @@ import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
 import { type FixSessionLimits, FixSessions, type FixSessionsCopy } from "./fix-sessions.ts";
 import { copiedRows, GradualRows } from "../contract/services/state/gradual-rows.ts";
 import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
+import { NoticeAddresses } from "./notice-addresses.ts";
 import { FIRST_SIGNED_UP_ID } from "./sign-in-part.ts";
 import { type SignInLimits, SignIns } from "./sign-ins.ts";
 import { publicPartOf, sizeIn, tableSizes } from "./table-sizes.ts";
@@ -68,8 +69,11 @@ const signedUpIdEnd = 2 ** 30;
  *
  * Invariant: once an enabled operator exists, there always is one. Cold path.
  */
-export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIns | keyof FixSessions> {
-  readonly handledBy: readonly [ApiKeys, SignIns, FixSessions];
+export class Access implements Omit<
+  AccessHandlers,
+  keyof ApiKeys | keyof SignIns | keyof FixSessions | keyof NoticeAddresses
+> {
+  readonly handledBy: readonly [ApiKeys, SignIns, FixSessions, NoticeAddresses];
   readonly sharesSince: number = SHARES;
   private readonly limits: AccessLimits;
   private readonly principals = new Map<number, Principal>();
@@ -89,10 +93,12 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
 
   constructor(limits: AccessLimits = accessLimits) {
     this.limits = limits;
+    const notices = new NoticeAddresses((principalId) => this.handledBy[1].mailOf(principalId));
     this.handledBy = [
       new ApiKeys(this.principals, limits),
-      new SignIns(this.principals, limits),
+      new SignIns(this.principals, limits, (principalId, identity) => notices.forget(principalId, identity)),
       new FixSessions(limits.fix),
+      notices,
     ];
   }
 
@@ -167,6 +173,19 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
     this.storePrincipal(principal, context);
   }
 
+  onErasePrincipal({ principalId }: Decoder<"ErasePrincipal">, context: Context): void {
+    const [apiKeys, signIns, , notices] = this.handledBy;
+    const principal = this.principals.get(principalId);
+    if (((principal?.roles ?? 0) & ~(Role.Trader | Role.MarketMaker)) !== 0) {
+      return context.reject(RejectionCode.StaffNotErased);
+    }
+    notices.forget(principalId);
+    if (principal === undefined) return void this.principalStored.reply(context).set({ principalId });
+    apiKeys.erase(principalId, context);
+    signIns.erase(principalId, context);
+    this.storePrincipal({ ...principal, name: "Erased", subject: "", isEnabled: false }, context);
+  }
+
   onPrincipal(query: Decoder<"Principal">, context: Context): void {
     const { principalId } = query;
     const mayAsk = (context.roles & (Role.Operator | Role.Gateway)) !== 0;
@@ -204,12 +223,13 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   }
 
   takeSnapshot(writer: StateWriter, version: number): void {
-    const [apiKeys, signIns, fix] = this.handledBy;
-    const [own, ofKeys, ...ofSignIns] = this.adopted?.tables.map(copiedRows) ?? this.tables();
+    const [apiKeys, signIns, fix, notices] = this.handledBy;
+    const [own, ofKeys, ofNotices, ...ofSignIns] = this.adopted?.tables.map(copiedRows) ?? this.tables();
     principals.write(writer, version, own as Iterable<Principal>);
     apiKeys.write(writer, version, ofKeys);
     signIns.write(writer, version, ofSignIns);
     fix.write(writer, version, this.adopted?.fix);
+    notices.write(writer, version, ofNotices);
   }
 
   /** Writing a million customers between two commands would stop the node for many seconds. */
@@ -234,8 +254,8 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   }
 
   private tables(): Iterable<object>[] {
-    const [apiKeys, signIns] = this.handledBy;
-    return [this.principals.values(), apiKeys.rows(), ...signIns.rows()];
+    const [apiKeys, signIns, , notices] = this.handledBy;
+    return [this.principals.values(), apiKeys.rows(), notices.rows(), ...signIns.rows()];
   }
 
   private storePrincipal(principal: Principal, context: Context): void {

@@ -23,3 +23,5 @@ export const ADDED_USERS = 5;
 export const SIGN_UPS = 5;
 /** The tables have room for a million customers, who cannot take the last identities and API keys. */
 export const MILLION_CUSTOMERS = 6;
+/** The service knows where a principal's notices go, and erases principals. */
+export const NOTICE_ADDRESSES = 6;

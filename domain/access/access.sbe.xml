@@ -59,6 +59,10 @@
       <type name="varData" primitiveType="uint8" length="0"/>
     </composite>
     <type name="u32Optional" primitiveType="uint32" presence="optional"/>
+    <composite name="groupSizeMax200">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="200"/>
+    </composite>
     <composite name="groupSizeMax100">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="100"/>
@@ -97,6 +101,7 @@
       <validValue name="SecretEmpty" description="An API key needs a secret.">111</validValue>
       <validValue name="TooManyApiKeys" description="The cluster has reached its limit of {value} API keys.">112</validValue>
       <validValue name="TooManyKeysOfPrincipal" description="The principal has reached its limit of {value} API keys.">113</validValue>
+      <validValue name="StaffNotErased" description="This user has a role of staff. Remove that role first.">150</validValue>
       <validValue name="UnknownIdentity" description="This sign-in method is not registered.">114</validValue>
       <validValue name="IdentityTaken" description="This email address or sign-in method already belongs to another user. Value: that principal.">115</validValue>
       <validValue name="IdentityInvalid" description="The identity is not valid for this sign-in method, or the passkey has no public key.">116</validValue>
@@ -146,6 +151,9 @@
     <data name="name" id="4" description="display name" type="utf8Max100"/>
     <data name="subject" id="5" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max200"/>
   </sbe:message>
+  <sbe:message name="ErasePrincipal" id="15" description="Disables a trader, revokes its keys, and erases its name, addresses and sign-in methods from the state." sinceVersion="6" blockLength="4">
+    <field name="principalId" id="1" description="the principal" type="u32"/>
+  </sbe:message>
   <sbe:message name="CreateApiKey" id="3" description="Adds an API key for a principal. The gateway encrypts the secret before it sends the command." blockLength="44">
     <field name="principalId" id="1" description="the principal" type="u32"/>
     <field name="keyId" id="2" description="public name of the key" type="ascii40"/>
@@ -187,6 +195,10 @@
   </sbe:message>
   <sbe:message name="EndBrowserSessions" id="10" description="Ends all sessions of a principal at once, such as when a laptop was stolen." sinceVersion="3" blockLength="4">
     <field name="principalId" id="1" description="the principal" type="u32"/>
+  </sbe:message>
+  <sbe:message name="SetNoticeAddress" id="14" description="Sends a principal's notices to this address, until it is unlinked. It does not let anybody sign in." sinceVersion="6" blockLength="4">
+    <field name="principalId" id="1" description="the principal" type="u32"/>
+    <data name="mail" id="2" description="the email address; empty for the oldest one with which the principal signs in" type="utf8Max254"/>
   </sbe:message>
   <sbe:message name="LimitApiKey" id="11" description="Sets the limits of a key, replacing the previous ones." sinceVersion="3" blockLength="49">
     <field name="rights" id="1" description="requests that the key may send; empty for all that its principal may send" type="KeyRights"/>
@@ -246,6 +258,12 @@
   </sbe:message>
   <sbe:message name="BrowserSession" id="27" description="Returns an active session with its principal's current roles." sinceVersion="3" blockLength="64">
     <field name="sessionId" id="1" description="name of the session; the sign-in proof contains it, so each proof starts only one session" type="ascii64"/>
+  </sbe:message>
+  <sbe:message name="NoticeAddresses" id="28" description="Lists the email addresses for notices of those principals that have one." sinceVersion="6" blockLength="0">
+    <group name="principals" id="1" description="the principals" dimensionType="groupSizeMax200" blockLength="4">
+      <field name="principalId" id="1" description="the principal" type="u32"/>
+    </group>
+    <data name="words" id="2" description="lists only addresses that contain one of these words; empty for all" type="utf8Max1000"/>
   </sbe:message>
   <sbe:message name="FixReports" id="210" description="Lists recorded messages by number: the recent ones, and the last one of each open order." sinceVersion="3" blockLength="108">
     <field name="accountId" id="1" description="account whose orders the session reports; of a group, the first one" type="u32"/>
@@ -333,6 +351,12 @@
     <field name="beganAtUs" id="5" description="time of the sign-in (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="5"/>
     <data name="identity" id="6" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
     <data name="name" id="7" description="name of the principal; empty without one" type="utf8Max100"/>
+  </sbe:message>
+  <sbe:message name="NoticeAddressList" id="67" description="Email addresses for notices." sinceVersion="6" blockLength="0">
+    <group name="addresses" id="1" description="in the order of the query" dimensionType="groupSizeMax200" blockLength="4">
+      <field name="principalId" id="1" description="the principal" type="u32"/>
+      <data name="mail" id="2" description="the email address" type="utf8Max254"/>
+    </group>
   </sbe:message>
   <sbe:message name="FixSessionState" id="220" description="The session is open." sinceVersion="3" blockLength="52">
     <field name="epoch" id="1" description="number of times that the session was opened; only the last gateway may record" type="u32"/>

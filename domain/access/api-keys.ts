@@ -136,6 +136,15 @@ export class ApiKeys {
     for (const one of good) this.publish(this.revoke(one), context);
   }
 
+  /** Revokes a principal's keys, and erases the networks from which it used them. */
+  erase(principalId: number, context: Context): void {
+    for (const one of this.keysOf(principalId)) {
+      const erased = { ...one, addresses: "" };
+      if (one.isRevoked) this.keys.set(one.keyId, erased);
+      else this.publish(this.revoke(erased), context);
+    }
+  }
+
   onApiKey(query: Decoder<"ApiKey">, context: Context): void {
     const one = this.keys.get(query.keyId);
     if (one === undefined) return context.reject(RejectionCode.UnknownApiKey);

@@ -75,7 +75,11 @@ export class SignIns {
   private readonly changed = new encoders.IdentityChanged();
   private readonly ended = new encoders.BrowserSessionEnded();
 
-  constructor(owners: ReadonlyMap<number, Owner>, limits: SignInLimits) {
+  constructor(
+    owners: ReadonlyMap<number, Owner>,
+    limits: SignInLimits,
+    private readonly onUnlinked?: (principalId: number, identity: string) => void,
+  ) {
     this.owners = owners;
     this.limits = limits;
   }
@@ -118,7 +122,27 @@ export class SignIns {
       principalId,
       this.ownedBy(principalId).filter((each) => each !== name),
     );
+    this.onUnlinked?.(principalId, one.identity);
     this.answerChange(principalId, context);
+  }
+
+  /** Returns the oldest email address with which a principal signs in. */
+  mailOf(principalId: number): string | undefined {
+    const prefix = `${IdentityKind.Mail} `;
+    return this.ownedBy(principalId)
+      .find((name) => name.startsWith(prefix))
+      ?.slice(prefix.length);
+  }
+
+  /** Removes a principal's identities, also from its sessions, which end. */
+  erase(principalId: number, context: Context): void {
+    for (const session of this.sessions.values()) {
+      if (session.holderId !== principalId && this.ownerOf(session) !== principalId) continue;
+      this.sessions.set(session.sessionId, { ...session, identity: "", isEnded: true });
+    }
+    for (const name of this.ownedBy(principalId)) this.identities.delete(name);
+    this.identitiesByOwner.delete(principalId);
+    this.ended.publish(context).set({ principalId, sessionId: "" });
   }
 
   onBeginBrowserSession(command: Decoder<"BeginBrowserSession">, context: Context): void {
