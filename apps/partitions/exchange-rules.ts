@@ -35,7 +35,8 @@ const ONLY_IN_FIRST = [
     "accounts",
     `assets account my-accounts deposit credit-deposit withdraw transfer pay-outs hold-funds release-funds issue-asset redeem-asset
     set-withdrawal-limit withdrawal-limits approve-withdrawal request-withdrawal approve-withdrawal-request
-    reverse-deposit cancel-withdrawal resolve-withdrawal withdrawals waiting-withdrawals`,
+    reverse-deposit cancel-withdrawal resolve-withdrawal withdrawals waiting-withdrawals check-withdrawal erase-destinations
+    account-blocks charge-account pay-debts write-off-debt debts all-debts`,
   ),
   ...under("exchange", "order-fields"),
   ...under(
@@ -106,6 +107,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "accounts.list-holders": ofOneLog,
       "accounts.open-account": copied(register),
       "accounts.suspend-account": inAll(anyOfAll),
+      "accounts.set-block": inAll(anyOfAll),
       "accounts.statement": newestOfAll({
         path: "accounts.statement",
         list: "changes",

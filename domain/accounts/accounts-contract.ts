@@ -16,6 +16,8 @@ import {
 } from "../contract/fields.ts";
 import { ID_PAGE_ROWS } from "../contract/values/id-pages.ts";
 import { HOLDERS_PAGE_MAX } from "./accounts-limits.ts";
+import { blocks } from "./blocks/block-definitions.ts";
+import { debts } from "./debts/debt-definitions.ts";
 import { custody, extensionName } from "./custody/custody-definitions.ts";
 import {
   ACTING_EXTENSIONS,
@@ -48,7 +50,7 @@ export const assetFields = {
 export const accountsContract = defineContract({
   name: "accounts",
   schemaId: 1,
-  version: 5,
+  version: 6,
   doc: "Accounts with free and held balances of assets, kept by double-entry bookkeeping.",
   enums: {
     BalanceReason: enumeration(
@@ -111,7 +113,7 @@ export const accountsContract = defineContract({
     },
     SuspendAccount: {
       id: 6,
-      doc: "Suspends an account or ends its suspension. A suspended account can place nothing new, but can cancel its open orders and holds.",
+      doc: "Sets or lifts the sender's block of an account; all operators share one. An account with any block is suspended: it can place nothing new, but can cancel its open orders and holds.",
       roles: Role.Operator,
       reducesRisk: true,
       reply: "AccountSuspension",
@@ -135,6 +137,8 @@ export const accountsContract = defineContract({
     },
     ...funding.commands,
     ...custody.commands,
+    ...blocks.commands,
+    ...debts.commands,
     RetireAsset: {
       id: 14,
       since: MANY_ASSETS,
@@ -191,6 +195,8 @@ export const accountsContract = defineContract({
     },
     ...funding.queries,
     ...custody.queries,
+    ...blocks.queries,
+    ...debts.queries,
     ListHolders: {
       id: 28,
       since: MANY_ASSETS,
@@ -281,6 +287,8 @@ export const accountsContract = defineContract({
     },
     ...funding.replies,
     ...custody.replies,
+    ...blocks.replies,
+    ...debts.replies,
     AssetRetired: { id: 55, since: MANY_ASSETS, doc: "The asset no longer exists.", fields: { assetId } },
     HolderList: {
       id: 56,
@@ -327,6 +335,7 @@ export const accountsContract = defineContract({
       fields: { principalId: u32("the clerk"), accountId, assetId, amount },
     },
     ...funding.events,
+    ...debts.events,
     AssetRemoved: {
       id: 63,
       since: MANY_ASSETS,
@@ -344,6 +353,7 @@ export const accountsContract = defineContract({
     },
     payOuts: { doc: "Cash that a clerk has paid out.", key: "principalId", private: true },
     ...funding.channels,
+    ...debts.channels,
     assets: { doc: "Retired assets." },
   },
   effects: funding.effects,
@@ -363,6 +373,8 @@ export const accountsContract = defineContract({
     LedgerFull: { code: 103, doc: "The ledger has no room for another account or asset." },
     ...funding.rejections,
     ...custody.rejections,
+    ...blocks.rejections,
+    ...debts.rejections,
     AssetHasHolders: { code: 115, doc: "Accounts still have [{value:amount}|a balance of the asset]." },
     AssetInUse: {
       code: 116,

@@ -19,6 +19,9 @@ import {
 import { Extensions } from "../contract/services/extensions/extensions.ts";
 import type { Hook } from "../contract/services/extensions/hook.ts";
 import type { Transfer, Withdrawal } from "./accounts-hooks.ts";
+import type { BlocksCopy } from "./blocks/block-table.ts";
+import { Blocks } from "./blocks/blocks.ts";
+import { type Debt, Debts } from "./debts/debts.ts";
 import { Custody, type CustodyCopy } from "./custody/custody.ts";
 import {
   assetsMax,
@@ -63,14 +66,17 @@ interface OfficeCopy {
   readonly withdrawals: WithdrawalsCopy;
   readonly funding: FundingCopy;
   readonly custody: CustodyCopy;
+  readonly debts: readonly Debt[];
+  readonly blocks: BlocksCopy;
 }
 
 /** Handles the commands and queries of the accounts contract. */
 export class AccountsOffice implements Omit<
   AccountsHandlers,
-  keyof WithdrawalLimits | keyof Funding | keyof Custody
+  keyof WithdrawalLimits | keyof Funding | keyof Custody | keyof Debts | keyof Blocks
 > {
-  readonly handledBy: readonly [WithdrawalLimits, Funding, Custody];
+  readonly handledBy: readonly [WithdrawalLimits, Funding, Custody, Debts, Blocks];
+  private readonly debts: Debts;
   private readonly movements: Movements;
   private readonly beforeWithdrawal: Hook<Withdrawal>;
   private readonly beforeTransfer: Hook<Transfer>;
@@ -83,11 +89,14 @@ export class AccountsOffice implements Omit<
     this.beforeWithdrawal = extensions.hook("beforeWithdrawal");
     this.beforeTransfer = extensions.hook("beforeTransfer");
     this.movements = new Movements(ledger, extensions);
-    const limits = new WithdrawalLimits(ledger);
+    const limits = new WithdrawalLimits(ledger, extensions.hook("afterWithdrawalLimit"));
+    this.debts = new Debts(ledger, this.movements, extensions);
     this.handledBy = [
       limits,
-      new Funding(ledger, this.movements, limits, extensions, tableLimits),
+      new Funding(ledger, this.movements, limits, extensions, tableLimits, this.debts),
       new Custody(ledger, this.movements, extensions),
+      this.debts,
+      new Blocks(ledger, this.movements, extensions),
     ];
   }
 
@@ -155,6 +164,7 @@ export class AccountsOffice implements Omit<
     if (code !== 0) return context.reject(code, amount);
     this.movements.confirm(accountId, assetId, context);
     this.movements.publish(accountId, assetId, amount, BalanceReason.Deposit, context);
+    this.debts.collect(accountId, context);
   }
 
   onWithdraw(command: Decoder<"Withdraw">, context: Context): void {
@@ -188,7 +198,9 @@ export class AccountsOffice implements Omit<
   onTransfer(command: Decoder<"Transfer">, context: Context): void {
     const { accountId, assetId, amount, toAccountId } = command;
     if (!this.movements.mayAct(accountId, context)) return;
-    if (this.ledger.isSuspended(accountId)) return context.reject(RejectionCode.AccountSuspended, accountId);
+    if (this.ledger.isSuspended(accountId) && this.extensions.actor?.exemptAccountId !== accountId) {
+      return context.reject(RejectionCode.AccountSuspended, accountId);
+    }
     if (!this.movements.mayMove(accountId, assetId, amount, context)) return;
     if (!this.ledger.hasAccount(toAccountId)) {
       return context.reject(RejectionCode.UnknownAccount, toAccountId);
@@ -203,13 +215,7 @@ export class AccountsOffice implements Omit<
     this.movements.confirm(accountId, assetId, context);
     this.movements.publish(accountId, assetId, amount, BalanceReason.TransferOut, context);
     this.movements.publish(toAccountId, assetId, amount, BalanceReason.TransferIn, context);
-  }
-
-  onSuspendAccount(command: Decoder<"SuspendAccount">, context: Context): void {
-    const { accountId, suspended } = command;
-    if (!this.ledger.hasAccount(accountId)) return context.reject(RejectionCode.UnknownAccount, accountId);
-    this.ledger.setSuspended(accountId, suspended);
-    new encoders.AccountSuspension().reply(context).set({ accountId, suspended });
+    this.debts.collect(toAccountId, context);
   }
 
   onBalances(query: Decoder<"Balances">, context: Context): void {
@@ -295,12 +301,12 @@ export class AccountsOffice implements Omit<
   takeSnapshot(writer: StateWriter, version: number): void {
     this.ledger.takeSnapshot(writer, version);
     if (writer.only?.kind === "account") return; // That subject is in the ledger alone.
-    for (const part of this.handledBy) part.write(writer, version);
+    for (const part of this.storedParts) part.write(writer, version);
   }
 
   loadSnapshot(reader: StateReader, version: number): void {
     this.ledger.loadSnapshot(reader, version);
-    for (const part of this.handledBy) part.read(reader, version);
+    for (const part of this.storedParts) part.read(reader, version);
   }
 
   copyState(copy: ArrayCopier): OfficeCopy {
@@ -310,14 +316,18 @@ export class AccountsOffice implements Omit<
       withdrawals: limits.copyState(),
       funding: funding.copyState(copy),
       custody: custody.copyState(),
+      debts: this.debts.copyState(),
+      blocks: this.ledger.blocks.copyState(),
     };
   }
 
-  adoptState({ ledger, withdrawals, funding, custody }: OfficeCopy): void {
+  adoptState({ ledger, withdrawals, funding, custody, debts, blocks }: OfficeCopy): void {
     this.ledger.adoptState(ledger);
     this.handledBy[0].adoptState(withdrawals);
     this.handledBy[1].adoptState(funding);
     this.handledBy[2].adoptState(custody);
+    this.debts.adoptState(debts);
+    this.ledger.blocks.adoptState(blocks);
   }
 
   violations(): string[] {
@@ -325,6 +335,7 @@ export class AccountsOffice implements Omit<
       ...this.ledger.violations(),
       ...this.handledBy[1].violations(),
       ...this.handledBy[2].violations(),
+      ...this.debts.violations(),
     ];
   }
 
@@ -335,6 +346,12 @@ export class AccountsOffice implements Omit<
       { name: "assets", count: liveAssetsCount, max: assetsMax - 1 },
       ...this.handledBy[1].bounds(),
     ];
+  }
+
+  /** In the order of snapshots. */
+  private get storedParts(): readonly Pick<Debts, "write" | "read">[] {
+    const [limits, funding, custody] = this.handledBy;
+    return [limits, funding, custody, this.debts, this.ledger.blocks];
   }
 
   private hasRoomFor(accounts: number, assets: number, context: Context): boolean {

@@ -20,3 +20,9 @@ export const ACTING_EXTENSIONS = 5;
 export const NAMED_MOVEMENTS = 5;
 /** Staff pay withdrawals without a provider, and take back deposits.  */
 export const STAFF_FUNDING = 5;
+/** Each block of an account has an owner, who alone lifts it. */
+export const OWNED_BLOCKS = 6;
+/** The service keeps what accounts owe. */
+export const DEBTS = 6;
+/** Extensions ask whether an open withdrawal may be paid, and erase the destinations of ended ones. */
+export const PAYOUT_CHECKS = 6;

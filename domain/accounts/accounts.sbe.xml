@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="accounts" id="1" version="5" description="Accounts with free and held balances of assets, kept by double-entry bookkeeping." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="accounts" id="1" version="6" description="Accounts with free and held balances of assets, kept by double-entry bookkeeping." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -28,6 +28,11 @@
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="ascii32Optional" primitiveType="char" length="32" presence="optional" characterEncoding="US-ASCII"/>
+    <type name="ascii32" primitiveType="char" length="32" characterEncoding="US-ASCII"/>
+    <composite name="utf8Max80">
+      <type name="length" primitiveType="uint32" maxValue="80"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
     <composite name="groupSizeMax2000">
       <type name="blockLength" primitiveType="uint16"/>
@@ -89,6 +94,10 @@
       <validValue name="NotHeld" description="Only {value:amount} is held.">130</validValue>
       <validValue name="NotIssuer" description="Only the extension that has created an asset can issue and redeem it.">131</validValue>
       <validValue name="TooManyHolds" description="An account has at most 1,000 holds.">132</validValue>
+      <validValue name="NotBlockOwner" description="Only its extension can change this block. Operators use suspend-account for their own.">140</validValue>
+      <validValue name="TooManyBlockReasons" description="The limit of {value} different reasons for blocks is reached.">141</validValue>
+      <validValue name="UnknownDebt" description="The debt does not exist, or has ended.">150</validValue>
+      <validValue name="WriteOffNeedsReason" description="Enter the reason for the write-off.">151</validValue>
       <validValue name="AssetHasHolders" description="Accounts still have {value:amount}.">115</validValue>
       <validValue name="AssetInUse" description="A market, a show or another service still uses asset {value}.">116</validValue>
     </enum>
@@ -116,7 +125,7 @@
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
     <field name="toAccountId" id="4" description="the account that receives the money" type="u32"/>
   </sbe:message>
-  <sbe:message name="SuspendAccount" id="6" description="Suspends an account or ends its suspension. A suspended account can place nothing new, but can cancel its open orders and holds." blockLength="5">
+  <sbe:message name="SuspendAccount" id="6" description="Sets or lifts the sender's block of an account; all operators share one. An account with any block is suspended: it can place nothing new, but can cancel its open orders and holds." blockLength="5">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="suspended" id="2" description="true to suspend the account, false to end the suspension" type="bool"/>
   </sbe:message>
@@ -162,6 +171,9 @@
     <field name="status" id="2" description="completed, failed or returned" type="WithdrawalStatus"/>
     <data name="note" id="3" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
   </sbe:message>
+  <sbe:message name="EraseDestinations" id="16" description="Erases the destinations and notes of an account's ended withdrawals from the state." sinceVersion="6" blockLength="4">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+  </sbe:message>
   <sbe:message name="HoldFunds" id="100" description="Holds free money in its account, until the sender releases it." sinceVersion="5" blockLength="16">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="assetId" id="2" description="the asset" type="u32"/>
@@ -182,6 +194,29 @@
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="assetId" id="2" description="the asset" type="u32"/>
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
+  </sbe:message>
+  <sbe:message name="SetBlock" id="110" description="Sets or lifts a block of the sending extension. Operators can only lift those of a removed extension." sinceVersion="6" blockLength="69">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="isSet" id="2" description="false to lift it" type="bool"/>
+    <field name="reason" id="3" description="tells the extension's blocks apart" type="ascii32"/>
+    <field name="extension" id="4" description="the removed extension; absent for the sender" type="ascii32Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="ChargeAccount" id="120" description="Takes an amount from an account's free money. The rest is a debt, which blocks the account until it is paid or written off." sinceVersion="6" blockLength="164">
+    <field name="accountId" id="1" description="the account that owes" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="amount" id="3" description="amount that was charged (minor units of the asset)" type="u53"/>
+    <field name="toAccountId" id="4" description="account that gets the payments; absent if they leave the ledger, as for a reversed deposit" type="u32Optional" presence="optional"/>
+    <field name="paidAmount" id="5" description="part that was paid before, of a debt that is carried over (minor units of the asset)" type="u53Optional" presence="optional"/>
+    <field name="dueAtUs" id="6" description="time since which it is owed (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="reference" id="7" description="its cause, such as the reference of the deposit" type="ascii128"/>
+    <data name="label" id="8" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
+  </sbe:message>
+  <sbe:message name="PayDebts" id="121" description="Pays an account's debts from its free money, the oldest first. Deposits do so by themselves." sinceVersion="6" blockLength="4">
+    <field name="accountId" id="1" description="the account that owes" type="u32"/>
+  </sbe:message>
+  <sbe:message name="WriteOffDebt" id="122" description="Ends a debt without its payment. An extension can write off only those that it has charged." sinceVersion="6" blockLength="8">
+    <field name="debtId" id="1" description="the debt" type="id"/>
+    <data name="note" id="2" description="reason for the write-off" type="utf8Max300"/>
   </sbe:message>
   <sbe:message name="RetireAsset" id="14" description="Removes an asset that no account holds and no market or show uses. Its code is free again; its id is never reused." sinceVersion="5" blockLength="4">
     <field name="assetId" id="1" description="the asset" type="u32"/>
@@ -210,6 +245,9 @@
     <field name="afterId" id="1" description="id of the last asset on the previous page, if that was full" type="u32Optional" presence="optional" sinceVersion="5"/>
     <field name="pageSize" id="2" description="most assets in the reply, up to the default of 2,000" type="u32Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
+  <sbe:message name="CheckWithdrawal" id="29" description="Returns a withdrawal, or the rejection by which a block or an extension forbids paying it now." sinceVersion="6" blockLength="8">
+    <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
+  </sbe:message>
   <sbe:message name="Withdrawals" id="26" description="Lists the last withdrawals that an account has requested, newest first." sinceVersion="4" blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
   </sbe:message>
@@ -222,6 +260,16 @@
   </sbe:message>
   <sbe:message name="HeldFunds" id="105" description="Lists the money that extensions and operators hold in an account." sinceVersion="5" blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
+  </sbe:message>
+  <sbe:message name="AccountBlocks" id="111" description="Lists the blocks of an account. It is suspended while it has any." sinceVersion="6" blockLength="4">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+  </sbe:message>
+  <sbe:message name="Debts" id="123" description="Lists the open debts of an account." sinceVersion="6" blockLength="12">
+    <field name="accountId" id="1" description="the account that owes" type="u32"/>
+    <field name="afterDebtId" id="2" description="last debt of the previous page; absent for the first page" type="idOptional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="AllDebts" id="124" description="Lists the open debts of all accounts." sinceVersion="6" blockLength="8">
+    <field name="afterDebtId" id="1" description="last debt of the previous page; absent for the first page" type="idOptional" presence="optional"/>
   </sbe:message>
   <sbe:message name="ListHolders" id="28" description="Lists the accounts that have a balance of an asset. Continue while the reply has a cursor, even after an empty page." sinceVersion="5" blockLength="12">
     <field name="assetId" id="1" description="the asset" type="u32"/>
@@ -337,6 +385,39 @@
       <field name="extension" id="3" description="the extension that holds it; absent for operators" type="ascii32Optional" presence="optional"/>
     </group>
   </sbe:message>
+  <sbe:message name="AccountBlockList" id="112" description="Blocks of an account." sinceVersion="6" blockLength="4">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <group name="blocks" id="2" description="blocks, by extension and reason" dimensionType="groupSizeMax1000" blockLength="64">
+      <field name="extension" id="1" description="the extension that owns it" type="ascii32Optional" presence="optional"/>
+      <field name="reason" id="2" description="the extension's own word; without an extension: operator, debt or unowned" type="ascii32"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="DebtState" id="125" description="A debt." sinceVersion="6" blockLength="204">
+    <field name="debtId" id="1" description="the debt" type="id"/>
+    <field name="accountId" id="2" description="the account that owes" type="u32"/>
+    <field name="assetId" id="3" description="the asset" type="u32"/>
+    <field name="amount" id="4" description="amount that was charged (minor units of the asset)" type="u53"/>
+    <field name="toAccountId" id="5" description="account that gets the payments; absent if they leave the ledger, as for a reversed deposit" type="u32Optional" presence="optional"/>
+    <field name="paidAmount" id="6" description="part that is paid (minor units of the asset)" type="u53"/>
+    <field name="dueAtUs" id="7" description="time since which it is owed (microseconds since 1970)" type="u53"/>
+    <field name="reference" id="8" description="its cause, such as the reference of the deposit" type="ascii128"/>
+    <field name="extension" id="9" description="the extension that has charged it; absent for operators" type="ascii32Optional" presence="optional"/>
+    <data name="label" id="10" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
+  </sbe:message>
+  <sbe:message name="DebtList" id="126" description="Open debts." sinceVersion="6" blockLength="0">
+    <group name="debts" id="1" description="at most 100 debts, oldest first" dimensionType="groupSizeMax100" blockLength="204">
+      <field name="debtId" id="1" description="the debt" type="id"/>
+      <field name="accountId" id="2" description="the account that owes" type="u32"/>
+      <field name="assetId" id="3" description="the asset" type="u32"/>
+      <field name="amount" id="4" description="amount that was charged (minor units of the asset)" type="u53"/>
+      <field name="toAccountId" id="5" description="account that gets the payments; absent if they leave the ledger, as for a reversed deposit" type="u32Optional" presence="optional"/>
+      <field name="paidAmount" id="6" description="part that is paid (minor units of the asset)" type="u53"/>
+      <field name="dueAtUs" id="7" description="time since which it is owed (microseconds since 1970)" type="u53"/>
+      <field name="reference" id="8" description="its cause, such as the reference of the deposit" type="ascii128"/>
+      <field name="extension" id="9" description="the extension that has charged it; absent for operators" type="ascii32Optional" presence="optional"/>
+      <data name="label" id="10" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
+    </group>
+  </sbe:message>
   <sbe:message name="AssetRetired" id="55" description="The asset no longer exists." sinceVersion="5" blockLength="4">
     <field name="assetId" id="1" description="the asset" type="u32"/>
   </sbe:message>
@@ -376,6 +457,32 @@
     <field name="requestedAtUs" id="7" description="time of the request, in microseconds since 1970" type="u53"/>
     <data name="destination" id="8" description="destination bank account or address, in the provider's format" type="utf8Max200"/>
     <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
+  </sbe:message>
+  <sbe:message name="DebtChanged" id="127" description="An account was charged, or has paid some or all of a debt." sinceVersion="6" blockLength="204">
+    <field name="debtId" id="1" description="the debt" type="id"/>
+    <field name="accountId" id="2" description="the account that owes" type="u32"/>
+    <field name="assetId" id="3" description="the asset" type="u32"/>
+    <field name="amount" id="4" description="amount that was charged (minor units of the asset)" type="u53"/>
+    <field name="toAccountId" id="5" description="account that gets the payments; absent if they leave the ledger, as for a reversed deposit" type="u32Optional" presence="optional"/>
+    <field name="paidAmount" id="6" description="part that is paid (minor units of the asset)" type="u53"/>
+    <field name="dueAtUs" id="7" description="time since which it is owed (microseconds since 1970)" type="u53"/>
+    <field name="reference" id="8" description="its cause, such as the reference of the deposit" type="ascii128"/>
+    <field name="extension" id="9" description="the extension that has charged it; absent for operators" type="ascii32Optional" presence="optional"/>
+    <data name="label" id="10" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
+  </sbe:message>
+  <sbe:message name="DebtWrittenOff" id="128" description="The unpaid part of a debt was given up." sinceVersion="6" blockLength="208">
+    <field name="principalId" id="1" description="who has written it off" type="u32"/>
+    <field name="debtId" id="2" description="the debt" type="id"/>
+    <field name="accountId" id="3" description="the account that owes" type="u32"/>
+    <field name="assetId" id="4" description="the asset" type="u32"/>
+    <field name="amount" id="5" description="amount that was charged (minor units of the asset)" type="u53"/>
+    <field name="toAccountId" id="6" description="account that gets the payments; absent if they leave the ledger, as for a reversed deposit" type="u32Optional" presence="optional"/>
+    <field name="paidAmount" id="7" description="part that is paid (minor units of the asset)" type="u53"/>
+    <field name="dueAtUs" id="8" description="time since which it is owed (microseconds since 1970)" type="u53"/>
+    <field name="reference" id="9" description="its cause, such as the reference of the deposit" type="ascii128"/>
+    <field name="extension" id="10" description="the extension that has charged it; absent for operators" type="ascii32Optional" presence="optional"/>
+    <data name="label" id="11" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
+    <data name="note" id="12" description="reason for the write-off" type="utf8Max300"/>
   </sbe:message>
   <sbe:message name="AssetRemoved" id="63" description="An operator has retired an asset." sinceVersion="5" blockLength="17">
     <field name="assetId" id="1" description="the asset" type="u32"/>

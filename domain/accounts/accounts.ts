@@ -1,4 +1,5 @@
 import type { Memory } from "../contract/memory.ts";
+import type { BlockTable } from "./blocks/block-table.ts";
 import type { OwedMoney } from "./owed-money.ts";
 
 /**
@@ -18,6 +19,7 @@ export interface Accounts {
   readonly memory?: Memory;
   moveTo?(memory: Memory): void;
   readonly owed: OwedMoney;
+  readonly blocks?: BlockTable;
   /** Moves free money of an account to its held balance. */
   hold(accountId: number, assetId: number, amount: number): number;
   /** Moves held money of an account back to its free balance. */
@@ -43,7 +45,7 @@ export interface Accounts {
   ownerOf(accountId: number): number;
   isSuspended(accountId: number): boolean;
   /**
-   * Suspends an account or ends its suspension. A suspended account can begin nothing new; each service ends
+   * Sets or lifts the block that has no owner. A suspended account can begin nothing new; each service ends
    * the account's open orders and holds itself.
    */
   setSuspended(accountId: number, suspended: boolean): void;

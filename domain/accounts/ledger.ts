@@ -8,6 +8,7 @@ import { NumberList } from "./number-list.ts";
 import { MANY_ASSETS } from "./accounts-versions.ts";
 import { accountInKey, assetInKey, balanceKey } from "./balances/balance-key.ts";
 import { BalanceTable } from "./balances/balance-table.ts";
+import { BlockTable, UNOWNED_BLOCK } from "./blocks/block-table.ts";
 import { OwedMoney } from "./owed-money.ts";
 
 export { ASSETS_MAX } from "./owed-money.ts";
@@ -48,6 +49,13 @@ export interface LedgerCopy {
  */
 export class Ledger implements Accounts {
   readonly owed: OwedMoney = new OwedMoney();
+  /** The accounts service has it in its snapshots. */
+  readonly blocks: BlockTable = new BlockTable({
+    get: (accountId) => (this.flags[accountId] & SUSPENDED) !== 0,
+    set: (accountId, isSuspended) => {
+      this.flags[accountId] = (this.flags[accountId] & ~SUSPENDED) | (isSuspended ? SUSPENDED : 0);
+    },
+  });
   /** True if another partition opens the accounts, and this ledger copies them. */
   isCopy = false;
   /** Assets in the order of their ids, which begin at 1. */
@@ -208,8 +216,7 @@ export class Ledger implements Accounts {
   }
 
   setSuspended(accountId: number, suspended: boolean): void {
-    if (suspended) this.flags[accountId] |= SUSPENDED;
-    else this.flags[accountId] &= ~SUSPENDED;
+    this.blocks.set(accountId, UNOWNED_BLOCK, suspended);
   }
 
   /** Adds an asset. @returns its id */

@@ -66,6 +66,7 @@ export class Movements {
     reason: BalanceReason,
     context: Context,
     origin?: Origin,
+    changedBy: number = context.principalId,
   ): void {
     const event = this.balanceChanged.publish(context);
     event.accountId = accountId;
@@ -80,9 +81,6 @@ export class Movements {
     const isExternal = reason === BalanceReason.Deposit || reason === BalanceReason.Withdrawal;
     if (!isExternal || this.afterFunding?.isUsed !== true) return;
     const change = reason === BalanceReason.Deposit ? amount : -amount;
-    this.afterFunding.tell(
-      { accountId, assetId, change, ...origin, changedBy: context.principalId },
-      context,
-    );
+    this.afterFunding.tell({ accountId, assetId, change, ...origin, changedBy }, context);
   }
 }

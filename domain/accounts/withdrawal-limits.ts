@@ -1,6 +1,8 @@
 import { DAY_US } from "../contract/values/wall-clock.ts";
 import type { Context, StateReader, StateWriter } from "../contract/context.ts";
 import { key, number, StoredEntity, type StoredIn } from "../contract/services/state/stored-entity.ts";
+import type { Hook } from "../contract/services/extensions/hook.ts";
+import type { ChangedLimit } from "./accounts-hooks.ts";
 import { type Decoder, encoders, RejectionCode } from "./accounts-messages.ts";
 import { WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
 import type { Ledger } from "./ledger.ts";
@@ -38,7 +40,10 @@ export class WithdrawalLimits {
   private readonly days = new Map<number, Day>();
   private readonly dayEnds = new encoders.WithdrawalDayEnds();
 
-  constructor(private readonly ledger: Pick<Ledger, "hasAccount" | "hasAsset">) {}
+  constructor(
+    private readonly ledger: Pick<Ledger, "hasAccount" | "hasAsset">,
+    private readonly afterChange?: Hook<ChangedLimit>,
+  ) {}
 
   onSetWithdrawalLimit(command: Decoder<"SetWithdrawalLimit">, context: Context): void {
     const { assetId, amount } = command.toObject();
@@ -46,6 +51,7 @@ export class WithdrawalLimits {
     if (amount === undefined) this.limits.delete(assetId);
     else this.limits.set(assetId, { assetId, amount });
     new encoders.WithdrawalLimitSet().reply(context).set({ assetId, amount });
+    this.afterChange?.tell({ accountId: undefined, assetId, amount }, context);
   }
 
   onApproveWithdrawal(command: Decoder<"ApproveWithdrawal">, context: Context): void {
@@ -55,6 +61,7 @@ export class WithdrawalLimits {
     const day = this.dayOf(accountId, assetId);
     this.setDay({ ...day, approvedAmount: amount, approvedBy: context.principalId }, context);
     new encoders.WithdrawalApproved().reply(context).set({ accountId, assetId, amount });
+    this.afterChange?.tell({ accountId, assetId, amount }, context);
   }
 
   onWithdrawalLimits(query: Decoder<"WithdrawalLimits">, context: Context): void {

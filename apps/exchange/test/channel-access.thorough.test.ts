@@ -31,7 +31,7 @@ const TABLE: readonly (readonly [Rule, channels: string])[] = [
   [(holder) => readers(holder) && undefined, "exchange.book-orders ticketing.seats ticketing.queue"],
   [
     needs(["operator"], "read"),
-    `accounts.balances accounts.withdrawals exchange.orders exchange.balances exchange.order-names
+    `accounts.balances accounts.withdrawals accounts.debts exchange.orders exchange.balances exchange.order-names
       exchange.worked-orders ticketing.payments customers.deposits customers.records`,
   ],
   [needs(OFFICE, "read"), "ticketing.books ticketing.customer"],

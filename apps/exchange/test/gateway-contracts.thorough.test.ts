@@ -83,6 +83,7 @@ test("the channels of the services", () => {
     "accounts.balances",
     "accounts.pay-outs",
     "accounts.withdrawals",
+    "accounts.debts",
     "accounts.assets",
     "exchange.markets",
     "exchange.market-rules",

@@ -1,7 +1,16 @@
 /** Ordered set of account ids: a bitset that stores only the words that are not 0. */
 export class AccountSet {
-  /** Pairs of a word's number (id >> 5) and its bits, by number. */
-  private words: number[] = [];
+  /** @param words pairs of a word's number (id >> 5) and its bits, by number */
+  constructor(private words: number[] = []) {}
+
+  copyWords(): number[] {
+    return this.words.slice();
+  }
+
+  has(accountId: number): boolean {
+    const at = this.search(accountId);
+    return this.words[at] === accountId >> 5 && (this.words[at + 1] & (1 << (accountId & 31))) !== 0;
+  }
 
   add(accountId: number): void {
     const at = this.search(accountId);

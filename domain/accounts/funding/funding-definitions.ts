@@ -13,7 +13,7 @@ import {
   u8,
   utf8,
 } from "../../contract/fields.ts";
-import { FUNDING, STAFF_FUNDING } from "../accounts-versions.ts";
+import { FUNDING, PAYOUT_CHECKS, STAFF_FUNDING } from "../accounts-versions.ts";
 
 export const REFERENCE_BYTES = 128;
 export const NOTE_BYTES = 300;
@@ -136,8 +136,24 @@ export const funding = {
         note: withdrawal.note,
       },
     },
+    EraseDestinations: {
+      id: 16,
+      since: PAYOUT_CHECKS,
+      doc: "Erases the destinations and notes of an account's ended withdrawals from the state.",
+      roles: Role.Operator,
+      reply: "WithdrawalList",
+      fields: { accountId },
+    },
   },
   queries: {
+    CheckWithdrawal: {
+      id: 29,
+      since: PAYOUT_CHECKS,
+      doc: "Returns a withdrawal, or the rejection by which a block or an extension forbids paying it now.",
+      roles: Role.Operator,
+      reply: "WithdrawalState",
+      fields: { withdrawalId },
+    },
     Withdrawals: {
       id: 26,
       since,

@@ -3,7 +3,7 @@ import type { Extensions } from "../../contract/services/extensions/extensions.t
 import type { Hook } from "../../contract/services/extensions/hook.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
 import { camel } from "../../contract/wire/schema/names.ts";
-import type { ChangedWithdrawal, Withdrawal as HookedWithdrawal } from "../accounts-hooks.ts";
+import type { ChangedWithdrawal, Payout, Withdrawal as HookedWithdrawal } from "../accounts-hooks.ts";
 import { type FundingLimits, fundingLimits } from "../accounts-limits.ts";
 import {
   BalanceReason,
@@ -16,6 +16,7 @@ import {
 } from "../accounts-messages.ts";
 import { FORGOTTEN_REFERENCES, FUNDING } from "../accounts-versions.ts";
 import { EXTERNAL_ACCOUNT } from "../accounts.ts";
+import type { Debts } from "../debts/debts.ts";
 import type { Ledger } from "../ledger.ts";
 import type { Movements, Origin } from "../movements.ts";
 import type { WithdrawalLimits } from "../withdrawal-limits.ts";
@@ -50,6 +51,7 @@ export class Funding {
   private readonly references: DepositReferences;
   private readonly book: WithdrawalBook;
   private readonly beforeWithdrawal: Hook<HookedWithdrawal>;
+  private readonly beforePayout: Hook<Payout>;
   private readonly afterWithdrawal: Hook<ChangedWithdrawal>;
 
   constructor(
@@ -58,10 +60,12 @@ export class Funding {
     private readonly limits: WithdrawalLimits,
     private readonly extensions: Extensions,
     tableLimits: FundingLimits = fundingLimits,
+    private readonly debts?: Debts,
   ) {
     this.references = new DepositReferences(tableLimits);
     this.book = new WithdrawalBook(tableLimits);
     this.beforeWithdrawal = extensions.hook("beforeWithdrawal");
+    this.beforePayout = extensions.hook("beforePayout");
     this.afterWithdrawal = extensions.hook("afterWithdrawal");
   }
 
@@ -77,6 +81,7 @@ export class Funding {
       }
       if (!this.credit(command, { reference }, context)) return;
       this.references.add(reference, { accountId, assetId, amount }, nowUs);
+      this.debts?.collect(accountId, context);
     } else if (before.accountId !== accountId || before.assetId !== assetId || before.amount !== amount) {
       return context.reject(RejectionCode.ReferenceTaken);
     }
@@ -116,6 +121,16 @@ export class Funding {
     if (limit !== 0) return context.reject(RejectionCode.TooManyWithdrawals, limit);
     const freeAmount = ledger.freeOf(accountId, assetId);
     if (amount > freeAmount) return context.reject(RejectionCode.InsufficientFunds, freeAmount);
+    const payout = {
+      withdrawalId: undefined,
+      accountId,
+      assetId,
+      amount,
+      destination,
+      isManual,
+      requestedBy,
+    };
+    if (!this.mayPay(payout, context)) return;
     if (!this.beforeWithdrawal.ask({ accountId, assetId, amount, freeAmount }, context)) return;
     this.extensions.keep(context);
 
@@ -141,10 +156,24 @@ export class Funding {
   onApproveWithdrawalRequest({ withdrawalId }: Decoder<"ApproveWithdrawalRequest">, context: Context): void {
     const withdrawal = this.find(withdrawalId, AwaitingApproval, context);
     if (withdrawal === undefined) return;
-    const { accountId, requestedBy } = withdrawal;
-    if (requestedBy === context.principalId) return context.reject(RejectionCode.OwnWithdrawal);
-    if (this.ledger.isSuspended(accountId)) return context.reject(RejectionCode.AccountSuspended, accountId);
-    this.confirm(this.pay(withdrawal, context), context);
+    if (withdrawal.requestedBy === context.principalId) return context.reject(RejectionCode.OwnWithdrawal);
+    if (this.mayPay(withdrawal, context)) this.confirm(this.pay(withdrawal, context), context);
+  }
+
+  onCheckWithdrawal({ withdrawalId }: Decoder<"CheckWithdrawal">, context: Context): void {
+    const withdrawal = this.book.get(withdrawalId);
+    if (withdrawal === undefined) return context.reject(RejectionCode.UnknownWithdrawal, withdrawalId);
+    if (this.mayPay(withdrawal, context)) new encoders.WithdrawalState().reply(context).set(withdrawal);
+  }
+
+  onEraseDestinations({ accountId }: Decoder<"EraseDestinations">, context: Context): void {
+    if (!this.movements.mayAct(accountId, context)) return;
+    for (const withdrawal of this.book.ofAccount(accountId)) {
+      if (!isOpen(withdrawal)) this.book.set({ ...withdrawal, destination: "", note: "" });
+    }
+    new encoders.WithdrawalList()
+      .reply(context)
+      .set({ withdrawals: this.book.ofAccount(accountId).toReversed() });
   }
 
   onCancelWithdrawal({ accountId, withdrawalId, note }: Decoder<"CancelWithdrawal">, context: Context): void {
@@ -242,6 +271,17 @@ export class Funding {
       .map(({ withdrawalId }) => `withdrawal ${withdrawalId}: its money is not held`);
   }
 
+  /** The check of a request, an approval and an export. @returns false if it has rejected the command */
+  private mayPay(payout: Payout, context: Context): boolean {
+    if (this.ledger.isSuspended(payout.accountId)) {
+      context.reject(RejectionCode.AccountSuspended, payout.accountId);
+      return false;
+    }
+    const isAllowed = this.beforePayout.ask({ ...payout }, context);
+    this.extensions.drop();
+    return isAllowed;
+  }
+
   /** Rejects the command unless the withdrawal has this status. */
   private find(withdrawalId: number, status: WithdrawalStatus, context: Context): Withdrawal | undefined {
     const withdrawal = this.book.get(withdrawalId);
@@ -287,8 +327,10 @@ export class Funding {
   }
 
   private store(withdrawal: Withdrawal, context: Context): void {
+    const isNew = this.book.get(withdrawal.withdrawalId) === undefined;
     this.book.set(withdrawal);
     new encoders.WithdrawalChanged().publish(context).set(withdrawal);
+    this.debts?.collect(withdrawal.accountId, context);
     if (!this.afterWithdrawal.isUsed) return;
     const { withdrawalId, accountId, assetId, amount, status, note } = withdrawal;
     this.afterWithdrawal.tell(
@@ -297,6 +339,7 @@ export class Funding {
         accountId,
         assetId,
         amount,
+        isNew,
         status: STATUS_NAMES.get(status)!,
         note,
         changedBy: context.principalId,

@@ -1,3 +1,4 @@
+import { BlockChanges } from "../../accounts/blocks/block-changes.ts";
 import { type Context, Role } from "../../contract/context.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import {
@@ -63,9 +64,9 @@ export class Cancellations {
 
   /** Suspends an account, and cancels its open orders. */
   onHaltAccount({ accountId }: Decoder<"HaltAccount">, context: Context): void {
-    const { accounts } = this.trading;
+    const { accounts, hooks } = this.trading;
     if (!accounts.hasAccount(accountId)) return context.reject(RejectionCode.UnknownAccount, accountId);
-    accounts.setSuspended(accountId, true);
+    new BlockChanges(accounts, hooks.extensions).suspend(accountId, true, context);
     const orderCount = this.endAll(accountId, CancelReason.Operator, context);
     this.cancelAllConfirmed.reply(context).set({ accountId, orderCount });
   }

@@ -53,7 +53,9 @@ export function admit(
   assumedLinks?: Links,
 ): Admission | Rejection {
   const { hooks, orders, rules } = trading;
-  const market = rules.checkSuspension(request.accountId) ?? trading.findMarket(request.marketId);
+  const blocked = rules.checkSuspension(request.accountId);
+  if (blocked !== undefined && hooks.extensions.actor?.exemptAccountId !== request.accountId) return blocked;
+  const market = trading.findMarket(request.marketId);
   if (market instanceof Rejection) return market;
   // The fields of an algo order were checked once for all its child orders.
   const customFields =
