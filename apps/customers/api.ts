@@ -1,5 +1,6 @@
 // Types of the requests in JSON, for routes, screens and the Binance API.
 import type { ColumnMapping, TablePreview } from "@lockstep/host/features/bank/column-mapping";
+import type { PostalAddress } from "@lockstep/host/features/bank/payee";
 import type { customersExtension } from "./service/extension.ts";
 
 export type CustomersApi = NonNullable<typeof customersExtension.types>["api"];
@@ -30,6 +31,13 @@ export interface UploadedStatement {
   readonly skipped: Readonly<Record<string, number>>;
 }
 
+export interface PaymentFile {
+  readonly name: string;
+  readonly xml: string;
+  /** Withdrawals of the export that are not in the file, because a bank would refuse their payees. */
+  readonly leftOut: readonly { readonly withdrawalId: string; readonly problem: string }[];
+}
+
 export interface Simulation {
   readonly action: "deposit" | "reverse" | "pay" | "bounce";
   readonly accountId: number;
@@ -42,6 +50,10 @@ export interface CustomerRoutes {
   readonly commands: {
     readonly "customers.withdraw": Requests["customers.start-withdrawal"];
     readonly "customers.save-destination": Requests["customers.store-destination"];
+    readonly "customers.set-postal-address": {
+      readonly fields: PostalAddress & { readonly assetId: number };
+      readonly reply: object;
+    };
     readonly "customers.create-key": {
       readonly fields: {
         readonly accountId: number;
@@ -60,7 +72,7 @@ export interface CustomerRoutes {
   readonly queries: {
     readonly "customers.payment-file": {
       readonly fields: Sent<"customers.payment-file-transfers">;
-      readonly reply: { readonly name: string; readonly xml: string };
+      readonly reply: PaymentFile;
     };
     readonly "customers.provider": {
       readonly fields: object;

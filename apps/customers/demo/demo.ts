@@ -39,6 +39,7 @@ export async function fill(data: DemoData): Promise<void> {
     ],
     ["SetFundingMethod", { ...shared, ...bank, assetId: data.usd, feeAmount: 1_00, minimumAmount: 10_00 }],
     ["SetFundingMethod", { ...shared, assetId: btc, feeAmount: 10_000, minimumAmount: 100_000 }],
+    ["SetFundingMethod", { assetId: data.usd, hasPayoutProvider: true }],
   ];
   for (const [name, fields] of commands) await send(data.channel, name, fields);
 }

@@ -1,11 +1,9 @@
-// Files to and from the bank.
+// Files from the bank.
 import { Problem } from "@lockstep/gateway/problem";
 import { COLUMN_ROLES } from "@lockstep/host/features/bank/column-mapping";
-import { pain001 } from "@lockstep/host/features/bank/sepa";
 import type { FastifyInstance } from "fastify";
 import { Role } from "@lockstep/host/index";
 import type { StatementUpload, UploadedStatement } from "../api.ts";
-import { payoutReference } from "../service/references.ts";
 import { ID, Requests, routeSchema, TEXT } from "./requests.ts";
 import type { StatementTask } from "./statement-entries.ts";
 
@@ -69,48 +67,6 @@ export function bankRoutes(app: FastifyInstance): void {
       }
       for (const balance of statement.balances) await requests.report("customers.report-balance", balance);
       return { ...statement, entries };
-    },
-  });
-
-  const digits = { type: "string", pattern: "^[0-9]{1,16}$" };
-  app.get<{ Querystring: { assetId: string; batchId: string } }>("/v1/customers/payment-file", {
-    schema: routeSchema(
-      "payment-file",
-      "Returns the unconfirmed withdrawals of an export as pain.001.001.09.",
-      "querystring",
-      { assetId: digits, batchId: digits },
-    ),
-    config: OF_STAFF,
-    async handler({ query, principal }) {
-      if (app.effects.isPaused) {
-        throw new Problem(
-          "EFFECTS_PAUSED",
-          "This is a restored cluster, whose original may have paid these. Upload the statements, and resume its effects first.",
-        );
-      }
-      const requests = requestsOf(principal!);
-      const [account, batchId] = [
-        await requests.methodOf(Number(query.assetId)),
-        String(BigInt(query.batchId)),
-      ];
-      const { createdAtUs, transfers } = await requests.ask("customers.payment-file-transfers", {
-        assetId: account.assetId,
-        batchId,
-      });
-      const id = `withdrawals-${batchId}`;
-      const xml = pain001({
-        id,
-        from: account,
-        currency: account,
-        createdAt: new Date(createdAtUs / 1_000),
-        transfers: transfers.map(({ withdrawalId, amount, address, holder }) => ({
-          id: payoutReference(withdrawalId),
-          purpose: `${payoutReference(withdrawalId)} Withdrawal`, // Not every statement has the end-to-end id.
-          cents: amount,
-          to: { iban: address, holder },
-        })),
-      });
-      return { name: `${id}.xml`, xml };
     },
   });
 }

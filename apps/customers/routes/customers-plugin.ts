@@ -7,6 +7,7 @@ import type { GatewayPlugin } from "@lockstep/host/index";
 import { simulatedProvider } from "../demo/simulated-provider.ts";
 import { customersExtension } from "../service/extension.ts";
 import { bankRoutes } from "./bank-routes.ts";
+import { paymentFileRoutes } from "./payment-file-route.ts";
 import { checkFresh, INACTIVE, Requests, unless } from "./requests.ts";
 import { verificationRoute } from "./verification-route.ts";
 import { walletRoutes } from "./wallet-routes.ts";
@@ -19,6 +20,7 @@ export const customersPlugin: GatewayPlugin = async (app) => {
   followSignIns(app, signUp || isDemo);
   walletRoutes(app);
   bankRoutes(app);
+  paymentFileRoutes(app);
   verificationRoute(app);
   simulatedProvider(app, isDemo);
 };

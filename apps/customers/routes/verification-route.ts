@@ -10,9 +10,11 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Requests } from "./requests.ts";
 
 const OPTION = "--verification-secret-file";
+const DECIDED = "verification.decided";
 const WINDOW_MS = 300_000;
 
 interface Decision {
+  readonly type?: unknown;
   readonly timestamp?: unknown;
   readonly data?: { readonly accountId: number; readonly level: number } | null;
 }
@@ -41,7 +43,14 @@ export function verificationRoute(app: FastifyInstance): void {
   app.post("/v1/customers/verification", options, async (request) => {
     const { nowMs } = app.authenticator;
     const messageId = checkSignature(request, secret, nowMs);
-    const { timestamp, data } = (request.body ?? {}) as Decision;
+    const { type, timestamp, data } = (request.body ?? {}) as Decision;
+    if (typeof type !== "string") {
+      throw new Problem("INVALID_PARAMETER", `Send the type of the event. Only ${DECIDED} sets a level.`, {
+        field: "type",
+      });
+    }
+    // Providers send all their events to one address, and repeat those that get an error.
+    if (type !== DECIDED) return { isApplied: false };
     const decidedAtMs =
       typeof timestamp === "string" && /(Z|[+-]\d\d:\d\d)$/.test(timestamp) ? Date.parse(timestamp) : NaN;
     if (!data || !(decidedAtMs <= nowMs + WINDOW_MS)) {

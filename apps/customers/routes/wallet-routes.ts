@@ -6,6 +6,7 @@ import { Problem } from "@lockstep/gateway/problem";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Role } from "@lockstep/host/index";
 import type { CustomerRoutes } from "../api.ts";
+import { checkedDestination, startWithdrawal } from "./payees.ts";
 import { AMOUNT, checkFresh, ID, Requests, routeSchema, TEXT, vouchedFor } from "./requests.ts";
 
 type Route<Path extends keyof CustomerRoutes["commands"]> = {
@@ -34,11 +35,7 @@ export function walletRoutes(app: FastifyInstance): void {
     async handler(request) {
       await checkFresh(request);
       const key = idempotencyKeyOf(request) ?? expiringSignatureKey(request);
-      return new Requests(cluster, vouchedFor(request.principal!)).send(
-        "customers.start-withdrawal",
-        request.body,
-        key,
-      );
+      return startWithdrawal(new Requests(cluster, vouchedFor(request.principal!)), request.body, key);
     },
   });
 
@@ -53,10 +50,8 @@ export function walletRoutes(app: FastifyInstance): void {
     config: IN_BROWSER,
     async handler(request) {
       await checkFresh(request);
-      return new Requests(cluster, vouchedFor(request.principal!)).report(
-        "customers.store-destination",
-        request.body,
-      );
+      const requests = new Requests(cluster, vouchedFor(request.principal!));
+      return requests.report("customers.store-destination", await checkedDestination(requests, request.body));
     },
   });
 

@@ -9,12 +9,13 @@
  *   do not explain as a gap.
  */
 import { dayOf } from "./days.ts";
+import { debtDifferences } from "./debt-differences.ts";
 import type { Changing, Reading, Row } from "./handlers.ts";
 import { Cause } from "./model.ts";
 
 export type Difference = Row<"differences">;
 type Sides = Pick<Difference, "assetId" | "day" | "bankAmount" | "ledgerAmount">;
-type Readable = Pick<Reading, "state" | "ask">;
+type Readable = Pick<Reading, "state" | "ask" | "version">;
 
 /** Day of the money that was there when the asset got its funding method. It sorts before all others. */
 export const OPENING_DAY = "";
@@ -76,7 +77,9 @@ export function compare(context: Readable, assetId: number, day: string): Compar
   const totals = state.days.find("byAsset", { assetId }).map(([, row]) => row);
   const open = state.differences
     .find("byAsset", { assetId })
-    .map(([differenceId, row]) => ({ differenceId, ...row }));
+    .map(([differenceId, row]) => ({ differenceId, ...row }))
+    .concat(debtDifferences(context, assetId))
+    .toSorted((one, other) => Number(one.day > other.day) - Number(one.day < other.day));
   const all = [...totals, ...open];
   const sum = (rows: readonly Sides[], side: "bankAmount" | "ledgerAmount", lastDay: string = "9"): number =>
     rows.reduce((total, row) => (row.day <= lastDay ? total + row[side] : total), 0);

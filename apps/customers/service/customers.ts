@@ -1,8 +1,19 @@
 // Who is a customer, and what staff and the verification provider decide about them.
 import { FIRST_SIGNED_UP_ID } from "@lockstep/domain/access/sign-in-part";
-import { bool, group, optional, type Refusal, u32, utf8, whenAbsent } from "@lockstep/host/index";
+import { ADDRESSES_MAX } from "@lockstep/domain/access/notice-part";
+import { searchForm } from "@lockstep/domain/contract/values/text";
+import { bool, id, group, optional, type Refusal, u32, utf8, whenAbsent } from "@lockstep/host/index";
 import { creditHeldDeposits } from "./deposits.ts";
-import { BY_GATEWAY, BY_STAFF, command, query, record, type Writing } from "./handlers.ts";
+import {
+  BY_GATEWAY,
+  BY_STAFF,
+  command,
+  type Looking,
+  query,
+  record,
+  type Row,
+  type Writing,
+} from "./handlers.ts";
 import {
   accountId,
   assetId,
@@ -19,9 +30,11 @@ import {
   time,
 } from "./model.ts";
 import { accountIn } from "./references.ts";
-import { debtsOf, levelAt, levelOf, settle } from "./standing.ts";
-
-const SLICE_ROWS = 1_000;
+import { debtsOf } from "./debts.ts";
+import { levelAt, levelOf } from "./levels.ts";
+import { mailOf, mailsOf } from "./notices.ts";
+import { blocksOf, isClosed as isClosedAccount, setBlock, settle } from "./standing.ts";
+import { SHARED_FACTS } from "./versions.ts";
 
 const { principalId } = customerFields;
 const { method, network } = events.SignedIn.fields;
@@ -32,8 +45,9 @@ export const customerCommands = {
     ...BY_GATEWAY,
     doc: "Records a customer's sign-in. The first one after a sign-up opens the account, so a sign-up that was interrupted completes itself.",
     fields: { principalId, name, mail, method, network },
-    handle({ principalId, name, mail, method, network }, context) {
+    handle({ principalId, name, method, network, ...given }, context) {
       const { state, now, send, publish } = context;
+      const mail = context.version < SHARED_FACTS ? given.mail : "";
       let accountId = state.customers.find("byPrincipal", { principalId }).at(0)?.[0];
       if (accountId === undefined) {
         if (principalId < FIRST_SIGNED_UP_ID) return;
@@ -50,8 +64,9 @@ export const customerCommands = {
     ...BY_STAFF,
     doc: "Makes the owner of an existing account a customer, or corrects a customer's name, address for notices and level.",
     fields: { accountId, name, mail, level },
-    handle({ accountId, name, mail, level }, context) {
-      const { state, now, ask, reject } = context;
+    handle({ accountId, name, level, ...given }, context) {
+      const { state, now, version, ask, commit, reject } = context;
+      const mail = version < SHARED_FACTS ? given.mail : "";
       const { ownerPrincipalId: principalId } = ask("accounts.account", { accountId });
       const [ownId = accountId, before] = state.customers.find("byPrincipal", { principalId }).at(0) ?? [];
       if (ownId !== accountId) return reject("AlreadyEnrolled", ownId);
@@ -63,7 +78,9 @@ export const customerCommands = {
         before === undefined ? "Enrolled the customer" : "Changed the details",
         mail,
       );
-      return setLevel(context, { accountId, level, note: "" }, now);
+      const refusal = setLevel(context, { accountId, level, note: "" }, now);
+      if (refusal !== undefined || version < SHARED_FACTS) return refusal;
+      commit("access.set-notice-address", { principalId, mail: given.mail });
     },
   }),
 
@@ -93,15 +110,16 @@ export const customerCommands = {
     handle({ accountId, isSuspended, note }, context) {
       const customer = context.state.customers.get(accountId);
       if (customer === undefined) return context.reject("NotEnrolled", accountId);
+      record(context, accountId, isSuspended ? "Suspended the customer" : "Ended the suspension", note);
+      if (context.version >= SHARED_FACTS) return setBlock(context, accountId, "suspended", isSuspended);
       customer.isSuspended = isSuspended;
       customer.isLocked ||= !isSuspended; // This also ends a suspension by the accounts service.
-      record(context, accountId, isSuspended ? "Suspended the customer" : "Ended the suspension", note);
       settle(context, accountId);
     },
   }),
 
   CollectDebts: command({
-    doc: "Pays a customer's debts from free money that has not come as a deposit, such as a transfer.",
+    doc: "Pays a customer's debts from free money that has not come as a deposit, such as an extension's payout.",
     fields: { accountId },
     handle({ accountId }, context) {
       if (!context.state.customers.has(accountId)) return context.reject("NotEnrolled", accountId);
@@ -120,7 +138,9 @@ export const customerQueries = {
       ...customerFields,
       levelName,
       ...rights,
-      debts: group(PAGE_ROWS, "reversed deposits that were spent", {
+      isClosed: bool("true if staff have closed the account"),
+      debts: group(PAGE_ROWS, "what the customer owes; only reversed deposits have a differenceId", {
+        debtId: optional(id("the debt")),
         differenceId,
         assetId,
         amount: money("the rest"),
@@ -131,15 +151,16 @@ export const customerQueries = {
       const customer = context.state.customers.get(accountId);
       if (customer === undefined) return context.reject("NotEnrolled", accountId);
       const { name: levelName, ...rules } = levelOf(context, accountId);
-      const isSuspended =
-        customer.isSuspended ||
-        (!customer.isLocked && context.ask("accounts.account", { accountId }).suspended);
+      const isClosed = isClosedAccount(context, accountId);
       return {
         accountId,
         ...customer,
-        isSuspended,
+        mail: mailOf(context, customer),
+        isSuspended: isSuspendedNow(context, accountId, customer),
+        isClosed,
         levelName,
         ...rules,
+        ...(isClosed && { mayDeposit: false, mayTrade: false, mayWithdraw: false }),
         debts: debtsOf(context, accountId).slice(0, PAGE_ROWS),
       };
     },
@@ -152,22 +173,33 @@ export const customerQueries = {
       beforeId: optional(u32("last account of the previous page")),
     },
     reply: { customers: group(PAGE_ROWS, "customers, newest first", { accountId, ...customerFields }) },
-    handle({ text, beforeId }, { state }) {
-      const words = folded(text).split(/\s+/).filter(Boolean);
+    handle({ text, beforeId }, context) {
+      const words = searchForm(text).split(/\s+/).filter(Boolean);
       const namedId = accountIn(text) ?? Number(text);
-      const isMeant = (id: number, { name, mail }: { name: string; mail: string }): boolean => {
-        const known = folded(`${name} ${mail}`);
-        return id === namedId || words.every((word) => known.includes(word));
-      };
       const found = [];
       // In slices, so that a full page ends the search: commands wait for it.
       for (let lt = beforeId; found.length < PAGE_ROWS;) {
-        const slice = state.customers.range({ lt }, { reverse: true, limit: SLICE_ROWS });
-        found.push(...slice.filter(([id, row]) => isMeant(id, row)));
-        if (slice.length < SLICE_ROWS) break;
+        const slice = context.state.customers.range({ lt }, { reverse: true, limit: ADDRESSES_MAX });
+        const mails = mailsOf(
+          context,
+          slice.map(([, row]) => row),
+          text,
+        );
+        for (const [accountId, row] of slice) {
+          const known = searchForm(`${row.name} ${mails.get(row.principalId) ?? ""}`);
+          if (accountId === namedId || words.every((word) => known.includes(word)))
+            found.push({ accountId, ...row });
+        }
+        if (slice.length < ADDRESSES_MAX) break;
         lt = slice.at(-1)![0];
       }
-      return { customers: found.slice(0, PAGE_ROWS).map(([accountId, row]) => ({ accountId, ...row })) };
+      return {
+        customers: found.slice(0, PAGE_ROWS).map((row) => ({
+          ...row,
+          mail: mailOf(context, row),
+          isSuspended: isSuspendedNow(context, row.accountId, row),
+        })),
+      };
     },
   }),
 };
@@ -189,5 +221,14 @@ function setLevel(
   return undefined;
 }
 
-const folded = (text: string): string =>
-  (/[^ -~]/.test(text) ? text.normalize("NFKD").replaceAll(/\p{M}/gu, "") : text).toLowerCase();
+/** True if a person or another extension has blocked the account. */
+function isSuspendedNow(
+  context: Looking,
+  accountId: number,
+  { isSuspended, isLocked }: Readonly<Row<"customers">>,
+): boolean {
+  if (context.version < SHARED_FACTS) {
+    return isSuspended || (!isLocked && context.ask("accounts.account", { accountId }).suspended);
+  }
+  return blocksOf(context, accountId).some((reason) => reason === "suspended" || reason === "other");
+}

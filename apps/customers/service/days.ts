@@ -4,6 +4,15 @@ import { DAY_US, KEPT_DAYS } from "./model.ts";
 /** Writes the UTC day of a time as `2027-01-31`. Such texts sort in the order of time. */
 export const dayOf = (timeUs: number): string => utcText(timeUs).slice(0, 10);
 
+/** The inverse of `dayOf`. */
+export function timeOf(text: string): number {
+  const [year, month, day] = text.split("-").map(Number) as [number, number, number];
+  let days = day - 1;
+  for (let each = 1970; each < year; each++) days += isLeap(each) ? 366 : 365;
+  for (let each = 1; each < month; each++) days += daysIn(year, each);
+  return days * DAY_US;
+}
+
 export const startOfDay = (timeUs: number): number => timeUs - (timeUs % DAY_US);
 
 /** Records from before this time may be forgotten. */

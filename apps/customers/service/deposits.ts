@@ -6,7 +6,7 @@
  */
 import { enumOf, group, id, optional, type Refusal, u32, utf8 } from "@lockstep/host/index";
 import { addToTotals, book, close } from "./books.ts";
-import { dayOf, keptSince, startOfDay } from "./days.ts";
+import { dayOf, keptSince, startOfDay, timeOf } from "./days.ts";
 import {
   assetOf,
   BY_STAFF,
@@ -33,8 +33,12 @@ import {
   ROWS_MAX,
 } from "./model.ts";
 import { depositReference } from "./references.ts";
-import { debtsOf, levelOf, lock, settle } from "./standing.ts";
-import { stopUnpaid } from "./withdrawals.ts";
+import { debtsOf, freeMoney } from "./debts.ts";
+import * as version1 from "./legacy/own-standing.ts";
+import { levelOf } from "./levels.ts";
+import { notifyOfRecall } from "./notices.ts";
+import { isClosed, settle } from "./standing.ts";
+import { SHARED_FACTS } from "./versions.ts";
 
 const { Pending, Held, Credited, Reversed } = DepositStatus;
 type Deposit = Row<"deposits">;
@@ -201,18 +205,18 @@ export function reverse(context: Changing, depositId: number, day: string): void
   const deposit = change(context, depositId, { status: Reversed, reversedAtUs: context.now });
   if (status === Credited) charge(context, `reversal-${depositId}`, deposit, day);
   if (status !== Held) return;
+  notifyOfRecall(context, depositId, deposit);
   close(context, `deposit-${depositId}`);
   addToTotals(context, { assetId: deposit.assetId, day, bankAmount: -deposit.amount, ledgerAmount: 0 });
 }
 
 /** Takes from a customer what the bank has taken from the venue. Money in orders and unpaid withdrawals is not spent yet. */
 export function charge(context: Changing, differenceId: string, payment: Payment, day: string): void {
-  const { accountId, assetId, amount, reference: text } = payment;
-  const isCovered = (): boolean => context.ask("accounts.balance", { accountId, assetId }).free >= amount;
-  book(context, differenceId, { assetId, day, cause: Cause.Debt, bankAmount: -amount, accountId, text });
-  if (!isCovered()) lock(context, accountId);
-  if (!isCovered()) stopUnpaid(context, accountId, assetId);
-  settle(context, accountId);
+  if (context.version < SHARED_FACTS) return version1.charge(context, differenceId, payment, day);
+  const { accountId, assetId, amount, reference } = payment;
+  freeMoney(context, payment, "A deposit was reversed");
+  const debt = { accountId, assetId, amount, reference, label: differenceId, dueAtUs: timeOf(day) };
+  notifyOfRecall(context, context.commit("accounts.charge-account", debt).debtId, payment);
 }
 
 function credit(context: Changing, depositId: number): void {
@@ -238,6 +242,7 @@ function credit(context: Changing, depositId: number): void {
 function isAllowed(context: Changing, { accountId, assetId, amount }: Payment): boolean {
   const debts = debtsOf(context, accountId).filter((debt) => debt.assetId === assetId);
   if (amount <= debts.reduce((sum, debt) => sum + debt.amount, 0)) return true;
+  if (isClosed(context, accountId)) return false;
   const { mayDeposit, limits } = levelOf(context, accountId);
   const limit = limits.find((each) => each.assetId === assetId)?.depositAmount;
   if (!mayDeposit || limit === undefined) return mayDeposit;
@@ -260,9 +265,10 @@ function checkMayDeposit(context: Reading, { accountId, assetId }: Wallet): Refu
   if (!state.customers.has(accountId)) return reject("NotEnrolled", accountId);
   if (!state.methods.has(assetId)) return reject("NoFundingMethod");
   if (debtsOf(context, accountId).some((debt) => debt.assetId === assetId)) return undefined;
+  if (isClosed(context, accountId)) return reject("CustomerBlocked");
   const { mayDeposit, limits } = levelOf(context, accountId);
-  const isClosed = limits.some((each) => each.assetId === assetId && each.depositAmount === 0);
-  return mayDeposit && !isClosed ? undefined : reject("LevelTooLow");
+  const isBarred = limits.some((each) => each.assetId === assetId && each.depositAmount === 0);
+  return mayDeposit && !isBarred ? undefined : reject("LevelTooLow");
 }
 
 function instructionsOf({ state }: Reading, wallet: Wallet): Values<typeof instructions> {

@@ -1,26 +1,22 @@
 // Saved destinations. The wait for a new one begins when its email is sent, so that a mail outage does not help a thief.
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
-import { type EffectCall, group } from "@lockstep/host/index";
+import { group } from "@lockstep/host/index";
 import {
   assetOf,
   BY_GATEWAY,
   command,
   query,
-  type Reading,
+  type Changing,
+  type Looking,
   record,
   type Row,
-  type Values,
 } from "./handlers.ts";
-import {
-  accountId,
-  address,
-  assetId,
-  destinationFields,
-  destinationId,
-  type effectFields,
-  holder,
-} from "./model.ts";
-import { levelOf } from "./standing.ts";
+import { accountId, address, assetId, destinationFields, destinationId, holder } from "./model.ts";
+import { levelOf } from "./levels.ts";
+import { mailOf } from "./notices.ts";
+import { findDestination, stopUnpaid } from "./payout-check.ts";
+import { isClosed } from "./standing.ts";
+import { NOTICES, PAYOUT_CHECKS, SHARED_FACTS } from "./versions.ts";
 
 const DESTINATIONS_MAX = 20;
 
@@ -35,12 +31,13 @@ export const destinationCommands = {
       const [customer, method] = [state.customers.get(accountId), state.methods.get(assetId)];
       if (customer === undefined) return reject("NotEnrolled", accountId);
       if (method === undefined) return reject("NoFundingMethod");
+      if (isClosed(context, accountId)) return reject("CustomerBlocked");
       if (!levelOf(context, accountId).mayWithdraw) return reject("LevelTooLow");
       const [address, holder] = [addressIn(given.address, method), given.holder.trim()];
       if (address === undefined) return reject(method.iban === "" ? "BadPayoutAddress" : "BadPayoutIban");
       if (method.iban !== "" && holder === "") return reject("NoAccountHolder");
       if (method.iban !== "" && !/[A-Za-z]/.test(holder)) return reject("HolderNotInLatin");
-      if (customer.mail === "") return reject("NoEmailForNotices");
+      if (mailOf(context, customer) === "") return reject("NoEmailForNotices");
       const known = findDestination(context, { accountId, assetId, address });
       if (known !== undefined && known[1].holder === holder) return { destinationId: known[0], ...known[1] };
       if (known !== undefined) state.destinations.delete(known[0]);
@@ -52,12 +49,15 @@ export const destinationCommands = {
       const assetCode = assetOf(context, assetId)?.code ?? "";
       start("AnnounceDestination", {
         destinationId,
-        mail: customer.mail,
+        ...(context.version < SHARED_FACTS
+          ? { mail: customer.mail }
+          : { mail: "", principalId: customer.principalId }),
         assetCode,
         address,
         delayS: method.delayS,
       });
-      record(context, accountId, `Saved a destination for ${assetCode}`, address);
+      record(context, accountId, `Saved a destination for ${assetCode}`, recorded(context, address));
+      if (known !== undefined) stopPayoutsTo(context, known[1]);
       return {
         destinationId,
         ...state.destinations.set(destinationId, { accountId, assetId, address, holder }),
@@ -66,13 +66,14 @@ export const destinationCommands = {
   }),
 
   RemoveDestination: command({
-    doc: "Removes a saved destination.",
+    doc: "Removes a saved destination, and ends the withdrawals to it that await their approval or their payment file.",
     fields: { accountId, destinationId },
     handle({ accountId, destinationId }, context) {
       const destination = context.state.destinations.get(destinationId);
       if (destination?.accountId !== accountId) return context.reject("DestinationNotSaved");
-      record(context, accountId, "Removed a destination", destination.address);
+      record(context, accountId, "Removed a destination", recorded(context, destination.address));
       context.state.destinations.delete(destinationId);
+      stopPayoutsTo(context, destination);
     },
   }),
 };
@@ -102,30 +103,18 @@ export function addressIn(text: string, { iban }: Readonly<Row<"methods">>): str
   return iban === "" ? /^[!-~]+$/.exec(text.trim())?.[0] : ibanIn(text);
 }
 
-export function findDestination(
-  { state }: Reading,
-  { accountId, assetId, address }: Pick<Row<"destinations">, "accountId" | "assetId" | "address">,
-): [number, Readonly<Row<"destinations">>] | undefined {
-  return state.destinations
-    .find("byAccount", { accountId })
-    .find(([, row]) => row.assetId === assetId && row.address === address);
-}
+/** The record of actions is kept for ever, so it gets only the end of an address. */
+export const recorded = ({ version }: Looking, address: string): string =>
+  version < NOTICES ? address : `…${address.slice(-4)}`;
 
-export function announceDestination(
-  { mail, assetCode, address, delayS }: Values<typeof effectFields.AnnounceDestination>,
-  { sendEmail }: EffectCall,
-): Promise<void> {
-  const wait =
-    delayS >= 7_200
-      ? `${Math.floor(delayS / 3_600)} hours`
-      : delayS >= 120
-        ? `${Math.floor(delayS / 60)} minutes`
-        : `${delayS} seconds`;
-  const text = `A destination for ${assetCode} withdrawals was added to your account:
-
-${address}
-
-It can be used ${delayS === 0 ? "now" : `in ${wait}`}. If you did not add it, remove it on the Wallet screen, sign out on all devices, and contact us.
-`;
-  return sendEmail({ to: mail, subject: "New withdrawal destination", text });
+function stopPayoutsTo(context: Changing, { accountId, assetId, address }: Row<"destinations">): void {
+  if (context.version < PAYOUT_CHECKS) return;
+  const method = context.state.methods.get(assetId)!;
+  stopUnpaid(
+    context,
+    accountId,
+    "Its destination was removed",
+    (each) =>
+      each.assetId === assetId && (addressIn(each.destination, method) ?? each.destination) === address,
+  );
 }

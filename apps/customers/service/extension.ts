@@ -1,17 +1,36 @@
-import { trading } from "@lockstep/trading/feature";
 import { defineExtension, EffectFailed } from "@lockstep/host/index";
+import { closureCommands } from "./closure.ts";
 import { customerCommands, customerQueries } from "./customers.ts";
+import { afterDebt } from "./debts.ts";
 import { depositCommands, depositQueries, storeAddress } from "./deposits.ts";
-import { announceDestination, destinationCommands, destinationQueries } from "./destinations.ts";
-import { address, channels, effectFields, enums, events, rejections, state, uses } from "./model.ts";
+import { destinationCommands, destinationQueries } from "./destinations.ts";
+import { announceDestination, notifyCustomer } from "./emails.ts";
+import { keepFile } from "./legacy/open-files.ts";
+import {
+  address,
+  channels,
+  effectFields,
+  enums,
+  events,
+  NAME,
+  rejections,
+  state,
+  timerFields,
+  uses,
+} from "./model.ts";
+import { notify } from "./notices.ts";
 import { paymentFileCommands, paymentFileQueries } from "./payment-files.ts";
+import { beforePayout, checkOutflow } from "./payout-check.ts";
+import { product } from "./product.ts";
 import { afterFunding, reconciliationCommands, reconciliationQueries } from "./reconciliation.ts";
 import { settingCommands, settingQueries } from "./settings.ts";
+import { afterWithdrawalLimit, recordFunding, recordTransfer } from "./staff-actions.ts";
+import { afterBlock, settle } from "./standing.ts";
 import { expirePending, statementCommands } from "./statements.ts";
-import { afterWithdrawal, checkOutflow, withdrawalCommands, withdrawalQueries } from "./withdrawals.ts";
+import { afterWithdrawal, withdrawalCommands, withdrawalQueries } from "./withdrawals.ts";
 
-export const customersExtension = defineExtension(trading, {
-  name: "customers",
+export const customersExtension = defineExtension(product, {
+  name: NAME,
   doc: "Customers with verification levels, their deposits and withdrawals, and the comparison with the bank.",
   module: import.meta.url,
   uses,
@@ -37,6 +56,7 @@ export const customersExtension = defineExtension(trading, {
   commands: {
     ...settingCommands,
     ...customerCommands,
+    ...closureCommands,
     ...depositCommands,
     ...destinationCommands,
     ...withdrawalCommands,
@@ -53,7 +73,17 @@ export const customersExtension = defineExtension(trading, {
     ...paymentFileQueries,
     ...reconciliationQueries,
   },
-  timers: { PendingDepositExpires: { handle: (timer, context) => expirePending(timer, context) } },
+  migrations: {
+    KeepFiles: { table: "batches", handle: ({ key }, context) => keepFile(context, key) },
+    HandOverFacts: { table: "customers", handle: ({ key }, context) => settle(context, key) },
+  },
+  timers: {
+    RecallNoticeDue: {
+      fields: timerFields.RecallNoticeDue,
+      handle: (recall, context) => notify(context, recall.accountId, "recalled", recall),
+    },
+    PendingDepositExpires: { handle: (timer, context) => expirePending(timer, context) },
+  },
   effects: {
     CreateAddress: {
       doc: "Has the provider make a customer's deposit address.",
@@ -68,6 +98,11 @@ export const customersExtension = defineExtension(trading, {
       handle: (outcome, context) =>
         storeAddress(context, outcome.fields, outcome.status === "succeeded" ? outcome.result.address : ""),
     },
+    NotifyCustomer: {
+      doc: "Emails a customer about a withdrawal, a reversal or a block.",
+      fields: effectFields.NotifyCustomer,
+      run: (fields, call) => notifyCustomer(fields, call),
+    },
     AnnounceDestination: {
       doc: "Emails a customer about a new destination.",
       fields: effectFields.AnnounceDestination,
@@ -80,8 +115,15 @@ export const customersExtension = defineExtension(trading, {
       },
     },
   },
-  beforeTransfer: checkOutflow,
+  beforeTransfer: (transfer, context) => checkOutflow(transfer, context) ?? recordTransfer(transfer, context),
   beforeWithdrawal: checkOutflow,
   afterWithdrawal,
-  afterFunding,
+  beforePayout,
+  afterBlock,
+  afterDebt,
+  afterWithdrawalLimit,
+  afterFunding(movement, context) {
+    afterFunding(movement, context);
+    recordFunding(movement, context);
+  },
 });

@@ -1,5 +1,4 @@
 // Types with which handlers are written apart from the declaration, and the steps that all of them share.
-import type { ExchangeRequests } from "@lockstep/domain/exchange/extensions/exchange-hooks";
 import {
   type Acting,
   type Asking,
@@ -10,7 +9,8 @@ import {
   type Refusal,
   Role,
 } from "@lockstep/host/index";
-import type { effectFields, enums, events, rejections, state, uses } from "./model.ts";
+import type { effectFields, enums, events, rejections, state, timerFields, uses } from "./model.ts";
+import type { ProductRequests } from "./product.ts";
 
 type Used = (typeof uses)[number];
 type EventFields = { readonly [Name in keyof typeof events]: (typeof events)[Name]["fields"] };
@@ -19,20 +19,22 @@ export type Values<Of> = FieldValues<typeof enums, Of>;
 export type Row<Table extends keyof typeof state> = Values<(typeof state)[Table]["fields"]>;
 
 export interface Reading
-  extends QueryContext<typeof state, typeof rejections, typeof enums>, Asking<ExchangeRequests, Used> {}
+  extends QueryContext<typeof state, typeof rejections, typeof enums>, Asking<ProductRequests, Used> {}
 export interface Writing
   extends
     CommandContext<
       typeof state,
       EventFields,
-      {},
-      "PendingDepositExpires",
+      typeof timerFields,
+      "PendingDepositExpires" | keyof typeof timerFields,
       typeof rejections,
       typeof enums,
       keyof typeof effectFields,
       typeof effectFields
     >,
-    Acting<ExchangeRequests, Used> {}
+    Acting<ProductRequests, Used> {}
+/** What every handler has. */
+export type Looking = Pick<Reading, "state" | "ask" | "version" | "now">;
 /** What after-hooks have, too. */
 export type Changing = Omit<Writing, "nextId" | "random" | "reject">;
 

@@ -16,6 +16,7 @@ import {
   whenAbsent,
 } from "@lockstep/host/index";
 
+export const NAME = "customers";
 export const DAY_US = 86_400_000_000;
 /** Deposits, ended withdrawals and the fingerprints of statement entries stay in memory this long. */
 export const KEPT_DAYS = 400;
@@ -123,6 +124,15 @@ export const levelFields = {
     depositAmount: optional(money("most deposits that are credited")),
     withdrawalAmount: optional(money("most withdrawals, with their fees")),
   }),
+  instructions: utf8(500, "tells customers of this level how to get verified; may have links"),
+};
+
+/** The venue's own, which SEPA asks for outside the EEA. All are empty without one. */
+export const postalFields = {
+  street: utf8(70, "street and number of the venue"),
+  postcode: utf8(16, "its postcode"),
+  town: utf8(35, "its town"),
+  country: utf8(2, "its country, such as DE"),
 };
 
 export const methodFields = {
@@ -132,6 +142,8 @@ export const methodFields = {
   minimumAmount: money("smallest withdrawal, with its fee"),
   feeAccountId: u32("account that gets the fees"),
   delayS: u32("wait before a new destination can be used", "seconds"),
+  hasPayoutProvider: bool("true if a provider pays accounts/request-withdrawal from the bank account"),
+  ...postalFields,
 };
 
 export const customerFields = {
@@ -197,7 +209,7 @@ export const state = {
   customers: table(
     accountId,
     {
-      ...customerFields,
+      ...customerFields, // Only version 1 stores mail, isSuspended and isLocked.
       levelAtUs: time("time of the last decision on the level"),
       isLocked: bool("true if this extension has suspended the account"),
     },
@@ -228,12 +240,20 @@ export const state = {
       byAccount: ["accountId"],
       byStatus: ["status", "assetId", "isManual", "batchId"],
       byAge: ["status"],
+      byBatch: ["batchId"],
       byClientId: ["accountId", "clientId"],
       byRequest: ["accountId", "assetId", "requestedAtUs"],
       byOwnStatus: ["accountId", "assetId", "status"],
     },
   ),
-  batches: table(batchId, { createdAtUs: time("time of the export") }),
+  batches: table(batchId, {
+    createdAtUs: time("time of the export"),
+    assetId,
+    count: u32("number of its withdrawals"),
+    iban: methodFields.iban,
+    holder,
+    ...postalFields,
+  }),
   entries: table(
     id("statement entry"),
     {
@@ -320,7 +340,14 @@ export const rejections = {
   PayoutIdTaken: "Another withdrawal of yours has this client id.",
   UnknownPayout: "There is no such withdrawal by bank transfer in this asset.",
   NothingToExport: "No approved withdrawal waits for a payment file.",
-  UnknownPaymentFile: "This payment file does not exist, or all its withdrawals have ended.",
+  UnknownPaymentFile: "This payment file does not exist, or is no longer kept.",
+  PaidByFile:
+    "This asset is paid out by bank transfer. Withdraw it on the Wallet screen, or with customers/withdraw.",
+  FundingMethodChanged: "The asset is paid out in another way than when this withdrawal was requested.",
+  PayoutUnderWay: "The withdrawal has ended, or is already in a payment file or with the provider.",
+  AccountNotEmpty: "The customer still has a balance, a debt, or a deposit that is not credited.",
+  AccountNotClosed: "Close the account first.",
+  CustomerErased: "The customer was erased. Enrol the account again to reopen it.",
   BadDepositReport:
     "A report needs an amount, a reference without outer spaces, and the status pending, credited or reversed.",
   UnknownDepositAddress: "No customer has this deposit address.",
@@ -351,7 +378,27 @@ export const uses = [
   "accounts.cancel-withdrawal",
   "accounts.resolve-withdrawal",
   "exchange.halt-account",
+  "exchange.cancel-all-orders",
+  "accounts.account-blocks",
+  "accounts.set-block",
+  "accounts.charge-account",
+  "accounts.pay-debts",
+  "accounts.write-off-debt",
+  "accounts.debts",
+  "accounts.all-debts",
+  "accounts.balances",
+  "accounts.my-accounts",
+  "accounts.withdrawals",
+  "accounts.check-withdrawal",
+  "accounts.erase-destinations",
+  "access.notice-addresses",
+  "access.set-notice-address",
+  "access.erase-principal",
 ] as const;
+
+export const timerFields = {
+  RecallNoticeDue: { accountId, assetId, amount: money("amount that was taken back") },
+};
 
 export const effectFields = {
   CreateAddress: { accountId, assetId, assetCode: ascii(12, "code of the asset, such as BTC") },
@@ -361,5 +408,12 @@ export const effectFields = {
     assetCode: ascii(12, "code of the asset"),
     address,
     delayS: u32("the wait", "seconds"),
+    principalId: optional(u32("whose present address gets it, in place of mail")),
+  },
+  NotifyCustomer: {
+    principalId: customerFields.principalId,
+    topic: ascii(20, "what has happened"),
+    assetId: u32("the asset; 0 for none"),
+    amount: money("the amount"),
   },
 };

@@ -1,7 +1,27 @@
-// Invariant: a withdrawal is in at most one payment file, and a file keeps its id, by which the bank notices a second upload.
-import { group, u32 } from "@lockstep/host/index";
+/*
+ * Invariants:
+ * - A withdrawal is in at most one payment file.
+ * - A file keeps its id, by which the bank notices a second upload, and its content, whatever becomes of its withdrawals and of
+ *   the funding method.
+ */
+import { group, optional, u32 } from "@lockstep/host/index";
+import { keptSince } from "./days.ts";
 import { type Changing, command, query, type Reading, record, type Row } from "./handlers.ts";
-import { address, assetId, batchId, holder, money, PayoutStatus, time, withdrawalId } from "./model.ts";
+import {
+  address,
+  assetId,
+  batchId,
+  holder,
+  methodFields,
+  money,
+  PayoutStatus,
+  postalFields,
+  time,
+  withdrawalFields,
+  withdrawalId,
+} from "./model.ts";
+import { obstacleTo } from "./payout-check.ts";
+import { FIXED_FILES, PAYOUT_CHECKS } from "./versions.ts";
 
 /** A reply has 64 KiB. */
 const TRANSFERS_MAX = 250;
@@ -10,14 +30,18 @@ const createdAtUs = time("time of the export");
 
 export const paymentFileCommands = {
   ExportWithdrawals: command({
-    doc: "Puts up to 250 approved withdrawals into a new payment file. Those of suspended accounts wait.",
+    doc: "Puts up to 250 approved withdrawals into a new payment file. Those that a new request would be refused wait.",
     fields: { assetId },
     reply: { batchId },
     handle({ assetId }, context) {
-      const rows = exportable(context, assetId).slice(0, TRANSFERS_MAX);
+      const rows = exportable(context, assetId, TRANSFERS_MAX);
       if (rows.length === 0) return context.reject("NothingToExport");
       const batchId = context.nextId();
       context.state.batches.set(batchId, { createdAtUs: context.now });
+      if (context.version >= FIXED_FILES) {
+        fixFile(context, batchId, assetId, rows.length);
+        forgetOldFiles(context);
+      }
       for (const [withdrawalId, { accountId }] of rows) {
         context.state.withdrawals.get(withdrawalId)!.batchId = batchId;
         record(context, accountId, `Exported withdrawal ${withdrawalId} in payment file ${batchId}`);
@@ -59,35 +83,58 @@ export const paymentFileQueries = {
   }),
 
   PaymentFileTransfers: query({
-    doc: "Lists the unconfirmed withdrawals of a payment file.",
+    doc: "Returns the paying account and all withdrawals of a payment file, for 400 days.",
     fields: { assetId, batchId },
     reply: {
       assetId,
       createdAtUs,
+      count: u32("number of withdrawals at the export"),
+      iban: methodFields.iban,
+      holder,
+      ...postalFields,
       transfers: group(TRANSFERS_MAX, "withdrawals, oldest first", {
         withdrawalId,
         amount: money("amount to pay"),
+        status: optional(withdrawalFields.status),
         address,
         holder,
       }),
     },
     handle({ assetId, batchId }, context) {
-      const [batch, rows] = [context.state.batches.get(batchId), unpaid(context, assetId, batchId)];
-      if (batch === undefined || rows.length === 0) return context.reject("UnknownPaymentFile");
-      return { assetId, ...batch, transfers: rows.map(([withdrawalId, row]) => ({ withdrawalId, ...row })) };
+      const batch = context.state.batches.get(batchId);
+      const rows =
+        context.version < FIXED_FILES
+          ? unpaid(context, assetId, batchId)
+          : batch && withdrawalsOfFile(context, batchId);
+      if (batch === undefined || rows?.at(0)?.[1].assetId !== assetId)
+        return context.reject("UnknownPaymentFile");
+      return { ...batch, assetId, transfers: rows.map(([withdrawalId, row]) => ({ withdrawalId, ...row })) };
     },
   }),
 };
 
-export function forgetEndedBatch(context: Changing, { assetId, batchId }: Row<"withdrawals">): void {
-  if (batchId !== 0 && unpaid(context, assetId, batchId, 1).length === 0) {
-    context.state.batches.delete(batchId);
-  }
+/** Lists them in every status, the oldest first. */
+export const withdrawalsOfFile = ({ state }: Pick<Reading, "state">, batchId: number): Rows =>
+  state.withdrawals.find("byBatch", { batchId });
+
+/** Stores the paying account as it is now. */
+export function fixFile({ state }: Changing, batchId: number, assetId: number, count: number): void {
+  const { iban, holder, street, postcode, town, country } = state.methods.get(assetId)!;
+  Object.assign(state.batches.get(batchId)!, {
+    assetId,
+    count,
+    iban,
+    holder,
+    street,
+    postcode,
+    town,
+    country,
+  });
 }
 
 type Rows = [number, Readonly<Row<"withdrawals">>][];
 
-const unpaid = (
+export const unpaid = (
   { state }: Pick<Reading, "state">,
   assetId: number,
   batchId: number,
@@ -99,9 +146,25 @@ const unpaid = (
     { limit },
   );
 
-const exportable = (context: Reading, assetId: number): Rows =>
-  unpaid(context, assetId, 0).filter(
-    ([, { accountId }]) => !context.ask("accounts.account", { accountId }).suspended,
-  );
+function exportable(context: Reading, assetId: number, limit: number = Infinity): Rows {
+  const rows: Rows = [];
+  for (const [withdrawalId, row] of unpaid(context, assetId, 0)) {
+    const mayPay =
+      context.version < PAYOUT_CHECKS
+        ? !context.ask("accounts.account", { accountId: row.accountId }).suspended
+        : obstacleTo(context, withdrawalId, row) === "";
+    if (mayPay) rows.push([withdrawalId, row]);
+    if (rows.length === limit) break;
+  }
+  return rows;
+}
+
+function forgetOldFiles(context: Changing): void {
+  const { batches } = context.state;
+  for (const [batchId, { assetId, createdAtUs, count }] of batches.range({}, { limit: FILES_MAX })) {
+    if (createdAtUs >= keptSince(context.now)) return;
+    if (count > 0 && unpaid(context, assetId, batchId, 1).length === 0) batches.delete(batchId);
+  }
+}
 
 const sumOf = (rows: Rows): number => rows.reduce((sum, [, { amount }]) => sum + amount, 0);

@@ -3,6 +3,7 @@ import type { FundingMovement } from "@lockstep/domain/accounts/accounts-hooks";
 import { ascii, group, optional, u32, whenAbsent } from "@lockstep/host/index";
 import { addToTotals, book, close, compare, OPENING_DAY, totalsOf } from "./books.ts";
 import { dayOf, isBookable, isDay } from "./days.ts";
+import { writeOff } from "./debts.ts";
 import { assetOf, BY_STAFF, type Changing, command, query, record } from "./handlers.ts";
 import { assetId, Cause, day, differenceFields, differenceId, note, signedMoney } from "./model.ts";
 import { settle } from "./standing.ts";
@@ -49,6 +50,8 @@ export const reconciliationCommands = {
         `${cause === Cause.Debt ? "Wrote off" : "Accepted"} ${differenceId}`,
         note,
       );
+      if (stored === undefined && cause === Cause.Debt)
+        return writeOff(context, { accountId, differenceId }, note);
       if (stored !== undefined) close(context, differenceId);
       else addToTotals(context, cause === Cause.LedgerGap ? { ...difference, day: OPENING_DAY } : difference);
       if (cause === Cause.Debt) settle(context, accountId);

@@ -11,6 +11,15 @@ export const depositReference = (accountId: number): string => referenceOf(Strin
 export const payoutReference = (withdrawalId: number | string): string =>
   `WD${String(withdrawalId).padStart(10, "0")}`;
 
+/** The MsgId and PmtInfId of a payment file. No id is used twice, even after a restore. */
+export const paymentFileId = (batchId: number | string): string => `withdrawals-${batchId}`;
+
+/** @returns undefined unless the text names exactly one */
+export function paymentFileIn(text: string): number | undefined {
+  const ids = Array.from(text.matchAll(/withdrawals-(\d{1,16})(?!\d)/gi), ([, digits]) => Number(digits));
+  return only(ids.filter(Number.isSafeInteger));
+}
+
 /** @returns undefined unless the text names exactly one */
 export function accountIn(text: string): number | undefined {
   const ids = paymentsIn(text).map((number) => Number(number) - FIRST_NUMBER);

@@ -2,9 +2,10 @@
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { bool, group, optional, utf8 } from "@lockstep/host/index";
 import { addToTotals, ledgerTotal, OPENING_DAY } from "./books.ts";
-import { assetOf, BY_STAFF, command, query, record } from "./handlers.ts";
-import { assetId, level, levelFields, methodFields, METHODS_MAX } from "./model.ts";
-import { levelAt } from "./standing.ts";
+import { assetOf, BY_GATEWAY, BY_STAFF, command, query, record } from "./handlers.ts";
+import { assetId, level, levelFields, methodFields, METHODS_MAX, postalFields } from "./model.ts";
+import { levelAt } from "./levels.ts";
+import { FIXED_FILES } from "./versions.ts";
 
 const LEVELS_MAX = 10;
 const NEW_METHOD = { iban: "", holder: "", feeAmount: 0, minimumAmount: 0, feeAccountId: 0, delayS: 86_400 };
@@ -37,6 +38,7 @@ export const settingCommands = {
       minimumAmount: optional(methodFields.minimumAmount),
       feeAccountId: optional(methodFields.feeAccountId),
       delayS: optional(methodFields.delayS),
+      hasPayoutProvider: optional(methodFields.hasPayoutProvider),
     },
     handle({ assetId, isProvider, ...given }, context) {
       const { state, ask, reject } = context;
@@ -51,6 +53,9 @@ export const settingCommands = {
       if (asset === undefined) return reject("NoFundingMethod");
       if (iban === undefined) return reject("BadPayoutIban");
       if (iban !== "" && method.holder.trim() === "") return reject("NoAccountHolder");
+      if (iban !== "" && context.version >= FIXED_FILES && !/[A-Za-z]/.test(method.holder)) {
+        return reject("HolderNotInLatin");
+      }
       if (iban !== "" && !(/^[A-Z]{3}$/.test(asset.code) && asset.decimals <= 3)) {
         return reject("NoBankCurrency");
       }
@@ -65,6 +70,23 @@ export const settingCommands = {
       }
       state.methods.set(assetId, { ...method, iban });
       record(context, 0, `Set the funding method of ${asset.code}`, iban || "provider");
+    },
+  }),
+
+  StorePostalAddress: command({
+    ...BY_GATEWAY,
+    doc: "Adds the venue's postal address, which a gateway has checked, to the bank account of an asset.",
+    fields: { assetId, ...postalFields },
+    handle({ assetId, ...address }, context) {
+      const method = context.state.methods.get(assetId);
+      if (method === undefined) return context.reject("NoFundingMethod");
+      Object.assign(method, address);
+      record(
+        context,
+        0,
+        `Set the postal address for ${assetOf(context, assetId)?.code}`,
+        Object.values(address).join(" "),
+      );
     },
   }),
 };

@@ -1,71 +1,64 @@
 /*
- * What a customer may do: level, suspension and debts.
+ * Whether a customer may act. The accounts service keeps the blocks, and this extension sets and lifts only its own.
  *
- * Invariant: the account of a customer who may not trade is suspended in the ledger. A `beforeOrder` hook would be simpler,
- * but would take the orders of all accounts off the compiled core.
+ * Invariant: a customer whose level may not trade has a block for it. A `beforeOrder` hook would be simpler, but would take the
+ * orders of all accounts off the compiled core.
  */
-import { book } from "./books.ts";
-import type { Changing, Reading, Row } from "./handlers.ts";
-import { Cause } from "./model.ts";
+import type { ChangedBlock } from "@lockstep/domain/accounts/accounts-hooks";
+import { type Changing, type Looking, record } from "./handlers.ts";
+import { handOver } from "./legacy/hand-over.ts";
+import * as version1 from "./legacy/own-standing.ts";
+import { levelOf } from "./levels.ts";
+import { NAME } from "./model.ts";
+import { notify } from "./notices.ts";
+import { SHARED_FACTS } from "./versions.ts";
 
-type Tables = Pick<Reading, "state">;
-export type Level = Readonly<Row<"levels">>;
+type OwnReason = "level" | "suspended" | "closed";
+/** "other" stands for the blocks of operators and of other extensions. */
+type Reason = OwnReason | "debt" | "other";
 
-const levelWith = (name: string, may: boolean): Level => ({
-  name,
-  mayDeposit: may,
-  mayTrade: may,
-  mayWithdraw: may,
-  isTrusted: false,
-  limits: [],
-});
-const DEFAULT_LEVELS: readonly Level[] = [levelWith("Unverified", false), levelWith("Verified", true)];
-
-export const levelAt = ({ state }: Tables, level: number): Level | undefined =>
-  state.levels.get(level) ?? DEFAULT_LEVELS[level];
-
-/** @param accountId of a customer */
-export const levelOf = (tables: Tables, accountId: number): Level =>
-  levelAt(tables, tables.state.customers.get(accountId)!.level)!;
-
-export interface Debt {
-  readonly differenceId: string;
-  readonly assetId: number;
-  readonly amount: number;
-  readonly reference: string;
+export function blocksOf({ ask }: Looking, accountId: number): Reason[] {
+  return ask("accounts.account-blocks", { accountId }).blocks.map(({ extension, reason }) =>
+    extension === NAME || (extension === undefined && reason === "debt") ? (reason as Reason) : "other",
+  );
 }
 
-/** A debt is the part of a reversal that the bank has booked and the ledger has not. */
-export function debtsOf({ state }: Tables, accountId: number): Debt[] {
-  return state.differences.find("byAccount", { accountId, cause: Cause.Debt }).map(([differenceId, row]) => ({
-    differenceId,
-    assetId: row.assetId,
-    amount: row.ledgerAmount - row.bankAmount,
-    reference: row.text,
-  }));
+/** True for a customer who is suspended, closed or in debt. */
+export function isBlocked(context: Looking, accountId: number): boolean {
+  if (context.version < SHARED_FACTS) return version1.isBlocked(context, accountId);
+  return blocksOf(context, accountId).some((reason) => reason !== "level" && reason !== "other");
 }
 
-export const isBlocked = (tables: Tables, accountId: number): boolean =>
-  tables.state.customers.get(accountId)!.isSuspended || debtsOf(tables, accountId).length > 0;
+export const isClosed = (context: Looking, accountId: number): boolean =>
+  context.version >= SHARED_FACTS && blocksOf(context, accountId).includes("closed");
 
-/** Pays debts from free money, and then suspends or frees the account. Call it after each change of a customer's standing. */
+/** Sets a block and cancels the account's orders, or lifts it. */
+export function setBlock(context: Changing, accountId: number, reason: OwnReason, isSet: boolean): void {
+  handOver(context, accountId);
+  context.commit("accounts.set-block", { accountId, reason, isSet });
+  if (isSet) context.commit("exchange.cancel-all-orders", { accountId });
+}
+
+/** Pays debts from free money, and sets or lifts the level's block. Call it after each change of a customer's level or money. */
 export function settle(context: Changing, accountId: number): void {
-  const { state, ask, commit } = context;
-  for (const { differenceId, assetId, amount: owed, reference } of debtsOf(context, accountId)) {
-    const amount = Math.min(owed, ask("accounts.balance", { accountId, assetId }).free);
-    if (amount === 0) continue;
-    book(context, differenceId, { assetId, cause: Cause.Debt, ledgerAmount: -amount });
-    commit("accounts.reverse-deposit", { accountId, assetId, amount, reference });
-  }
-  const customer = state.customers.get(accountId)!;
-  if (isBlocked(context, accountId) || !levelOf(context, accountId).mayTrade) return lock(context, accountId);
-  if (!customer.isLocked) return;
-  customer.isLocked = false;
-  commit("accounts.suspend-account", { accountId, suspended: false });
+  if (context.version < SHARED_FACTS) return version1.settle(context, accountId);
+  handOver(context, accountId);
+  const [blocks, { mayTrade }] = [blocksOf(context, accountId), levelOf(context, accountId)];
+  if (blocks.includes("level") === mayTrade) setBlock(context, accountId, "level", !mayTrade);
+  if (blocks.includes("debt")) context.commit("accounts.pay-debts", { accountId });
 }
 
-/** Suspends the account and cancels its orders. A suspension that an operator has imposed stays theirs to lift. */
-export function lock({ state, ask, commit }: Changing, accountId: number): void {
-  state.customers.get(accountId)!.isLocked ||= !ask("accounts.account", { accountId }).suspended;
-  commit("exchange.halt-account", { accountId });
+export function afterBlock(changed: ChangedBlock, context: Changing): void {
+  const { accountId, extension, reason, isSet, wasSuspended, changedBy } = changed;
+  const customer = context.state.customers.get(accountId);
+  if (customer === undefined) return;
+  if (changedBy !== context.self && (extension !== "" || reason !== "debt")) {
+    record(context, accountId, isSet ? "Halted the account" : "Ended a halt", extension);
+  }
+  if (!isSet) return;
+  if (extension === NAME && reason === "closed") return notify(context, accountId, "closed");
+  const isJoining = reason === "level" && customer.joinedAtUs === context.now;
+  // A debt may have been paid within the same command.
+  if (!wasSuspended && !isJoining && blocksOf(context, accountId).length > 0)
+    notify(context, accountId, "blocked");
 }

@@ -6,26 +6,30 @@
  * - A fee is held in the fee account until the withdrawal has ended, so it is there to be refunded.
  */
 import type { ChangedWithdrawal } from "@lockstep/domain/accounts/accounts-hooks";
-import { group, id, optional, type Refusal, Role } from "@lockstep/host/index";
+import { group, id, optional, utf8 } from "@lockstep/host/index";
 import { book } from "./books.ts";
-import { keptSince, startOfDay } from "./days.ts";
-import { addressIn, findDestination } from "./destinations.ts";
-import { BY_GATEWAY, type Changing, command, query, type Reading, type Row } from "./handlers.ts";
+import { keptSince } from "./days.ts";
+import { addressIn, recorded } from "./destinations.ts";
+import { BY_GATEWAY, BY_STAFF, type Changing, command, query, record, type Row } from "./handlers.ts";
 import {
   accountId,
   address,
   assetId,
   Cause,
   money,
+  name,
   PAGE_ROWS,
   PayoutStatus,
   ROWS_MAX,
   withdrawalFields,
   withdrawalId,
 } from "./model.ts";
-import { forgetEndedBatch } from "./payment-files.ts";
+import { forgetEndedBatch } from "./legacy/open-files.ts";
 import { payoutReference } from "./references.ts";
-import { isBlocked, levelOf, settle } from "./standing.ts";
+import { notify } from "./notices.ts";
+import { findDestination, objectionTo, obstacleTo, stopUnpaid } from "./payout-check.ts";
+import { settle } from "./standing.ts";
+import { FIXED_FILES, NOTICES } from "./versions.ts";
 
 const { AwaitingApproval, Paying, Unknown, Completed, Failed, Cancelled, Returned } = PayoutStatus;
 type Withdrawal = Row<"withdrawals">;
@@ -70,20 +74,16 @@ export const withdrawalCommands = {
           known.assetId === assetId && known.address === address && known.amount + known.feeAmount === gross;
         return isSame ? { withdrawalId: knownId!, ...known } : reject("PayoutIdTaken");
       }
-      const refusal = checkAmount(context, accountId, assetId, gross);
-      if (refusal !== undefined) return refusal;
+      const payout = { accountId, assetId, amount: gross - feeAmount, isManual };
+      const objection = objectionTo(context, { ...payout, feeAmount, address, requestedAtUs: now });
+      if (objection !== undefined) return reject(...objection);
       const [, saved] = findDestination(context, { accountId, assetId, address }) ?? [];
-      if (saved === undefined && !levelOf(context, accountId).isTrusted) return reject("DestinationNotSaved");
-      if (saved !== undefined && (saved.usableAtUs ?? Infinity) > now) {
-        return reject("DestinationTooNew", saved.usableAtUs);
-      }
       if (!makeRoom(context)) return reject("FundingRecordsFull", ROWS_MAX);
 
       if (feeAmount > 0) {
         send("accounts.transfer", { accountId, toAccountId: feeAccountId, assetId, amount: feeAmount });
         send("accounts.hold-funds", { accountId: feeAccountId, assetId, amount: feeAmount });
       }
-      const payout = { accountId, assetId, amount: gross - feeAmount, isManual };
       const { withdrawalId, status } = commit("accounts.request-withdrawal", {
         ...payout,
         destination: address,
@@ -104,14 +104,65 @@ export const withdrawalCommands = {
         accountId,
         principalId,
         action: `Requested withdrawal ${withdrawalId}`,
-        note: address,
+        note: recorded(context, address),
       });
       return { withdrawalId, ...row };
+    },
+  }),
+
+  StopWithdrawal: command({
+    ...BY_STAFF,
+    doc: "Ends a withdrawal that awaits its approval or its payment file, and frees amount and fee.",
+    fields: { accountId, withdrawalId, note: utf8(300, "reason, for the customer") },
+    handle({ accountId, withdrawalId, note }, context) {
+      const count = stopUnpaid(
+        context,
+        accountId,
+        note || "Stopped by the exchange",
+        (each) => each.withdrawalId === withdrawalId,
+      );
+      if (count === 0) return context.reject("PayoutUnderWay");
+      record(context, accountId, `Stopped withdrawal ${withdrawalId}`, note);
     },
   }),
 };
 
 export const withdrawalQueries = {
+  UnsentWithdrawals: query({
+    doc: "Lists the customers' withdrawals that await their approval or their payment file, with their payees.",
+    fields: {
+      afterId: optional(id("last withdrawal of the previous page")),
+      withdrawalId: optional(id("lists only this one")),
+    },
+    reply: {
+      withdrawals: group(PAGE_ROWS, "withdrawals, oldest first", {
+        withdrawalId,
+        ...withdrawalFields,
+        name,
+        obstacle: utf8(100, "code of the rejection that keeps it from being paid; empty for none"),
+      }),
+    },
+    handle({ afterId = 0, withdrawalId: onlyId }, context) {
+      const { withdrawals, customers } = context.state;
+      const open =
+        onlyId === undefined
+          ? withdrawals.find("byAge", { status: { lte: Paying } })
+          : withdrawals.range({ gte: onlyId, lte: onlyId });
+      return {
+        withdrawals: open
+          .filter(([key, row]) => key > afterId && isUnsent(row))
+          .toSorted(([one], [other]) => one - other)
+          .slice(0, PAGE_ROWS)
+          .map(([withdrawalId, row]) => ({
+            withdrawalId,
+            ...row,
+            name: customers.get(row.accountId)!.name,
+            obstacle: obstacleTo(context, withdrawalId, row),
+          })),
+      };
+    },
+  }),
+
   CustomerWithdrawals: query({
     doc: "Lists an account's withdrawals of the last 400 days, with their fees.",
     fields: { accountId, beforeId: optional(id("last withdrawal of the previous page")) },
@@ -131,16 +182,8 @@ export const withdrawalQueries = {
   }),
 };
 
-/** Keeps customers from going round these rules through the accounts service. */
-export function checkOutflow(
-  { accountId }: { readonly accountId: number },
-  context: Reading,
-): Refusal | undefined {
-  const { state, principalId, roles, reject } = context;
-  const isByCustomer =
-    state.customers.get(accountId)?.principalId === principalId && (roles & Role.Operator) === 0;
-  return isByCustomer && !levelOf(context, accountId).isTrusted ? reject("OnlyFromWallet") : undefined;
-}
+const isUnsent = ({ status, isManual, batchId }: Withdrawal): boolean =>
+  status === AwaitingApproval || (status === Paying && isManual && batchId === 0);
 
 export function afterWithdrawal(changed: ChangedWithdrawal, context: Changing): void {
   const { state, now, self, publish } = context;
@@ -161,60 +204,24 @@ export function afterWithdrawal(changed: ChangedWithdrawal, context: Changing): 
       text: payoutReference(withdrawalId),
     });
   }
-  if (row === undefined) return;
-  Object.assign(row, { status, note, changedAtUs: now });
+  if (context.version < NOTICES ? row === undefined : !state.customers.has(accountId)) return;
   if (changedBy !== 0 && changedBy !== self) {
     publish("Acted", {
       accountId,
       principalId: changedBy,
-      action: `${action} withdrawal ${withdrawalId}`,
+      action: `${changed.isNew ? "Requested" : action} withdrawal ${withdrawalId}`,
       note,
     });
   }
-  if (status === Completed || status === Failed || status === Cancelled) endFee(context, withdrawalId, row);
-  if (status === Failed || status === Cancelled || status === Returned) settle(context, accountId);
-  forgetEndedBatch(context, row);
-}
-
-/** Ends the withdrawals that certainly have not reached the bank or provider. */
-export function stopUnpaid({ state, commit }: Changing, accountId: number, assetId: number): void {
-  const note = "A deposit was reversed";
-  for (const [withdrawalId, row] of state.withdrawals.find("byOwnStatus", {
-    accountId,
-    assetId,
-    status: { lte: Paying },
-  })) {
-    if (row.status === AwaitingApproval) {
-      commit("accounts.cancel-withdrawal", { accountId, withdrawalId, note });
-    }
-    if (row.status === Paying && row.isManual && row.batchId === 0) {
-      commit("accounts.resolve-withdrawal", { withdrawalId, status: "failed", note });
-    }
+  if (row !== undefined) {
+    Object.assign(row, { status, note, changedAtUs: now });
+    if (status === Completed || status === Failed || status === Cancelled) endFee(context, withdrawalId, row);
+    if (status === Failed || status === Cancelled || status === Returned) settle(context, accountId);
+    if (context.version < FIXED_FILES) forgetEndedBatch(context, row);
   }
-}
-
-function checkAmount(
-  context: Reading,
-  accountId: number,
-  assetId: number,
-  gross: number,
-): Refusal | undefined {
-  const { state, now, ask, reject } = context;
-  const { mayWithdraw, limits } = levelOf(context, accountId);
-  if (isBlocked(context, accountId)) return reject("CustomerBlocked");
-  if (!mayWithdraw) return reject("LevelTooLow");
-  const { feeAmount, minimumAmount } = state.methods.get(assetId)!;
-  const least = Math.max(minimumAmount, feeAmount + 1);
-  if (gross < least) return reject("BelowPayoutMinimum", least);
-  const { free } = ask("accounts.balance", { accountId, assetId });
-  if (gross > free) return reject("NotEnoughToWithdraw", free);
-  const limit = limits.find((each) => each.assetId === assetId)?.withdrawalAmount;
-  if (limit === undefined) return undefined;
-  const rest = state.withdrawals
-    .find("byRequest", { accountId, assetId, requestedAtUs: { gte: startOfDay(now) } })
-    .filter(([, { status }]) => status !== Failed && status !== Cancelled)
-    .reduce((left, [, row]) => left - row.amount - row.feeAmount, limit);
-  return gross > rest ? reject("OverLevelLimit", Math.max(0, rest)) : undefined;
+  if (changed.isNew) notify(context, accountId, "requested", changed);
+  if (status === Failed || status === Cancelled) notify(context, accountId, "stopped", changed);
+  if (status === Returned) notify(context, accountId, "returned", changed);
 }
 
 /** An operator may have freed the hold or suspended the fee account. The withdrawal has ended all the same. */

@@ -186,8 +186,13 @@ test("the verification provider's newest signed decision sets the level", async 
     agoMs: number,
     secret = SECRET,
     sent = new Date(),
+    type = "verification.decided",
   ): Promise<unknown[]> => {
-    const body = JSON.stringify({ timestamp: new Date(Date.now() - agoMs), data: { accountId, level } });
+    const body = JSON.stringify({
+      type,
+      timestamp: new Date(Date.now() - agoMs),
+      data: { accountId, level },
+    });
     const headers = {
       "content-type": "application/json",
       "webhook-id": "case-1",
@@ -203,6 +208,7 @@ test("the verification provider's newest signed decision sets the level", async 
   };
   expect(await decide(1, 0, randomBytes(32).toString("base64"))).toEqual([401, 0]);
   expect(await decide(1, 0, SECRET, new Date(0))).toEqual([401, 0]);
+  expect(await decide(1, 0, SECRET, new Date(), "verification.declined")).toEqual([200, 0]);
   expect(await decide(1, 0)).toEqual([200, 1]);
   expect(await decide(0, 60_000)).toEqual([200, 1]);
 });

@@ -5,7 +5,7 @@ import {
   TimeInForce,
 } from "@lockstep/domain/exchange/exchange-messages";
 import { trading } from "@lockstep/trading/feature";
-import { accounts, defineApplication, Role } from "lockstep";
+import { access, accounts, defineApplication, Role } from "lockstep";
 import { WithdrawalStatus } from "lockstep/accounts";
 import { type ScenarioOf, testKit } from "lockstep/testing";
 import { describe, expect, test } from "vitest";
@@ -18,7 +18,7 @@ const scenario = testKit(
     name: "test",
     description: "",
     module: import.meta.url,
-    features: [accounts, trading, customersExtension],
+    features: [accounts, trading, access, customersExtension],
   }),
 );
 type Scenario = ScenarioOf<typeof scenario>;
@@ -36,6 +36,7 @@ const VERIFIED = {
   mayTrade: true,
   mayWithdraw: true,
   isTrusted: false,
+  instructions: "",
 };
 const { Pending, Held, Credited, Reversed } = DepositStatus;
 

@@ -74,7 +74,10 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
   [({ isSession, role }) => isSession === true && TRADERS.includes(role!), "POST /v1/customers/revoke-key"],
   [needs(["operator"], "moveMoney"), "POST /v1/customers/upload-statement"],
   [needs(["operator"], "moveMoney"), "GET /v1/customers/payment-file"],
-  [({ role, limit }) => role === "operator" && limit === undefined, "POST /v1/keys"],
+  [
+    ({ role, limit }) => role === "operator" && limit === undefined,
+    "POST /v1/keys /v1/customers/set-postal-address",
+  ],
   [
     ({ role, limit }) => role === "operator" && limit === undefined,
     "GET /staff/mails /staff/mails/:name /staff/mails/:name/:nth",

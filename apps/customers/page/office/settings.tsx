@@ -33,6 +33,7 @@ const NEW_LEVEL = {
   mayWithdraw: true,
   isTrusted: false,
   limits: [],
+  instructions: "",
 };
 const LEVELS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
 

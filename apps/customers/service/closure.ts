@@ -1,0 +1,62 @@
+// The end of a customer's life. Amounts, times and references stay, because the books need them.
+import { bool, whenAbsent } from "@lockstep/host/index";
+import { BY_STAFF, type Changing, command, type Looking, record } from "./handlers.ts";
+import { accountId, DepositStatus, note } from "./model.ts";
+import * as version1 from "./legacy/own-standing.ts";
+import { blocksOf, isClosed, setBlock } from "./standing.ts";
+
+export const closureCommands = {
+  CloseCustomer: command({
+    ...BY_STAFF,
+    doc: "Closes a customer's empty account, or reopens it. Deposits to a closed account are held.",
+    fields: { accountId, isClosed: whenAbsent(true, bool("false to reopen it")), note },
+    handle({ accountId, isClosed: isSet, note }, context) {
+      const customer = context.state.customers.get(accountId);
+      if (customer === undefined) return context.reject("NotEnrolled", accountId);
+      if (isSet && !isEmpty(context, accountId)) return context.reject("AccountNotEmpty");
+      if (!isSet && customer.name === "") return context.reject("CustomerErased");
+      record(context, accountId, isSet ? "Closed the account" : "Reopened the account", note);
+      setBlock(context, accountId, "closed", isSet);
+    },
+  }),
+
+  EraseCustomer: command({
+    ...BY_STAFF,
+    doc: "Erases the name, addresses, destinations and sign-in methods of a closed account's owner from the state. It can be repeated.",
+    fields: { accountId },
+    handle({ accountId }, context) {
+      const { state, ask, commit, reject } = context;
+      const { principalId } = state.customers.get(accountId) ?? {};
+      if (principalId === undefined) return reject("NotEnrolled", accountId);
+      if (!isClosed(context, accountId)) return reject("AccountNotClosed");
+      const { accounts } = ask("accounts.my-accounts", { ownerPrincipalId: principalId });
+      if (!accounts.every((each) => isEmpty(context, each.accountId))) return reject("AccountNotEmpty");
+      eraseTexts(context, accountId);
+      record(context, accountId, "Erased the customer");
+      commit("access.erase-principal", { principalId });
+      for (const each of accounts) commit("accounts.erase-destinations", { accountId: each.accountId });
+    },
+  }),
+};
+
+/** Deposit addresses stay, so that a late payment is still noticed. */
+function eraseTexts({ state }: Changing, accountId: number): void {
+  state.customers.get(accountId)!.name = "";
+  for (const [key] of state.destinations.find("byAccount", { accountId })) state.destinations.delete(key);
+  for (const [, row] of state.withdrawals.find("byAccount", { accountId })) {
+    Object.assign(row, { address: "", holder: "", note: "", clientId: "" });
+  }
+  for (const [, row] of state.differences.find("byAccount", { accountId })) row.text = "";
+}
+
+/** Open orders and withdrawals hold money, so they count as a balance. */
+function isEmpty(context: Looking, accountId: number): boolean {
+  const { state, ask } = context;
+  return (
+    ask("accounts.balances", { accountId, pageSize: 1 }).balances.length === 0 &&
+    !blocksOf(context, accountId).includes("debt") &&
+    version1.debtsOf(context, accountId).length === 0 && // The migration may still be under way.
+    state.deposits.find("byAmount", { accountId, status: { lte: DepositStatus.Held } }, { limit: 1 })
+      .length === 0
+  );
+}

@@ -1,0 +1,10 @@
+// Features by the version that switches them on in the log: `context.version >= FEATURE`.
+
+/** Blocks and debts are in the accounts service, and email addresses in the access service. */
+export const SHARED_FACTS = 2;
+/** A withdrawal is checked again at its approval and export, and ends with its destination. */
+export const PAYOUT_CHECKS = 2;
+/** A payment file never changes, and outlives its withdrawals. */
+export const FIXED_FILES = 2;
+/** Customers get emails about their money, and the record of actions has no addresses. */
+export const NOTICES = 2;
