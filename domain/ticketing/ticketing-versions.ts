@@ -158,6 +158,8 @@ export const DOOR_PRESENCE = 5;
  * arrives later, and from a hold or ticket of the office.
  */
 export const STRICT_LIMITS = 6;
+/** A seating plan with a spreadsheet's totals, header or quotes is rejected. */
+export const SPREADSHEET_LINES = 6;
 /** A rejected change of a show or its sale has no effect, such as an offer to the waiting list. */
 export const REJECTED_SHOW_CHANGES = 6;
 /** Commands take shows and refunds in the order of their ids. That of their maps depends on whether a snapshot has filled them. */

@@ -16,8 +16,9 @@ import {
   HALL_TEXT_NUMBERS,
   HALL_TEXT_WORDS,
   NAMED_AISLES,
+  SPREADSHEET_LINES,
 } from "../ticketing-versions.ts";
-import { mentionsCategory, withAisles, withKnownWords } from "./hall-words.ts";
+import { isSpreadsheetLabel, isTotal, mentionsCategory, withAisles, withKnownWords } from "./hall-words.ts";
 import { numberIn, readSectionLine } from "./section-line.ts";
 
 const ROW_NAME_BYTES = 8;
@@ -54,7 +55,7 @@ export const seatLetters: Readonly<Record<string, number>> = {
  */
 export function readHallText(
   text: string,
-  version: number = EMPTY_CELL_AISLES,
+  version: number = SPREADSHEET_LINES,
 ): HallPlan["sections"] | Refusal {
   const reader = new HallReader(version);
   const lines = text.split(version >= HALL_TEXT_NUMBERS ? /\r\n?|[\n\u0085\u2028\u2029]/ : /\r?\n/);
@@ -104,6 +105,7 @@ class HallReader {
     if (section === undefined) return false;
     if (this.version >= HALL_TEXT_CATEGORIES && mentionsCategory(section.name)) return false;
     const { name, category, capacity } = section;
+    if (this.version >= SPREADSHEET_LINES && capacity !== undefined && isTotal(name)) return false;
     this.category = category;
     this.rows = capacity === undefined ? [] : undefined;
     this.sections.push(
@@ -121,6 +123,7 @@ class HallReader {
     }
     const names = readRowNames(named, this.seatsLeft, this.version);
     if (names === undefined) return false;
+    if (this.version >= SPREADSHEET_LINES && names.some(isSpreadsheetLabel)) return false;
     const seatsMax = Math.floor(this.seatsLeft / names.length);
     const isNumberAlone = this.version >= HALL_TEXT_WORDS && /^\s*(?!1\s*$)\d+\s*$/.test(text);
     // "A: 12" could mean one seat or twelve.

@@ -15,6 +15,17 @@ const anyCategory =
 /** True if the name of a section or row speaks of a price category, such as `Boxes cat. 2` or `Boxes, category two`. */
 export const mentionsCategory = (name: string): boolean => anyCategory.test(name);
 
+const totalWord =
+  /(?<!\p{L})(?:(?:sub|sous)?tota(?:l|ls|le|les|al|ux)|sum|suma|somme|(?:zwischen|gesamt)?summen?|(?:ins)?gesamt|zusammen)(?!\p{L})/iu;
+const headingWord =
+  /^(?:rows?|reihen?|rang(?:ée)?s?|filas?|seats?|sitze?|platz|plätze|places?|sièges?|asientos?|count|anzahl|capacity|average)$/iu;
+
+export const isTotal = (name: string): boolean => totalWord.test(name);
+
+/** True if a row's name marks a total, a header or a comment, whose numbers are no seats, or still has its quotes. */
+export const isSpreadsheetLabel = (name: string): boolean =>
+  isTotal(name) || headingWord.test(name) || /^(?:["=∑]|# )/.test(name);
+
 /**
  * Writes a line of a hall text with the words and marks that the reader knows: `Logen (Kategorie 2)` becomes
  * `Logen, category 2`, and `A to C: 1 to 12; 14` becomes `A-C: 1-12, 14`. The time is proportional to the line's length.

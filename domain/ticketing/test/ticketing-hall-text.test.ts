@@ -226,3 +226,20 @@ test.each([
   expect(readHallText(`Stalls\n${row}`)).toEqual(readHallText("Stalls\nA: 1-2 | 3-4"));
   expect(readHallText(`Stalls\n${row}`, 4)).toEqual(readHallText("Stalls\nA: 1-4"));
 });
+
+test.each([
+  "Total\t2\t4",
+  "SUMME: 12 14",
+  "Subtotal\t1",
+  "A total\t3\t4",
+  "Row\t1\t2",
+  '"B"\t1\t2',
+  "Grand total, 240 places",
+])("a spreadsheet's line %j makes no seats since version 6", (line) => {
+  expect(readHallText(`Stalls\nA\t1\t2\n${line}`)).toMatchObject({ value: 3 });
+  expect(readHallText(`Stalls\nA\t1\t2\n${line}`, 5)).toBeInstanceOf(Array);
+});
+
+test("names that only begin like a total stay rows and areas", () => {
+  expect(readHallText("Seats\nSummit, Σ: 1-2\nSummer terrace, 80 places")).toHaveLength(2);
+});
