@@ -50,12 +50,23 @@ export function sendProblemBody(reply: FastifyReply, body: ProblemBody): void {
 
 export function sendError(error: unknown, reply: FastifyReply, logger: FastifyBaseLogger): void {
   if (fastifyProblem(error) !== "UNSUPPORTED_MEDIA_TYPE") {
-    return sendProblemBody(reply, toProblem(error, logger));
+    return sendProblemBody(reply, toProblem(withBodyLimit(error, reply.request), logger));
   }
   const { "content-type": type = "" } = reply.request.headers;
   const came = type === "" ? "without a type" : `as ${type.slice(0, 60)}`;
   const detail = `The body came ${came}; send it with Content-Type: application/json.`;
   sendProblem(reply, new Problem("UNSUPPORTED_MEDIA_TYPE", detail));
+}
+
+/** Replaces Fastify's error about a large body by one that names the route's limit. Other errors stay. */
+export function withBodyLimit(error: unknown, request: FastifyRequest): unknown {
+  if (fastifyProblem(error) !== "BODY_TOO_LARGE") return error;
+  const bytesMax = request.routeOptions.bodyLimit;
+  const limit = bytesMax % 1e6 === 0 ? `${bytesMax / 1e6} MB` : `${bytesMax} bytes`;
+  return new Problem(
+    "BODY_TOO_LARGE",
+    `The request is larger than the limit of ${limit}. Send less at a time.`,
+  );
 }
 
 /** @param methodsByPath methods of each route; the router itself would take the path for a pattern, and fail on some */

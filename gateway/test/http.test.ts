@@ -216,6 +216,7 @@ describe("bad input gets a named error and changes nothing", () => {
   test("an oversized body", async () => {
     const reply = await stock({ ...STOCK, note: "x".repeat(300_000) });
     expect(reply).toMatchObject({ status: 413, body: { code: "BODY_TOO_LARGE" } });
+    expect(JSON.stringify(reply.body)).toMatch(/the limit of \d+ bytes/);
   });
 
   test("a body that is not JSON by its type", async () => {

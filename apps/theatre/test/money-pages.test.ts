@@ -116,6 +116,19 @@ test("a clerk uploads the bank's file, which pays invoices and lists other trans
   expect(page).toContain(referenceOf(other.paymentId));
 });
 
+test.each(["text/html", "application/json"])(
+  "an upload that is too large is told the limit, as %s",
+  async (type) => {
+    const { statusCode, body, headers } = await submit(
+      "/staff/money/bank",
+      { file: new Blob([Buffer.alloc(20_000_001)]) },
+      type,
+    );
+    expect([statusCode, headers["content-type"]]).toEqual([413, expect.stringContaining(type.slice(-4))]);
+    expect(body).toContain("the limit of 20 MB");
+  },
+);
+
 /** Returns the hidden fields of a page's forms, as a browser sends them. */
 const hiddenIn = (page: string): Record<string, string> =>
   Object.fromEntries(

@@ -6,6 +6,7 @@ import { hasKeyHeader, KEY_HEADER } from "@lockstep/gateway/access/request-signa
 import type { Requirement } from "@lockstep/gateway/access/route-access";
 import type { AuthenticationHook } from "@lockstep/gateway/gateway-plugin";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
+import { withBodyLimit } from "@lockstep/gateway/http/problem-answers";
 import { toProblem } from "@lockstep/gateway/requests/to-problem";
 import { unlistedRoute } from "@lockstep/web/unlisted-route";
 import { type Html, html } from "./html.ts";
@@ -57,10 +58,11 @@ export function staffOnly(app: FastifyInstance, roles: number, refusal: string):
 
 /** Answers a browser's failed request with a page that names the cause. Programs get the problem as JSON. */
 export function explainErrors(app: FastifyInstance, back: string): void {
-  app.setErrorHandler((error, { headers }, reply) => {
+  app.setErrorHandler((thrown, request, reply) => {
+    const error = withBodyLimit(thrown, request);
     const isKnown =
       error instanceof Problem || error instanceof RejectedError || error instanceof ContractError;
-    if (!isKnown || headers.accept?.includes("text/html") !== true) throw error;
+    if (!isKnown || request.headers.accept?.includes("text/html") !== true) throw error;
     const { status, detail } = toProblem(error, app.log);
     const body = html`<p role="alert">${detail}</p>
       <p><a href="${back}">Back</a></p>`;
