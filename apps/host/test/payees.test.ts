@@ -82,10 +82,12 @@ test("another currency, or an account outside SEPA, pays any country, and not as
 });
 
 test("no file has an amount or an id that a bank refuses", () => {
-  for (const cents of [0, -1, 0.5, CENTS_MAX + 1])
+  for (const cents of [0, -1, 0.5, CENTS_MAX + 1]) {
     expect(() => fileWith({ transfers: [{ ...TRANSFER, cents }] })).toThrow("this amount");
-  for (const id of ["", "/a", "a/", "a//b", "a<", "a".repeat(36)])
+  }
+  for (const id of ["", "/a", "a/", "a//b", "a<", "a".repeat(36)]) {
     expect(() => fileWith({ id })).toThrow("not an id");
+  }
   expect(() => fileWith({ transfers: [] })).toThrow("no transfers");
   expect(() => fileWith({ transfers: [TRANSFER, TRANSFER] })).toThrow("the same id");
 });

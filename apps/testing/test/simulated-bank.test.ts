@@ -90,10 +90,10 @@ test.each(SEEDS)(
         endToEnd: random.pick(["", `ORDER-${step}-OF-THE-SCHOOL-YEAR-2027`]),
       }));
       bank.receive(credits);
-      if (random.chance(0.4))
-        expect(
-          bank.pay(paymentFile(`lockstep-refunds-${step}`, random.between(1, 3))).refusal,
-        ).toBeUndefined();
+      const payment = random.chance(0.4)
+        ? bank.pay(paymentFile(`lockstep-refunds-${step}`, random.between(1, 3)))
+        : undefined;
+      expect(payment?.refusal).toBeUndefined();
       if (random.chance(0.4) && bank.reversible.length > 0) bank.takeBack(random.pick(bank.reversible));
       if (random.chance(0.5)) bank.nextDay();
       for (const file of bank.download()) {

@@ -134,8 +134,7 @@ class StatementReader {
     const rowsMax = ROWS_MAX - this.lines.length - this.skipped.length;
     if (format === "CSV") return this.rowsInCsv(text, rowsMax);
     checkEntryCounts(text, rowsMax);
-    const rows = format === "camt" ? rowsInCamt(text) : rowsInMt940(text);
-    return { ...rows, lines: rows.lines.map((line, at) => ({ ...line, place: `entry ${at + 1}` })) };
+    return format === "camt" ? rowsInCamt(text) : rowsInMt940(text);
   }
 
   private incomingCountIn(head: string): number {

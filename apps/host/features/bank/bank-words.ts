@@ -3,6 +3,7 @@ import type { ColumnRole } from "./column-mapping.ts";
 
 /** Writes a name or value in lower case, without accents and outer punctuation. */
 export function plain(cell: string): string {
+  if (/^[\w -]*$/.test(cell)) return cell.toLowerCase().trim();
   return cell
     .normalize("NFKD")
     .replaceAll(/[\p{M}\uFEFF"*#:.]/gu, "")
@@ -22,7 +23,7 @@ export const COLUMN_NAMES: Readonly<Record<ColumnRole, readonly RegExp[]>> = {
     /^(tegenrekening|rekeningnummer tegenpartij|gegenkonto|iban (zahlungsbeteiligter|gegenkonto)|(payer|sender|partner|counter ?party)('s)? (iban|account))/,
     /^(iban|kontonummer(\/iban)?)$/,
   ],
-  currency: [/^(wahrung|waehrung|currency|ccy|devise|moneda|divisa|munt)/],
+  currency: [/^((buchungs)?wahrung|waehrung|currency|ccy|devise|moneda|divisa|munt)/],
   credit: [
     /^(haben|gutschrift|eingang|einnahme|credit(?!or| card)|paid in|money in|deposit|in$|abono|haber|ingreso|entrate|avere|accredit|bij$|amount in$|betrag haben)/,
   ],
@@ -56,6 +57,7 @@ export const DETAIL_NAMES: Readonly<
   Record<
     | "ownAccount"
     | "name"
+    | "counterparty"
     | "payee"
     | "payeeIban"
     | "remark"
@@ -67,7 +69,8 @@ export const DETAIL_NAMES: Readonly<
   >
 > = {
   ownAccount: /^((iban )?auftrag(s|geber)konto|iban\/bban|rekening|own (account|iban))$/,
-  name: /^(name|counter ?(party|account) name)$/,
+  name: /^(name|naam|merchant|handelaar)$/,
+  counterparty: /^(counter ?(party|account) name|naam tegenpartij|name zahlungsbeteiligter)$/,
   payee: /^((zahlungs)?empfanger(in)?|begue?nstigter|(payee|beneficiary|recipient)( name)?)$/,
   payeeIban: /^(payee|beneficiary|recipient)('s)? (iban|account)$/,
   remark: /^(message for payee|transaktionsbeschreibung|description)$/,

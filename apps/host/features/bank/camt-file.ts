@@ -27,6 +27,7 @@ const PARSER_OPTIONS: X2jOptions = {
   ignoreAttributes: false,
   parseTagValue: false,
   parseAttributeValue: false,
+  jPath: false, // Saves writing out the path of every element.
   htmlEntities: true, // For references to characters by number.
 };
 
@@ -229,12 +230,13 @@ function lineOf(
     isMarked ||
     [entry, transfer].some((each) => RETURN_CODES.has(textAt(each, "BkTxCd", "Domn", "Fmly", "SubFmlyCd")));
   const line: StatementLine = {
-    bookedOn: written.bookedOn,
+    bookedOn: written.bookedOn || dayAt(entry, "ValDt"),
     amount: written.amount,
     currency: written.currency,
     id: idOf([reference, `${nth}`, ...Object.values(written)]),
     kind: isBooked(entry) ? kindOfBooked(isCredit, isReturn) : "pending",
     decimal: decimalIn(amount),
+    place: `entry ${booking.number + 1}`,
     statement,
     references: referencesOf({
       entry: textAt(entry, "AcctSvcrRef"),
@@ -252,6 +254,7 @@ function lineOf(
   };
   const wasCredit = (textAt(transfer, "CdtDbtInd") || direction) === "CRDT";
   return withReleased(line, {
+    bookedOn: written.bookedOn,
     payer: written.payer,
     purpose: joined(remittance) || written.text,
     kind: isBooked(entry) ? kindOfBooked(wasCredit, isMarked) : "pending",

@@ -12,6 +12,8 @@ type Detail = keyof typeof DETAIL_NAMES;
 /** Reads the columns that describe a row, but change neither its amount nor its direction. */
 export class CsvDetails {
   private readonly columns: Readonly<Record<Detail, readonly number[]>>;
+  /** Beside a column for the other party, a plain "Name" is the account holder's. */
+  private readonly isOwnName: boolean;
 
   constructor(
     { names }: Table,
@@ -23,6 +25,8 @@ export class CsvDetails {
     this.columns = Object.fromEntries(
       Object.entries(DETAIL_NAMES).map(([detail, pattern]) => [detail, named(pattern)]),
     ) as Record<Detail, number[]>;
+    this.isOwnName =
+      this.columns.counterparty.length > 0 && this.columns.name.includes(mapping.columns.payer ?? -1);
   }
 
   ownAccountOf(row: Row): string {
@@ -34,8 +38,9 @@ export class CsvDetails {
     const { kind, payer, purpose = "", decimal, isCredit = false } = line;
     const details = sepaDetails(purpose);
     // A column "Counterparty" has the name at one bank, and the account at another.
-    const ibanAsName = ibanIn(payer);
-    const party = (ibanAsName === undefined && payer) || this.cell(row, "name");
+    const ibanAsName = /\d/.test(payer) ? ibanIn(payer) : undefined;
+    const mapped = this.isOwnName || ibanAsName !== undefined ? "" : payer;
+    const party = mapped || this.cell(row, this.columns.counterparty.length > 0 ? "counterparty" : "name");
     const payee = isCredit && this.mapping.columns.payer !== undefined ? "" : this.cell(row, "payee");
     const name = payee || party;
     const type = plain(this.cell(row, "type"));

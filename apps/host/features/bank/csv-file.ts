@@ -283,7 +283,7 @@ class TableReader {
   }
 
   private isSummary(row: Row): boolean {
-    const [label = "", ...others] = this.wordsOf(row);
+    const [label = "", ...others] = this.wordsOf(row, 2);
     if (
       others.length === 0 &&
       [OPENING_BALANCE, CLOSING_BALANCE, ANY_BALANCE].some((each) => each.test(label))
@@ -294,14 +294,18 @@ class TableReader {
   }
 
   /** Lists the texts of a row, without its date, amounts, currency and marks. */
-  private wordsOf(row: Row): string[] {
+  private wordsOf(row: Row, countMax: number = Infinity): string[] {
     const [date, direction] = [this.cell(row, "date"), this.cell(row, "direction")];
     const isWord = (cell: string): boolean =>
       /\p{L}{3}/u.test(cell) && !/^[A-Z]{3}$/.test(cell) && writtenAmount(cell) === undefined;
     const isMark = (cell: string): boolean =>
       (cell === date && /\d/.test(date)) ||
       (cell === direction && [CREDIT_MARK, DEBIT_MARK].some((mark) => mark.test(plain(cell))));
-    return row.cells.filter((cell) => isWord(cell) && !isMark(cell)).map(plain);
+    const words: string[] = [];
+    for (const cell of row.cells) {
+      if (words.length < countMax && isWord(cell) && !isMark(cell)) words.push(plain(cell));
+    }
+    return words;
   }
 
   /** One amount such as `45,50` settles the mark for all. `1.234` alone does not. */

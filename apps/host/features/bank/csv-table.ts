@@ -47,7 +47,7 @@ export function tableIn(text: string, rowsMax: number = ROWS_MAX): Table {
   const all = rowsIn(text, separator, rowsMax + 2, false);
   if (all.length > rowsMax + 1) throw tooManyRows();
   const headerText = header?.join();
-  const isHeader = ({ cells }: Row): boolean => cells.join() === headerText;
+  const isHeader = ({ cells }: Row): boolean => cells[0] === header?.[0] && cells.join() === headerText;
   const [above, below] = [all.slice(0, firstRow), all.slice(firstRow)];
   const headings = [...above.filter((row) => !isHeader(row)), ...below.filter(isHeader)];
   return { layoutId, names, rows: below.filter((row) => !isHeader(row)), headings };
@@ -99,8 +99,9 @@ function rowsIn(text: string, delimiter: string, countMax: number, isTrial: bool
       skip_records_with_error: isTrial,
       ...(!isTrial && { max_record_size: ROW_LENGTH_MAX }),
       on_record(cells: string[], { lines }) {
-        rows.push({ line: lines, cells: cells.map((cell) => cell.trim()) });
-        return cells;
+        const trimmed = cells.map((cell) => cell.trim());
+        rows.push({ line: lines, cells: trimmed });
+        return trimmed;
       },
     });
   } catch (error) {

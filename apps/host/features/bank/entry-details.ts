@@ -27,23 +27,31 @@ const SWIFT_CODE = new RegExp(
   )}/`,
 );
 const DUTCH_LABEL = new RegExp(
-  `${anyOf("IBAN REK BIC NAAM OMSCHRIJVING (?<![A-Z])KENMERK MACHTIGING INCASSANT")}: `,
+  `${anyOf("IBAN REK BIC NAAM OMSCHRIJVING (?<![A-Z])KENMERK BETALINGSKENM\\. MACHTIGING INCASSANT ID\\sDEBITEUR")}: `,
 );
 const NUMBERED = /^(\d{3})? ?([?>~<])\d\d/;
+/** Booking text, journal number, purpose, the other party, more purpose and the recipient, by their separators. */
+const SUBFIELDS = new Map(
+  Array.from("?>~<", (sign) => [sign, new RegExp(`[${sign}](00|10|2\\d|3[0-8]|6[0-5]|7[01])`)]),
+);
 const BIC = /^[A-Z]{6}[A-Z\d]{2}([A-Z\d]{3})?$/;
 
 /** Reads field 86. A line ends after 65 characters and a subfield after 27, also within a word. */
 export function detailsIn(information: string, isCredit: boolean): EntryDetails {
-  const text = information.replaceAll("\n", "").trim();
+  const lines = information.split("\n").map(withoutPadding);
+  const text = lines.join("").trim();
   const [, code = "", separator] = NUMBERED.exec(text) ?? [];
   if (separator !== undefined) return numberedDetails(text, code, separator);
   if (text.search(SWIFT_CODE) === 0) return swiftDetails(text, isCredit);
   // In free text, a shorter line was ended on purpose.
-  const free = information
-    .split("\n")
-    .map((line) => (line.length < 64 ? `${line} ` : line))
-    .join("");
+  const free = lines.map((line) => (line.length < 64 ? `${line} ` : line)).join("");
   return free.includes("NAAM: ") ? labelledDetails(free) : sepaDetails(free);
+}
+
+/** Blanks after a full line are no part of the text. Some banks count the field's tag into the first line. */
+function withoutPadding(line: string, at: number): string {
+  const { length } = line.trimEnd();
+  return line.slice(0, at === 0 && length === 61 ? length : Math.max(length, 65));
 }
 
 /** Reads a purpose that may have keywords: `EREF+4711SVWZ+Class 7b`. */
@@ -62,12 +70,14 @@ export function sepaDetails(text: string): EntryDetails {
 
 /** Reads `166?00GUTSCHRIFT?20SVWZ+Class 7b?32School`. */
 function numberedDetails(text: string, code: string, separator: string): EntryDetails {
-  const parts = partsOf(text, new RegExp(`[${separator}](\\d\\d)`));
+  const parts = partsOf(text, SUBFIELDS.get(separator)!);
   const lines = [...parts].filter(([number]) => /^(2\d|6[0-5])$/.test(number)).map(([, line]) => line);
-  const ibanAt = (number: string): string | undefined => ibanIn(parts.get(number) ?? "");
+  const ibanAt = (number: string): string | undefined =>
+    parts.has(number) ? ibanIn(parts.get(number)!) : undefined;
   // Triodos begins the purpose with the other party's BIC and IBAN, and has its own account in subfield 31.
-  if (separator === ">" && BIC.test(lines[0] ?? ""))
+  if (separator === ">" && BIC.test(lines[0] ?? "")) {
     return { purpose: lines.slice(2).join(""), iban: ibanAt("21") };
+  }
   const { purpose, endToEnd, paymentFile } = sepaDetails(lines.join(""));
   /** A reference goes on in the next subfield only if it has filled its own. */
   const short = (keyword: string): EntryDetails =>
@@ -110,7 +120,7 @@ function swiftDetails(text: string, isCredit: boolean): EntryDetails {
 function labelledDetails(text: string): EntryDetails {
   const parts = partsOf(text, DUTCH_LABEL);
   return {
-    purpose: parts.get("OMSCHRIJVING") ?? parts.get("")!,
+    purpose: parts.get("OMSCHRIJVING") ?? parts.get("BETALINGSKENM.") ?? parts.get("")!,
     name: parts.get("NAAM"),
     iban: ibanIn((parts.get("IBAN") ?? parts.get("REK") ?? "").replace("/", "")),
   };
@@ -120,8 +130,9 @@ function labelledDetails(text: string): EntryDetails {
 function partsOf(text: string, code: RegExp): Map<string, string> {
   const pieces = text.split(code);
   const parts = new Map([["", pieces[0]!]]);
-  for (let at = 1; at < pieces.length; at += 2)
+  for (let at = 1; at < pieces.length; at += 2) {
     if (!parts.get(pieces[at]!)) parts.set(pieces[at]!, pieces[at + 1]!);
+  }
   return parts;
 }
 

@@ -40,12 +40,13 @@ export function rowsInMt940(text: string): Rows {
     const { opening, closing } = account;
     accounts.push(account);
     const own = entriesIn(fields).map((entry) => lineOf(entry, currency, statement, bookingCount++));
-    if (!opening || !closing)
+    if (!opening || !closing) {
       return withoutRowNumbers(own).map((line): StatementLine => ({
         ...line,
         kind: "pending",
         released: {},
       }));
+    }
     checkBalances(exact(opening.decimal), own.map(movementOf), exact(closing.decimal));
     return withoutRowNumbers(own);
   });
@@ -65,8 +66,9 @@ function accountIn(fields: readonly string[]): { account: StatedAccount; currenc
   const opening = balanceIn(field("60"), undefined);
   const { currency } = opening;
   const closing = balanceIn(field("62"), currency);
-  if (currency === undefined || closing.currency !== currency)
+  if (currency === undefined || closing.currency !== currency) {
     throw incomplete("its balances are not in one currency");
+  }
   return { account: { name, format: "MT940", opening, closing }, currency };
 }
 
@@ -74,7 +76,7 @@ function balanceIn(field: string, knownCurrency: string | undefined): StatedBala
   const [, option, mark, date, currency = knownCurrency, digits] = BALANCE.exec(field) ?? [];
   if (date === undefined) throw unreadable(field);
   return {
-    day: `20${date.match(/../g)!.join("-")}`,
+    day: dayIn(date),
     decimal: `${mark === "D" ? "-" : ""}${decimalOf(digits!, ",")}`,
     currency,
     ...(option === "M" && { isInterim: true }),
@@ -97,7 +99,8 @@ function statementsIn(text: string): string[][] {
   const statements: string[][] = [];
   let part = "outside" as "outside" | "head" | "entries" | "end";
   let isReport = false;
-  for (const line of text.split(/\r\n?|\n|@@|\{4:/)) {
+  // Files that were joined keep DOS's end-of-file marks.
+  for (const line of text.replaceAll("\u001A:20:", "\n:20:").split(/\r\n?|\n|@@|\{4:/)) {
     // An interim report has no closing balance that would end its entries.
     if (isReport && line.startsWith(":20:")) part = "end";
     const isField = (part === "entries" ? AMONG_ENTRIES : /^:(\d\d[A-Z]?|NS):/).test(line);
@@ -156,9 +159,16 @@ function lineOf(
     iban: details.iban ?? party?.iban ?? ibanIn(supplement),
     purpose,
     // A line break may divide a reference, or be all that separates it from other digits.
-    text: [purpose, details.endToEnd, written.replaceAll("\n", " | "), ofCustomer, supplement]
+    text: [
+      purpose,
+      written.replaceAll("\n", "").replaceAll(/[?>~<][26]\d/g, ""),
+      written.replaceAll("\n", " | "),
+      ofCustomer,
+      supplement,
+    ]
       .filter(Boolean)
       .join(" | "),
+    place: `entry ${booking + 1}`,
     statement,
     references: referencesOf({
       entry: ofBank,
@@ -194,10 +204,15 @@ function partyIn(
   return name === undefined ? undefined : { name };
 }
 
+const dayIn = (date: string): string => `20${date.slice(0, 2)}-${date.slice(2, 4)}-${date.slice(4)}`;
 const tidy = (text: string): string => text.replaceAll(/\s{2,}/g, " ").trim();
 
 /** The entry date has no year of its own, and may be in the year before or after the value date. */
 function bookingDayOf(valueDate: string, entryDate: string = valueDate.slice(2)): string {
+  if (valueDate.endsWith(entryDate) && /^(0[1-9]|1[0-2])(0[1-9]|1\d|2[0-8])$/.test(entryDate)) {
+    return dayIn(valueDate);
+  }
+  // Banks also write 30 February, which `Date` carries into March.
   const inYear = (monthAndDay: string): Date =>
     new Date(
       Date.UTC(

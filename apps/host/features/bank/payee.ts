@@ -40,8 +40,9 @@ const SEPA = new Set([...EEA, ..."AD AL CH GB GI MC MD ME MK RS SM VA".split(" "
 export function checkPayee(payee: Party, from: Omit<Party, "holder">, currency: string = "EUR"): PartyCheck {
   const to = checkAccount(payee);
   if ("problem" in to) return to;
-  if (isQRIBAN(to.iban))
+  if (isQRIBAN(to.iban)) {
     return { field: "iban", problem: "A QR-IBAN only receives QR-bills. Enter the account's ordinary IBAN." };
+  }
   if (!isSepaAccount(from, currency)) return to;
   if (!SEPA.has(countryOf(to))) {
     return {
@@ -62,8 +63,9 @@ export function checkAccount(account: Party): PartyCheck {
   const iban = ibanIn(account.iban);
   const length = iban && countrySpecs[countryOf({ iban })]?.chars;
   // 00, 01 and 99 pass the division in place of 97, 98 and 02.
-  if (!iban || !length || /^..(0[01]|99)/.test(iban))
+  if (!iban || !length || /^..(0[01]|99)/.test(iban)) {
     return { field: "iban", problem: "This is not a valid IBAN. Check it for typing errors." };
+  }
   if (iban.length !== length) {
     return {
       field: "iban",
@@ -71,11 +73,12 @@ export function checkAccount(account: Party): PartyCheck {
     };
   }
   const holder = sepaName(account.holder, NAME_LENGTH_MAX);
-  if (holder === undefined)
+  if (holder === undefined) {
     return {
       field: "holder",
       problem: "Enter the account holder's name in Latin letters, as the bank spells it.",
     };
+  }
   if (account.postalAddress === undefined) return { iban, holder };
   const postalAddress = checkAddress(account.postalAddress);
   return "problem" in postalAddress ? postalAddress : { iban, holder, postalAddress };
@@ -87,14 +90,16 @@ export const isSepaAccount = (account: Pick<Party, "iban">, currency: string): b
 
 function checkAddress(address: PostalAddress): PostalAddress | PartyProblem {
   const [street, town] = [sepaName(address.street, 70), sepaName(address.town, 35)];
-  if (street === undefined || town === undefined)
+  if (street === undefined || town === undefined) {
     return { field: "postalAddress", problem: "Enter the street and the town in Latin letters." };
+  }
   const country = address.country.trim().toUpperCase();
-  if (!Object.hasOwn(countrySpecs, country))
+  if (!Object.hasOwn(countrySpecs, country)) {
     return {
       field: "postalAddress",
       problem: "Enter the country as its code of two letters, such as DE or GB.",
     };
+  }
   return { street, postcode: sepaText(address.postcode, 16), town, country };
 }
 

@@ -118,8 +118,9 @@ function checkTransfers({ id, transfers }: TransferBatch, amountMax: number): vo
   if (ids.length === 0) throw new PaymentFileError("The file has no transfers to pay.");
   if (new Set(ids).size < ids.length) throw new PaymentFileError("Two transfers have the same id.");
   const bad = transfers.find(({ cents }) => !Number.isInteger(cents) || cents < 1 || cents > amountMax);
-  if (bad !== undefined)
+  if (bad !== undefined) {
     throw new PaymentFileError(`Transfer ${bad.id}: A bank cannot pay this amount in one transfer.`);
+  }
 }
 
 function accepted(check: PartyCheck, subject: string): Party {

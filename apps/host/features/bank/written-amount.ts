@@ -24,6 +24,8 @@ export function currencyIn(text: string): string | undefined {
 /** Reads an amount as banks write it: `1.234,50`, `1,234.50 EUR`, `1'234.50`, `45,00-`, `(45.00)`, `45.00 DR`. */
 export function writtenAmount(text: string): WrittenAmount | undefined {
   if (text.length > AMOUNT_LENGTH_MAX || !/\d/.test(text)) return undefined;
+  const [, minus, bare] = /^(-)?(\d[\d.,]*)$/.exec(text) ?? [];
+  if (bare !== undefined) return { digits: bare, currency: undefined, sign: minus ? "-" : undefined };
   const code = /[A-Z]{3}/.exec(text)?.[0];
   if (code !== undefined && !CURRENCIES.has(code)) return undefined;
   const currency = code ?? CURRENCY_SIGNS[/[€£]/.exec(text)?.[0] ?? ""];
@@ -52,7 +54,9 @@ export function decimalOf(digits: string, mark: DecimalMark): string | undefined
   const [whole = "", fraction = "", ...rest] = digits.split(mark);
   const isGrouped = /^\d*$|^\d{1,3}(?:[.,]\d{2,3})*[.,]\d{3}$/.test(whole); // India has groups of two.
   if (!isGrouped || rest.length > 0 || !/^\d*$/.test(fraction)) return undefined;
-  const decimals = fraction.slice(0, fraction.split("").findLastIndex((digit) => digit !== "0") + 1);
+  let end = fraction.length;
+  while (fraction[end - 1] === "0") end--;
+  const decimals = fraction.slice(0, end);
   return `${BigInt(whole.replaceAll(/\D/g, ""))}${decimals === "" ? "" : "."}${decimals}`;
 }
 

@@ -95,8 +95,9 @@ function unpack(path: string, packed: Buffer, bytesMax: number, select: Selectio
     const [first, second, third] = bytes;
     const isGzip = first === 0x1f && second === 0x8b;
     if (!isGzip && (first !== 0x50 || second !== 0x4b || third > 0x07)) return [{ name, bytes }];
-    if (depth === DEPTH_MAX)
+    if (depth === DEPTH_MAX) {
       throw new TextFileError(`${path} has more than ${DEPTH_MAX} levels of archives: unpack it`);
+    }
     if (isGzip) return open(name, gunzipSync(bytes, { maxOutputLength: bytesLeft + 1 }), depth + 1);
     // Loaded when a file needs it: every gateway has this module.
     const AdmZip = createRequire(import.meta.url)("adm-zip") as typeof admZip;

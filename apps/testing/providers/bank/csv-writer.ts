@@ -22,14 +22,14 @@ export function writeCsv({ openingCents, bookings }: Extract, { csv, of }: BankH
   const { header, types, transfers, separator, mark } = csv.isGerman ? GERMAN : ENGLISH;
   const signed = (cents: number): string => (cents < 0 ? "-" : "+") + unsigned(cents, mark);
   let balance = openingCents;
-  const rows = bookings.map(({ reference, day, cents, count, fileId, transfers: [transfer] }) => {
+  const rows = bookings.map(({ reference, day, cents, count, fileId, transfers: shown }) => {
     const {
       name = "",
       iban = "",
       purpose = `${count} ${transfers}`,
       endToEnd = "",
       takesBack,
-    } = transfer ?? {};
+    } = shown.at(0) ?? {};
     const type = types[count > 1 ? "batch" : takesBack ? "back" : "single"];
     const date = csv.isGerman ? day.split("-").toReversed().join(".") : day;
     balance += cents;

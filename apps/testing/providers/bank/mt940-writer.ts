@@ -32,8 +32,9 @@ function german({ cents, count, fileId, transfers: [transfer] }: ShownBooking): 
       .map((piece, at) => `?${at < 10 ? first + at : 50 + at}${piece}`)
       .join("");
   const file = fileId && `KREF+${fileId}`;
-  if (transfer === undefined)
+  if (transfer === undefined) {
     return `${cents < 0 ? 191 : 194}?00SAMMLER${numbered(20, file, `ANZAHL ${count}`)}`;
+  }
   const { endToEnd, purpose, iban, name, takesBack } = transfer;
   const type = cents < 0 ? "116?00UEBERWEISUNG" : takesBack ? "159?00RETOURE" : "166?00GUTSCHRIFT";
   return (

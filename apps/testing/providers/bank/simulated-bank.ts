@@ -169,8 +169,9 @@ export class SimulatedBank {
       bookings: bookings.map((each) => this.shown(each, format)),
     };
     if (format === "CSV") return { ...extract, format, text: writeCsv(extract, this.habits) };
-    if (format === "MT940")
+    if (format === "MT940") {
       return { ...extract, format, text: writeMt940(extract, this.habits.mt940Dialect) };
+    }
     return { ...extract, format, text: writeCamt(extract, format, this.habits.camtVersion) };
   }
 

@@ -7,14 +7,13 @@ import { withOccurrences } from "../transfer-identity.ts";
 export const asReleased = (line: StatementLine): StatementLine =>
   line.released === undefined ? line : { ...line, ...line.released };
 
-/** Notes the former values that differ from the line's. A value that is noted already stays. */
+/** Notes the former values that differ from the line's. */
 export function withReleased(line: StatementLine, former: Partial<StatementLine>): StatementLine {
-  const changed = Object.entries(former).filter(
-    ([name, value]) => line[name as keyof StatementLine] !== value,
-  );
-  return changed.length === 0
-    ? line
-    : { ...line, released: { ...Object.fromEntries(changed), ...line.released } };
+  let released: Record<string, unknown> | undefined;
+  for (const name of Object.keys(former) as (keyof StatementLine)[]) {
+    if (line[name] !== former[name]) (released ??= {})[name] = former[name];
+  }
+  return released === undefined ? line : { released, ...line };
 }
 
 /** Puts a file's incoming transfers first, and numbers the equal ones: the fingerprints depend on both. */
@@ -34,9 +33,9 @@ export function withReleasedWhole(
   rest: StatementLine,
   whole: StatementLine,
 ): StatementLine[] {
-  const { kind, decimal, payer, text, purpose = "" } = asReleased(whole);
+  const { kind, bookedOn, decimal, payer, text, purpose = "" } = asReleased(whole);
   return [
     ...details.map((line): StatementLine => ({ ...line, released: { kind: "collective" } })),
-    { ...rest, released: { kind, decimal, payer, text, purpose } },
+    { ...rest, released: { kind, bookedOn, decimal, payer, text, purpose } },
   ];
 }
