@@ -191,7 +191,7 @@ test("refunds go to the account of the statement, or to one that the guest enter
     "126.00",
     "Buhne + Co",
     OF_VENUE,
-    "Ecole .Nord.",
+    "Ecole Nord",
     OF_SCHOOL,
     "Other",
     "NL91ABNA0417164300",
