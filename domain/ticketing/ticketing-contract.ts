@@ -22,6 +22,7 @@ import { ticketsPart } from "./tickets/tickets-part.ts";
 import { customFieldsPart } from "./extensions/custom-fields-part.ts";
 import { ordersPart } from "./orders/orders-part.ts";
 import { settingsPart } from "./site/settings-part.ts";
+import { ledgerPart } from "./ledger/ledger-part.ts";
 
 /** Contract of the box office: charts, shows, holds, payments and tickets. */
 export const ticketingContract = defineContract({
@@ -51,6 +52,7 @@ export const ticketingContract = defineContract({
     settingsPart,
     customFieldsPart,
     ordersPart,
+    ledgerPart,
   ),
   rejections: { ...accountsRejections, ...ticketingRejections },
 });

@@ -28,7 +28,7 @@ export const ticketingHistoryContract = defineContract({
   name: "ticketing-history",
   partOf: "ticketing",
   schemaId: 13,
-  version: 5,
+  version: 6,
   doc: "Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts.",
   enums: {
     TicketStatus: ticketingContract.enums.TicketStatus,

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="5" description="Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="6" description="Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -101,6 +101,7 @@
       <validValue name="BuyerErased" description="the name and email address were erased">18</validValue>
       <validValue name="EmailSent" description="the mail server accepted an email">19</validValue>
       <validValue name="EmailFailed" description="an email could not be delivered">20</validValue>
+      <validValue name="PaymentReversed" description="a payment was taken out of the books">21</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
       <validValue name="Forbidden" description="Your roles do not allow this request, and you do not own account {value}.">1</validValue>

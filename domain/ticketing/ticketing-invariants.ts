@@ -4,6 +4,7 @@ import { type Show, noSeat } from "./halls/show.ts";
 import { TicketFlag } from "./tickets/ticket-table.ts";
 import { HoldStatus, SeatState, TicketStatus } from "./ticketing-messages.ts";
 import { noSection } from "./holds/places.ts";
+import { ledgerViolations } from "./ledger/ledger-invariants.ts";
 
 /** Totals of one show, calculated from its holds and tickets. */
 interface Claims {
@@ -36,6 +37,7 @@ export function violations(office: BoxOffice): string[] {
   }
   claimHolds(office, claims, found);
   claimTickets(office, claims, found);
+  found.push(...ledgerViolations(office));
   for (const [showId, show] of office.shows) {
     found.push(...compare(show, claims.get(showId)!).map((wrong) => `show ${showId}: ${wrong}`));
   }

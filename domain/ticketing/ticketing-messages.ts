@@ -23,6 +23,8 @@ export const {
   PaymentOutcome,
   PaymentStatus,
   RefundCause,
+  LedgerState,
+  RefundState,
   ReversalStatus,
   PaymentWay,
   AssignedAs,
@@ -41,6 +43,8 @@ export type SaleSwitch = codec.EnumOf<Ticketing, "SaleSwitch">;
 export type SeatUse = codec.EnumOf<Ticketing, "SeatUse">;
 export type SiteTopic = codec.EnumOf<Ticketing, "SiteTopic">;
 export type RefundCause = codec.EnumOf<Ticketing, "RefundCause">;
+export type LedgerState = codec.EnumOf<Ticketing, "LedgerState">;
+export type RefundState = codec.EnumOf<Ticketing, "RefundState">;
 export type PaymentOutcome = codec.EnumOf<Ticketing, "PaymentOutcome">;
 export type PaymentStatus = codec.EnumOf<Ticketing, "PaymentStatus">;
 export type ReversalStatus = codec.EnumOf<Ticketing, "ReversalStatus">;

@@ -21,9 +21,11 @@ import { Extensions } from "../contract/services/extensions/extensions.ts";
 import { extensionParts } from "./extensions/extension-records.ts";
 import { orderParts } from "./orders/order-book.ts";
 import { keyLinksPart } from "./customers/key-links.ts";
-import { depositsPart } from "./ledger/deposits.ts";
+import { depositsPart } from "./legacy/stored-deposits.ts";
 import { refundAccountsPart } from "./ledger/refund-accounts.ts";
 import { settingsParts } from "./site/venue-settings.ts";
+import { ledgerParts } from "./ledger/ledger-book.ts";
+import { refundFilesPart } from "./ledger/refund-files.ts";
 
 const wholeState = new StoredState<TicketingState>([
   ticketingState,
@@ -37,6 +39,8 @@ const wholeState = new StoredState<TicketingState>([
   depositsPart,
   refundAccountsPart,
   ...settingsParts,
+  ...ledgerParts,
+  refundFilesPart,
 ]);
 
 /** The ticketing service: the lifecycle of the `Office`, and the commands that involve several of its handlers. */

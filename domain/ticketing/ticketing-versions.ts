@@ -162,5 +162,7 @@ export const STRICT_LIMITS = 6;
 export const SPREADSHEET_LINES = 6;
 /** A rejected change of a show or its sale has no effect, such as an offer to the waiting list. */
 export const REJECTED_SHOW_CHANGES = 6;
+/** An order has one list of payments, from which its deposits, debts and refunds follow. Clerks reverse payments. */
+export const PAYMENT_LEDGER = 6;
 /** Commands take shows and refunds in the order of their ids. That of their maps depends on whether a snapshot has filled them. */
 export const ORDER_OF_IDS = 6;

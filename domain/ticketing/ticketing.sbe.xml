@@ -119,11 +119,31 @@
       <type name="length" primitiveType="uint32" maxValue="140"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
+    <composite name="utf8Max32">
+      <type name="length" primitiveType="uint32" maxValue="32"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="utf8Max70">
+      <type name="length" primitiveType="uint32" maxValue="70"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="utf8Max2">
+      <type name="length" primitiveType="uint32" maxValue="2"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <composite name="utf8Max60">
       <type name="length" primitiveType="uint32" maxValue="60"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
+    <composite name="groupSizeMax500">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="500"/>
+    </composite>
+    <composite name="utf8Max34">
+      <type name="length" primitiveType="uint32" maxValue="34"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="text24Optional" primitiveType="char" length="24" presence="optional" characterEncoding="UTF-8" sinceVersion="3"/>
     <composite name="groupSizeMax128">
       <type name="blockLength" primitiveType="uint16"/>
@@ -151,10 +171,6 @@
     <composite name="groupSizeMax999">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="999"/>
-    </composite>
-    <composite name="groupSizeMax500">
-      <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="500"/>
     </composite>
     <composite name="groupSizeMax1">
       <type name="blockLength" primitiveType="uint16"/>
@@ -293,6 +309,20 @@
       <validValue name="BuyerErased" description="the name and email address were erased">18</validValue>
       <validValue name="EmailSent" description="the mail server accepted an email">19</validValue>
       <validValue name="EmailFailed" description="an email could not be delivered">20</validValue>
+      <validValue name="PaymentReversed" description="a payment was taken out of the books">21</validValue>
+    </enum>
+    <enum name="LedgerState" encodingType="uint8">
+      <validValue name="Unconfirmed" description="a transfer that was recorded by hand, and that no statement has shown">1</validValue>
+      <validValue name="Confirmed" description="the money has come">2</validValue>
+      <validValue name="Reversed" description="it was booked by mistake, or the bank has recalled it">3</validValue>
+    </enum>
+    <enum name="RefundState" encodingType="uint8">
+      <validValue name="Owed" description="nobody has paid it">1</validValue>
+      <validValue name="Filed" description="it is in a file of transfers">2</validValue>
+      <validValue name="Paid" description="a clerk has recorded its transfer">3</validValue>
+      <validValue name="Confirmed" description="a statement shows its transfer">4</validValue>
+      <validValue name="Returned" description="the bank has sent it back, and it is owed again">5</validValue>
+      <validValue name="Discarded" description="its file was discarded, and it is owed again">6</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
       <validValue name="Forbidden" description="Your roles do not allow this request, and you do not own account {value}.">1</validValue>
@@ -397,6 +427,12 @@
       <validValue name="NothingToSend" description="Order {value} has no reservation, and no valid ticket for an upcoming show.">182</validValue>
       <validValue name="NothingToPay" description="The order is already paid, or its seats are no longer reserved.">183</validValue>
       <validValue name="PaymentWayUnfit" description="The box office records payments in cash, at the card terminal, or by bank transfer for an order with an invoice.">184</validValue>
+      <validValue name="NotReversible" description="Only a payment that a clerk has recorded can be reversed, and only once. If a statement has shown the transfer, undo its assignment first.">240</validValue>
+      <validValue name="RefundUnconfirmed" description="Refund {value} waits for a statement that shows the order's transfer.">241</validValue>
+      <validValue name="RefundNeedsAccount" description="The account for refund {value} is missing, has changed, or was refused by the bank.">242</validValue>
+      <validValue name="RefundNotOwed" description="The money of refund {value} has been filed, paid or used since.">243</validValue>
+      <validValue name="RefundFileClosed" description="File {value} does not exist, or can no longer be changed.">244</validValue>
+      <validValue name="RefundsUnfit" description="A file needs at least one refund, and all of them in one currency.">245</validValue>
       <validValue name="BadIban" description="The IBAN is incomplete or mistyped.">195</validValue>
       <validValue name="TimesOutOfOrder" description="The sale must end after it begins, not at {value:time}.">146</validValue>
     </enum>
@@ -874,6 +910,10 @@
   <sbe:message name="SetBankAccount" id="810" description="Sets the account to which guests pay invoices, and from which refunds are transferred." sinceVersion="5" blockLength="0">
     <data name="iban" id="1" description="IBAN of the venue's account" type="utf8Max100"/>
     <data name="holder" id="2" description="name of the account's holder, as the bank has it" type="utf8Max140"/>
+    <data name="street" id="3" description="street and number of the holder; may be empty" type="utf8Max140" sinceVersion="6"/>
+    <data name="postcode" id="4" description="postcode; may be empty" type="utf8Max32" sinceVersion="6"/>
+    <data name="town" id="5" description="town; empty without an address" type="utf8Max70" sinceVersion="6"/>
+    <data name="country" id="6" description="ISO code of the country, such as DE; empty without an address" type="utf8Max2" sinceVersion="6"/>
   </sbe:message>
   <sbe:message name="SetReturnPolicy" id="811" description="Sets the terms on which guests return tickets on the public site." sinceVersion="5" blockLength="7">
     <field name="isAllowed" id="1" description="true if guests may return tickets on the site" type="bool"/>
@@ -909,10 +949,32 @@
   <sbe:message name="CancelOrder" id="805" description="Cancels the unpaid part of an order: releases its seats, cancels its invoice and emails the buyer. Its deposits are owed back." sinceVersion="5" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>
   </sbe:message>
-  <sbe:message name="SetRefundAccount" id="800" description="Sets the bank account to which the refunds of an order are transferred." sinceVersion="5" blockLength="8">
+  <sbe:message name="SetRefundAccount" id="800" description="Sets the bank account to which one payer of an order gets refunds: the payer of the named refund, or else one whose refund waits for an account." sinceVersion="5" blockLength="16">
     <field name="orderId" id="1" description="order id" type="id"/>
-    <data name="iban" id="2" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100"/>
-    <data name="holder" id="3" description="name of the holder of that account" type="utf8Max242"/>
+    <field name="refundId" id="2" description="a refund of the order" type="idOptional" presence="optional" sinceVersion="6"/>
+    <data name="iban" id="3" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100"/>
+    <data name="holder" id="4" description="name of the holder of that account" type="utf8Max242"/>
+  </sbe:message>
+  <sbe:message name="ReversePayment" id="1950" description="Reverses a payment that a clerk has recorded by mistake. Its tickets stay valid, and the order owes their price again." sinceVersion="6" blockLength="16">
+    <field name="orderId" id="1" description="order id" type="id"/>
+    <field name="ledgerId" id="2" description="the payment, as OrderPayments lists it" type="id"/>
+  </sbe:message>
+  <sbe:message name="CreateRefundFile" id="1951" description="Puts refunds of one asset into a new file of bank transfers, all or none. The file never changes." sinceVersion="6" blockLength="0">
+    <group name="refunds" id="1" description="the refunds as OwedMoney lists them, with each holder as the bank gets it" dimensionType="groupSizeMax500" blockLength="16">
+      <field name="refundId" id="1" description="the refund" type="id"/>
+      <field name="amount" id="2" description="amount of the refund (minor units)" type="u53"/>
+      <data name="iban" id="3" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100"/>
+      <data name="holder" id="4" description="name of the holder of that account" type="utf8Max242"/>
+    </group>
+    <data name="iban" id="2" description="IBAN of the venue's account, without spaces" type="utf8Max34"/>
+    <data name="holder" id="3" description="name of its holder" type="utf8Max140"/>
+    <data name="street" id="4" description="street and number of the holder; may be empty" type="utf8Max140" sinceVersion="6"/>
+    <data name="postcode" id="5" description="postcode; may be empty" type="utf8Max32" sinceVersion="6"/>
+    <data name="town" id="6" description="town; empty without an address" type="utf8Max70" sinceVersion="6"/>
+    <data name="country" id="7" description="ISO code of the country, such as DE; empty without an address" type="utf8Max2" sinceVersion="6"/>
+  </sbe:message>
+  <sbe:message name="DiscardRefundFile" id="1952" description="Discards a file that the bank will not carry out. Its unpaid refunds can go into a new file." sinceVersion="6" blockLength="8">
+    <field name="fileId" id="1" description="the file of bank transfers" type="id"/>
   </sbe:message>
   <sbe:message name="Chart" id="22" description="Returns the sections of a chart." blockLength="4">
     <field name="chartId" id="1" description="the chart" type="u32"/>
@@ -1076,6 +1138,12 @@
   </sbe:message>
   <sbe:message name="BuyerOrders" id="404" description="Lists the orders in memory that have the same email address as an order, newest first." sinceVersion="4" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>
+  </sbe:message>
+  <sbe:message name="OrderPayments" id="1953" description="Lists the payments of an order, each with its method, payer and state, and what has become of its money." sinceVersion="6" blockLength="8">
+    <field name="orderId" id="1" description="order id" type="id"/>
+  </sbe:message>
+  <sbe:message name="RefundFile" id="1954" description="Returns the content of a file of bank transfers." sinceVersion="6" blockLength="8">
+    <field name="fileId" id="1" description="the file of bank transfers" type="id"/>
   </sbe:message>
   <sbe:message name="ChartChanged" id="40" description="The size of the chart so far." blockLength="15">
     <field name="chartId" id="1" description="the chart" type="u32"/>
@@ -1299,7 +1367,7 @@
   <sbe:message name="TakingsDetails" id="134" description="The revenue of shows, by organiser." sinceVersion="2" blockLength="8">
     <field name="assetId" id="1" description="the asset of all amounts" type="u32"/>
     <field name="showCount" id="2" description="shows" type="u32"/>
-    <group name="organisers" id="3" description="revenue by the account that earns it; a payee earns from its own shows" dimensionType="groupSizeMax1000" blockLength="84">
+    <group name="organisers" id="3" description="revenue by the account that earns it; a payee earns from its own shows" dimensionType="groupSizeMax1000" blockLength="92">
       <field name="organiserAccountId" id="1" description="the organiser's account, or the payee's for its own shows" type="u32"/>
       <field name="showCount" id="2" description="number of shows" type="u32"/>
       <field name="ticketCount" id="3" description="number of valid tickets" type="u32"/>
@@ -1308,11 +1376,12 @@
       <field name="taxAmount" id="6" description="tax contained in the revenue, rounded half up for each ticket (minor units)" type="u53"/>
       <field name="feeAmount" id="7" description="booking fees paid in addition to the revenue (minor units)" type="u53"/>
       <field name="cashAmount" id="8" description="part of revenue and fees that customers paid in cash at the box office (minor units)" type="u53"/>
-      <field name="cardAmount" id="9" description="part of revenue and fees that payment services have taken; accounts paid the rest (minor units)" type="u53"/>
+      <field name="cardAmount" id="9" description="part of revenue and fees that was paid by card or bank transfer (minor units)" type="u53"/>
       <field name="settledAmount" id="10" description="amount that settlements have paid to the organiser (minor units)" type="u53"/>
       <field name="keptAmount" id="11" description="part of the revenue that the payee kept of refunded tickets (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
       <field name="owedCount" id="12" description="number of tickets of cancelled shows that are not refunded yet" type="u32Optional" presence="optional" sinceVersion="3"/>
       <field name="owedAmount" id="13" description="price of these tickets (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
+      <field name="unpaidAmount" id="14" description="part of revenue and fees whose payment was reversed (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
     </group>
   </sbe:message>
   <sbe:message name="ShowSettled" id="129" description="The organiser has the earnings of the show so far." sinceVersion="2" blockLength="40">
@@ -1335,7 +1404,7 @@
     <field name="oversoldCount" id="9" description="places sold beyond the capacity, and tickets without a place; always 0 (places)" type="u53"/>
     <field name="orphanedCount" id="10" description="held places without a pending hold, or with one whose deadline has passed; always 0 (places)" type="u53"/>
   </sbe:message>
-  <sbe:message name="ShowReportDetails" id="126" description="The sales of a show: valid tickets by category and price type." sinceVersion="2" blockLength="76">
+  <sbe:message name="ShowReportDetails" id="126" description="The sales of a show: valid tickets by category and price type." sinceVersion="2" blockLength="84">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="payeeAccountId" id="2" description="the account that receives the money" type="u32"/>
     <field name="paidAmount" id="3" description="revenue of valid tickets, and what the payee kept of refunded ones (minor units)" type="u53"/>
@@ -1344,11 +1413,12 @@
     <field name="refundedCount" id="6" description="number of refunded tickets" type="u32"/>
     <field name="enteredCount" id="7" description="number of tickets that were checked in" type="u32"/>
     <field name="cashAmount" id="8" description="part of revenue and fees that customers paid in cash at the box office (minor units)" type="u53"/>
-    <field name="cardAmount" id="9" description="part of revenue and fees that payment services have taken; accounts paid the rest (minor units)" type="u53"/>
+    <field name="cardAmount" id="9" description="part of revenue and fees that was paid by card or bank transfer (minor units)" type="u53"/>
     <field name="keptAmount" id="10" description="part of the revenue that the payee kept of refunded tickets (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
     <field name="owedCount" id="11" description="number of tickets of cancelled shows that are not refunded yet" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="owedAmount" id="12" description="price of these tickets (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
-    <group name="sales" id="13" description="sales, by category and price type" dimensionType="groupSizeMax256" blockLength="30">
+    <field name="unpaidAmount" id="13" description="part of revenue and fees whose payment was reversed (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
+    <group name="sales" id="14" description="sales, by category and price type" dimensionType="groupSizeMax256" blockLength="30">
       <field name="category" id="1" description="price category, from 1" type="u8"/>
       <field name="priceType" id="2" description="price type" type="u8"/>
       <field name="ticketCount" id="3" description="number of valid tickets" type="u32"/>
@@ -1622,7 +1692,7 @@
       <field name="reference" id="4" description="reference of the payment service" type="ascii40"/>
     </group>
   </sbe:message>
-  <sbe:message name="InvoiceDetails" id="326" description="An invoice." sinceVersion="3" blockLength="105">
+  <sbe:message name="InvoiceDetails" id="326" description="An invoice." sinceVersion="3" blockLength="113">
     <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
     <field name="invoiceNumber" id="2" description="number of the invoice among those of the payee, from 1" type="u53"/>
     <field name="writtenAt" id="3" description="date of the invoice (microseconds since 1970)" type="u53"/>
@@ -1634,7 +1704,8 @@
     <field name="reference" id="9" description="entry of the bank that paid the invoice; empty before" type="ascii40"/>
     <field name="orderId" id="10" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
     <field name="dueAmount" id="11" description="amount that is still to be paid (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
-    <group name="holds" id="12" description="the holds that it is for" dimensionType="groupSizeMax50" blockLength="44">
+    <field name="debtAmount" id="12" description="part of it that reversed payments had paid (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
+    <group name="holds" id="13" description="the holds that it is for" dimensionType="groupSizeMax50" blockLength="44">
       <field name="holdId" id="1" description="the hold" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
       <field name="amount" id="3" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
@@ -1643,7 +1714,7 @@
       <field name="taxPpm" id="6" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
       <field name="taxAmount" id="7" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
     </group>
-    <data name="recipient" id="13" description="name and address of the school or group" type="utf8Max643"/>
+    <data name="recipient" id="14" description="name and address of the school or group" type="utf8Max643"/>
   </sbe:message>
   <sbe:message name="CreditNoteList" id="803" description="Credit notes of an invoice." sinceVersion="5" blockLength="0">
     <group name="lines" id="1" description="their lines, oldest first" dimensionType="groupSizeMax1000" blockLength="53">
@@ -1659,7 +1730,7 @@
     </group>
   </sbe:message>
   <sbe:message name="InvoiceList" id="327" description="Unpaid invoices." sinceVersion="3" blockLength="0">
-    <group name="invoices" id="1" description="the invoices" dimensionType="groupSizeMax500" blockLength="65">
+    <group name="invoices" id="1" description="the invoices" dimensionType="groupSizeMax500" blockLength="73">
       <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
       <field name="invoiceNumber" id="2" description="number of the invoice among those of the payee, from 1" type="u53"/>
       <field name="writtenAt" id="3" description="date of the invoice (microseconds since 1970)" type="u53"/>
@@ -1670,7 +1741,8 @@
       <field name="status" id="8" description="`requested` until the invoice is paid" type="PaymentStatus"/>
       <field name="dueAmount" id="9" description="amount that is still to be paid (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
       <field name="orderId" id="10" description="the order" type="idOptional" presence="optional" sinceVersion="5"/>
-      <data name="recipient" id="11" description="name and address of the school or group" type="utf8Max643"/>
+      <field name="debtAmount" id="11" description="part of it that reversed payments had paid (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
+      <data name="recipient" id="12" description="name and address of the school or group" type="utf8Max643"/>
     </group>
     <group name="reservations" id="2" description="unpaid orders without an invoice, the earliest deadline first" dimensionType="groupSizeMax500" blockLength="28" sinceVersion="5">
       <field name="orderId" id="1" description="the order" type="id"/>
@@ -1681,7 +1753,7 @@
     </group>
   </sbe:message>
   <sbe:message name="OwedMoneyList" id="328" description="Outstanding refunds, by payment method." sinceVersion="3" blockLength="0">
-    <group name="refunds" id="1" description="refunds of tickets, and deposits that are owed back" dimensionType="groupSizeMax500" blockLength="48">
+    <group name="refunds" id="1" description="refunds of tickets, and deposits that are owed back" dimensionType="groupSizeMax500" blockLength="50">
       <field name="refundId" id="1" description="the refund" type="id"/>
       <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="3" description="the show" type="u32"/>
@@ -1693,9 +1765,11 @@
       <field name="isDisputed" id="9" description="true while the customer disputes the charge" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
       <field name="orderId" id="10" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
       <field name="fileId" id="11" description="file of bank transfers that has the refund" type="idOptional" presence="optional" sinceVersion="5"/>
-      <data name="name" id="12" description="name of the customer; empty if unknown" type="utf8Max188"/>
-      <data name="iban" id="13" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
-      <data name="holder" id="14" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
+      <field name="isUnconfirmed" id="12" description="true while it rests on a transfer that no statement has shown" type="bool" presence="optional" sinceVersion="6"/>
+      <field name="isAccountRefused" id="13" description="true if the bank has returned a refund to this account" type="bool" presence="optional" sinceVersion="6"/>
+      <data name="name" id="14" description="name of the customer; empty if unknown" type="utf8Max188"/>
+      <data name="iban" id="15" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
+      <data name="holder" id="16" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
     </group>
     <group name="accounts" id="2" description="account balances, which customers collect at the box office" dimensionType="groupSizeMax500" blockLength="16">
       <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1883,6 +1957,10 @@
     </group>
     <data name="iban" id="2" description="IBAN of the venue's account" type="utf8Max100"/>
     <data name="holder" id="3" description="name of the account's holder, as the bank has it" type="utf8Max140"/>
+    <data name="street" id="4" description="street and number of the holder; may be empty" type="utf8Max140" sinceVersion="6"/>
+    <data name="postcode" id="5" description="postcode; may be empty" type="utf8Max32" sinceVersion="6"/>
+    <data name="town" id="6" description="town; empty without an address" type="utf8Max70" sinceVersion="6"/>
+    <data name="country" id="7" description="ISO code of the country, such as DE; empty without an address" type="utf8Max2" sinceVersion="6"/>
   </sbe:message>
   <sbe:message name="PriceBandList" id="816" description="Names of price categories." sinceVersion="5" blockLength="4">
     <field name="showId" id="1" description="the show" type="u32"/>
@@ -1919,7 +1997,7 @@
   <sbe:message name="OrderUpdated" id="406" description="The command was applied." sinceVersion="4" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>
   </sbe:message>
-  <sbe:message name="OrderDetails" id="407" description="An order." sinceVersion="4" blockLength="81">
+  <sbe:message name="OrderDetails" id="407" description="An order." sinceVersion="4" blockLength="89">
     <field name="orderId" id="1" description="order id" type="id"/>
     <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
     <field name="dueAmount" id="3" description="amount that is still to be paid (minor units)" type="u53"/>
@@ -1932,14 +2010,15 @@
     <field name="owedCashAmount" id="10" description="part of them that the guest collects at the box office (minor units)" type="u53" sinceVersion="5"><?lockstep fallback="0"?></field>
     <field name="assetId" id="11" description="asset of the refunds; absent without any" type="u32Optional" presence="optional" sinceVersion="5"/>
     <field name="invoicePaymentId" id="12" description="the latest invoice, also if it is paid or cancelled" type="idOptional" presence="optional" sinceVersion="5"/>
-    <group name="holds" id="13" description="the reserved seats" dimensionType="groupSizeMax50" blockLength="30">
+    <field name="debtAmount" id="13" description="part of the amount due that reversed payments had paid (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
+    <group name="holds" id="14" description="the reserved seats" dimensionType="groupSizeMax50" blockLength="30">
       <field name="holdId" id="1" description="the hold" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
       <field name="deadline" id="3" description="cluster time at which the hold ends (microseconds since 1970)" type="u53"/>
       <field name="amount" id="4" description="price of the seats (minor units)" type="u53"/>
       <field name="seatCount" id="5" description="number of seats or places" type="u16"/>
     </group>
-    <group name="tickets" id="14" description="the tickets, refunded ones included, in the order of their ids" dimensionType="groupSizeMax500" blockLength="68">
+    <group name="tickets" id="15" description="the tickets, refunded ones included, in the order of their ids" dimensionType="groupSizeMax500" blockLength="68">
       <field name="ticketId" id="1" description="the ticket" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
       <field name="price" id="3" description="price of one seat or place (minor units)" type="u53"/>
@@ -1957,10 +2036,10 @@
       <field name="rowName" id="15" description="name of the row; empty in a general-admission area" type="text8"/>
       <field name="label" id="16" description="name of the seat; empty in a general-admission area" type="text8"/>
     </group>
-    <data name="name" id="15" description="name of the buyer; may be empty" type="utf8Max188"/>
-    <data name="mail" id="16" description="email address of the buyer; may be empty" type="utf8Max394"/>
-    <data name="iban" id="17" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
-    <data name="holder" id="18" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
+    <data name="name" id="16" description="name of the buyer; may be empty" type="utf8Max188"/>
+    <data name="mail" id="17" description="email address of the buyer; may be empty" type="utf8Max394"/>
+    <data name="iban" id="18" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
+    <data name="holder" id="19" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="PrepaymentDetails" id="808" description="Prepaid money." sinceVersion="5" blockLength="8">
     <field name="balance" id="1" description="may exceed the price (minor units)" type="u53"/>
@@ -1969,6 +2048,46 @@
     <group name="orders" id="1" description="the orders" dimensionType="groupSizeMax1000" blockLength="8">
       <field name="orderId" id="1" description="order id" type="id"/>
     </group>
+  </sbe:message>
+  <sbe:message name="RefundFileNoted" id="1955" description="The command was applied." sinceVersion="6" blockLength="8">
+    <field name="fileId" id="1" description="the file of bank transfers" type="id"/>
+  </sbe:message>
+  <sbe:message name="OrderPaymentList" id="1956" description="The ledger of an order." sinceVersion="6" blockLength="0">
+    <group name="payments" id="1" description="the latest payments" dimensionType="groupSizeMax500" blockLength="55">
+      <field name="ledgerId" id="1" description="the payment; absent for one that has bought tickets at once, until they change" type="idOptional" presence="optional"/>
+      <field name="way" id="2" description="payment method" type="PaymentWay"/>
+      <field name="state" id="3" description="state of the payment" type="LedgerState"/>
+      <field name="accountId" id="4" description="account of the customer that paid" type="u32"/>
+      <field name="assetId" id="5" description="asset of the amounts" type="u32"/>
+      <field name="amount" id="6" description="amount paid (minor units)" type="u53"/>
+      <field name="owedAmount" id="7" description="part that is owed back (minor units)" type="u53"/>
+      <field name="refundedAmount" id="8" description="part that has gone back (minor units)" type="u53"/>
+      <field name="balance" id="9" description="part that has bought nothing; below 0, what the order owes after the reversal (minor units)" type="i53"/>
+      <field name="isReversible" id="10" description="true if ReversePayment takes it" type="bool"/>
+      <field name="reversedBy" id="11" description="member of staff who reversed it" type="u32Optional" presence="optional"/>
+      <data name="iban" id="12" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100"/>
+      <data name="holder" id="13" description="name of the holder of that account" type="utf8Max242"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="RefundFileDetails" id="1957" description="A file of bank transfers. The venue's account is empty in one that FileRefund has made." sinceVersion="6" blockLength="20">
+    <field name="fileId" id="1" description="the file of bank transfers" type="id"/>
+    <field name="createdAt" id="2" description="time at which it was created (microseconds since 1970)" type="u53"/>
+    <field name="refundCount" id="3" description="number of its transfers; more than are listed, if some have left memory" type="u32"/>
+    <group name="refunds" id="4" description="its transfers" dimensionType="groupSizeMax500" blockLength="33">
+      <field name="refundId" id="1" description="the refund" type="id"/>
+      <field name="payoutId" id="2" description="this attempt to pay the refund, which its end-to-end id names" type="id"/>
+      <field name="orderId" id="3" description="order id" type="id"/>
+      <field name="amount" id="4" description="amount of the refund (minor units)" type="u53"/>
+      <field name="state" id="5" description="state of the transfer" type="RefundState"/>
+      <data name="iban" id="6" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100"/>
+      <data name="holder" id="7" description="name of the holder of that account" type="utf8Max242"/>
+    </group>
+    <data name="iban" id="5" description="IBAN of the venue's account, without spaces" type="utf8Max34"/>
+    <data name="holder" id="6" description="name of its holder" type="utf8Max140"/>
+    <data name="street" id="7" description="street and number of the holder; may be empty" type="utf8Max140" sinceVersion="6"/>
+    <data name="postcode" id="8" description="postcode; may be empty" type="utf8Max32" sinceVersion="6"/>
+    <data name="town" id="9" description="town; empty without an address" type="utf8Max70" sinceVersion="6"/>
+    <data name="country" id="10" description="ISO code of the country, such as DE; empty without an address" type="utf8Max2" sinceVersion="6"/>
   </sbe:message>
   <sbe:message name="SaleChanged" id="80" description="A show was announced, or its sale has entered another phase." blockLength="13">
     <field name="showId" id="1" description="the show" type="u32"/>

@@ -6,6 +6,7 @@ import { type Picture, printable, type PrintedPicture } from "./folder/pictures.
 import { LOCAL, type Office, officeFor, unlessInactive } from "./office.ts";
 import type { Translated } from "./settings.ts";
 import { readVenue, translated, type Venue } from "./venue.ts";
+import type { Party } from "@lockstep/host/features/bank/payee";
 
 type Listed = ticketing.SiteItemList["items"][number];
 
@@ -98,12 +99,27 @@ export async function storedSettings(
   office: Office,
 ): Promise<Partial<Pick<Venue, "bankAccount" | "returns">>> {
   const settings = await unlessInactive(office.query("ticketing.venue-settings", {}, LOCAL));
-  const { iban = "", holder = "", returnPolicies: [policy] = [] } = settings ?? {};
+  const { iban = "", returnPolicies: [policy] = [] } = settings ?? {};
   return {
-    ...(iban !== "" && { bankAccount: { iban, holder } }),
+    ...(iban !== "" && { bankAccount: partyOf(settings!) }),
     ...(policy && {
       returns: policy.isAllowed && { untilHours: policy.untilHours, fee: policy.feeThousandths / 1_000 },
     }),
+  };
+}
+
+export function partyOf({
+  iban,
+  holder,
+  street,
+  postcode,
+  town,
+  country,
+}: Omit<ticketing.VenueSettingsDetails, "returnPolicies">): Party {
+  return {
+    iban,
+    holder,
+    ...(Boolean(street || town) && { postalAddress: { street, postcode, town, country } }),
   };
 }
 

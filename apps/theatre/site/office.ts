@@ -35,6 +35,11 @@ export function unlessInactive<Reply>(asked: Promise<Reply>): Promise<Reply | un
   return unlessRejected(asked, "UNSUPPORTED", "INVALID_MESSAGE");
 }
 
+/** True once the version with the ledger of payments is active. @param office requests of the box office */
+export async function hasLedger(office: Office): Promise<boolean> {
+  return (await unlessInactive(office.query("ticketing.order-payments", { orderId: "0" }))) !== undefined;
+}
+
 function unlessRejected<Reply>(asked: Promise<Reply>, ...codes: string[]): Promise<Reply | undefined> {
   return asked.catch((error: unknown) => {
     if (codes.includes((error as { readonly code?: string }).code ?? "")) return undefined;

@@ -1,6 +1,5 @@
 import { limitEmails } from "@lockstep/host/features/sign-in/email-limit";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { calendarOf, passesOf, printInvoice, printTickets } from "../documents/printed-tickets.ts";
 import { purchasesOf } from "./guest-tickets.ts";
 import { isAddress, textOf } from "./pages/contact.ts";
@@ -11,10 +10,11 @@ import { saidIn } from "./said.ts";
 import type { Site } from "./site.ts";
 import { owedRefundOf } from "./owed-refunds.ts";
 import type { Order } from "./guest-orders.ts";
+import { checkAccount } from "@lockstep/host/features/bank/payee";
+import { checkRefundAccount } from "../staff/refund-payees.ts";
 
 /** Emails with tickets that one address gets on request. */
 const EMAILS_IN_TEN_MINUTES = 3;
-const HOLDER_BYTES_MAX = 140;
 
 interface OrderRoute {
   readonly Params: { readonly orderId: string };
@@ -53,11 +53,18 @@ export function orderRoutes(app: FastifyInstance, site: Site): void {
   app.post<OrderRoute>("/refunds/:orderId", FORM, async (request, reply) => {
     const order = await ownOrder(request);
     if (!order?.owedTransferAmount || order.iban) return reply.redirect("/tickets", 303);
-    const [iban, holder] = [ibanIn(textOf(request.body, "iban")), textOf(request.body, "holder")];
-    if (iban === undefined || holder === "" || Buffer.byteLength(holder) > HOLDER_BYTES_MAX) {
-      return reply.redirect("/tickets?said=accountMistyped", 303);
+    const typed = { iban: textOf(request.body, "iban"), holder: textOf(request.body, "holder") };
+    const { code } = await site.programme.asset(order.assetId!);
+    const payee = checkRefundAccount(typed, site.venue.bankAccount, code);
+    if ("problem" in payee) {
+      const said = "problem" in checkAccount(typed) ? "accountMistyped" : "accountUnreachable";
+      return reply.redirect(`/tickets?said=${said}`, 303);
     }
-    await site.staff.command("ticketing.set-refund-account", { orderId: order.orderId, iban, holder });
+    await site.staff.command("ticketing.set-refund-account", {
+      orderId: order.orderId,
+      iban: payee.iban,
+      holder: payee.holder,
+    });
     return reply.redirect("/tickets?said=accountSaved", 303);
   });
 

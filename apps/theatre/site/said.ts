@@ -17,6 +17,7 @@ const SAID = {
   subscriptionKept: false,
   changeAtBoxOffice: false,
   accountMistyped: false,
+  accountUnreachable: false,
   seatNotDropped: false,
   accountSaved: true,
   keptCopy: true,

@@ -1,5 +1,4 @@
 import { existsSync, readFileSync } from "node:fs";
-import type { BankAccount } from "@lockstep/domain/contract/values/iban";
 import { type PassSigner, readPassSigner } from "../documents/pass-signer.ts";
 import { folderError } from "./folder-error.ts";
 import { type Entry, FolderReader } from "./folder/folder-reader.ts";
@@ -9,6 +8,7 @@ import { type Picture, pictureIn, printable, type PrintedPicture } from "./folde
 import { readShowFiles, slugOf } from "./folder/show-files.ts";
 import type { Language } from "./language.ts";
 import { readSettings, type Settings, type Translated } from "./settings.ts";
+import type { Party } from "@lockstep/host/features/bank/payee";
 
 export type { Picture };
 export { slugOf };
@@ -24,7 +24,7 @@ export interface Venue extends Settings {
   /** Lines below receipts and invoices, such as the bank account and the tax number; may be empty. */
   readonly invoiceTerms: string;
   /** Account for transfers, which an operator sets in the back office. */
-  readonly bankAccount?: BankAccount | undefined;
+  readonly bankAccount?: Party | undefined;
   /** Undefined if the venue has no certificate for passes in the wallets of phones. */
   readonly passSigner: PassSigner | undefined;
   /** Sentences about the files of the folder that the site cannot use, or has had to guess at. */

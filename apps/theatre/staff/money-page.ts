@@ -1,4 +1,4 @@
-import type { accounts, ticketing, ticketingHistory } from "../client/index.ts";
+import type { ticketing, ticketingHistory } from "../client/index.ts";
 import type { Receipt } from "../books/bills.ts";
 import type { NamedShow } from "../books/show-names.ts";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
@@ -9,14 +9,11 @@ import { staffTable } from "./staff-table.ts";
 import type { VenueClock } from "./venue-clock.ts";
 import { moneyText } from "./money-text.ts";
 import { METHOD_LABELS } from "./month-file.ts";
-import { refundSection } from "./refund-section.ts";
+import { type RefundFacts, refundSection } from "./refund-section.ts";
 
-type Asset = accounts.AssetList["assets"][number];
-
-export interface MoneyFacts {
-  readonly assets: readonly Asset[];
+export interface MoneyFacts extends RefundFacts {
   readonly clock: VenueClock;
-  readonly owed: ticketing.OwedMoneyList;
+
   readonly invoices: ticketing.InvoiceList["invoices"];
   readonly reservations?: ticketing.InvoiceList["reservations"];
   readonly clerks: ticketingHistory.ClerkCashList["clerks"];
@@ -47,7 +44,7 @@ export function moneyPage(facts: MoneyFacts): Html {
   };
   const money = (assetId: number, amount: number): string => moneyText(assets, assetId, amount);
   return html`${said !== undefined && html`<p role="status"><b>${said}</b></p>`}
-    ${refundSection(owed, assets, titleOf)}
+    ${refundSection(facts, titleOf)}
     ${
       reversals.length > 0 &&
       html`<section>
@@ -73,16 +70,28 @@ export function moneyPage(facts: MoneyFacts): Html {
         "Unpaid invoices",
         ["Invoice", "For", "Amount", "Due", "Reference", "Seats held until", "Action"],
         invoices.map(
-          ({ paymentId, invoiceNumber, recipient, assetId, amount, dueAmount = amount, payBy }) => [
+          ({
+            paymentId,
+            invoiceNumber,
+            recipient,
+            assetId,
+            amount,
+            dueAmount = amount,
+            debtAmount,
+            orderId,
+            payBy,
+          }) => [
             html`<a href="/staff/money/invoices/${paymentId}">${invoiceNumber}</a>`,
             recipient.split("\n", 1)[0],
             money(assetId, amount),
             money(assetId, dueAmount),
             referenceOf(paymentId),
-            payBy === 0 ? "released" : clock.text(payBy),
-            html`<form method="post" action="/staff/money/invoices/${paymentId}">
-              ${confirmed("Cancel", "This issues a credit note. The seats stay reserved until you cancel the order.", html`<button>Cancel the invoice</button>`)}
-            </form>`,
+            debtAmount === dueAmount ? "payment reversed" : payBy === 0 ? "released" : clock.text(payBy),
+            debtAmount === dueAmount
+              ? html`<a href="/staff/#orders/${orderId}">Order ${orderId}</a>`
+              : html`<form method="post" action="/staff/money/invoices/${paymentId}">
+                  ${confirmed("Cancel", "This issues a credit note. The seats stay reserved until you cancel the order.", html`<button>Cancel the invoice</button>`)}
+                </form>`,
           ],
         ),
         "No unpaid invoices.",
@@ -159,7 +168,7 @@ function reservationSection({ reservations = [], assets, clock }: MoneyFacts): H
     html`<a href="/staff/#orders/${orderId}">${orderId}</a>`,
     name,
     moneyText(assets, assetId, dueAmount),
-    clock.text(payBy),
+    payBy === 0 ? "payment reversed" : clock.text(payBy),
   ]);
   return html`<section>
     <h2>Reservations without an invoice</h2>

@@ -8,7 +8,7 @@ import { Bills, type Issuer } from "../books/bills.ts";
 import { LiveVenue, storedSettings } from "../site/live-venue.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import { Language } from "../site/language.ts";
-import { type Office, officeFor } from "../site/office.ts";
+import { hasLedger, type Office, officeFor } from "../site/office.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "./staff-forms.ts";
 import { VenueClock } from "./venue-clock.ts";
 import { bookkeeperOf, BOX_OFFICE, mayRead } from "./money-access.ts";
@@ -94,7 +94,8 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     }
     const { day = today(), hold: holdId = "" } = request.query;
     const facts = await moneyFacts(officeOf(request), clock, dayIn(day), hasHistory, bookkeeperOf(request));
-    return sendPage(reply, "Money", moneyPage({ ...facts, holdId, said }));
+    const [{ bankAccount }, hasFixedFiles] = await Promise.all([issuer(), hasLedger(officeOf(request))]);
+    return sendPage(reply, "Money", moneyPage({ ...facts, bankAccount, hasFixedFiles, holdId, said }));
   }
 
   app.get<MoneyRoute>("/staff/money", books, async (request, reply) => {

@@ -1,13 +1,16 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { type BankAccount, ibanIn } from "@lockstep/domain/contract/values/iban";
 import { Problem } from "@lockstep/gateway/problem";
-import { pain001 } from "@lockstep/host/features/bank/sepa";
 import { staffPages } from "@lockstep/host/features/pages/staff-pages";
-import { allAssets } from "@lockstep/gateway/client/units/all-rows";
-import { type Office, officeFor, unlessInactive } from "../site/office.ts";
+import { allAssets, assetWithId } from "@lockstep/gateway/client/units/all-rows";
+import { hasLedger, type Office, officeFor, unlessInactive } from "../site/office.ts";
 import { bookkeeperOf, BOX_OFFICE } from "./money-access.ts";
-import { type Refund, transferable } from "./refund-section.ts";
+import { checkRefundAccount, payingAccount, type Refund, transferable } from "./refund-payees.ts";
 import { FORM_ROUTE, once, textOf } from "./staff-forms.ts";
+import type { Party } from "@lockstep/host/features/bank/payee";
+import { partyOf } from "../site/live-venue.ts";
+import { refundFileText } from "./refund-file.ts";
+import { fileOf, fileOneByOne } from "../legacy/refund-files.ts";
+import { fileRefundsMax } from "@lockstep/domain/ticketing/ledger/ledger-part";
 
 interface RefundRoute {
   readonly Params: { readonly id: string };
@@ -15,10 +18,7 @@ interface RefundRoute {
 }
 
 /** Forms with which clerks pay refunds: one by one, or all transfers with a SEPA file. */
-export function refundRoutes(
-  app: FastifyInstance,
-  venueAccount: () => Promise<BankAccount | undefined>,
-): void {
+export function refundRoutes(app: FastifyInstance, venueAccount: () => Promise<Party | undefined>): void {
   const pageFor = staffPages(app);
   const formFor = (right: "trade" | "moveMoney"): object => ({
     ...pageFor({ ...BOX_OFFICE, right }),
@@ -41,28 +41,48 @@ export function refundRoutes(
   });
 
   app.post<RefundRoute>("/staff/money/refund-accounts/:id", formFor("moveMoney"), async (request, reply) => {
-    const [iban, holder] = [ibanIn(textOf(request.body, "iban")), textOf(request.body, "holder")];
-    if (iban === undefined) throw new Problem("INVALID_PARAMETER", "The IBAN is incomplete or mistyped.");
+    const [books, orderId, refundId] = [
+      bookkeeperOf(request),
+      request.params.id,
+      textOf(request.body, "refund"),
+    ];
+    const typed = { iban: textOf(request.body, "iban"), holder: textOf(request.body, "holder") };
+    const owed = (await books.query("ticketing.owed-money", {})).refunds.find(
+      (each) => each.orderId === orderId,
+    );
+    const asset = owed && (await assetWithId(books, owed.assetId));
+    const payee = checkRefundAccount(typed, await venueAccount(), asset?.code);
+    if ("problem" in payee) throw new Problem("INVALID_PARAMETER", payee.problem);
     await officeOf(request).command("ticketing.set-refund-account", {
-      orderId: request.params.id,
-      iban,
-      holder,
+      orderId,
+      ...(refundId !== "" && (await hasLedger(books)) && { refundId }),
+      iban: payee.iban,
+      holder: payee.holder,
     });
     return reply.redirect("/staff/money", 303);
   });
 
+  /** @throws Problem NOT_FOUND */
+  async function debtor(): Promise<Party> {
+    const account = payingAccount(await venueAccount());
+    if (typeof account === "string") throw new Problem("NOT_FOUND", account);
+    return account;
+  }
+
   app.post<RefundRoute>("/staff/money/sepa-files", formFor("trade"), async (request, reply) => {
     const books = bookkeeperOf(request);
-    const [{ refunds }, assets] = await Promise.all([
-      books.query("ticketing.owed-money", {}),
-      allAssets(books),
-    ]);
-    const due = transferable(refunds, assets);
-    for (const { refundId, amount } of due) {
-      await officeOf(request).command("ticketing.file-refund", {
-        refundId,
-        amount,
-        fileId: due[0]!.refundId,
+    const [owed, assets] = await Promise.all([books.query("ticketing.owed-money", {}), allAssets(books)]);
+    const due = transferable(owed.refunds, assets, await venueAccount());
+    if (!(await hasLedger(books))) await fileOneByOne(officeOf(request), due);
+    else if (due.length > 0) {
+      const { postalAddress, ...account } = await debtor();
+      const refunds = due
+        .slice(0, fileRefundsMax)
+        .map(({ refundId, amount, iban, holder }) => ({ refundId, amount, iban, holder }));
+      await officeOf(request).command("ticketing.create-refund-file", {
+        refunds,
+        ...account,
+        ...postalAddress,
       });
     }
     return reply.redirect("/staff/money", 303);
@@ -72,33 +92,25 @@ export function refundRoutes(
     "/staff/money/sepa-files/:id",
     pageFor({ ...BOX_OFFICE, right: "read" }),
     async (request, reply) => {
-      const from = await venueAccount();
-      if (from === undefined) {
-        throw new Problem(
-          "NOT_FOUND",
-          "The venue has no bank account yet. An operator enters it under Theatre, Settings.",
-        );
-      }
-      const refunds = await refundsIn(officeOf(request), request.params.id);
-      const erased = refunds.find(({ iban }) => ibanIn(iban) !== iban);
-      if (erased !== undefined) {
-        throw new Problem("NOT_FOUND", `Order ${erased.orderId} no longer has an account. Enter one first.`);
-      }
-      // The id stays when a row is corrected or paid, so that the bank can refuse a second upload.
-      const id = `lockstep-refunds-${refunds[0]!.fileId}`;
-      const transfers = refunds.map(({ refundId, orderId, amount, iban, holder, name }) => ({
-        id: `refund-${refundId}`,
-        to: { iban, holder: holder || name },
-        cents: amount,
-        purpose: `${from.holder}: refund, order ${orderId}`,
-      }));
+      const [office, fileId] = [officeOf(request), request.params.id];
+      const unpaid = await refundsIn(office, fileId);
+      const file = await unlessInactive(office.query("ticketing.refund-file", { fileId }));
+      const text = refundFileText(
+        file ?? fileOf(fileId, unpaid),
+        file?.iban ? partyOf(file) : await debtor(),
+      );
       return reply
         .type("application/xml; charset=utf-8")
-        .header("content-disposition", `attachment; filename="refunds-${refunds[0]!.fileId}.xml"`)
+        .header("content-disposition", `attachment; filename="refunds-${fileId}.xml"`)
         .header("cache-control", "no-store")
-        .send(pain001({ id, from, createdAt: new Date(), transfers }));
+        .send(text);
     },
   );
+
+  app.post<RefundRoute>("/staff/money/discarded-files/:id", formFor("moveMoney"), async (request, reply) => {
+    await officeOf(request).command("ticketing.discard-refund-file", { fileId: request.params.id });
+    return reply.redirect("/staff/money", 303);
+  });
 
   app.post<RefundRoute>("/staff/money/sepa-files/:id", formFor("trade"), async (request, reply) => {
     const office = officeOf(request);

@@ -29,6 +29,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     ReportRefund WriteInvoice CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
     SetSiteText UploadSitePicture ResetSiteItem CorrectTax
+    ReversePayment CreateRefundFile DiscardRefundFile
     SetRefundAccount SetBankAccount SetReturnPolicy NamePriceBands PaymentReminder FileRefund CancelOrder PrepaidGoesBack
     ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn MailsGoOn PaymentsGoOn PaymentCheckDue`,
   ),

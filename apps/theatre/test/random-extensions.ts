@@ -1,4 +1,3 @@
-import { sumOf } from "@lockstep/domain/ticketing/payments/ticket-charges";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { PaymentWay } from "@lockstep/domain/ticketing/ticketing-messages";
 import type { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
@@ -12,6 +11,8 @@ import { theatre } from "../feature.ts";
 import { randomAnswers, randomExtension } from "../testing/workloads/random-extension.ts";
 import { ann, ben, cat, inTheatre, named, operator, type Scenario } from "./extended-office.ts";
 import { hooksOf, offering } from "./hooked-commands.ts";
+import { isDue, totalOf } from "@lockstep/domain/ticketing/ledger/ledger-payment";
+import type { BoxOffice } from "@lockstep/domain/ticketing/office/box-office";
 
 const keyOf = (showId: number, seat: number): number => showId * 100 + seat;
 
@@ -128,7 +129,7 @@ export function playRandomExtensions(
       books.enter(scenario.after("2h").events as Fields[]);
       scenario.ask(operator, "Audit").expect("AuditReply", { takings: books.paid });
       expect(books.receipts).toBe(books.paid);
-      expect(books.depositReceipts).toBe(sumOf(office.office.deposits.all()));
+      expect(books.depositReceipts).toBe(depositsLessDebts(office.office));
     },
     { survivesExceptions: true, seed, ...options },
   );
@@ -215,4 +216,17 @@ class Books {
       if (template === "ReceiptIssued") this[isDeposit === true ? "depositReceipts" : "receipts"] += signed;
     }
   }
+}
+
+/** A deposit in a file of transfers keeps its receipt until it is paid. */
+function depositsLessDebts({ ledgerBook }: Pick<BoxOffice, "ledgerBook">): number {
+  return ledgerBook
+    .open()
+    .reduce(
+      (sum, each) =>
+        sum +
+        ledgerBook.balanceOf(each) +
+        totalOf(each.refunds.filter((refund) => refund.isDeposit && isDue(refund))),
+      0,
+    );
 }

@@ -200,13 +200,13 @@ test("refunds go to the account of the statement, or to one that the guest enter
     owedAmount: 6_300,
   });
   await staff(`/refund-accounts/${asked.orderId}`, { iban: OF_VENUE, holder: "Other" });
-  expect(await staff(path)).toContain(/<MsgId>.+/.exec(file)![0]);
+  expect(await staff(path)).toBe(file);
   const erasure = { guest: known.mail.toUpperCase(), whenOwed: "keep" };
   expect(await staff("/forget", erasure)).toContain("still owed a refund");
   const later = await invoice();
   await client.command("ticketing.pay-order", { orderId: later.orderId, way: "transfer", amount: 7_000 });
   await staff(`/refund-accounts/${later.orderId}`, { iban: "NL91 ABNA 0417 1643 00", holder: "Later" });
-  expect(wordsOf(await staff(path, {}))).toContain("Create SEPA file: 1 transfer, 7.00 EUR");
+  expect(wordsOf(await staff(path, {}))).toContain("Do not pay yet");
   expect(await staff(path)).toContain("already recorded as paid");
 
   const keyOfAccount = (): unknown => node.node.node.personal!.numberOf({ text: OF_SCHOOL });

@@ -198,9 +198,10 @@ export class AfterSaleHandlers {
       reference: "",
       orderId: tickets.orderOf(ticketId),
     };
+    charges.keep(ticketId, context.version);
     const proceeds = charges.take(ticketId, charge.amount).map((part) => {
       const isOwnCard = part.way === RefundWay.Card && part.accountId === sellerId;
-      return isOwnCard ? part : { ...part, ...onAccount };
+      return isOwnCard || part.isUnpaid === true ? part : { ...part, ...onAccount };
     });
     const repayment = money.payBack(show, proceeds, 0, context);
     invariant(!(repayment instanceof Refusal)); // The payee has just received the money.
@@ -253,7 +254,7 @@ export class AfterSaleHandlers {
     const isBetweenCustomers = !isForVenue && show.customerOf(fromAccountId) !== show.customerOf(toAccountId);
     if (isBetweenCustomers && context.version >= STRICT_LIMITS) page.flags[at] &= ~TicketFlag.ByOffice;
     if ((page.flags[at] & TicketFlag.ByOffice) === 0) show.countSeats(toAccountId, 1);
-    if (context.version >= REFUND_METHODS) charges.keep(ticketId);
+    if (context.version >= REFUND_METHODS) charges.keep(ticketId, context.version);
     else ticketCosts.handOver(ticketId, fromAccountId, price, page.price[at]);
     this.office.placement.moveTicket(ticketId, orderId, toAccountId, context);
     tickets.replaceCode(ticketId, ticketTime(context));

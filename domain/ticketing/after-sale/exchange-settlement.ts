@@ -36,7 +36,7 @@ export function settleExchange(
   const after = ticketIds.map((id, nth) =>
     booked[nth].map((charge) => ({ ...charge, orderId: charge.orderId || tickets.orderOf(id) })),
   );
-  for (const [nth, id] of ticketIds.entries()) charges.byTicket.set(id, after[nth]);
+  for (const [nth, id] of ticketIds.entries()) charges.set(id, after[nth], context.version);
 
   const withoutFees = (all: readonly (readonly Charge[])[]): Charge[][] =>
     ticketIds.map((id, nth) => divide(all[nth], tickets.pageOf(id).fee[tickets.rowOf(id)]).rest);

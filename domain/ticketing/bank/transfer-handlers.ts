@@ -4,7 +4,7 @@ import { AssignedAs, type Decoder, encoders, RejectionCode } from "../ticketing-
 import { layoutsMax, listedMax } from "./bank-part.ts";
 import type { Transfer } from "./transfer-book.ts";
 import type { Office } from "../office/office.ts";
-import { ORDER_LEDGER } from "../ticketing-versions.ts";
+import { ORDER_LEDGER, PAYMENT_LEDGER } from "../ticketing-versions.ts";
 import type { Assignments, Part } from "./assignments.ts";
 import { matchAmount } from "./transfer-match.ts";
 import { depositsMax, paymentMax } from "../ledger/order-ledger.ts";
@@ -17,7 +17,14 @@ export class TransferHandlers {
   constructor(
     private readonly office: Pick<
       Office,
-      "limits" | "payments" | "transfers" | "refundAccounts" | "ledger" | "assignments" | "promisedParts"
+      | "limits"
+      | "payments"
+      | "transfers"
+      | "refundAccounts"
+      | "ledger"
+      | "assignments"
+      | "promisedParts"
+      | "incoming"
     >,
   ) {}
 
@@ -47,7 +54,7 @@ export class TransferHandlers {
         if (invoice?.assetId !== assetId) return { due: 0, expected: 0 };
         return {
           due: isOpen(invoice) ? assignments.dueOn(invoice) : 0,
-          expected: transfers.expected.get(invoice.paymentId) ?? 0,
+          expected: this.expected().get(invoice.paymentId) ?? 0,
         };
       }),
     );
@@ -61,6 +68,7 @@ export class TransferHandlers {
       if (expected > 0) this.recognise(transfers.open.get(transferId)!, invoices[at]!, expected, context);
       return due > 0 && assignments.assign(transfers.open.get(transferId)!, invoices[at]!, due, context);
     });
+    this.office.assignments.close(context);
     this.reply(transferId, { wasKnown: false, isLate: areLate.includes(true) }, context);
   }
 
@@ -81,7 +89,7 @@ export class TransferHandlers {
     const former =
       parts.find((part) => part.transferId === transferId && part.paymentId === paymentId)?.amount ?? 0;
     const room = isRecorded
-      ? Math.min(openOf(transfer, parts), transfers.expected.get(paymentId) ?? 0)
+      ? Math.min(openOf(transfer, parts), this.expected().get(paymentId) ?? 0)
       : Math.min(openOf(transfer, parts), assignedAs === AssignedAs.Overpayment ? paymentMax : due) + former;
     const amountMax = invoice.assetId === transfer.assetId ? room : 0;
     if (amount > amountMax) return context.reject(RejectionCode.TooMuchAssigned, amountMax);
@@ -91,6 +99,7 @@ export class TransferHandlers {
     }
     if (isRecorded && amount > 0) this.recognise(transfer, invoice, amount, context);
     const isLate = !isRecorded && assignments.assign(transfer, invoice, amount, context);
+    this.office.assignments.close(context);
     this.reply(transferId, { wasKnown: true, isLate }, context);
   }
 
@@ -98,6 +107,7 @@ export class TransferHandlers {
     const transfer = this.office.transfers.open.get(transferId);
     if (transfer === undefined) return context.reject(RejectionCode.UnknownTransfer, transferId);
     this.use(transferId, openOf(transfer, this.assignmentsIn(context).parts()), context);
+    this.office.assignments.close(context);
     this.reply(transferId, { wasKnown: true }, context);
   }
 
@@ -107,7 +117,7 @@ export class TransferHandlers {
   }
 
   onOpenTransfers(query: Decoder<"OpenTransfers">, context: Context): void {
-    const { open, expected } = this.office.transfers;
+    const [{ open }, expected] = [this.office.transfers, this.expected()];
     const { transferId } = query.toObject();
     const parts = this.assignmentsIn(context).parts();
     const asked = [...open.values()].filter((each) => (transferId ?? each.transferId) === each.transferId);
@@ -158,9 +168,27 @@ export class TransferHandlers {
 
   /** Ticks off money that a clerk has recorded by hand, and that is therefore in the books already. */
   private recognise(transfer: Transfer, invoice: Payment, amount: number, context: Context): void {
+    if (context.version >= PAYMENT_LEDGER) {
+      let left = amount;
+      for (const claim of this.office.incoming.unconfirmed(invoice.orderId)) {
+        const part = claim.paymentId === invoice.paymentId ? Math.min(left, claim.amount) : 0;
+        left -= part;
+        if (part > 0)
+          this.office.incoming.confirm(claim.ledgerId, part, { ...transfer, entryId: 0 }, context);
+      }
+      return this.use(transfer.transferId, amount, context);
+    }
     this.office.transfers.expect(invoice.paymentId, -amount);
     this.office.assignments.notePayer(transfer, invoice, context);
     this.use(transfer.transferId, amount, context);
+  }
+
+  private expected(): Map<number, number> {
+    const sums = new Map(this.office.transfers.expected);
+    for (const { paymentId, amount } of this.office.incoming.unconfirmed()) {
+      if (this.invoiceOf(paymentId) !== undefined) sums.set(paymentId, (sums.get(paymentId) ?? 0) + amount);
+    }
+    return sums;
   }
 
   private assignmentsIn({ version }: Context): Assignments {

@@ -16,7 +16,7 @@ import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, holdId, ofOrder, showId } from "../messages/ticketing-fields.ts";
 import { office } from "../ticketing-roles.ts";
-import { BOOKS, ORDER_LEDGER, REFUND_EFFECTS } from "../ticketing-versions.ts";
+import { BOOKS, ORDER_LEDGER, PAYMENT_LEDGER, REFUND_EFFECTS } from "../ticketing-versions.ts";
 import { guestName, holder, iban, recipient } from "../messages/personal-fields.ts";
 
 const paymentId = id("the payment, whose number is also in the reference of the bank transfer");
@@ -24,6 +24,10 @@ const refundId = id("the refund");
 const assetId = u32("asset of the amount");
 const amount = u53("amount, with tax", "minor units");
 const dueAmount = since(ORDER_LEDGER, optional(u53("amount that is still to be paid", "minor units")));
+const debtAmount = since(
+  PAYMENT_LEDGER,
+  optional(u53("part of it that reversed payments had paid", "minor units")),
+);
 const name = guestName("name of the customer; empty if unknown");
 
 const invoice = {
@@ -175,6 +179,7 @@ export const booksPart = addedIn(BOOKS, {
         reference: ascii(40, "entry of the bank that paid the invoice; empty before"),
         orderId: ofOrder,
         dueAmount,
+        debtAmount,
         holds: group(50, "the holds that it is for", { holdId, ...invoiceLine }),
 
         recipient,
@@ -203,6 +208,7 @@ export const booksPart = addedIn(BOOKS, {
           ...invoice,
           dueAmount,
           orderId: since(ORDER_LEDGER, optional(id("the order"))),
+          debtAmount,
           recipient,
         }),
         reservations: since(
@@ -237,6 +243,14 @@ export const booksPart = addedIn(BOOKS, {
           isDisputed: since(REFUND_EFFECTS, bool("true while the customer disputes the charge"), false),
           orderId: ofOrder,
           fileId: since(ORDER_LEDGER, optional(id("file of bank transfers that has the refund"))),
+          isUnconfirmed: since(
+            PAYMENT_LEDGER,
+            optional(bool("true while it rests on a transfer that no statement has shown")),
+          ),
+          isAccountRefused: since(
+            PAYMENT_LEDGER,
+            optional(bool("true if the bank has returned a refund to this account")),
+          ),
           name,
           iban: since(ORDER_LEDGER, iban),
           holder: since(ORDER_LEDGER, holder),

@@ -1,6 +1,12 @@
 import type { Context } from "../../contract/context.ts";
 import { noSlot } from "../holds/hold-table.ts";
-import type { CreditLine, OrderCredit, PaidPlaces, Payment } from "../payments/payment-book.ts";
+import {
+  type CreditLine,
+  isOpen,
+  type OrderCredit,
+  type PaidPlaces,
+  type Payment,
+} from "../payments/payment-book.ts";
 import { holdFee, holdTax } from "../prices/seat-price.ts";
 import { type Decoder, encoders, HoldStatus, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { nameIn } from "../orders/order-placement.ts";
@@ -29,6 +35,8 @@ export class InvoiceHandlers {
       | "ledger"
       | "reservationNotices"
       | "emailHandlers"
+      | "depositLedger"
+      | "ledgerBook"
     >,
   ) {}
 
@@ -92,9 +100,9 @@ export class InvoiceHandlers {
 
   /** @param status `Refunded` if its money came too late for the seats */
   cancel(invoice: Payment, context: Context, status: PaymentStatus = PaymentStatus.Failed): void {
-    const { payments, ledger } = this.office;
+    const { payments, depositLedger } = this.office;
     this.publish(payments.change(invoice, this.cancelled(invoice, status, context)), context);
-    ledger.settleTransfers(invoice, context);
+    depositLedger.settleTransfers(invoice, context);
   }
 
   /** Issues a credit note to each order of the lines that has paid an invoice. */
@@ -131,7 +139,13 @@ export class InvoiceHandlers {
   }
 
   onOpenInvoices(_query: Decoder<"OpenInvoices">, context: Context): void {
-    const invoices = [...this.office.payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
+    const { payments, ledger, ledgerBook } = this.office;
+    const open = [...payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
+    const reversed = ledgerBook
+      .debtorIds()
+      .flatMap((orderId) => ledger.invoiceOf(orderId) ?? [])
+      .filter((each) => !isOpen(each));
+    const invoices = [...open, ...reversed].sort((a, b) => a.paymentId - b.paymentId);
     this.list.reply(context).set({
       invoices: invoices.slice(0, listMax).map((each) => this.describe(each)),
       reservations: this.office.ledger.reservations(context).slice(0, listMax),
@@ -156,7 +170,20 @@ export class InvoiceHandlers {
     const { places, ...terms } = invoice;
     const payBy = Math.min(...places.map(({ holdId }) => this.deadlineOf(holdId)));
     const dueAmount = this.office.ledger.dueOn(invoice);
-    return { ...terms, dueAmount, payBy, holds: places, orderId: terms.orderId || undefined };
+    const debtAmount = this.office.ledger.debtOn(invoice) || undefined;
+    const status =
+      debtAmount !== undefined && terms.status === PaymentStatus.Bought
+        ? PaymentStatus.Requested
+        : terms.status;
+    return {
+      ...terms,
+      status,
+      debtAmount,
+      dueAmount,
+      payBy,
+      holds: places,
+      orderId: terms.orderId || undefined,
+    };
   }
 
   /** @returns 0 if the hold has ended */

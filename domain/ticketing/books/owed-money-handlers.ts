@@ -1,17 +1,13 @@
 import type { Context } from "../../contract/context.ts";
-import type { DueRefund } from "../payments/payment-book.ts";
 import { Takings } from "../shows/takings.ts";
-import {
-  type Decoder,
-  encoders,
-  type Message,
-  PaymentWay,
-  RejectionCode,
-  ReversalStatus,
-  SalePhase,
-} from "../ticketing-messages.ts";
+import { type Decoder, encoders, type Message, ReversalStatus, SalePhase } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
-import { methodOf, type Deposit } from "../ledger/deposits.ts";
+import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
+import { Refusal, reject } from "../office/refusal.ts";
+import { isDue, type LedgerPayment } from "../ledger/ledger-payment.ts";
+import { payoutOf } from "../ledger/payouts.ts";
+
+export type OwedRefund = Omit<Message<"OwedMoneyList">["refunds"][number], "name">;
 
 const listMax = 500;
 
@@ -28,20 +24,21 @@ export class OwedMoneyHandlers {
       | "tickets"
       | "payments"
       | "contacts"
-      | "receipts"
-      | "refundHandlers"
       | "orders"
-      | "deposits"
-      | "refundAccounts"
-      | "ledger"
-      | "emailHandlers"
+      | "ledgerBook"
+      | "payouts"
+      | "refundFileHandlers"
+      | "storedRefunds"
     >,
   ) {}
 
   /** Every list is sorted, because a snapshot changes the order of the maps. */
   onOwedMoney(_query: Decoder<"OwedMoney">, context: Context): void {
     this.list.reply(context).set({
-      refunds: this.refunds(this.office.payments.refunds.values(), this.office.deposits.orderIds()),
+      refunds: this.named([
+        ...this.office.storedRefunds.list(),
+        ...this.refundsOf(this.office.ledgerBook.open()),
+      ]),
       accounts: this.accounts(),
       shows: this.shows(),
       reversals: this.reversals(),
@@ -50,74 +47,23 @@ export class OwedMoneyHandlers {
 
   /** Lists what the venue owes one order. */
   owedTo(orderId: number): Message<"OwedMoneyList">["refunds"] {
-    return this.refunds(
-      [...this.office.payments.refunds.values()].filter((due) => due.orderId === orderId),
-      [orderId],
-    );
+    const { storedRefunds, ledgerBook } = this.office;
+    return this.named([...storedRefunds.list(orderId), ...this.refundsOf(ledgerBook.of(orderId))]);
   }
 
   onPayRefund(command: Decoder<"PayRefund">, context: Context): void {
+    const { payouts, storedRefunds } = this.office;
+    if (context.version < PAYMENT_LEDGER) return storedRefunds.pay(command, context);
     const { refundId, isByTransfer, amount } = command.toObject();
-    const { payments, refundHandlers, shows, receipts } = this.office;
-    const [due, surplus] = [payments.refunds.get(refundId), this.surplusWith(refundId)];
-    const owed = (due ?? surplus)?.amount;
-    if (owed !== undefined && (amount ?? owed) !== owed) {
-      return context.reject(RejectionCode.PriceChanged, owed);
-    }
-    if (surplus !== undefined) return this.payBack(surplus, isByTransfer, context);
-    // The payment service still pays the others, and the guest would get the money twice.
-    if (due === undefined || !this.isPayable(due)) {
-      return context.reject(RejectionCode.UnknownPayment, refundId);
-    }
+    const entry = payouts.payable(refundId, amount);
+    if (entry instanceof Refusal) return reject(entry, context);
     this.noted.reply(context).refundId = refundId;
-    const planned = this.paymentMethodOf(due);
-    const way = isByTransfer || planned === PaymentWay.Transfer ? PaymentWay.Transfer : PaymentWay.Cash;
-    const { accountId = 0 } = payments.get(due.paymentId) ?? {};
-    const show = shows.get(payments.showOf(due));
-    if (show && way !== planned) {
-      receipts.paymentMethodChanged(
-        show,
-        { accountId, orderId: due.orderId },
-        due.amount,
-        planned,
-        way,
-        context,
-      );
-    }
-    refundHandlers.end(due, way === PaymentWay.Cash ? "cash-back" : "money-back", context);
+    payouts.pay(entry, isByTransfer, context);
   }
 
-  onFileRefund({ refundId, fileId, amount }: Decoder<"FileRefund">, context: Context): void {
-    const { payments, ledger } = this.office;
-    const [due, surplus] = [payments.refunds.get(refundId), this.surplusWith(refundId)];
-    const refund = due !== undefined && this.isPayable(due) ? due : surplus;
-    if (refund?.fileId !== 0 || fileId === 0) return context.reject(RejectionCode.UnknownPayment, refundId);
-    if (amount !== refund.amount) return context.reject(RejectionCode.PriceChanged, refund.amount);
-    this.noted.reply(context).refundId = refundId;
-    if (surplus === undefined) payments.refunds.set(refundId, { ...due!, fileId });
-    else ledger.file(surplus, fileId, context);
-  }
-
-  private surplusWith(refundId: number): Deposit | undefined {
-    const { deposits, ledger } = this.office;
-    const isMeant = (each: Deposit): boolean => each.refundId === refundId;
-    return ledger.surplusOf(deposits.all().find(isMeant)?.orderId ?? 0).find(isMeant);
-  }
-
-  private payBack(surplus: Deposit, isByTransfer: boolean, context: Context): void {
-    const { ledger, emailHandlers } = this.office;
-    const { refundId, accountId, showId, orderId, amount } = surplus;
-    const way = isByTransfer ? PaymentWay.Transfer : methodOf(surplus);
-    this.noted.reply(context).refundId = refundId;
-    ledger.payBack(surplus, way, context);
-    emailHandlers.note(way === PaymentWay.Cash ? "cash-back" : "money-back", accountId, showId, context, {
-      amount,
-      orderId,
-    });
-  }
-
-  private isPayable(due: DueRefund): boolean {
-    return (due.isForOffice || due.isRefused) && !this.office.payments.reversals.isDisputed(due);
+  onFileRefund(command: Decoder<"FileRefund">, context: Context): void {
+    if (context.version < PAYMENT_LEDGER) this.office.storedRefunds.file(command, context);
+    else this.office.refundFileHandlers.append(command.toObject(), context);
   }
 
   private reversals() {
@@ -161,48 +107,29 @@ export class OwedMoneyHandlers {
       .slice(0, listMax);
   }
 
-  /** Describes refunds, and the deposits that some orders do not need. */
-  private refunds(
-    dues: Iterable<DueRefund>,
-    orderIds: readonly number[],
-  ): Message<"OwedMoneyList">["refunds"] {
-    const { payments, ledger, refundAccounts } = this.office;
-    const inOrder = [...dues].sort((a, b) => a.refundId - b.refundId);
-    const ofTickets = inOrder.slice(0, listMax).map((due) => {
-      const { accountId = 0, assetId = 0 } = payments.get(due.paymentId) ?? {};
-      const showId = payments.showOf(due);
-      const isDisputed = payments.reversals.isDisputed(due);
-      return {
-        ...due,
-        isRefused: due.isRefused && !isDisputed,
-        isDisputed,
-        accountId,
-        assetId,
-        showId,
-        way: this.paymentMethodOf(due),
-      };
-    });
-    const ofDeposits = orderIds
-      .flatMap((orderId) => ledger.surplusOf(orderId))
-      .map((each) => ({
-        ...each,
-        way: methodOf(each),
-        isRefused: false,
-        isUnknown: false,
-        isDisputed: false,
-      }));
-    return [...ofTickets, ...ofDeposits].slice(0, listMax).map((refund) => ({
-      ...refund,
-      ...refundAccounts.of(refund.orderId),
-      orderId: refund.orderId || undefined,
-      fileId: refund.fileId || undefined,
-      name: this.nameOf(refund.accountId, refund.orderId),
-    }));
-  }
-
-  /** Returns the payment method by which the customer paid, and by which a refund first goes back. */
-  private paymentMethodOf({ paymentId }: DueRefund): PaymentWay {
-    return this.office.payments.isInvoice(paymentId) ? PaymentWay.Transfer : PaymentWay.Card;
+  private refundsOf(payments: readonly LedgerPayment[]): OwedRefund[] {
+    const { payouts } = this.office;
+    return payments
+      .flatMap((payment) => payouts.refundsOf(payment))
+      .filter(({ refund }) => isDue(refund))
+      .sort((a, b) => a.refund.refundId - b.refund.refundId)
+      .slice(0, listMax)
+      .map((entry) => {
+        const { payment, refund } = entry;
+        const isDisputed = this.office.payments.reversals.isDisputed(payment);
+        return {
+          ...payoutOf(entry),
+          accountId: payment.accountId,
+          showId: refund.showId || payment.showId,
+          way: refund.method,
+          isRefused: refund.isRefused && !isDisputed,
+          isDisputed,
+          isUnconfirmed: payouts.restsOnClaim(entry) || undefined,
+          isAccountRefused: payment.isAccountRefused || undefined,
+          orderId: payment.orderId || undefined,
+          fileId: refund.fileId || undefined,
+        };
+      });
   }
 
   private shows() {
@@ -220,6 +147,10 @@ export class OwedMoneyHandlers {
       .filter(({ ticketCount }) => ticketCount > 0)
       .sort((a, b) => a.showId - b.showId)
       .slice(0, listMax);
+  }
+
+  private named(refunds: readonly OwedRefund[]): Message<"OwedMoneyList">["refunds"] {
+    return refunds.map((refund) => ({ ...refund, name: this.nameOf(refund.accountId, refund.orderId) }));
   }
 
   private nameOf(accountId: number, orderId = 0): string {

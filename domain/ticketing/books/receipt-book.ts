@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import type { OrderCredit } from "../payments/payment-book.ts";
-import { type Charge, divide, isPrepaid, sumOf } from "../payments/ticket-charges.ts";
+import { bookingOf, type Charge, divide, isPrepaid, paidAmong, sumOf } from "../payments/ticket-charges.ts";
 import { divideAmong, taxIn } from "../prices/share.ts";
 import { earnedWith } from "../shows/takings.ts";
 import { type Encoder, encoders, PaymentWay, RefundWay } from "../ticketing-messages.ts";
@@ -43,7 +43,7 @@ export class ReceiptBook {
     if (context.version < BOOKS) return;
     const { tickets, charges } = this.office;
     const { show, firstTicketId: first, ticketCount, amount, fee } = purchase;
-    if (charges.byTicket.has(first)) return this.mixedPurchase(first, ticketCount, show, context);
+    if (charges.enteredOf(first) !== undefined) return this.mixedPurchase(first, ticketCount, show, context);
     const paymentId = tickets.pageOf(first).paymentId[tickets.rowOf(first)];
     const way = this.paymentMethodOf(tickets.refundMethodOf(first), paymentId);
     const tax = this.taxOfTickets(first, ticketCount, show);
@@ -87,22 +87,23 @@ export class ReceiptBook {
   /** Sums a refund by payment method, as its receipts do. The clerk pays by these. */
   refundParts(charges: readonly Charge[]): { readonly way: PaymentWay; readonly amount: number }[] {
     const sums = new Map<PaymentWay, number>();
-    for (const charge of charges) {
+    for (const charge of paidAmong(charges)) {
       const method = this.methodOfCharge(charge);
       sums.set(method, (sums.get(method) ?? 0) + charge.amount);
     }
     return Array.from(sums, ([way, amount]) => ({ way, amount }));
   }
 
-  /** Issues the receipt of a deposit, or its reversal. */
+  /** Issues the receipt of a deposit, or its reversal. @param drawerId clerk whose takings it corrects; 0 for the caller */
   deposit(
     deposit: Deposit,
     isReversal: boolean,
     context: Context,
     way: PaymentWay = methodOf(deposit),
+    drawerId: number = 0,
   ): void {
     const { payeeAccountId, showId: id, assetId, amount } = deposit;
-    this.publish(
+    const receipt = this.publish(
       payeeAccountId,
       { id, assetId },
       0,
@@ -113,7 +114,16 @@ export class ReceiptBook {
       isReversal,
       0,
       context,
-    ).isDeposit = true;
+    );
+    receipt.isDeposit = true;
+    if (drawerId !== 0 && way !== PaymentWay.Transfer) receipt.clerkPrincipalId = drawerId;
+  }
+
+  /** Offsets the refund receipts of charges that were never paid: the order's debt shrinks, and no money leaves. */
+  offsetUnpaid(show: Show, charges: readonly Charge[], context: Context): void {
+    for (const charge of charges.filter(({ isUnpaid }) => isUnpaid === true)) {
+      this.deposit({ ...charge, ...bookingOf(show), refundId: 0, transferId: 0, fileId: 0 }, false, context);
+    }
   }
 
   /**
@@ -220,6 +230,8 @@ export class ReceiptBook {
   }
 
   private methodOfCharge(charge: Charge): PaymentWay {
+    // The proceeds of a resale go to an account, whichever payment they are of.
+    if (charge.way === RefundWay.Card) return this.office.charges.methodOf(charge);
     return isPrepaid(charge) ? PaymentWay.Prepaid : this.paymentMethodOf(charge.way, charge.paymentId);
   }
 

@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { type EventParts, OfficeEvents } from "../office/office-events.ts";
 import type { Show } from "../halls/show.ts";
-import { isPrepaid, sumOf } from "../payments/ticket-charges.ts";
+import { isPrepaid, paidAmong, sumOf } from "../payments/ticket-charges.ts";
 import { ORDER_LEDGER, ORDERS } from "../ticketing-versions.ts";
 import { RefundWay, SalePhase } from "../ticketing-messages.ts";
 import { emailRefundToContact } from "../legacy/before-orders.ts";
@@ -66,7 +66,7 @@ export class EmailingEvents extends OfficeEvents {
   private confirmWindowRefunds({ terms }: Show, repayment: Repayment, context: Context): void {
     const { emailHandlers } = this.office;
     for (const method of [RefundWay.Cash, RefundWay.Terminal]) {
-      const paid = repayment.charges.filter(({ way, amount }) => way === method && amount > 0);
+      const paid = paidAmong(repayment.charges).filter(({ way, amount }) => way === method && amount > 0);
       const kind = method === RefundWay.Cash ? "cash-back" : "money-back";
       for (const orderId of new Set(paid.map((charge) => charge.orderId))) {
         const own = paid.filter((charge) => charge.orderId === orderId);

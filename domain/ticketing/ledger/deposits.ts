@@ -1,33 +1,19 @@
-import {
-  key,
-  list,
-  number,
-  type StateOf,
-  StoredEntity,
-  type Unchanged,
-} from "../../contract/services/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
-import type { TicketingState } from "../office/ticketing-state.ts";
-import { chargeFields, isPrepaid } from "../payments/ticket-charges.ts";
-import { ORDER_LEDGER } from "../ticketing-versions.ts";
+import type { BoxOffice } from "../office/box-office.ts";
+import { type Charge, chargeOf } from "../payments/ticket-charges.ts";
 import { PaymentWay, RefundWay } from "../ticketing-messages.ts";
+import type { LedgerPayment } from "./ledger-payment.ts";
 
-const depositFields = {
-  ...chargeFields,
+/** Money of an order that has bought no tickets: a part payment, or an overpayment. */
+export interface Deposit extends Charge {
   /** Id under which the office pays it back. */
-  refundId: number,
-  /** Transfer of a statement whose assignment a clerk can still undo; otherwise 0. */
-  transferId: number,
-  /** File of transfers that pays it back; 0 for none. The bank may have that file, so the deposit buys nothing any more. */
-  fileId: number,
-  // Its receipt names these, and its refund must do so even if the show has left memory.
-  showId: number,
-  payeeAccountId: number,
-  assetId: number,
-};
-
-/** A payment of an order that has bought no tickets: a part payment, or an overpayment. */
-export type Deposit = Unchanged<StateOf<typeof depositFields>>;
+  readonly refundId: number;
+  readonly showId: number;
+  readonly payeeAccountId: number;
+  readonly assetId: number;
+  /** These two are 0 since version 6: see `StoredDeposits`. */
+  readonly transferId: number;
+  readonly fileId: number;
+}
 
 /** A bank transfer is a charge of its invoice, as a card's charge is one of its payment. */
 export const BY_TRANSFER: RefundWay = RefundWay.Card;
@@ -38,14 +24,31 @@ export function methodOf({ way }: Deposit): PaymentWay {
   return way === RefundWay.Cash ? PaymentWay.Cash : PaymentWay.Terminal;
 }
 
-/** Deposits by order, the earliest first. */
-export class Deposits {
-  readonly byOrder: Map<number, readonly Deposit[]> = new Map();
-  /** Customer of each order that has a prepaid deposit. */
-  private readonly prepaid = new Map<number, number>();
+export function depositOf(payment: LedgerPayment, amount: number): Deposit {
+  const { surplusId: refundId, showId, payeeAccountId, assetId } = payment;
+  return {
+    ...chargeOf(payment, amount),
+    refundId,
+    showId,
+    payeeAccountId,
+    assetId,
+    transferId: 0,
+    fileId: 0,
+  };
+}
 
+/** Reads the deposits, which are the balances of payments. Until version 6 is active, they are stored instead. */
+export class Deposits {
+  constructor(private readonly office: Pick<BoxOffice, "ledgerBook" | "storedDeposits">) {}
+
+  /** Lists an order's deposits, the earliest first. */
   of(orderId: number): readonly Deposit[] {
-    return this.byOrder.get(orderId) ?? [];
+    const { ledgerBook, storedDeposits } = this.office;
+    if (!ledgerBook.has(orderId)) return storedDeposits.of(orderId);
+    return ledgerBook
+      .of(orderId)
+      .map((payment) => depositOf(payment, ledgerBook.balanceOf(payment)))
+      .filter(({ amount }) => amount > 0);
   }
 
   /** Lists those that can still pay for seats. */
@@ -53,30 +56,20 @@ export class Deposits {
     return this.of(orderId).filter(({ fileId }) => fileId === 0);
   }
 
-  filedOf(orderId: number): Deposit[] {
-    return this.of(orderId).filter(({ fileId }) => fileId !== 0);
-  }
-
-  set(orderId: number, deposits: readonly Deposit[]): void {
-    if (deposits.length === 0) this.byOrder.delete(orderId);
-    else this.byOrder.set(orderId, deposits);
-    if (deposits.some(isPrepaid)) this.prepaid.set(orderId, deposits[0].accountId);
-    else this.prepaid.delete(orderId);
-  }
-
   get hasPrepaid(): boolean {
-    return this.prepaid.size > 0;
+    return this.office.ledgerBook.hasPrepaid || this.office.storedDeposits.hasPrepaid;
   }
 
   prepaidOrdersOf(accountId: number): number[] {
-    return [...this.prepaid.keys()]
-      .filter((orderId) => this.prepaid.get(orderId) === accountId)
-      .sort((a, b) => a - b);
+    const { ledgerBook, storedDeposits } = this.office;
+    const own = ledgerBook.prepaid().filter((payment) => payment.accountId === accountId);
+    return [...storedDeposits.prepaidOrdersOf(accountId), ...ordersOf(own)];
   }
 
-  /** Sorted, because a snapshot changes the order of the map. */
   orderIds(): number[] {
-    return [...this.byOrder.keys()].sort((a, b) => a - b);
+    const { ledgerBook, storedDeposits } = this.office;
+    const unused = ledgerBook.open().filter((payment) => ledgerBook.balanceOf(payment) > 0);
+    return [...storedDeposits.orderIds(), ...ordersOf(unused)];
   }
 
   all(): Deposit[] {
@@ -84,9 +77,5 @@ export class Deposits {
   }
 }
 
-export const depositsPart: StatePart<TicketingState> = partOf(
-  new StoredEntity("orderDeposits", { ofOrder: key, deposits: list("depositCount", depositFields) }),
-  ({ office }) => Array.from(office.deposits.byOrder, ([ofOrder, deposits]) => ({ ofOrder, deposits })),
-  ({ office }, { ofOrder, deposits }) => office.deposits.set(ofOrder, deposits),
-  { since: ORDER_LEDGER },
-);
+const ordersOf = (payments: readonly LedgerPayment[]): number[] =>
+  [...new Set(payments.map(({ orderId }) => orderId))].sort((a, b) => a - b);

@@ -1,11 +1,13 @@
 import type { Context } from "../../contract/context.ts";
 import type { Office } from "../office/office.ts";
 import { isOpen, type Payment } from "../payments/payment-book.ts";
-import { type Charge, divide, isPrepaid, sumOf } from "../payments/ticket-charges.ts";
+import { divide, isPrepaid, newPayment, sumOf } from "../payments/ticket-charges.ts";
 import { showsPerSeriesMax } from "../ticketing-limits.ts";
-import { OrderStep, PaymentStatus, type PaymentWay, RefundWay } from "../ticketing-messages.ts";
-import { BY_TRANSFER, type Deposit } from "./deposits.ts";
+import { OrderStep, PaymentStatus, PaymentWay, RefundWay } from "../ticketing-messages.ts";
+import { BY_TRANSFER, type Deposit, depositOf } from "./deposits.ts";
 import type { Purchase } from "../tickets/till.ts";
+import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
+import { type BankEntry, confirmedBy, type LedgerPayment } from "./ledger-payment.ts";
 
 /** Most deposits of one order. A payment that completes the order is always taken. */
 export const depositsMax = 50;
@@ -26,17 +28,21 @@ export interface Reservation {
   readonly name: string;
   readonly assetId: number;
   readonly dueAmount: number;
+  /** 0 for a debt. */
   readonly payBy: number;
 }
 
 /** Money that the office has received for an order. */
-export type Received = Pick<Deposit, "way" | "amount" | "transferId"> & Partial<Pick<Deposit, "reference">>;
+export type Received = Pick<Deposit, "way" | "amount" | "transferId"> & {
+  readonly reference?: string;
+  readonly entry?: BankEntry;
+};
 
 /**
  * Keeps the account of each order: its lines against its payments. Cold path.
  *
  * Invariants:
- * - Every amount that an order has paid is in one place: a deposit, a charge of a ticket, or a refund.
+ * - Every amount that an order has paid is one payment in `LedgerBook`.
  * - What is due, and what is owed back, is the difference between the reserved seats and the deposits. Neither is stored, so
  *   nothing that ends, changes or sells a hold can leave them wrong.
  * - Money has a receipt from the day on which it comes. A sale reverses the receipts of its deposits, so each method's
@@ -62,9 +68,13 @@ export class OrderLedger {
       | "paymentRequests"
       | "paymentHandlers"
       | "invoiceHandlers"
-      | "transferHandlers"
       | "emailHandlers"
       | "reservationNotices"
+      | "ledgerBook"
+      | "funding"
+      | "refundAccounts"
+      | "storedDeposits"
+      | "depositLedger"
     >,
   ) {}
 
@@ -76,13 +86,13 @@ export class OrderLedger {
     if (open !== undefined && open.invoiceNumber > 0) {
       return { slots, payment: open, dueAmount: this.dueOn(open) };
     }
-    const dueAmount = this.dueFor(orderId, slots);
+    const dueAmount = this.dueFor(orderId, slots) + this.office.ledgerBook.debtOf(orderId);
     return { slots, payment: slots.length === 0 ? undefined : open, dueAmount };
   }
 
   /** Lists the unpaid orders that have no invoice, the earliest deadline first. */
   reservations(context: Context): Reservation[] {
-    const { holds, orders, payments, reservationNotices } = this.office;
+    const { holds, orders, payments, ledgerBook, reservationNotices } = this.office;
     const byOrder = new Map<number, number[]>();
     for (const holdId of holds.notes.keys()) {
       const slot = holds.find(holdId);
@@ -90,20 +100,41 @@ export class OrderLedger {
       const { invoiceNumber = 0 } = payments.open.get(orders.get(orderId)?.paymentId ?? 0) ?? {};
       if (orderId !== 0 && invoiceNumber === 0) byOrder.set(orderId, [...(byOrder.get(orderId) ?? []), slot]);
     }
-    return Array.from(byOrder, ([orderId, slots]) => ({
+    const reserved = Array.from(byOrder, ([orderId, slots]) => ({
       orderId,
       name: orders.get(orderId)?.name ?? "",
       assetId: holds.showAt(slots[0]).terms.assetId,
-      dueAmount: this.dueFor(orderId, slots),
+      dueAmount: this.dueFor(orderId, slots) + ledgerBook.debtOf(orderId),
       payBy: Math.min(...slots.map((slot) => holds.deadline[slot])),
-    })).sort((a, b) => a.payBy - b.payBy || a.orderId - b.orderId);
+    }));
+    const debtors = ledgerBook
+      .debtorIds()
+      .filter((orderId) => !byOrder.has(orderId) && this.invoiceOf(orderId) === undefined)
+      .map((orderId) => ({
+        orderId,
+        name: orders.get(orderId)?.name ?? "",
+        assetId: ledgerBook.of(orderId)[0].assetId,
+        dueAmount: ledgerBook.debtOf(orderId),
+        payBy: 0,
+      }));
+    return [...debtors, ...reserved].sort((a, b) => a.payBy - b.payBy || a.orderId - b.orderId);
   }
 
   dueFor(orderId: number, slots: readonly number[]): number {
     return Math.max(0, this.priceOf(slots) - this.depositedBy(orderId));
   }
 
+  /** A paid invoice is due again after a reversal. */
   dueOn(invoice: Payment): number {
+    return this.dueForSeats(invoice) + this.debtOn(invoice);
+  }
+
+  debtOn({ orderId, paymentId }: Payment): number {
+    const { orders, ledgerBook } = this.office;
+    return (orders.get(orderId)?.paymentId ?? paymentId) === paymentId ? ledgerBook.debtOf(orderId) : 0;
+  }
+
+  private dueForSeats(invoice: Payment): number {
     return isOpen(invoice) ? Math.max(0, invoice.amount - this.depositedBy(invoice.orderId)) : 0;
   }
 
@@ -121,7 +152,7 @@ export class OrderLedger {
     const { deposits } = this.office;
     const usable = deposits.usableOf(orderId);
     const price = usable.length === 0 ? 0 : this.priceOf(this.slotsOf(orderId, usable[0]!.accountId));
-    return [...deposits.filedOf(orderId), ...divide(usable, price).rest];
+    return [...this.office.storedDeposits.filedOf(orderId), ...divide(usable, price).rest];
   }
 
   hasRoom(orderId: number): boolean {
@@ -135,8 +166,7 @@ export class OrderLedger {
     const payer = { orderId, accountId: holds.accountId[slots[0]], paymentId: 0, reference: "" };
     const paid = { ...payer, ...received, showId, payeeAccountId, assetId, refundId: 0, fileId: 0 };
     const isEnough = this.depositedBy(orderId) + paid.amount >= this.priceOf(slots);
-    if (isEnough) this.sell(slots, paid, context);
-    else this.deposit(paid, context);
+    this.book(paid, isEnough ? slots : undefined, context);
     if (!isPrepaid(paid)) this.emailBuyer(paid, isEnough, context);
   }
 
@@ -149,11 +179,10 @@ export class OrderLedger {
   payInvoice(invoice: Payment, received: Received, reference: string, context: Context): boolean {
     const { holds, payments, records, paymentHandlers, paymentRequests, invoiceHandlers } = this.office;
     const paid = depositFor(invoice, received);
-    const isEnough = isOpen(invoice) && paid.amount >= this.dueOn(invoice);
+    const isEnough = isOpen(invoice) && paid.amount >= this.dueForSeats(invoice);
     const slots = isEnough ? paymentHandlers.takePlaces(invoice, context) : undefined;
-    if (slots === undefined) this.deposit(paid, context);
-    else {
-      this.sell(slots, paid, context);
+    this.book(paid, slots, context);
+    if (slots !== undefined) {
       const bought = {
         status: PaymentStatus.Bought,
         reference,
@@ -164,122 +193,117 @@ export class OrderLedger {
     const isLate = isEnough && slots === undefined;
     if (isLate) invoiceHandlers.cancel({ ...invoice, reference }, context, PaymentStatus.Refunded);
     if (isEnough) records.payments.delete(invoice.paymentId);
-    else if (!isOpen(invoice)) this.settleTransfers(invoice, context);
-    this.emailBuyer(paid, slots !== undefined, context);
+    else if (!isOpen(invoice)) this.office.depositLedger.settleTransfers(invoice, context);
+    const isForDebt = !isOpen(invoice) && context.version >= PAYMENT_LEDGER;
+    this.emailBuyer(paid, slots !== undefined || isForDebt, context);
     return isLate;
   }
 
-  /** Books a card payment for the rest of a partly paid order, whose seats are held. */
+  /** Books a reported payment for held seats: a card for the rest of a partly paid order, or the transfer of an invoice. */
   payRestByCard(payment: Payment, slots: readonly number[], reference: string, context: Context): void {
     const paid = {
       ...depositFor(payment, { way: RefundWay.Card, amount: payment.amount, transferId: 0 }),
       reference,
     };
-    this.sell(slots, paid, context);
+    this.book(paid, slots, context);
     this.emailBuyer(paid, true, context);
   }
 
-  deposit(paid: Deposit, context: Context): void {
-    if (paid.amount === 0) return;
-    const { deposits, payments, receipts } = this.office;
-    deposits.set(paid.orderId, [
-      ...deposits.of(paid.orderId),
-      { ...paid, refundId: ++payments.lastRefundId },
-    ]);
-    receipts.deposit(paid, false, context);
-    this.office.prepayments.review(paid.accountId, context);
+  /** Books money for tickets whose payment was reversed. */
+  payDebt(orderId: number, received: Received, context: Context): void {
+    const { ledgerBook } = this.office;
+    const invoice = this.invoiceOf(orderId);
+    const debtor = ledgerBook.of(orderId).find((each) => ledgerBook.balanceOf(each) < 0)!;
+    const paid =
+      invoice === undefined
+        ? { ...depositOf(debtor, 0), paymentId: 0, reference: "", ...received }
+        : depositFor(invoice, received);
+    this.book(paid, undefined, context);
+    this.emailBuyer(paid, true, context);
   }
 
-  /** Takes back a deposit that was booked on the wrong order. */
-  undo(deposit: Deposit, context: Context): void {
-    const { deposits, receipts } = this.office;
-    deposits.set(
-      deposit.orderId,
-      deposits.of(deposit.orderId).filter((each) => each !== deposit),
-    );
+  /** Returns an order's latest invoice, also if it is paid or cancelled. */
+  invoiceOf(orderId: number): Payment | undefined {
+    const { orders, payments } = this.office;
+    const payment = payments.get(orders.get(orderId)?.paymentId ?? 0);
+    return payment?.invoiceNumber === 0 ? undefined : payment;
+  }
+
+  /** Records that prepaid money is back in its account. */
+  releasePrepaid(deposit: Deposit, context: Context): void {
+    const { ledgerBook, depositLedger, receipts, timeline } = this.office;
+    const { ledgerId, assetId, amount } = deposit;
+    if (ledgerId === undefined) return depositLedger.payBack(deposit, PaymentWay.Prepaid, context);
+    ledgerBook.increase({ ledgerId }, "repaidAmount", amount);
     receipts.deposit(deposit, true, context);
+    timeline.note(deposit, OrderStep.RefundPaid, { assetId, amount }, context);
   }
 
-  /** Records that the office has paid back an entry of `surplusOf`. */
-  payBack(surplus: Deposit, way: PaymentWay, context: Context): void {
-    const { receipts, timeline } = this.office;
-    this.takeOut(surplus, context);
-    receipts.deposit(surplus, true, context, way);
-    timeline.note(
-      surplus,
-      OrderStep.RefundPaid,
-      { assetId: surplus.assetId, amount: surplus.amount },
-      context,
-    );
+  /** Enters a payment. @param slots holds that it buys together with the order's deposits; undefined if it buys none */
+  private book(paid: Deposit & Received, slots: readonly number[] | undefined, context: Context): void {
+    const { deposits, depositLedger, funding, receipts, prepayments } = this.office;
+    if (context.version < PAYMENT_LEDGER) return depositLedger.book(paid, slots, context);
+    const earlier = deposits.of(paid.orderId);
+    const payment = paid.amount === 0 ? undefined : this.enter(paid, context);
+    let unused = payment === undefined ? [] : [depositOf(payment, paid.amount)];
+    if (slots !== undefined) {
+      for (const deposit of earlier) receipts.deposit(deposit, true, context);
+      // The office cannot pay a card back, so a card's money is used first, and none of it is left over.
+      const funds = payment?.method === PaymentWay.Card ? [...unused, ...earlier] : deposits.of(paid.orderId);
+      unused = this.sell(slots, funds, paid, context);
+    }
+    for (const deposit of unused) receipts.deposit(deposit, false, context);
+    funding.settle(paid.orderId, context);
+    prepayments.review(paid.accountId, context);
   }
 
-  /** Sets an entry of `surplusOf` aside for a file of transfers. */
-  file(surplus: Deposit, fileId: number, context: Context): void {
-    const { deposits } = this.office;
-    this.takeOut(surplus, context);
-    deposits.set(surplus.orderId, [...deposits.of(surplus.orderId), { ...surplus, fileId, transferId: 0 }]);
-  }
-
-  private takeOut({ orderId, refundId, transferId, amount }: Deposit, context: Context): void {
-    const { deposits, payments, transferHandlers } = this.office;
-    const rest = deposits.of(orderId).flatMap((each) => {
-      if (each.refundId !== refundId) return each;
-      // The rest gets another id, so that a repeated command cannot pay it.
-      return each.amount === amount
-        ? []
-        : { ...each, amount: each.amount - amount, refundId: ++payments.lastRefundId };
+  private enter({ entry, ledgerId: _other, ...paid }: Deposit & Received, context: Context): LedgerPayment {
+    const { ledgerBook, charges, refundAccounts } = this.office;
+    const method = charges.methodOf(paid);
+    const mayNeedAccount = paid.way === RefundWay.Card && (entry?.iban ?? "") === "";
+    return ledgerBook.add({
+      ...newPayment(paid, method, paid),
+      ...(mayNeedAccount && refundAccounts.take(paid.orderId)),
+      ...(entry && confirmedBy(entry)),
+      receivedAt: context.now,
+      changedAt: method === PaymentWay.Transfer ? context.now : 0,
+      recordedBy: context.principalId,
     });
-    deposits.set(orderId, rest);
-    transferHandlers.use(transferId, amount, context);
   }
 
-  /** Makes the assignments to an invoice final, when it is no longer open. The money stays with the order. */
-  settleTransfers({ orderId, paymentId }: Payment, context: Context): void {
-    const { deposits, transferHandlers } = this.office;
-    const settled = deposits.of(orderId).map((each) => {
-      if (each.paymentId !== paymentId) return each;
-      transferHandlers.use(each.transferId, each.amount, context);
-      return { ...each, transferId: 0 };
-    });
-    deposits.set(orderId, settled);
-  }
-
-  /** Issues the tickets of holds for the order's deposits and its last payment. What is left over stays a deposit. */
-  private sell(slots: readonly number[], last: Deposit, context: Context): void {
-    const { holds, deposits, placement, events, receipts, transferHandlers } = this.office;
-    const { orderId } = last;
-    const earlier = deposits.usableOf(orderId);
-    // The office cannot pay a card back, so a card's money is used first, and none of it is left over.
-    const isCard = last.paymentId !== 0 && !this.office.payments.isInvoice(last.paymentId);
-    let funds = isCard ? [last, ...earlier] : [...earlier, last];
-    deposits.set(orderId, deposits.filedOf(orderId));
-    for (const deposit of earlier) receipts.deposit(deposit, true, context);
-    for (const { transferId, amount } of funds) transferHandlers.use(transferId, amount, context);
+  /**
+   * Issues the tickets of holds.
+   *
+   * @param last the payment that completes the order
+   * @returns what is left of the funds
+   */
+  sell(slots: readonly number[], funds: readonly Deposit[], last: Deposit, context: Context): Deposit[] {
+    const { holds, placement, events } = this.office;
+    let left = [...funds];
     for (const slot of slots) {
-      const { taken, rest } = divide(funds, holds.amount[slot]);
-      funds = rest;
-      placement.assign(slot, orderId);
+      const { taken, rest } = divide(left, holds.amount[slot]);
+      left = rest;
+      placement.assign(slot, last.orderId);
       const purchase = this.issue(slot, taken.length === 0 ? [{ ...last, amount: 0 }] : taken, context);
       events.purchase(purchase, context);
     }
-    for (const surplus of funds) this.deposit({ ...surplus, transferId: 0 }, context);
+    return left;
   }
 
-  /** Issues the tickets of a hold. With several methods, each ticket notes its share, so that a refund goes back the same way. */
+  /** Issues the tickets of a hold. Each notes its shares, so that a refund goes back to whoever paid. */
   private issue(slot: number, paid: readonly Deposit[], context: Context): Purchase {
     const { holds, tickets, charges, till, prepayments } = this.office;
     const [{ way, paymentId }] = paid;
     prepayments.spend(paid);
     const purchase = till.sellOutside(slot, paymentId, way === RefundWay.Terminal, context);
     const hasPrepaid = paid.some(isPrepaid);
-    if (!hasPrepaid && paid.every((each) => each.way === way && each.paymentId === paymentId)) {
-      return purchase;
-    }
-    let funds = paid.map(chargeOf);
+    const isPlain = !hasPrepaid && paid.every((each) => each.way === way && each.paymentId === paymentId);
+    if (isPlain && context.version < PAYMENT_LEDGER) return purchase;
+    let funds = paid;
     for (let nth = 0; nth < holds.count[slot]; nth++) {
       const ticketId = holds.firstTicketId[slot] + nth;
       const { taken, rest } = divide(funds, tickets.pageOf(ticketId).price[tickets.rowOf(ticketId)]);
-      charges.byTicket.set(ticketId, taken);
+      charges.set(ticketId, taken, context.version);
       if (way === RefundWay.Account) tickets.notePaymentMethod(ticketId, way, 0);
       funds = rest;
     }
@@ -314,7 +338,7 @@ export class OrderLedger {
   }
 }
 
-export function depositFor(invoice: Payment, received: Received): Deposit {
+export function depositFor(invoice: Payment, received: Received): Deposit & Received {
   const { orderId, accountId, payeeAccountId, assetId, places } = invoice;
   const paymentId = received.way === BY_TRANSFER ? invoice.paymentId : 0;
   const reference = paymentId === 0 ? (received.reference ?? "") : `invoice ${paymentId}`;
@@ -330,8 +354,4 @@ export function depositFor(invoice: Payment, received: Received): Deposit {
     refundId: 0,
     fileId: 0,
   };
-}
-
-function chargeOf({ way, accountId, paymentId, reference, amount, orderId }: Deposit): Charge {
-  return { way, accountId, paymentId, reference, amount, orderId };
 }

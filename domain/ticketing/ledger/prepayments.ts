@@ -5,7 +5,7 @@ import { invariant } from "../../contract/values/invariant.ts";
 import type { Office } from "../office/office.ts";
 import { checkPurchase } from "../payments/held-together.ts";
 import { isPrepaid, payingAccountOf, prepaidReference, sumOf } from "../payments/ticket-charges.ts";
-import { type Decoder, encoders, PaymentWay, RefundWay, RejectionCode } from "../ticketing-messages.ts";
+import { type Decoder, encoders, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { Deposit } from "./deposits.ts";
 import type { Received } from "./order-ledger.ts";
 import { Refusal, refuse, reject } from "../office/refusal.ts";
@@ -99,7 +99,7 @@ export class Prepayments {
   giveBack(deposits: readonly Deposit[], context: Context): void {
     for (const paid of deposits.filter(isPrepaid)) {
       invariant(this.office.accounts.release(payingAccountOf(paid), paid.assetId, paid.amount) === 0);
-      this.office.ledger.payBack(paid, PaymentWay.Prepaid, context);
+      this.office.ledger.releasePrepaid(paid, context);
     }
   }
 }

@@ -5,41 +5,75 @@ import { personOf } from "../../contract/values/personal.ts";
 import type { BoxOffice } from "../office/box-office.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { ORDER_LEDGER } from "../ticketing-versions.ts";
-
-export interface RefundAccount {
-  readonly iban: string;
-  readonly holder: string;
-}
+import { type LedgerPayment, noAccount, type PayerAccount } from "./ledger-payment.ts";
 
 /**
- * Bank accounts to which the refunds of orders go. An account is encrypted with a key of its own, because a transfer names
- * it before its order is known. The key is destroyed as soon as no order and no unsettled transfer has the account.
+ * Changes and erases the bank accounts of payers. An account is encrypted with a key of its own, because a transfer names
+ * it before its order is known. The key is destroyed as soon as nothing has the account.
  */
 export class RefundAccounts {
-  readonly byOrder: Map<number, RefundAccount> = new Map();
+  /** Accounts that were named before the order had a payment to put them on. Version 5 has every order's here. */
+  readonly byOrder: Map<number, PayerAccount> = new Map();
 
-  constructor(private readonly office: Pick<BoxOffice, "transfers">) {}
+  constructor(private readonly office: Pick<BoxOffice, "transfers" | "ledgerBook">) {}
 
-  of(orderId: number): RefundAccount {
-    return this.byOrder.get(orderId) ?? { iban: "", holder: "" };
+  of(orderId: number): PayerAccount {
+    return this.byOrder.get(orderId) ?? noAccount;
+  }
+
+  /** Hands an order's account to a new payment that has none. */
+  take(orderId: number): PayerAccount {
+    const account = this.of(orderId);
+    this.byOrder.delete(orderId);
+    return account;
   }
 
   /** @param account undefined to remove it */
-  set(orderId: number, account: RefundAccount | undefined, context: Context): void {
-    const former = this.of(orderId);
-    if (account === undefined || account.iban === "") this.byOrder.delete(orderId);
-    else this.byOrder.set(orderId, { iban: account.iban, holder: account.holder });
+  set(orderId: number, account: PayerAccount | undefined, context: Context): void {
+    const former = this.take(orderId);
+    const { iban, holder } = account ?? noAccount;
+    if (iban !== "") this.byOrder.set(orderId, { iban, holder });
     this.release(former, context);
   }
 
+  /** Refunds that are filed or paid keep the account that they were sent to. */
+  save(payments: readonly LedgerPayment[], account: PayerAccount, context: Context): void {
+    const changes = { ...(account.iban === "" ? noAccount : account), isAccountRefused: false };
+    for (const payment of payments) this.office.ledgerBook.change(payment, changes);
+    for (const payment of payments) this.release(payment, context);
+  }
+
+  setRefused(orderId: number, account: PayerAccount, isAccountRefused: boolean): void {
+    const { ledgerBook } = this.office;
+    for (const payment of ledgerBook.of(orderId)) {
+      if (isSameAccount(payment, account)) ledgerBook.change(payment, { isAccountRefused });
+    }
+  }
+
+  /** Removes every account of an order. */
+  erase(orderId: number, context: Context): void {
+    const { ledgerBook } = this.office;
+    this.set(orderId, undefined, context);
+    for (const payment of ledgerBook.of(orderId)) {
+      ledgerBook.change(payment, {
+        ...noAccount,
+        refunds: payment.refunds.map((each) => ({ ...each, ...noAccount })),
+      });
+      for (const account of [payment, ...payment.refunds]) this.release(account, context);
+    }
+  }
+
   /** Destroys the key of an account, unless it is still in use. */
-  release({ iban }: RefundAccount, context: Context): void {
-    if (iban === "") return;
+  release({ iban }: Pick<PayerAccount, "iban"> & Partial<PayerAccount>, context: Context): void {
+    if (iban === "" || this.office.ledgerBook.hasAccount(iban)) return;
     const person = personOf(iban);
     const users = [...this.byOrder.values(), ...this.office.transfers.open.values()];
     if (!users.some((each) => personOf(each.iban) === person)) context.erase?.(iban);
   }
 }
+
+export const isSameAccount = (one: PayerAccount, other: PayerAccount): boolean =>
+  personOf(one.iban) === personOf(other.iban);
 
 export const refundAccountsPart: StatePart<TicketingState> = partOf(
   new StoredEntity("refundAccount", { orderId: key, iban: text, holder: text }),

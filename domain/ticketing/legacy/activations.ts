@@ -7,9 +7,11 @@ import {
   ORDER_LEDGER,
   ORDERS,
   PAYMENT_CHECKS,
+  PAYMENT_LEDGER,
   REFUND_EFFECTS,
   UNPAID_ORDER_EMAILS,
 } from "../ticketing-versions.ts";
+import { migrateToLedger } from "./ledger-migration.ts";
 
 /** Most reservations that get a reminder at the activation, because one command sets a limited number of timers. */
 const remindersMax = 30_000;
@@ -30,6 +32,7 @@ export function takeOverOpenWork(office: Office, context: Context): void {
   }
   if (version === PAYMENT_CHECKS) office.paymentPolling.pollOpen(context);
   if (version === ORDER_LEDGER) office.promisedParts.migrate(context);
+  if (version === PAYMENT_LEDGER) migrateToLedger(office, context);
   if (version === UNPAID_ORDER_EMAILS) {
     const unpaid = office.holds
       .slotsById()

@@ -44,7 +44,8 @@ function captureWhole(office: Payer, payment: Payment, reference: string, contex
 /** Part payments that transfers have promised to invoices. A promise counts only while its invoice is unpaid. */
 export class PromisedParts implements Assignments {
   constructor(
-    private readonly office: Payer & Pick<Office, "payments" | "transfers" | "transferHandlers" | "ledger">,
+    private readonly office: Payer &
+      Pick<Office, "payments" | "transfers" | "transferHandlers" | "depositLedger">,
   ) {}
 
   parts(): readonly Part[] {
@@ -78,9 +79,12 @@ export class PromisedParts implements Assignments {
 
   /** Turns the promises into deposits, and expects the transfers that clerks have recorded in a statement. */
   migrate(context: Context): void {
-    const { payments, transfers, ledger } = this.office;
+    const { payments, transfers, depositLedger } = this.office;
     for (const { paymentId, amount, transferId } of this.parts()) {
-      ledger.deposit(depositFor(payments.get(paymentId)!, { way: BY_TRANSFER, amount, transferId }), context);
+      depositLedger.deposit(
+        depositFor(payments.get(paymentId)!, { way: BY_TRANSFER, amount, transferId }),
+        context,
+      );
     }
     for (const transfer of transfers.open.values()) {
       transfers.open.set(transfer.transferId, { ...transfer, parts: [] });

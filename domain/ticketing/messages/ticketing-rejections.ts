@@ -232,6 +232,27 @@ export const ticketingRejections = {
     code: 184,
     doc: "The box office records payments in cash, at the card terminal, or by bank transfer for an order with an invoice.",
   },
+  NotReversible: {
+    code: 240,
+    doc: "Only a payment that a clerk has recorded can be reversed, and only once. If a statement has shown the transfer, undo its assignment first.",
+  },
+  RefundUnconfirmed: {
+    code: 241,
+    doc: "[Refund {value}|The refund] waits for a statement that shows the order's transfer.",
+  },
+  RefundNeedsAccount: {
+    code: 242,
+    doc: "The account for [refund {value}|the refund] is missing, has changed, or was refused by the bank.",
+  },
+  RefundNotOwed: {
+    code: 243,
+    doc: "The money of [refund {value}|the refund] has been filed, paid or used since.",
+  },
+  RefundFileClosed: {
+    code: 244,
+    doc: "[File {value}|The file] does not exist, or can no longer be changed.",
+  },
+  RefundsUnfit: { code: 245, doc: "A file needs at least one refund, and all of them in one currency." },
   BadIban: { code: 195, doc: "The IBAN is incomplete or mistyped." },
   TimesOutOfOrder: { code: 146, doc: "The sale must end after it begins[, not at {value:time}]." },
 } as const satisfies Readonly<Record<string, RejectionDefinition>>;

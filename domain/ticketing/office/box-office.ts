@@ -20,6 +20,10 @@ import { KeyLinks } from "../customers/key-links.ts";
 import { Deposits } from "../ledger/deposits.ts";
 import { RefundAccounts } from "../ledger/refund-accounts.ts";
 import { VenueSettings } from "../site/venue-settings.ts";
+import { LedgerBook } from "../ledger/ledger-book.ts";
+import type { RefundFile } from "../ledger/refund-files.ts";
+import { DueRefunds } from "../ledger/due-refunds.ts";
+import { StoredDeposits } from "../legacy/stored-deposits.ts";
 
 /** State of shows, holds and tickets: the tables that snapshots store, without the handlers that work on them. */
 export class BoxOffice {
@@ -29,7 +33,11 @@ export class BoxOffice {
   readonly tickets: TicketTable = new TicketTable();
   readonly payments: PaymentBook = new PaymentBook();
   readonly orders: OrderBook = new OrderBook();
-  readonly deposits: Deposits = new Deposits();
+  readonly ledgerBook: LedgerBook = new LedgerBook();
+  readonly refundFiles: Map<number, RefundFile> = new Map();
+  readonly deposits: Deposits = new Deposits(this);
+  readonly dueRefunds: DueRefunds = new DueRefunds(this);
+  readonly storedDeposits: StoredDeposits = new StoredDeposits();
   readonly refundAccounts: RefundAccounts = new RefundAccounts(this);
   readonly transfers: TransferBook;
   /** Names of guests without an account, by the hold that was sold to them. Orders have them since version 4. */

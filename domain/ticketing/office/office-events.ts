@@ -163,6 +163,7 @@ export class OfficeEvents {
   /** Publishes the amounts that customers got back, each with its payment method. */
   paidBack(show: Show, { charges, fee, refundsDue }: Repayment, context: Context): void {
     this.eachCharge(show, charges, fee, true, context);
+    this.office.receipts.offsetUnpaid(show, charges, context);
     for (const due of refundsDue) if (!due.isForOffice) this.refundDue.publish(context).set(due);
   }
 

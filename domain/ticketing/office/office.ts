@@ -55,6 +55,13 @@ import { OrderLedger } from "../ledger/order-ledger.ts";
 import { ReservationNotices } from "../orders/reservation-notices.ts";
 import { VenueSettingsHandlers } from "../site/venue-settings.ts";
 import { PromisedParts } from "../legacy/before-ledger.ts";
+import { Funding } from "../ledger/funding.ts";
+import { Payouts } from "../ledger/payouts.ts";
+import { IncomingPayments } from "../ledger/incoming-payments.ts";
+import { LedgerHandlers } from "../ledger/ledger-handlers.ts";
+import { RefundFileHandlers } from "../ledger/refund-files.ts";
+import { DepositLedger } from "../legacy/deposit-ledger.ts";
+import { StoredRefunds } from "../legacy/stored-refunds.ts";
 
 /**
  * The ticket office: its state, and every object that works on it.
@@ -83,6 +90,8 @@ export class Office extends BoxOffice {
   readonly paymentRequests: PaymentRequests = new PaymentRequests(this);
   readonly ticketExchange: TicketExchange = new TicketExchange(this);
   readonly ledger: OrderLedger = new OrderLedger(this);
+  readonly funding: Funding = new Funding(this);
+  readonly payouts: Payouts = new Payouts(this);
   readonly prepayments: Prepayments = new Prepayments(this);
   readonly assignments: LedgerAssignments = new LedgerAssignments(this);
 
@@ -116,9 +125,14 @@ export class Office extends BoxOffice {
   readonly contactHandlers: ContactHandlers = new ContactHandlers(this);
   readonly transferHandlers: TransferHandlers = new TransferHandlers(this);
   readonly owedMoneyHandlers: OwedMoneyHandlers = new OwedMoneyHandlers(this);
+  readonly incoming: IncomingPayments = new IncomingPayments(this);
+  readonly ledgerHandlers: LedgerHandlers = new LedgerHandlers(this);
+  readonly refundFileHandlers: RefundFileHandlers = new RefundFileHandlers(this);
   readonly queries: TicketingQueries = new TicketingQueries(this);
 
   // Handlers for the logs and data of earlier versions.
+  readonly depositLedger: DepositLedger = new DepositLedger(this);
+  readonly storedRefunds: StoredRefunds = new StoredRefunds(this);
   readonly emailClaims: EmailClaims = new EmailClaims(this);
   readonly orderMigration: OrderMigration = new OrderMigration(this);
   readonly plainDataHandlers: PlainDataHandlers = new PlainDataHandlers(this);

@@ -5,7 +5,7 @@ import { clockId } from "../../contract/values/restored-ids.ts";
 import { PARTITION_IDS } from "../../partitions/partition-numbers.ts";
 import type { BoxOffice } from "./box-office.ts";
 import type { TicketingState } from "./ticketing-state.ts";
-import { ORDERS } from "../ticketing-versions.ts";
+import { ORDERS, PAYMENT_LEDGER } from "../ticketing-versions.ts";
 
 /** Continues all numbers of the office at the time of the restore; those that people read, in milliseconds. */
 export function numberAfterRestore(office: BoxOffice, context: Context): void {
@@ -19,6 +19,8 @@ export function numberAfterRestore(office: BoxOffice, context: Context): void {
   payments.lastRefundId = Math.max(payments.lastRefundId, lastId);
   emails.lastId = Math.max(emails.lastId, lastId);
   if (context.version >= ORDERS) orders.lastId = Math.max(orders.lastId, lastId);
+  if (context.version >= PAYMENT_LEDGER)
+    office.ledgerBook.lastId = Math.max(office.ledgerBook.lastId, lastId);
   continueSeries(office, timeMs);
 }
 

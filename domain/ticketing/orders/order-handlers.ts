@@ -19,11 +19,12 @@ import {
 import { TicketFlag } from "../tickets/ticket-table.ts";
 import { buyerOrdersMax, orderTicketsMax } from "./orders-part.ts";
 import type { Office } from "../office/office.ts";
-import { ORDER_LEDGER } from "../ticketing-versions.ts";
+import { ORDER_LEDGER, PAYMENT_LEDGER } from "../ticketing-versions.ts";
 import { payWholeOrder } from "../legacy/before-ledger.ts";
 import { depositsMax, paymentMax, type Unpaid } from "../ledger/order-ledger.ts";
 import { BY_TRANSFER } from "../ledger/deposits.ts";
 import { type Refusal, refuse, reject } from "../office/refusal.ts";
+import { paidAmong } from "../payments/ticket-charges.ts";
 
 /** Handles the office's commands for one order, and the queries of orders. Cold path. */
 export class OrderHandlers {
@@ -48,7 +49,8 @@ export class OrderHandlers {
       | "accounts"
       | "prepayments"
       | "transfers"
-      | "refundAccounts"
+      | "ledgerHandlers"
+      | "ledgerBook"
       | "owedMoneyHandlers"
       | "records"
       | "paymentRequests"
@@ -113,10 +115,12 @@ export class OrderHandlers {
       way === PaymentWay.Prepaid
         ? this.office.prepayments.receive(paid.prepaidAccountId!, this.assetOf(slots), amount)
         : { way: way === PaymentWay.Transfer ? BY_TRANSFER : atWindow, amount, transferId: 0 };
+    if (isDebt(unpaid)) return ledger.payDebt(orderId, received, context);
     if (payment === undefined || payment.invoiceNumber === 0) {
       return ledger.payHolds(orderId, slots, received, context);
     }
-    if (way === PaymentWay.Transfer) transfers.expect(payment.paymentId, amount);
+    if (way === PaymentWay.Transfer && context.version < PAYMENT_LEDGER)
+      transfers.expect(payment.paymentId, amount);
     ledger.payInvoice(payment, received, `recorded ${payment.paymentId}`, context);
   }
 
@@ -135,16 +139,6 @@ export class OrderHandlers {
       this.office.waitingListHandlers.offerFreed(holds.showAt(slot), context);
     }
     this.office.emailHandlers.note("order-cancelled", accountId, showId, context, { orderId });
-  }
-
-  onSetRefundAccount(command: Decoder<"SetRefundAccount">, context: Context): void {
-    const { orderId, ...account } = command.toObject();
-    const { orders, refundAccounts } = this.office;
-    const isKnown = orders.get(orderId) !== undefined;
-    if (isKnown) refundAccounts.set(orderId, account, context);
-    refundAccounts.release(account, context);
-    if (isKnown) new encoders.OrderUpdated().reply(context).orderId = orderId;
-    else context.reject(RejectionCode.UnknownOrder, orderId);
   }
 
   onOrder(query: Decoder<"Order">, context: Context): void {
@@ -183,22 +177,21 @@ export class OrderHandlers {
     new encoders.BuyerOrderList().reply(context).set({ orders: orderIds.map((id) => ({ orderId: id })) });
   }
 
-  private checkPayment(
-    paid: Message<"PayOrder">,
-    { slots, payment, dueAmount }: Unpaid,
-    context: Context,
-  ): Refusal | undefined {
+  private checkPayment(paid: Message<"PayOrder">, unpaid: Unpaid, context: Context): Refusal | undefined {
     const { accounts, holds, ledger, prepayments } = this.office;
     const { orderId, way, amount, prepaidAccountId } = paid;
+    const { slots, payment, dueAmount } = unpaid;
     const invoice = payment !== undefined && payment.invoiceNumber > 0 ? payment : undefined;
-    const isTransfer = way === PaymentWay.Transfer && invoice !== undefined;
+    const isTransfer =
+      way === PaymentWay.Transfer && (isDebt(unpaid) ? ledger.invoiceOf(orderId) : invoice) !== undefined;
+    const needsSeats = !isTransfer && (!isDebt(unpaid) || way === PaymentWay.Prepaid);
     const isFit =
       prepaidAccountId === undefined
         ? isTransfer || way === PaymentWay.Cash || way === PaymentWay.Terminal
         : way === PaymentWay.Prepaid && accounts.ownerOf(prepaidAccountId) === context.principalId;
     if (!isFit) return refuse(RejectionCode.PaymentWayUnfit);
     const isWhole = invoice === undefined || invoice.places.length === slots.length;
-    if (!isTransfer && (slots.length === 0 || !isWhole)) return refuse(RejectionCode.NothingToPay);
+    if (needsSeats && (slots.length === 0 || !isWhole)) return refuse(RejectionCode.NothingToPay);
     if ((paid.dueAmount ?? dueAmount) !== dueAmount) {
       return refuse(RejectionCode.PriceChanged, dueAmount);
     }
@@ -209,7 +202,7 @@ export class OrderHandlers {
       if (amount === 0 || amount > paymentMax) return refuse(RejectionCode.AmountOutOfRange, amount);
       if (!ledger.hasRoom(orderId)) return refuse(RejectionCode.LimitReached, depositsMax);
     }
-    if (isTransfer) return undefined;
+    if (!needsSeats) return undefined;
     if (payment?.status === PaymentStatus.Authorised) {
       return refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
@@ -225,7 +218,7 @@ export class OrderHandlers {
 
   /** Describes what an order has paid without getting tickets, and what the venue owes it. */
   private balanceOf(orderId: number, ticketIds: readonly number[]) {
-    const { orders, payments, ledger, refundAccounts, owedMoneyHandlers } = this.office;
+    const { orders, payments, ledger, ledgerBook, ledgerHandlers, owedMoneyHandlers } = this.office;
     const refunds = [
       ...owedMoneyHandlers.owedTo(orderId),
       ...ticketIds.flatMap((id) => this.uncollected(id)),
@@ -234,7 +227,8 @@ export class OrderHandlers {
       refunds.reduce((sum, { way, amount }) => sum + (ways.includes(way) ? amount : 0), 0);
     const { paymentId = 0 } = orders.get(orderId) ?? {};
     return {
-      ...refundAccounts.of(orderId),
+      ...ledgerHandlers.accountOf(orderId),
+      debtAmount: ledgerBook.debtOf(orderId) || undefined,
       depositAmount: ledger.depositedBy(orderId),
       owedAmount: refunds.reduce((sum, { amount }) => sum + amount, 0),
       owedTransferAmount: owedBy(PaymentWay.Transfer),
@@ -250,7 +244,7 @@ export class OrderHandlers {
     const { phase, terms } = shows.get(tickets.showOf(ticketId))!;
     const isOwed = phase === SalePhase.Cancelled && tickets.statusOf(ticketId) === TicketStatus.Valid;
     if (!isOwed || !charges.isPaidAtWindow(ticketId)) return [];
-    return charges.of(ticketId).map(({ way, paymentId, amount }) => ({
+    return paidAmong(charges.of(ticketId)).map(({ way, paymentId, amount }) => ({
       way: receipts.paymentMethodOf(way, paymentId),
       amount,
       assetId: terms.assetId,
@@ -297,3 +291,7 @@ export class OrderHandlers {
     };
   }
 }
+
+/** True if all that is due is for tickets or refunds of reversed payments. */
+const isDebt = ({ slots, payment, dueAmount }: Unpaid): boolean =>
+  slots.length === 0 && payment === undefined && dueAmount > 0;

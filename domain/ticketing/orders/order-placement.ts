@@ -134,7 +134,7 @@ export class OrderPlacement {
   /** Erases the name and email address of orders, in the history too. */
   erase(orders: readonly Order[], context: Context): void {
     for (const order of orders) {
-      this.office.refundAccounts.set(order.orderId, undefined, context);
+      this.office.refundAccounts.erase(order.orderId, context);
       if (order.name === "" && order.mail === "") continue;
       this.setBuyer(order, { name: "", mail: "" }, context);
       this.office.timeline.note(order, OrderStep.BuyerErased, {}, context);
@@ -147,7 +147,7 @@ export class OrderPlacement {
    */
   retire(shows: ReadonlyMap<number, unknown>, context: Context): void {
     for (const { orderId, accountId, name, mail } of this.office.orders.forgetWithout(shows)) {
-      this.office.refundAccounts.set(orderId, undefined, context);
+      this.office.refundAccounts.erase(orderId, context);
       if (name === "" || mail !== "") continue;
       new encoders.OrderChanged().publish(context).set({ orderId, accountId, name: "", mail });
     }

@@ -25,7 +25,7 @@ import {
   showId,
 } from "../messages/ticketing-fields.ts";
 import { office } from "../ticketing-roles.ts";
-import { ORDER_LEDGER, ORDERS, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
+import { ORDER_LEDGER, ORDERS, PAYMENT_LEDGER, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
 import { emailAddress, guestName, holder, iban } from "../messages/personal-fields.ts";
 
 export const orderId = id("order id");
@@ -55,28 +55,33 @@ export const buyerOrdersMax = 1_000;
 /** Orders part of the contract: one record for each purchase, with its buyer. */
 export const ordersPart = addedIn(ORDERS, {
   enums: {
-    OrderStep: enumeration("u8", {
-      Migrated: [1, "tickets from before version 4 became an order"],
-      PaymentRequested: [2, "the buyer was asked to pay by card"],
-      Invoiced: [3, "the box office issued an invoice"],
-      Reserved: [4, "the seats are reserved until a payment date"],
-      PaymentFailed: [5, "the payment failed, or the invoice was cancelled"],
-      Paid: [6, "the venue took money"],
-      Issued: [7, "tickets were issued"],
-      Exchanged: [8, "tickets were exchanged for other seats"],
-      TransferredOut: [9, "tickets went to another order, as a gift or by resale"],
-      TransferredIn: [10, "tickets came from another order"],
-      Returned: [11, "tickets were returned and are no longer valid"],
-      Refunded: [12, "the venue booked a refund"],
-      RefundPaid: [13, "a refund to a card or a bank account was paid"],
-      RefundFailed: [14, "a refund came back, and the box office has to pay it"],
-      Admitted: [15, "tickets were checked in"],
-      CheckedOut: [16, "tickets were checked out"],
-      BuyerChanged: [17, "the name or email address was changed"],
-      BuyerErased: [18, "the name and email address were erased"],
-      EmailSent: [19, "the mail server accepted an email"],
-      EmailFailed: [20, "an email could not be delivered"],
-    }),
+    OrderStep: enumeration(
+      "u8",
+      {
+        Migrated: [1, "tickets from before version 4 became an order"],
+        PaymentRequested: [2, "the buyer was asked to pay by card"],
+        Invoiced: [3, "the box office issued an invoice"],
+        Reserved: [4, "the seats are reserved until a payment date"],
+        PaymentFailed: [5, "the payment failed, or the invoice was cancelled"],
+        Paid: [6, "the venue took money"],
+        Issued: [7, "tickets were issued"],
+        Exchanged: [8, "tickets were exchanged for other seats"],
+        TransferredOut: [9, "tickets went to another order, as a gift or by resale"],
+        TransferredIn: [10, "tickets came from another order"],
+        Returned: [11, "tickets were returned and are no longer valid"],
+        Refunded: [12, "the venue booked a refund"],
+        RefundPaid: [13, "a refund to a card or a bank account was paid"],
+        RefundFailed: [14, "a refund came back, and the box office has to pay it"],
+        Admitted: [15, "tickets were checked in"],
+        CheckedOut: [16, "tickets were checked out"],
+        BuyerChanged: [17, "the name or email address was changed"],
+        BuyerErased: [18, "the name and email address were erased"],
+        EmailSent: [19, "the mail server accepted an email"],
+        EmailFailed: [20, "an email could not be delivered"],
+        PaymentReversed: [21, "a payment was taken out of the books"],
+      },
+      { PaymentReversed: PAYMENT_LEDGER },
+    ),
   },
   channels: {
     orders: { doc: "Changes of one order.", key: "orderId", image: "Order", private: true },
@@ -128,12 +133,17 @@ export const ordersPart = addedIn(ORDERS, {
     SetRefundAccount: {
       id: 800,
       since: ORDER_LEDGER,
-      doc: "Sets the bank account to which the refunds of an order are transferred.",
+      doc: "Sets the bank account to which one payer of an order gets refunds: the payer of the named refund, or else one whose refund waits for an account.",
       example: { orderId: 1, iban: "DE02120300000000202051", holder: "Riverside School" },
       roles: office,
       movesMoney: true,
       reply: "OrderUpdated",
-      fields: { orderId, iban, holder },
+      fields: {
+        orderId,
+        refundId: since(PAYMENT_LEDGER, optional(id("a refund of the order"))),
+        iban,
+        holder,
+      },
     },
   },
   queries: {
@@ -217,6 +227,10 @@ export const ordersPart = addedIn(ORDERS, {
         invoicePaymentId: since(
           ORDER_LEDGER,
           optional(id("the latest invoice, also if it is paid or cancelled")),
+        ),
+        debtAmount: since(
+          PAYMENT_LEDGER,
+          optional(u53("part of the amount due that reversed payments had paid", "minor units")),
         ),
         holds: group(50, "the reserved seats", {
           holdId,

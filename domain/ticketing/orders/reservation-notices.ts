@@ -20,7 +20,9 @@ export class ReservationNotices {
     const { holds, deposits } = this.office;
     if (version < UNPAID_ORDER_EMAILS || holds.status[slot] !== HoldStatus.Pending) return 0;
     const { orderId } = holds.noteOf(slot);
-    return holds.extended[slot] === reserved || deposits.byOrder.has(orderId) ? orderId : 0;
+    return holds.extended[slot] === reserved || (orderId !== 0 && deposits.of(orderId).length > 0)
+      ? orderId
+      : 0;
   }
 
   planReminder(slot: number, context: Context): void {

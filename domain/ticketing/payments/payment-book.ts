@@ -191,6 +191,7 @@ export class PaymentBook {
   lastRefundId = 0;
   readonly receiptNumbers: NumberSeries = new NumberSeries();
   readonly invoiceNumbers: NumberSeries = new NumberSeries();
+  /** Empty since version 6, where each payment in the ledger has its refunds. `DueRefunds` reads both. */
   readonly refunds: Map<number, DueRefund> = new Map();
   readonly reversals: Reversals = new Reversals();
   /** Pending payments, by id in ascending order. */
@@ -271,7 +272,7 @@ export class PaymentBook {
     return paymentId !== undefined && this.open.get(paymentId)!.status === PaymentStatus.Authorised;
   }
 
-  /** Adds a refund. @param reference of the charge that is refunded */
+  /** Adds a refund, before version 6. @param reference of the charge that is refunded */
   giveBack(
     paymentId: number,
     amount: number,
@@ -322,8 +323,8 @@ export class PaymentBook {
   }
 
   /** True if a customer still gets money back for a show. */
-  owesFor(showId: number): boolean {
-    return [...this.refunds.values()].some((due) => {
+  owesFor(showId: number, dues: Iterable<DueRefund> = this.refunds.values()): boolean {
+    return [...dues].some((due) => {
       const places = this.get(due.paymentId)?.places ?? [];
       return due.showId === showId || places.some((place) => place.showId === showId);
     });

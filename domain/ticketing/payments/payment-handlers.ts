@@ -15,7 +15,7 @@ import { checkPurchase } from "./held-together.ts";
 import { isCaptured, isCardPayment, isOpen, isSettledBy, type Payment } from "./payment-book.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 import { nameIn } from "../orders/order-placement.ts";
-import { CHECKED_REFUNDS } from "../ticketing-versions.ts";
+import { CHECKED_REFUNDS, PAYMENT_LEDGER } from "../ticketing-versions.ts";
 import { nameGuest } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
 import { Refusal, reject } from "../office/refusal.ts";
@@ -60,6 +60,7 @@ export class PaymentHandlers {
       | "accounts"
       | "deposits"
       | "prepayments"
+      | "dueRefunds"
     >,
   ) {}
 
@@ -216,12 +217,12 @@ export class PaymentHandlers {
   }
 
   onDuePayments(_query: Decoder<"DuePayments">, context: Context): void {
-    const { open, refunds, reversals } = this.office.payments;
+    const { open, reversals } = this.office.payments;
     // The office takes bank transfers and pays them back itself.
     new encoders.DuePaymentList().reply(context).set({
       usesEffects: true,
       payments: firstOf(open.values(), isCardPayment),
-      refunds: firstOf(refunds.values(), (due) => !due.isForOffice && !reversals.isDisputed(due)),
+      refunds: firstOf(this.office.dueRefunds.all(), (due) => !due.isForOffice && !reversals.isDisputed(due)),
     });
   }
 
@@ -269,7 +270,9 @@ export class PaymentHandlers {
     const holdIds = slots.map((slot) => holds.id[slot]);
     // A payment from before version 4 has no order yet.
     const orderId = payment.orderId || placement.checkOut(holdIds, nameIn(payment.recipient), context);
-    if (deposited > 0) this.office.ledger.payRestByCard(payment, slots, reference, context);
+    const isTransfer = !isCardPayment(payment) && context.version >= PAYMENT_LEDGER;
+    if (deposited > 0 || isTransfer)
+      this.office.ledger.payRestByCard({ ...payment, orderId }, slots, reference, context);
     else {
       for (const slot of slots) {
         placement.assign(slot, orderId);

@@ -6,12 +6,14 @@ import {
   encoders,
   OrderStep,
   type Outcome,
+  RefundState,
   RejectionCode,
   ReversalStatus,
 } from "../ticketing-messages.ts";
-import { BOOKS, ORDER_OF_IDS, REFUND_EFFECTS } from "../ticketing-versions.ts";
-import { type DueRefund, subjectOf } from "./payment-book.ts";
+import { BOOKS, PAYMENT_LEDGER, REFUND_EFFECTS } from "../ticketing-versions.ts";
+import { type DueRefund, type Payment, subjectOf } from "./payment-book.ts";
 import type { Office } from "../office/office.ts";
+import { isLive } from "../ledger/ledger-payment.ts";
 
 /** Most disputes and outside refunds of one payment. */
 const reversalsMax = 100;
@@ -21,23 +23,29 @@ const reversalsMax = 100;
  * if the service has refused it for good and the charge is not disputed. Cold path.
  */
 export class RefundHandlers {
-  constructor(private readonly office: Pick<Office, "payments" | "emailHandlers" | "timeline">) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "payments" | "emailHandlers" | "timeline" | "dueRefunds" | "ledgerBook" | "payouts"
+    >,
+  ) {}
 
   /** Starts the effect of a refund, for the part that the customer has not got in another way. A dispute defers it. */
   start(refundId: number, context: Context): void {
-    const { refunds, reversals } = this.office.payments;
-    const whole = refunds.get(refundId);
+    const { dueRefunds } = this.office;
+    const { reversals } = this.office.payments;
+    const whole = dueRefunds.get(refundId);
     if (context.version < REFUND_EFFECTS || whole === undefined) return;
     if (whole.isForOffice || whole.effectId !== 0 || reversals.isDisputed(whole)) return;
     const due = this.deduct(whole, context);
     if (due === undefined) return;
     const { paymentId, amount, reference } = due;
     const effectId = effects.RefundCard.start(context, { refundId, paymentId, amount, reference });
-    refunds.set(refundId, { ...due, effectId, isRefused: false, isUnknown: false });
+    dueRefunds.update({ ...due, effectId, isRefused: false, isUnknown: false });
   }
 
   onRefundCardOutcome({ fields, status }: Outcome<"RefundCard">, context: Context): void {
-    const due = this.office.payments.refunds.get(fields.refundId);
+    const due = this.office.dueRefunds.get(fields.refundId);
     if (due === undefined) return;
     if (status === "succeeded") return this.end(due, "money-back", context);
     const isRefused = status === "failed";
@@ -50,9 +58,10 @@ export class RefundHandlers {
    * asked the payment service knows that none has.
    */
   onBeginRefund({ refundId }: Decoder<"BeginRefund">, context: Context): void {
-    const { refunds, reversals, lastRefundId } = this.office.payments;
+    const { dueRefunds } = this.office;
+    const { reversals, lastRefundId } = this.office.payments;
     if (refundId > lastRefundId) return context.reject(RejectionCode.UnknownPayment, refundId);
-    const due = refunds.get(refundId);
+    const due = dueRefunds.get(refundId);
     const isOfService = due !== undefined && !due.isForOffice && !due.isRefused;
     const rest = isOfService ? this.deduct({ ...due, isUnknown: false }, context) : undefined;
     if (rest !== undefined) this.awaitDispute(rest, context);
@@ -61,7 +70,7 @@ export class RefundHandlers {
   }
 
   onReportRefund({ refundId, isPaid }: Decoder<"ReportRefund">, context: Context): void {
-    const due = this.office.payments.refunds.get(refundId);
+    const due = this.office.dueRefunds.get(refundId);
     if (due === undefined) return context.reject(RejectionCode.UnknownPayment, refundId);
     new encoders.RefundNoted().reply(context).refundId = refundId;
     if (due.isForOffice) return; // The report is older than the notice that the money has come back.
@@ -76,10 +85,17 @@ export class RefundHandlers {
     const payment = payments.get(paymentId);
     if (payment === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
     if (refundId > payments.lastRefundId) return context.reject(RejectionCode.UnknownPayment, refundId);
+    const owner = this.office.ledgerBook.withRefund(refundId);
+    if (owner !== undefined && owner.paymentId !== paymentId && owner.orderId !== payment.orderId) {
+      return context.reject(RejectionCode.UnknownPayment, refundId);
+    }
     if (amount === 0) return context.reject(RejectionCode.AmountOutOfRange, amount);
     new encoders.RefundNoted().reply(context).refundId = refundId;
-    const effectId = payments.refunds.get(refundId)?.effectId ?? 0;
-    const reopened = payments.reopen(refundId, payment, amount);
+    const effectId = this.office.dueRefunds.get(refundId)?.effectId ?? 0;
+    const reopened =
+      context.version < PAYMENT_LEDGER
+        ? payments.reopen(refundId, payment, amount)
+        : this.reopen(refundId, payment, amount, context);
     if (reopened === undefined) return;
     effects.RefundCard.cancel(context, effectId);
     const due = this.deduct(reopened, context);
@@ -89,22 +105,20 @@ export class RefundHandlers {
   onReportReversal(command: Decoder<"ReportReversal">, context: Context): void {
     const { paymentId: namedId, reference, reversalId, status, amount } = command.toObject();
     const { payments } = this.office;
-    const { reversals, refunds } = payments;
+    const { dueRefunds } = this.office;
+    const { reversals } = payments;
     const paymentId = payments.ofCharge(namedId, reference)?.paymentId;
     if (paymentId === undefined) return context.reject(RejectionCode.UnknownPayment, namedId);
     const others = reversals.byPayment.get(paymentId)?.filter((one) => one.reversalId !== reversalId) ?? [];
     if (others.length >= reversalsMax) return context.reject(RejectionCode.LimitReached, reversalsMax);
     new encoders.ReversalNoted().reply(context).paymentId = paymentId;
     const owedAgain = reversals.note(paymentId, { reversalId, reference, status, amount });
-    const dues = [...refunds.values()].filter(
-      (due) => due.paymentId === paymentId && due.reference === reference,
-    );
-    if (context.version >= ORDER_OF_IDS) dues.sort((a, b) => a.refundId - b.refundId);
+    const dues = dueRefunds.all().filter((due) => due.paymentId === paymentId && due.reference === reference);
     for (const due of dues) {
       const mayWork = due.isUnknown && status === ReversalStatus.Void;
       if (due.effectId === 0 && !due.isRefused) this.start(due.refundId, context);
       else if (mayWork && effects.RefundCard.retry(context, due.effectId)) {
-        refunds.set(due.refundId, { ...due, isUnknown: false });
+        dueRefunds.update({ ...due, isUnknown: false });
       } else if (due.isRefused || due.isUnknown) {
         const rest = this.deduct(due, context);
         if (rest?.isUnknown === true) this.awaitDispute(rest, context);
@@ -116,7 +130,16 @@ export class RefundHandlers {
   /** Adds a refund that has no tickets, such as that of a second charge. */
   giveBack(paymentId: number, amount: number, reference: string, context: Context): void {
     const { payments } = this.office;
-    const due = payments.giveBack(paymentId, amount, reference, subjectOf(payments.get(paymentId)!));
+    const payment = payments.get(paymentId)!;
+    const due =
+      context.version < PAYMENT_LEDGER
+        ? payments.giveBack(paymentId, amount, reference, subjectOf(payment))
+        : this.office.dueRefunds.addForCharge(
+            payment,
+            reference,
+            { refundId: ++payments.lastRefundId, amount },
+            context,
+          );
     if (!due.isForOffice) new encoders.RefundDue().publish(context).set(due);
     this.start(due.refundId, context);
   }
@@ -127,11 +150,34 @@ export class RefundHandlers {
     this.announce(kind, due, context);
   }
 
+  /** Makes a refund due again, for the office. @returns undefined if nothing is left to do */
+  private reopen(
+    refundId: number,
+    payment: Payment,
+    amount: number,
+    context: Context,
+  ): DueRefund | undefined {
+    const { payments, ledgerBook, dueRefunds, payouts } = this.office;
+    if (payment.reopenedIds.includes(refundId)) return undefined;
+    payments.change(payment, { reopenedIds: [...payment.reopenedIds, refundId] });
+    const refused = { isForOffice: true, isRefused: true, isUnknown: false, effectId: 0 };
+    const owner = ledgerBook.withRefund(refundId);
+    if (owner === undefined) {
+      const { reference } = payment.secondCharges.find((one) => one.refundId === refundId) ?? payment;
+      return dueRefunds.addForCharge(payment, reference, { refundId, amount, ...refused }, context);
+    }
+    const refund = owner.refunds.find((each) => each.refundId === refundId && isLive(each));
+    if (refund?.state === RefundState.Owed) return { ...dueRefunds.get(refundId)!, ...refused };
+    if (refund !== undefined) payouts.return(refund.payoutId, context);
+    return undefined;
+  }
+
   /** Ends the effect of a disputed refund, about which no operator can do anything. The decision starts another. */
   private awaitDispute(due: DueRefund, context: Context): void {
-    const { reversals, refunds } = this.office.payments;
+    const { dueRefunds } = this.office;
+    const { reversals } = this.office.payments;
     if (reversals.isDisputed(due) && effects.RefundCard.cancel(context, due.effectId)) {
-      refunds.set(due.refundId, { ...due, effectId: 0 });
+      dueRefunds.update({ ...due, effectId: 0 });
     }
   }
 
@@ -141,7 +187,9 @@ export class RefundHandlers {
    * @returns undefined if nothing is left to pay
    */
   private deduct(due: DueRefund, context: Context): DueRefund | undefined {
-    const { reversals, refunds } = this.office.payments;
+    const { dueRefunds } = this.office;
+    const { reversals } = this.office.payments;
+    if (due.fileId !== 0 && context.version >= PAYMENT_LEDGER) return due; // The bank may have the file.
     const credit = Math.min(reversals.creditOf(due), due.amount);
     // An effect that may have worked keeps its amount, because a retry has the same idempotency key.
     const deducted = due.isUnknown && credit < due.amount ? 0 : credit;
@@ -151,13 +199,13 @@ export class RefundHandlers {
       return undefined;
     }
     const rest = { ...due, amount: due.amount - deducted };
-    refunds.set(due.refundId, rest);
+    dueRefunds.update(rest);
     return rest;
   }
 
-  private remove({ refundId, effectId }: DueRefund, context: Context): void {
-    this.office.payments.refunds.delete(refundId);
-    effects.RefundCard.cancel(context, effectId);
+  private remove(due: DueRefund, context: Context): void {
+    this.office.dueRefunds.remove(due);
+    effects.RefundCard.cancel(context, due.effectId);
   }
 
   private announce(kind: EmailKind, due: DueRefund, context: Context): void {

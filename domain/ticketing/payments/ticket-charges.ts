@@ -11,8 +11,11 @@ import {
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { BoxOffice } from "../office/box-office.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
-import { RefundWay } from "../ticketing-messages.ts";
-import { ORDERS, REFUND_METHODS } from "../ticketing-versions.ts";
+import { LedgerState, PaymentWay, RefundWay, TicketStatus } from "../ticketing-messages.ts";
+import { ORDERS, PAYMENT_LEDGER, REFUND_METHODS } from "../ticketing-versions.ts";
+import { isReversed, type LedgerPayment } from "../ledger/ledger-payment.ts";
+import type { NewPayment, Share } from "../ledger/ledger-book.ts";
+import type { Show } from "../halls/show.ts";
 
 export const chargeFields = {
   /** Payment method by which the customer paid, and by which a refund goes back. */
@@ -28,7 +31,55 @@ export const chargeFields = {
   orderId: since(ORDERS, number, 0),
 };
 /** Amount that a customer paid for a ticket with one payment method. */
-export type Charge = Readonly<StateOf<typeof chargeFields>>;
+export interface Charge extends Readonly<StateOf<typeof chargeFields>> {
+  /** Its payment in the ledger; absent until that is entered. */
+  readonly ledgerId?: number;
+  /** True if that payment was reversed, so that nothing goes back. */
+  readonly isUnpaid?: boolean;
+}
+
+/** Where money is booked. */
+export type Booking = Pick<LedgerPayment, "showId" | "payeeAccountId" | "assetId">;
+
+export const bookingOf = ({ terms: { id: showId, payeeAccountId, assetId } }: Show): Booking => ({
+  showId,
+  payeeAccountId,
+  assetId,
+});
+
+/** Describes a part of a payment. */
+export function chargeOf(payment: LedgerPayment, amount: number): Charge {
+  const { ledgerId, method, accountId, paymentId, reference, orderId } = payment;
+  return {
+    way: refundWayOf(method),
+    accountId,
+    paymentId,
+    reference,
+    amount,
+    orderId,
+    ledgerId,
+    isUnpaid: isReversed(payment),
+  };
+}
+
+function refundWayOf(method: PaymentWay): RefundWay {
+  if (method === PaymentWay.Transfer) return RefundWay.Card;
+  return method === PaymentWay.Prepaid ? RefundWay.Account : (method as number as RefundWay);
+}
+
+/** A transfer is a claim until the bank shows it, whoever reports it. */
+export function newPayment(
+  { orderId, accountId, paymentId, reference, amount }: Charge,
+  method: PaymentWay,
+  { showId, payeeAccountId, assetId }: Booking,
+): NewPayment {
+  const state = method === PaymentWay.Transfer ? LedgerState.Unconfirmed : LedgerState.Confirmed;
+  return { orderId, accountId, paymentId, reference, amount, method, state, showId, payeeAccountId, assetId };
+}
+
+/** Leaves out the charges whose payment was reversed. */
+export const paidAmong = (charges: readonly Charge[]): Charge[] =>
+  charges.filter(({ isUnpaid }) => isUnpaid !== true);
 
 const PREPAID = "prepaid ";
 
@@ -48,35 +99,117 @@ export function payingAccountOf(charge: Charge): number {
  * place and each resale adds one, so that every holder gets its money back by the method of its payment.
  */
 export class TicketCharges {
-  /** Tickets with more than the charge that follows from their columns. */
+  /** Before version 6, tickets with more than the charge in their columns. Since then, the ledger has their shares. */
   readonly byTicket: Map<number, readonly Charge[]> = new Map();
 
-  constructor(private readonly office: Pick<BoxOffice, "tickets" | "payments" | "ticketCosts">) {}
+  constructor(
+    private readonly office: Pick<
+      BoxOffice,
+      "tickets" | "payments" | "ticketCosts" | "ledgerBook" | "shows" | "refundAccounts"
+    >,
+  ) {}
 
   of(ticketId: number): readonly Charge[] {
-    return this.byTicket.get(ticketId) ?? this.fromColumns(ticketId);
+    return this.enteredOf(ticketId) ?? this.fromColumns(ticketId);
+  }
+
+  /** @returns undefined if the ticket's columns have its one payment */
+  enteredOf(ticketId: number): readonly Charge[] | undefined {
+    const { ledgerBook } = this.office;
+    const shares = ledgerBook.shares.get(ticketId);
+    if (shares === undefined) return this.byTicket.get(ticketId);
+    return shares.map(({ ledgerId, amount }) => chargeOf(ledgerBook.get(ledgerId)!, amount));
+  }
+
+  /** Lists what the venue has of a ticket, also of one that was refunded before version 6. */
+  keptOf(ticketId: number): Charge[] {
+    const { tickets } = this.office;
+    const [{ status, price, keptAmount }, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
+    return divide(this.of(ticketId), status[at] === TicketStatus.Valid ? price[at] : keptAmount[at]).taken;
+  }
+
+  methodOf(charge: Charge): PaymentWay {
+    const { ledgerBook, payments } = this.office;
+    if (charge.ledgerId !== undefined) return ledgerBook.get(charge.ledgerId)!.method;
+    if (isPrepaid(charge)) return PaymentWay.Prepaid;
+    const isTransfer = charge.way === RefundWay.Card && payments.isInvoice(charge.paymentId);
+    return isTransfer ? PaymentWay.Transfer : (charge.way as number as PaymentWay);
+  }
+
+  /** Finds the payment that other tickets of the same sale have entered. */
+  paymentFor(charge: Charge, assetId: number): LedgerPayment | undefined {
+    const method = this.methodOf(charge);
+    return this.office.ledgerBook.of(charge.orderId).find((each) => {
+      const isAlike =
+        each.method === method &&
+        each.paymentId === charge.paymentId &&
+        each.accountId === charge.accountId &&
+        each.assetId === assetId;
+      if (!isAlike || (each.receivedAt !== 0 && method !== PaymentWay.Card)) return false;
+      return method === PaymentWay.Transfer || each.reference === charge.reference;
+    });
+  }
+
+  /** Adds the money of a charge to the ledger, unless it is there. The caller then gives it to a ticket or a refund. */
+  enter(charge: Charge, booking: Booking): Share {
+    const { ledgerBook, refundAccounts } = this.office;
+    const { ledgerId, amount, orderId } = charge;
+    if (ledgerId !== undefined) return { ledgerId, amount };
+    const known = this.paymentFor(charge, booking.assetId);
+    const payment =
+      known === undefined
+        ? ledgerBook.add({
+            ...newPayment(charge, this.methodOf(charge), booking),
+            ...refundAccounts.take(orderId),
+          })
+        : ledgerBook.increase(known, "amount", amount);
+    return { ledgerId: payment.ledgerId, amount };
+  }
+
+  /** @param version may be left out for a ticket that is in the ledger already */
+  set(ticketId: number, charges: readonly Charge[], version: number = 0): void {
+    const { ledgerBook, shows, tickets } = this.office;
+    if (version < PAYMENT_LEDGER && !ledgerBook.shares.has(ticketId))
+      return void this.byTicket.set(ticketId, charges);
+    const booking = bookingOf(shows.get(tickets.showOf(ticketId))!);
+    ledgerBook.setShares(
+      ticketId,
+      charges.filter(({ amount }) => amount > 0).map((charge) => this.enter(charge, booking)),
+    );
+  }
+
+  /** Leaves a refunded ticket the charges that `refundOf` has not given back. */
+  keepAfterRefund(ticketId: number, keptFee: number, keptAmount: number, version: number): void {
+    if (version < PAYMENT_LEDGER) return;
+    const { taken, rest } = divide(this.of(ticketId), keptFee);
+    this.set(ticketId, [...taken, ...divide(rest.toReversed(), keptAmount).taken.toReversed()], version);
+  }
+
+  forget(ticketId: number): void {
+    this.byTicket.delete(ticketId);
+    this.office.ledgerBook.closeTicket(ticketId);
   }
 
   /** True if a part of the price was paid in cash or at the card terminal. */
   isPaidAtWindow(ticketId: number): boolean {
-    return this.of(ticketId).some(
+    return paidAmong(this.of(ticketId)).some(
       ({ way, amount }) => amount > 0 && (way === RefundWay.Cash || way === RefundWay.Terminal),
     );
   }
 
   /** Stores the charges of a ticket before its holder or its show changes. */
-  keep(ticketId: number): void {
-    this.byTicket.set(ticketId, this.of(ticketId));
+  keep(ticketId: number, version?: number): void {
+    this.set(ticketId, this.of(ticketId), version);
   }
 
   add(ticketId: number, charge: Charge): void {
-    this.byTicket.set(ticketId, [...this.of(ticketId), charge]);
+    this.set(ticketId, [...this.of(ticketId), charge]);
   }
 
   /** Takes an amount off the latest charges. @returns the parts taken off */
   take(ticketId: number, amount: number): Charge[] {
     const { taken, rest } = divide(this.of(ticketId).toReversed(), amount);
-    this.byTicket.set(ticketId, rest.toReversed());
+    this.set(ticketId, rest.toReversed());
     return taken;
   }
 

@@ -4,9 +4,11 @@ import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { DueRefund } from "./payment-book.ts";
-import { type Charge, isPrepaid, payingAccountOf, sumOf } from "./ticket-charges.ts";
+import { bookingOf, type Charge, isPrepaid, payingAccountOf, sumOf } from "./ticket-charges.ts";
 import type { Office } from "../office/office.ts";
 import { type Refusal, refuse } from "../office/refusal.ts";
+import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
+import { storeRefunds } from "../legacy/stored-refunds.ts";
 
 /** Money that has gone back to customers. */
 export interface Repayment {
@@ -23,7 +25,7 @@ export interface Repayment {
  * `Refusal` has moved nothing.
  */
 export class TicketMoney {
-  constructor(private readonly office: Pick<Office, "accounts" | "payments" | "settlement">) {}
+  constructor(private readonly office: Pick<Office, "accounts" | "payments" | "settlement" | "dueRefunds">) {}
 
   /** Pays the payee of a show. */
   collect({ terms }: Show, { way, accountId, amount }: Charge): Refusal | undefined {
@@ -55,22 +57,14 @@ export class TicketMoney {
       this.move(EXTERNAL_ACCOUNT, payingAccountOf(charge), assetId, amount);
       if (!isPrepaid(charge)) accounts.owed.add(accountId, assetId, amount);
     }
-    return { charges, fee, refundsDue: this.dueOf(show, charges) };
+    const refundsDue =
+      context.version < PAYMENT_LEDGER
+        ? storeRefunds(this.office, show, charges)
+        : this.office.dueRefunds.addForTickets(charges, bookingOf(show));
+    return { charges, fee, refundsDue };
   }
 
   private move(from: number, to: number, assetId: number, amount: number): void {
     invariant(amount === 0 || this.office.accounts.transfer(from, to, assetId, amount) === 0);
-  }
-
-  /** Adds a refund for each charge of a payment service. */
-  private dueOf(show: Show, charges: readonly Charge[]): DueRefund[] {
-    const byCard = charges.filter(({ way }) => way === RefundWay.Card);
-    const references = [...new Set(byCard.map(({ reference }) => reference))];
-    return references.map((reference) => {
-      const same = byCard.filter((charge) => charge.reference === reference);
-      const { paymentId, orderId } = same[0]!;
-      const subject = { orderId, showId: orderId === 0 ? 0 : show.terms.id };
-      return this.office.payments.giveBack(paymentId, sumOf(same), reference, subject);
-    });
   }
 }

@@ -5,6 +5,7 @@ import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, SalePhase, TicketStatus } from "../ticketing-messages.ts";
 import { ARCHIVED_SHOWS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
+import { archivePayments } from "../ledger/ledger-archive.ts";
 
 const day = 86_400_000_000;
 /**
@@ -45,6 +46,12 @@ export class ShowArchive {
       | "deposits"
       | "transfers"
       | "settings"
+      | "ledgerBook"
+      | "dueRefunds"
+      | "shows"
+      | "orders"
+      | "refundAccounts"
+      | "refundFiles"
     >,
   ) {}
 
@@ -85,7 +92,7 @@ export class ShowArchive {
     this.remove(first, context);
   }
 
-  /** True if guests have yet to get their money back, for three years at most. */
+  /** True if guests have yet to get their money back or to pay it, for three years at most. */
   private isOwing({ phase, terms }: Show, { now, version }: Context): boolean {
     const isOld = Math.max(terms.startsAt, terms.onSaleAt) + owedUs <= now;
     if (isOld || version < REFUND_METHODS) return false;
@@ -93,7 +100,12 @@ export class ShowArchive {
     const isValid = (id: number): boolean => tickets.statusOf(id) === TicketStatus.Valid;
     const isCancelled = phase === SalePhase.Cancelled;
     if (this.office.deposits.all().some(({ showId }) => showId === terms.id)) return true;
-    return payments.owesFor(terms.id) || (isCancelled && tickets.ofShow(terms.id).some(isValid));
+    const { ledgerBook, dueRefunds } = this.office;
+    if (ledgerBook.open().some((each) => each.showId === terms.id && ledgerBook.balanceOf(each) < 0))
+      return true;
+    return (
+      payments.owesFor(terms.id, dueRefunds.all()) || (isCancelled && tickets.ofShow(terms.id).some(isValid))
+    );
   }
 
   private isHeld({ terms }: Show): boolean {
@@ -112,7 +124,7 @@ export class ShowArchive {
       this.office.customFieldHandlers.leave(show, id, context);
       offers.delete(id);
       ticketCosts.byTicket.delete(id);
-      charges.byTicket.delete(id);
+      charges.forget(id);
       tickets.forget(id);
     }
     catalogue.putAway(showId);
@@ -122,6 +134,7 @@ export class ShowArchive {
     for (const paymentId of expected.keys()) if (!payments.isInvoice(paymentId)) expected.delete(paymentId);
     this.office.settings.bands.delete(showId);
     this.office.placement.retire(catalogue.shows, context);
+    archivePayments(this.office, context);
     this.office.customFieldHandlers.leavePayments();
     new encoders.ShowPutAway()
       .publish(context)

@@ -37,7 +37,7 @@ export class ShowReport {
       const page = tickets.pageOf(id);
       const at = tickets.rowOf(id);
       if (page.enteredAt[at] !== 0) enteredCount++;
-      takings.addTicket(show, page, at, charges.byTicket.get(id));
+      takings.addTicket(show, page, at, charges.enteredOf(id));
       const isSold = page.status[at] === TicketStatus.Valid && show.phase !== SalePhase.Cancelled;
       if (!isSold) continue;
       const price = page.price[at] - page.fee[at];

@@ -11,7 +11,13 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { pricesPerListMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import { organisers } from "../ticketing-roles.ts";
-import { BOOKS, KEPT_AMOUNTS, REFUND_METHODS, TAX_CORRECTIONS } from "../ticketing-versions.ts";
+import {
+  BOOKS,
+  KEPT_AMOUNTS,
+  PAYMENT_LEDGER,
+  REFUND_METHODS,
+  TAX_CORRECTIONS,
+} from "../ticketing-versions.ts";
 
 const taxPpm = u32("tax contained in each price, relative to the net price", "millionths");
 const paidAmount = u53("revenue of valid tickets, and what the payee kept of refunded ones", "minor units");
@@ -21,10 +27,7 @@ const cashAmount = u53(
   "part of revenue and fees that customers paid in cash at the box office",
   "minor units",
 );
-const cardAmount = u53(
-  "part of revenue and fees that payment services have taken; accounts paid the rest",
-  "minor units",
-);
+const cardAmount = u53("part of revenue and fees that was paid by card or bank transfer", "minor units");
 
 // Figures of both reports since version 3.
 const newerFigures = {
@@ -37,6 +40,10 @@ const newerFigures = {
     optional(u32("number of tickets of cancelled shows that are not refunded yet")),
   ),
   owedAmount: since(REFUND_METHODS, optional(u53("price of these tickets", "minor units"))),
+  unpaidAmount: since(
+    PAYMENT_LEDGER,
+    optional(u53("part of revenue and fees whose payment was reversed", "minor units")),
+  ),
 };
 
 /** Shows part of the contract: changes to announced shows, settlements and reports. */

@@ -53,7 +53,7 @@ export class TakingsReport {
       const page = tickets.pageOf(id);
       const at = tickets.rowOf(id);
       const showId = page.showId[at];
-      accountOf.get(showId)?.takings.addTicket(shows.get(showId)!, page, at, charges.byTicket.get(id));
+      accountOf.get(showId)?.takings.addTicket(shows.get(showId)!, page, at, charges.enteredOf(id));
     }
   }
 }

@@ -19,15 +19,17 @@ export class Takings {
   feeAmount = 0;
   /**
    * Part of revenue and fees that was paid in cash at the window. `cardAmount` is the part that was paid by
-   * card, at the window or elsewhere. Accounts paid the rest.
+   * card or bank transfer.
    */
   cashAmount = 0;
   cardAmount = 0;
+  /** Part whose payment was reversed. */
+  unpaidAmount = 0;
   /** Tickets of a cancelled show that were not paid back yet, and their price. */
   owedCount = 0;
   owedAmount = 0;
 
-  /** @param charges charges of a ticket that was paid in several parts; otherwise undefined */
+  /** @param charges the ticket's shares in the ledger; undefined if its columns have its one payment */
   addTicket({ terms, phase }: Show, page: TicketPage, at: number, charges?: readonly Charge[]): void {
     const isValid = page.status[at] === TicketStatus.Valid;
     if (isValid && phase === SalePhase.Cancelled) {
@@ -45,8 +47,11 @@ export class Takings {
     this.paidAmount += price;
     this.feeAmount += fee;
     this.taxAmount += taxIn(price, terms.taxPpm);
-    if (charges !== undefined) for (const { way, amount } of charges) this.addOutside(way, amount);
-    else this.addOutside(paymentMethodOf(page, at), price + fee);
+    if (charges === undefined) return this.addOutside(paymentMethodOf(page, at), price + fee);
+    for (const { way, amount, isUnpaid } of charges) {
+      if (isUnpaid === true) this.unpaidAmount += amount;
+      else this.addOutside(way, amount);
+    }
   }
 
   private addOutside(way: RefundWay, amount: number): void {
@@ -56,12 +61,13 @@ export class Takings {
 
   /** Returns the figures for a reply. Those that earlier versions do not know are absent if they are 0. */
   toReply() {
-    const { keptAmount, owedCount, owedAmount, ...figures } = this;
+    const { keptAmount, owedCount, owedAmount, unpaidAmount, ...figures } = this;
     return {
       ...figures,
       keptAmount: keptAmount || undefined,
       owedCount: owedCount || undefined,
       owedAmount: owedAmount || undefined,
+      unpaidAmount: unpaidAmount || undefined,
     };
   }
 }

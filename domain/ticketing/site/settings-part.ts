@@ -1,13 +1,21 @@
 import { Role } from "../../contract/context.ts";
-import { bool, group, u8, u16, u32, utf8 } from "../../contract/fields.ts";
+import { bool, group, since, u16, u32, u8, utf8 } from "../../contract/fields.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { showId } from "../messages/ticketing-fields.ts";
 import { builders } from "../ticketing-roles.ts";
-import { VENUE_SETTINGS } from "../ticketing-versions.ts";
+import { PAYMENT_LEDGER, VENUE_SETTINGS } from "../ticketing-versions.ts";
 
+/** Address of the account's holder, which transfers to or from a bank outside the EEA need. */
+export const postalAddress = {
+  street: since(PAYMENT_LEDGER, utf8(140, "street and number of the holder; may be empty")),
+  postcode: since(PAYMENT_LEDGER, utf8(32, "postcode; may be empty")),
+  town: since(PAYMENT_LEDGER, utf8(70, "town; empty without an address")),
+  country: since(PAYMENT_LEDGER, utf8(2, "ISO code of the country, such as DE; empty without an address")),
+};
 const bankAccount = {
   iban: utf8(100, "IBAN of the venue's account"),
   holder: utf8(140, "name of the account's holder, as the bank has it"),
+  ...postalAddress,
 };
 const returnPolicy = {
   isAllowed: bool("true if guests may return tickets on the site"),

@@ -4,6 +4,8 @@ import {
   key,
   list,
   number,
+  since,
+  type StateOf,
   StoredEntity,
   type StoredIn,
   text,
@@ -13,9 +15,25 @@ import { ibanIn } from "../../contract/values/iban.ts";
 import type { Office } from "../office/office.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
-import { VENUE_SETTINGS } from "../ticketing-versions.ts";
+import { PAYMENT_LEDGER, VENUE_SETTINGS } from "../ticketing-versions.ts";
 
-const storedAccount = new StoredEntity("venueBankAccount", { iban: text, holder: text });
+const addressLine = since(PAYMENT_LEDGER, text, "");
+export const venueAccountFields = {
+  iban: text,
+  holder: text,
+  street: addressLine,
+  postcode: addressLine,
+  town: addressLine,
+  country: addressLine,
+};
+type VenueAccount = StateOf<typeof venueAccountFields>;
+
+export function venueAccountOf(given: Partial<Record<keyof VenueAccount, string | undefined>>): VenueAccount {
+  const { iban = "", holder = "", street = "", postcode = "", town = "", country = "" } = given;
+  return { iban, holder, street, postcode, town, country };
+}
+
+const storedAccount = new StoredEntity("venueBankAccount", venueAccountFields);
 const storedPolicy = new StoredEntity("returnPolicy", {
   isAllowed: flag,
   untilHours: number,
@@ -37,11 +55,12 @@ export class VenueSettings {
 export class VenueSettingsHandlers {
   constructor(private readonly office: Pick<Office, "site" | "settings" | "permissions">) {}
 
-  onSetBankAccount({ iban: written, holder }: Decoder<"SetBankAccount">, context: Context): void {
+  onSetBankAccount(command: Decoder<"SetBankAccount">, context: Context): void {
+    const { iban: written, holder, ...address } = command.toObject();
     const iban = ibanIn(written);
     if (iban === undefined) return context.reject(RejectionCode.BadIban);
     if (holder.trim() === "") return context.reject(RejectionCode.NameEmpty);
-    this.office.settings.bankAccount = { iban, holder: holder.trim() };
+    this.office.settings.bankAccount = venueAccountOf({ ...address, iban, holder: holder.trim() });
     this.changed(context);
   }
 
@@ -61,7 +80,7 @@ export class VenueSettingsHandlers {
   }
 
   onVenueSettings(_query: Decoder<"VenueSettings">, context: Context): void {
-    const { bankAccount = { iban: "", holder: "" }, returnPolicy } = this.office.settings;
+    const { bankAccount = venueAccountOf({}), returnPolicy } = this.office.settings;
     new encoders.VenueSettingsDetails()
       .reply(context)
       .set({ ...bankAccount, returnPolicies: listOf(returnPolicy) });

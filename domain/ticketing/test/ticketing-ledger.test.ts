@@ -269,7 +269,7 @@ test("the rest of an expired invoice still buys its seats with the deposit", () 
 test("a deposit in a file of transfers is in no second file, and buys no seats", () => {
   const counter = new Counter();
   const sale = counter.reserve();
-  counter.pay(sale, Transfer, 500);
+  counter.pay(sale, Cash, 500);
   counter.host.advanceTo(5 * DAY_US);
   const file = (fileId: number): string =>
     counter.send("FileRefund", { refundId: counter.owed[0]["refundId"], amount: 500, fileId }).message;
@@ -305,8 +305,8 @@ test("a card pays the rest after a deposit, and a cancelled show owes each its p
   ]);
 });
 
-test("an overpayment is owed to the account that paid first, which an erasure removes", () => {
-  const counter = new Counter();
+test("in version 5, an overpayment is owed to the account that paid first, which an erasure removes", () => {
+  const counter = new Counter(5);
   const sale = counter.reserve();
   counter.arrive(2_100, [sale], { iban: IBAN, holder: "School" });
   const transferId = counter.arrive(300, [sale], { iban: "DE89370400440532013000", holder: "Stranger" });
@@ -349,11 +349,11 @@ test("version 5 takes over part payments, recorded transfers and reservations", 
   ]);
 });
 
-test("in random weeks, the receipts equal the drawer, the bank, the card payments and the tickets after every step", () => {
+test("in random weeks of version 5, the receipts equal the drawer, the bank, the card payments and the tickets after every step", () => {
   const random = new Random(65);
   let [ticketCount, refundCount] = [0, 0];
   for (let week = 0; week < 40; week++) {
-    const counter = new Counter();
+    const counter = new Counter(5);
     const sales = Array.from({ length: 5 }, () => counter.reserve(random.chance(0.7)));
     const real: Record<number, number> = { [Cash]: 0, [Terminal]: 0, [Card]: 0, [Transfer]: 0 };
     for (let step = 0; step < 50; step++) {

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import { type Charge, sumOf } from "../payments/ticket-charges.ts";
+import { type Charge, paidAmong, sumOf } from "../payments/ticket-charges.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
 import { encoders, RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
 import {
@@ -106,7 +106,11 @@ export class TicketRefunds {
     if (inside !== undefined && !isCancelled && context.version >= NO_REFUNDS_INSIDE) {
       return refuse(RejectionCode.TicketUsed, inside);
     }
-    const isWhole = isCancelled && context.version >= REFUND_METHODS;
+    // A fee for the return of tickets that were never paid would stay behind as a debt.
+    const isUnpaid = ticketIds.every((id) =>
+      this.office.charges.enteredOf(id)?.some((each) => each.isUnpaid),
+    );
+    const isWhole = (isCancelled && context.version >= REFUND_METHODS) || isUnpaid;
     return this.refund(ticketIds, { keptAmount: isWhole ? 0 : keptAmount, isFeeRefunded: isWhole }, context);
   }
 
@@ -140,22 +144,27 @@ export class TicketRefunds {
     return refund;
   }
 
-  reply({ tickets, amount, method, repayment }: RefundResult, context: Context): void {
+  reply({ tickets, amount: credited, method, repayment }: RefundResult, context: Context): void {
+    const paid = paidAmong(repayment.charges);
+    const amount = credited - sumOf(repayment.charges) + sumOf(paid);
     new encoders.RefundMade().reply(context).set({
       ticketId: tickets[0].ticketId,
       ticketCount: tickets.length,
       amount,
       way: method,
-      cashAmount: cashPartOf(repayment.charges, amount),
+      cashAmount: cashPartOf(paid, amount),
       parts: this.office.receipts.refundParts(repayment.charges),
     });
   }
 
   /** Divides the refund of a ticket among its charges. */
-  private partsOf(ticketId: number, { keptAmount, isFeeRefunded }: RefundTerms): Charge[] {
-    const { tickets, charges } = this.office;
-    const keptFee = isFeeRefunded ? 0 : tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
-    return charges.refundOf(ticketId, keptFee, keptAmount);
+  private partsOf(ticketId: number, terms: RefundTerms): Charge[] {
+    return this.office.charges.refundOf(ticketId, this.keptFeeOf(ticketId, terms), terms.keptAmount);
+  }
+
+  private keptFeeOf(ticketId: number, { isFeeRefunded }: RefundTerms): number {
+    const { tickets } = this.office;
+    return isFeeRefunded ? 0 : tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
   }
 
   private payBack(
@@ -177,8 +186,12 @@ export class TicketRefunds {
     }
     const repayment = money.payBack(show, charges, fee, context);
     if (repayment instanceof Refusal) return repayment;
+    for (const id of ticketIds) {
+      this.office.charges.keepAfterRefund(id, this.keptFeeOf(id, terms), terms.keptAmount, context.version);
+    }
     // A reply names the method of what is not cash. Tickets of a purchase with several methods all name the first one.
-    const named = charges.find(({ way }) => way !== RefundWay.Cash) ?? charges.at(0);
+    const paid = paidAmong(charges);
+    const named = paid.find(({ way }) => way !== RefundWay.Cash) ?? paid.at(0);
     const isNamed = named !== undefined && context.version >= ORDER_LEDGER;
     const method = isNamed ? named.way : tickets.refundMethodOf(ticketIds[0]);
     return { tickets: refunded, amount: sumOf(charges), method, repayment };

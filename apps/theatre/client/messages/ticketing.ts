@@ -271,6 +271,8 @@ export interface PrepaymentDetails extends JsonOf<Contract, "PrepaymentDetails">
 export interface BuyerOrders extends JsonOf<Contract, "BuyerOrders"> {}
 export interface OrderUpdated extends JsonOf<Contract, "OrderUpdated"> {}
 export interface OrderDetails extends JsonOf<Contract, "OrderDetails"> {}
+export interface OrderPaymentList extends JsonOf<Contract, "OrderPaymentList"> {}
+export interface RefundFileDetails extends JsonOf<Contract, "RefundFileDetails"> {}
 export interface BuyerOrderList extends JsonOf<Contract, "BuyerOrderList"> {}
 export interface OrderChanged extends JsonOf<Contract, "OrderChanged"> {}
 export interface OrderNoted extends JsonOf<Contract, "OrderNoted"> {}

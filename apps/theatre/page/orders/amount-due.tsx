@@ -20,6 +20,7 @@ interface AmountDueProps {
 /** The unpaid part of an order, with the buttons that record its payment or cancel it. */
 export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
   const { orderId, holds, dueAmount, depositAmount, paymentId, invoiceNumber } = order;
+  const isDebt = holds.length === 0 && invoiceNumber === undefined;
   const typed = useSignal("");
   const amount = typed.value.trim() === "" ? dueAmount : typedAmount(typed.value, assetId);
   const [due, received] = [money(dueAmount, assetId), money(amount ?? 0, assetId)];
@@ -34,6 +35,7 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
       typed.value = "";
       const recorded = `Recorded ${received} (${PAYMENT_METHODS[way]}).`;
       if (amount! < dueAmount) return `${recorded} ${money(dueAmount - amount!, assetId)} is still due.`;
+      if (isDebt) return `${recorded} Nothing is due.`;
       const { tickets } = await from.query("ticketing.order", { orderId });
       if (tickets.length === 0) {
         throw new Error(`The seats are no longer available. The money is listed under Money as a refund.`);
@@ -76,6 +78,12 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
             ". The reservation has expired. A transfer buys the seats if they are still free."}
         </p>
       )}
+      {order.debtAmount !== undefined && (
+        <p>
+          A payment was reversed, and its tickets are still valid. Record the right payment, or refund the
+          tickets to cancel them.
+        </p>
+      )}
       {depositAmount > 0 && <p>{money(depositAmount, assetId)} is already paid.</p>}
       {holds.map(({ holdId, showId, seatCount, deadline }) => (
         <p key={holdId}>
@@ -96,15 +104,18 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
         </p>
       )}
       <div class="button-row">
-        {holds.length > 0 && button("Record cash payment", "cash")}
-        {holds.length > 0 && button("Record card payment", "terminal")}
-        {invoiceNumber !== undefined && button("Record bank transfer", "transfer")}
-        <ConfirmButton
-          text="Cancel order"
-          question="Release the seats?"
-          disabled={isBusy.value}
-          onConfirm={cancel}
-        />
+        {(holds.length > 0 || isDebt) && button("Record cash payment", "cash")}
+        {(holds.length > 0 || isDebt) && button("Record card payment", "terminal")}
+        {(isDebt ? order.invoicePaymentId : invoiceNumber) !== undefined &&
+          button("Record bank transfer", "transfer")}
+        {!isDebt && (
+          <ConfirmButton
+            text="Cancel order"
+            question="Release the seats?"
+            disabled={isBusy.value}
+            onConfirm={cancel}
+          />
+        )}
       </div>
     </section>
   );

@@ -14,6 +14,8 @@ export interface OpenOrder {
   readonly record: ticketingHistory.OrderRecordDetails | undefined;
   /** Undefined once the order's shows have left memory; nothing can be changed then. */
   readonly live: ticketing.OrderDetails | undefined;
+  /** Empty before version 6. */
+  readonly payments: ticketing.OrderPaymentList["payments"];
 }
 
 /** The order that the address names, or the reason why it cannot be shown. */
@@ -73,14 +75,18 @@ export function complain(error: unknown): void {
 async function load(from: LockstepClient, orderId: string): Promise<void> {
   const nth = ++lastLoad;
   try {
-    const [live, record] = await Promise.all([
+    const [live, record, ledger] = await Promise.all([
       liveOrder(from, orderId).catch(unless("UNKNOWN_ORDER")),
       from.query("ticketing.order-record", { orderId }).catch(unless("UNKNOWN_ORDER", "NOT_FOUND")),
+      from.query("ticketing.order-payments", { orderId }).catch(unless("UNSUPPORTED", "INVALID_MESSAGE")),
     ]);
     const showIds = record?.timeline.flatMap(({ showId }) => showId ?? []) ?? [];
     await loadPastTitles(from, showIds);
     const isKnown = live !== undefined || record !== undefined;
-    if (nth === lastLoad) opened.value = isKnown ? { orderId, live, record } : "There is no such order.";
+    if (nth === lastLoad)
+      opened.value = isKnown
+        ? { orderId, live, record, payments: ledger?.payments ?? [] }
+        : "There is no such order.";
   } catch (error) {
     if (nth === lastLoad) opened.value = (error as Error).message;
   }

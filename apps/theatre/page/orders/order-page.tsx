@@ -12,6 +12,7 @@ import { OrderTickets } from "./order-tickets.tsx";
 import { showTitle } from "./show-titles.ts";
 import { moneyLink } from "../money/money-link.ts";
 import { staffFetch } from "../staff-fetch.ts";
+import { OrderPayments } from "./order-payments.tsx";
 
 type OrderRecord = NonNullable<OpenOrder["record"]>;
 
@@ -27,7 +28,8 @@ const MOMENT = {
 export function OrderPage({ order }: { readonly order: OpenOrder }): JSX.Element {
   const { orderId, live, record } = order;
   const assetId = useAssetId(order);
-  const isDue = live !== undefined && (live.holds.length > 0 || live.invoiceNumber !== undefined);
+  const isDue =
+    live !== undefined && (live.holds.length > 0 || live.dueAmount > 0 || live.invoiceNumber !== undefined);
   const hasTickets = (record?.ticketCount ?? 0) > 0 || (live?.tickets.length ?? 0) > 0;
   return (
     <>
@@ -65,6 +67,7 @@ export function OrderPage({ order }: { readonly order: OpenOrder }): JSX.Element
           </p>
         )}
         {hasTickets && <OrderTickets key={orderId} order={order} assetId={assetId} />}
+        {order.payments.length > 0 && <OrderPayments order={order} />}
         {record !== undefined && record.receipts.length > 0 && <Receipts record={record} />}
       </div>
       {record !== undefined && <Timeline record={record} />}

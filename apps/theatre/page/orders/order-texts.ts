@@ -42,10 +42,16 @@ export function money(minorUnits: number, assetId: number | undefined): string {
 
 export const ticketsText = (count: number): string => (count === 1 ? "1 ticket" : `${count} tickets`);
 
-/** Leaves out the end of a request for payment that a clerk's sale has replaced, because nothing failed then. */
+/** Leaves out the end of a request for payment that a clerk's sale has replaced, because nothing failed then, and a reversal's receipts. */
 export function shownEntries(timeline: readonly Entry[]): Entry[] {
-  const saleTimes = new Set(timeline.filter(({ step }) => step === "issued").map(({ timeUs }) => timeUs));
-  return timeline.filter(({ step, timeUs }) => step !== "paymentFailed" || !saleTimes.has(timeUs));
+  const timesOf = (wanted: Entry["step"]): Set<number> =>
+    new Set(timeline.filter(({ step }) => step === wanted).map(({ timeUs }) => timeUs));
+  const [saleTimes, reversalTimes] = [timesOf("issued"), timesOf("paymentReversed")];
+  return timeline.filter(
+    ({ step, timeUs }) =>
+      !(step === "paymentFailed" && saleTimes.has(timeUs)) &&
+      !(step === "refunded" && reversalTimes.has(timeUs)),
+  );
 }
 
 /** Describes an entry of the timeline. @param show title of the entry's show */
@@ -71,6 +77,7 @@ export function entryText(entry: Entry, show: string): string {
       entry.way === "card" || entry.way === "transfer"
         ? `Refund of ${amount} booked (${method})`
         : `Refunded ${amount} (${method})`,
+    paymentReversed: `Payment of ${amount} reversed (${method})`,
     refundPaid: `Refund of ${amount} paid out`,
     refundFailed: `Refund of ${amount} returned by the bank`,
     admitted: `${tickets} admitted to ${show}`,

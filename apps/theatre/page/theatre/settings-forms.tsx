@@ -27,6 +27,7 @@ export function SettingsForms(): JSX.Element {
 
 function BankAccountForm(): JSX.Element {
   const [iban, holder] = [useSignal(""), useSignal("")];
+  const [street, postcode, town, country] = [useSignal(""), useSignal(""), useSignal(""), useSignal("")];
   useEffect(() => {
     client
       .peek()
@@ -34,13 +35,22 @@ function BankAccountForm(): JSX.Element {
       .then((stored) => {
         iban.value ||= printedIban(stored.iban);
         holder.value ||= stored.holder;
+        street.value ||= stored.street;
+        postcode.value ||= stored.postcode;
+        town.value ||= stored.town;
+        country.value ||= stored.country;
       }, complain);
   }, [isOnline.value]);
   const save = (): void =>
     void act(async () => {
-      await client
-        .peek()!
-        .command("ticketing.set-bank-account", { iban: iban.peek(), holder: holder.peek() });
+      await client.peek()!.command("ticketing.set-bank-account", {
+        iban: iban.peek(),
+        holder: holder.peek(),
+        street: street.peek().trim(),
+        postcode: postcode.peek().trim(),
+        town: town.peek().trim(),
+        country: country.peek().trim(),
+      });
       return "Saved. Invoices and requests to pay name this account.";
     });
   return (
@@ -48,6 +58,11 @@ function BankAccountForm(): JSX.Element {
       <h2>Bank account</h2>
       <TextField label="IBAN" {...typedInto(iban)} />
       <TextField label="Account holder" {...typedInto(holder)} />
+      <p class="dim">Refunds to or from a bank outside the EEA also need the holder's address.</p>
+      <TextField label="Street and number" {...typedInto(street)} />
+      <TextField label="Postcode" {...typedInto(postcode)} />
+      <TextField label="Town" {...typedInto(town)} />
+      <TextField label="Country code" placeholder="DE" {...typedInto(country)} />
       <ActionButton type="submit" disabled={!isOnline.value}>
         Save the bank account
       </ActionButton>

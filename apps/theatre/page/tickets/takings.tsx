@@ -68,6 +68,7 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
       </table>
       <p class="dim">
         {moneyText(feed, now.cashAmount)} in cash · {moneyText(feed, now.cardAmount)} by card or transfer
+        {now.unpaidAmount !== undefined && ` · ${moneyText(feed, now.unpaidAmount)} unpaid after a reversal`}
         {now.feeAmount > 0 && `, including ${moneyText(feed, now.feeAmount)} in booking fees`}
         <br />
         {count(now.enteredCount)} checked in · {count(now.refundedCount)} refunded

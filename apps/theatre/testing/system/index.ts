@@ -16,8 +16,8 @@ export const system: SystemSimulation = {
       edits: [
         {
           module: "/ledger/order-ledger.js",
-          from: "for (const surplus of funds)",
-          to: "for (const surplus of [])",
+          from: "funding.settle(paid.orderId, context);",
+          to: 'if (slots) for (const each of unused) this.office.ledgerBook.increase(each, "closedAmount", each.amount); funding.settle(paid.orderId, context);',
         },
       ],
     },

@@ -79,7 +79,10 @@ export const de: typeof en = {
   yourRefund: "Ihre Erstattung",
   saveAccount: "Konto speichern",
   accountSaved: "Vielen Dank. Wir überweisen Ihre Erstattung auf dieses Konto.",
-  accountMistyped: "Bitte prüfen Sie die IBAN und den Namen des Kontoinhabers.",
+  accountMistyped:
+    "Bitte prüfen Sie die IBAN und den Namen des Kontoinhabers. Schreiben Sie den Namen in lateinischen Buchstaben.",
+  accountUnreachable:
+    "Auf dieses Konto können wir nicht überweisen. Bitte geben Sie ein anderes an oder wenden Sie sich an die Kasse.",
   dropSeat: "{place} entfernen",
   seatNotDropped:
     "Dieser Platz lässt sich nicht einzeln entfernen, etwa weil ein einzelner Platz frei bliebe.",

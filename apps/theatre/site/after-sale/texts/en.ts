@@ -73,7 +73,10 @@ export const en = {
   yourRefund: "Your refund",
   saveAccount: "Save account",
   accountSaved: "Thank you. We will transfer your refund to this account.",
-  accountMistyped: "Please check the IBAN and the name of the account holder.",
+  accountMistyped:
+    "Please check the IBAN and the name of the account holder. Write the name in Latin letters.",
+  accountUnreachable:
+    "We cannot transfer money to this account. Please enter another one, or contact the box office.",
   dropSeat: "Remove {place}",
   seatNotDropped:
     "This seat cannot be removed by itself, for example because it would leave a single seat empty.",

@@ -73,7 +73,9 @@ export const es: typeof en = {
   yourRefund: "Su reembolso",
   saveAccount: "Guardar cuenta",
   accountSaved: "Gracias. Transferiremos su reembolso a esta cuenta.",
-  accountMistyped: "Compruebe el IBAN y el nombre del titular.",
+  accountMistyped: "Compruebe el IBAN y el nombre del titular. Escriba el nombre con letras latinas.",
+  accountUnreachable:
+    "No podemos transferir a esta cuenta. Indique otra o póngase en contacto con la taquilla.",
   dropSeat: "Quitar {place}",
   seatNotDropped:
     "Esta localidad no se puede quitar por separado, por ejemplo porque quedaría un asiento suelto.",

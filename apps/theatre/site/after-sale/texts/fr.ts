@@ -78,7 +78,9 @@ export const fr: typeof en = {
   yourRefund: "Votre remboursement",
   saveAccount: "Enregistrer le compte",
   accountSaved: "Merci. Nous virerons votre remboursement sur ce compte.",
-  accountMistyped: "Vérifiez l’IBAN et le nom du titulaire.",
+  accountMistyped: "Vérifiez l’IBAN et le nom du titulaire. Écrivez le nom en lettres latines.",
+  accountUnreachable:
+    "Nous ne pouvons pas faire de virement vers ce compte. Indiquez-en un autre ou contactez la billetterie.",
   dropSeat: "Retirer {place}",
   seatNotDropped: "Cette place ne peut pas être retirée seule, par exemple parce qu’elle resterait isolée.",
 };
