@@ -1,0 +1,65 @@
+/*
+ * Whether a row and a known entry of the same amount are one transfer. No reference can be relied on: a bank may give one only
+ * in its notices, another one in each format, or the same one to a whole batch. So each answer needs evidence, and without
+ * it staff decide.
+ */
+import { BANK_REFERENCES, Trait, type Traits } from "./traits.ts";
+
+export type Likeness = "same" | "other" | "doubtful";
+
+const DETAILS = [Trait.EndToEnd, Trait.Account, Trait.Party];
+
+/** Compares a row with an entry of the same day that no other row of its statement is. */
+export function likenessOnDay(row: Traits, entry: Traits): Likeness {
+  if (isOtherPayment(row, entry)) return "other";
+  const place = placeOf(row, entry);
+  // Between the same balances, there is no room for both.
+  if (hasOtherReference(row, entry)) return place === "overlapping" ? "doubtful" : "other";
+  const hasReference = row.sharesBankReference(entry);
+  if (place === "consecutive") return hasReference ? "doubtful" : "other";
+  if (hasReference) return "same";
+  if (row.differs(entry, Trait.Account) && row.differs(entry, Trait.Party)) return "other";
+  if (place === "overlapping") return "same";
+
+  const hasSubject = row.shares(entry, Trait.Subject);
+  if (row.differsInFormat(entry, Trait.Words)) {
+    return hasSubject || row.shares(entry, Trait.Party) ? "doubtful" : "other";
+  }
+  if (DETAILS.some((kind) => row.differs(entry, kind))) return "doubtful";
+  if (place === "apart" && row.sharesFormat(entry)) return "doubtful";
+  if (row.shares(entry, Trait.EndToEnd)) return "same";
+  if (!hasSubject && !row.shares(entry, Trait.Words)) {
+    const isAnonymous = !row.has(Trait.Subject) && !entry.has(Trait.Subject);
+    return isAnonymous && (row.isProved || entry.isProved) ? "same" : "doubtful";
+  }
+  return !row.isProved && BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind)) ? "doubtful" : "same";
+}
+
+/**
+ * Compares a row with an entry of a nearby day: a notice or an export may have the value date.
+ *
+ * @param isContradicted true if a statement of one's day lacks it
+ */
+export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: boolean): Likeness {
+  if (isOtherPayment(row, entry) || hasOtherReference(row, entry)) return "other";
+  const [areProved, hasReference] = [row.isProved && entry.isProved, row.sharesBankReference(entry)];
+  // Some banks count their references from 1 each day.
+  if (row.sharesFormat(entry)) return hasReference && !areProved ? "doubtful" : "other";
+  if (hasReference) return "same";
+  return isContradicted || (!areProved && row.shares(entry, Trait.EndToEnd)) ? "doubtful" : "other";
+}
+
+const isOtherPayment = (row: Traits, entry: Traits): boolean =>
+  DETAILS.some((kind) => row.differsInFormat(entry, kind)) || row.differs(entry, Trait.Subject);
+
+/** The transfers of a batch share the booking's reference, and differ in their own. */
+const hasOtherReference = (row: Traits, entry: Traits): boolean =>
+  BANK_REFERENCES.some((kind) => row.differsInFormat(entry, kind)) && !row.shares(entry, Trait.TransactionReference);
+
+/** Tells from their balances how the statements of both lie within the day; undefined unless both have balances. */
+export function placeOf(row: Traits, entry: Traits): "overlapping" | "consecutive" | "apart" | undefined {
+  const [[own], others] = [row.spans, entry.spans];
+  if (own === undefined || others.length === 0) return undefined;
+  if (others.some(([before, after]) => before === own[0] || after === own[1])) return "overlapping";
+  return others.some(([before, after]) => before === own[1] || after === own[0]) ? "consecutive" : "apart";
+}

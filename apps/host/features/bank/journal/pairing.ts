@@ -1,0 +1,156 @@
+/*
+ * Finds the known entries among the rows of one statement.
+ *
+ * Invariants:
+ * - The rows of a statement are different entries, so each entry is paired once. That alone tells equal transfers apart.
+ * - Stronger evidence pairs first, so the order of the rows decides nothing.
+ */
+import { type Draft, type DraftEntry, isCounted, type Sighting } from "./draft.ts";
+import { type Likeness, likenessAcrossDays, likenessOnDay } from "./likeness.ts";
+import { groupBy } from "./rows.ts";
+import { Trait, type Traits } from "./traits.ts";
+
+type KeysOf = (traits: Traits) => readonly string[];
+const ANY = "";
+const by = (kind: Trait): KeysOf => (traits) => traits.values(kind);
+const byReference: KeysOf = (traits) => traits.bankReferences;
+const EVIDENCE: readonly KeysOf[] = [
+  by(Trait.TransactionReference),
+  byReference,
+  by(Trait.EndToEnd),
+  by(Trait.Words),
+  by(Trait.Account),
+  by(Trait.Subject),
+];
+/** Most entries with one trait that a row is compared with in vain, so that equal amounts take linear time. */
+const COMPARED_MAX = 100;
+
+export class Pairing {
+  readonly paired: Set<DraftEntry> = new Set();
+  /** Rows that may repeat an entry which the statement does not list otherwise. */
+  readonly twins: Map<Sighting, DraftEntry> = new Map();
+  private readonly alike: ReadonlyMap<string, readonly Sighting[]>;
+
+  /** @param covers true for a day of which the statement should have all entries */
+  constructor(
+    private readonly draft: Draft,
+    sightings: readonly Sighting[],
+    private readonly covers: (day: string) => boolean,
+  ) {
+    this.alike = groupBy(sightings, ({ day, row }) => `${day} ${row.amount}`);
+    const groups = Array.from(this.alike.values(), (group) => {
+      const { day, row } = group[0]!;
+      return { group, onDay: draft.on(day, row.amount), near: draft.near(day, row.amount) };
+    });
+    for (const { group, onDay } of groups) for (const keysOf of EVIDENCE) this.pairBy(keysOf, group, onDay);
+    for (const { group, near } of groups) this.pairBy(byReference, group, near);
+    this.pairUnseen(sightings);
+    for (const { group, onDay } of groups) {
+      for (const [sighting, entry] of this.search("same", group.filter(isUnpaired), onDay)) this.pair(sighting, entry);
+    }
+    for (const { group, onDay, near } of groups) {
+      const unsure = group.filter(({ entry }) => entry === undefined || !isCounted(entry));
+      const possible = [...onDay, ...near].filter(({ state }) => state !== "duplicate");
+      for (const [sighting, twin] of this.search("doubtful", unsure, possible)) this.twins.set(sighting, twin);
+    }
+  }
+
+  private pairBy(keysOf: KeysOf, group: readonly Sighting[], entries: readonly DraftEntry[]): void {
+    if (entries.length === 0 || !group.some(isUnpaired)) return;
+    const index = this.indexOf(entries, keysOf);
+    for (const sighting of group.filter(isUnpaired)) {
+      const entry = this.firstOf(index, keysOf(sighting.traits), (each) => this.likeness(sighting, each) === "same");
+      if (entry !== undefined) this.pair(sighting, entry);
+    }
+  }
+
+  /** Finds for each row an entry that is at least so alike. One that names another subject cannot be. */
+  private *search(
+    least: Exclude<Likeness, "other">,
+    group: readonly Sighting[],
+    entries: readonly DraftEntry[],
+  ): Generator<[Sighting, DraftEntry]> {
+    if (entries.length === 0 || group.length === 0) return;
+    const subjectsOf: KeysOf = (traits) => (traits.has(Trait.Subject) ? traits.values(Trait.Subject) : ["none"]);
+    const index = this.indexOf(entries, (traits) => [...subjectsOf(traits), ...traits.bankReferences, ANY]);
+    for (const sighting of group) {
+      const { traits } = sighting;
+      const keys = [...traits.bankReferences, ...(traits.has(Trait.Subject) ? [...subjectsOf(traits), "none"] : [ANY])];
+      const entry = this.firstOf(index, keys, (each) => ["same", least].includes(this.likeness(sighting, each)));
+      if (entry !== undefined) yield [sighting, entry];
+    }
+  }
+
+  /** Equal content is the same entry. If both have references and these differ, staff decide. */
+  private pairUnseen(sightings: readonly Sighting[]): void {
+    const tests = [
+      ({ row }: Sighting, bankId: number): boolean => bankId === row.bankId,
+      ({ row }: Sighting, bankId: number): boolean => bankId === 0 || row.bankId === 0,
+    ];
+    for (const [contentId, group] of groupBy(sightings.filter(isUnpaired), ({ row }) => row.contentId)) {
+      const left = this.draft.unseenWith(contentId);
+      for (const test of tests) {
+        for (const sighting of group.filter(isUnpaired)) {
+          const at = left.findIndex(({ bankId }) => test(sighting, bankId));
+          if (at >= 0) this.pair(sighting, left.splice(at, 1)[0]!);
+        }
+      }
+      if (left.length > 0) for (const sighting of group.filter(isUnpaired)) this.twins.set(sighting, left[0]!);
+    }
+  }
+
+  private likeness(sighting: Sighting, entry: DraftEntry): Likeness {
+    const { day, traits } = sighting;
+    if (this.areInOtherBookings(sighting, entry)) return "other";
+    if (entry.day === day) return likenessOnDay(traits, entry.traits);
+    const isLacking = (each: Sighting | DraftEntry): boolean =>
+      !each.traits.isProved && each.traits.batchTotal === 0 && this.draft.isClosed(each.day);
+    const isOmitted = this.covers(entry.day) && entry.traits.batchTotal === 0 && !entry.traits.has(Trait.Collective);
+    return likenessAcrossDays(traits, entry.traits, isOmitted || isLacking(entry) || isLacking(sighting));
+  }
+
+  /** A part of a batch is not an equal transfer that a statement lists beside the sum of that batch. */
+  private areInOtherBookings({ day, traits }: Sighting, entry: DraftEntry): boolean {
+    const [ofRow, ofEntry] = [traits.batchTotal, entry.traits.batchTotal];
+    if (ofRow === ofEntry || traits.shares(entry.traits, Trait.TransactionReference)) return false;
+    if (ofRow !== 0 && ofEntry !== 0) return true;
+    const sums =
+      ofRow === 0
+        ? (this.alike.get(`${entry.day} ${ofEntry}`) ?? [])
+        : this.draft.on(day, ofRow).filter((sum) => sum.traits.sharesFormat(entry.traits));
+    return sums.some((sum) => !sum.traits.has(Trait.Subject));
+  }
+
+  /** Entries that count come first. */
+  private indexOf(entries: readonly DraftEntry[], keysOf: KeysOf): Map<string, Set<DraftEntry>> {
+    const index = new Map<string, Set<DraftEntry>>();
+    const free = entries.filter((each) => !this.paired.has(each));
+    for (const entry of [...free.filter(isCounted), ...free.filter((each) => !isCounted(each))]) {
+      for (const key of keysOf(entry.traits)) index.set(key, (index.get(key) ?? new Set<DraftEntry>()).add(entry));
+    }
+    return index;
+  }
+
+  private firstOf(
+    index: ReadonlyMap<string, Set<DraftEntry>>,
+    keys: readonly string[],
+    test: (entry: DraftEntry) => boolean,
+  ): DraftEntry | undefined {
+    for (const entries of keys.flatMap((key) => index.get(key) ?? [])) {
+      let left = COMPARED_MAX;
+      for (const entry of entries) {
+        if (this.paired.has(entry)) entries.delete(entry);
+        else if (test(entry)) return entry;
+        else if (--left === 0) break;
+      }
+    }
+    return undefined;
+  }
+
+  private pair(sighting: Sighting, entry: DraftEntry): void {
+    sighting.entry = entry;
+    this.paired.add(entry);
+  }
+}
+
+const isUnpaired = ({ entry }: Sighting): boolean => entry === undefined;

@@ -1,0 +1,91 @@
+// The rows of an upload as the journal takes them, grouped into statements.
+import type { StatedAccount, StatedBalance, StatementFormat, StatementLine } from "../bank-entry.ts";
+
+export type TargetName = "payment" | "claim" | "payout" | "file" | "own";
+
+/** Something of the product's that an entry names. */
+export interface Named {
+  readonly target: TargetName;
+  readonly targetId: string;
+}
+
+/** A booked line, as a product has read it. */
+export interface Row {
+  readonly line: StatementLine;
+  readonly day: string;
+  /** Minor units, negative for money out. */
+  readonly amount: number;
+  readonly named: readonly Named[];
+  /** Fingerprints by which earlier versions, and clients that book single entries, know it. */
+  readonly contentId: number;
+  readonly bankId: number;
+  /** What staff see while it waits. */
+  readonly texts: { readonly payer: string; readonly purpose: string };
+  /** The payer's account, if the product refunds to it. */
+  readonly account?: { readonly iban: string; readonly holder: string } | undefined;
+}
+
+export interface Balance {
+  readonly day: string;
+  readonly amount: number;
+  readonly isInterim: boolean;
+}
+
+/** Rows that are certainly different entries, because the bank lists them together. */
+export interface RowList {
+  readonly format: StatementFormat;
+  readonly rows: readonly Row[];
+  readonly opening: Balance | undefined;
+  readonly closing: Balance | undefined;
+}
+
+/**
+ * Groups rows by their statement, and joins the pages of one day.
+ *
+ * @param read converts a balance; undefined for one that is not of the journal's account
+ */
+export function listsOf(
+  accounts: readonly StatedAccount[],
+  rows: readonly Row[],
+  read: (balance: StatedBalance, account: StatedAccount) => Omit<Balance, "isInterim"> | undefined,
+): RowList[] {
+  const byStatement = groupBy(rows, ({ line }) => line.statement);
+  const lists: RowList[] = [];
+  for (const [at, account] of accounts.entries()) {
+    const [opening, closing] = [account.opening, account.closing].map((stated) => {
+      const balance = stated && read(stated, account);
+      return balance && { ...balance, isInterim: stated.isInterim === true };
+    });
+    const list = { format: account.format, rows: byStatement.get(at) ?? [], opening, closing };
+    const page = lists.at(-1);
+    if (page === undefined || !continues(page, list)) lists.push(list);
+    else lists[lists.length - 1] = { ...list, rows: [...page.rows, ...list.rows], opening: page.opening };
+  }
+  return lists;
+}
+
+function continues(page: RowList, { format, rows: [first], opening }: RowList): boolean {
+  const last = page.rows.at(-1);
+  if (first === undefined || last === undefined || opening === undefined) return false;
+  const isSameFile = page.format === format && fileOf(last.line) === fileOf(first.line);
+  return isSameFile && page.closing?.amount === opening.amount && last.day >= first.day;
+}
+
+/** Returns the name of a line's file within its archive. */
+export const fileOf = ({ place = "" }: StatementLine): string => place.slice(0, place.lastIndexOf(",") + 1);
+
+export const addDays = (day: string, count: number): string =>
+  new Date(Date.parse(day) + count * 86_400_000).toISOString().slice(0, 10);
+
+/** `Map.groupBy`, which Node 20 lacks. */
+export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) addTo(groups, keyOf(item), item);
+  return groups;
+}
+
+export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
+  const group = groups.get(key);
+  if (group === undefined) groups.set(key, [item]);
+  else group.push(item);
+}

@@ -1,0 +1,56 @@
+// A bank may show a batch as one sum in one file, and as its transfers in another. Its money must count once.
+import { sumOf } from "@lockstep/domain/bank/journal-state";
+import { type DraftEntry, NO_ID } from "./draft.ts";
+import { groupBy } from "./rows.ts";
+import { Trait } from "./traits.ts";
+
+export interface Itemisation {
+  readonly sum: DraftEntry;
+  readonly parts: readonly DraftEntry[];
+}
+
+/**
+ * Finds the sums among a day's entries whose transfers are known. Parts must add up exactly.
+ *
+ * @param listed entries of the present statement, which lists either a sum or its parts
+ */
+export function itemisationsOf(entries: readonly DraftEntry[], listed: ReadonlySet<DraftEntry>): Itemisation[] {
+  const live = entries.filter(({ state }) => state !== "duplicate");
+  const maySum = live.filter(({ traits }) => !traits.has(Trait.Subject) || traits.has(Trait.Collective));
+  const sums = groupBy(maySum, ({ isPosted, amount, openAmount }) => (isPosted ? amount : openAmount));
+  const loose = live.filter(({ sumId }) => sumId === NO_ID);
+  const sides = [true, false].map((isListed) => loose.filter((each) => listed.has(each) === isListed));
+  const used = new Set<DraftEntry>();
+  const found: Itemisation[] = [];
+
+  const look = (group: readonly DraftEntry[], isMarked: boolean): void => {
+    const parts = group.filter((each) => !used.has(each));
+    if (parts.length < (isMarked ? 1 : 2) || sumOf(parts) === 0) return;
+    const [sum] = (sums.get(sumOf(parts)) ?? [])
+      .filter((each) => !used.has(each) && !parts.includes(each))
+      .filter((each) => !(listed.has(each) && parts.some((part) => listed.has(part))))
+      .filter((each) => evidenceFor(each, parts, isMarked) > 0)
+      .sort((one, other) => evidenceFor(other, parts, isMarked) - evidenceFor(one, parts, isMarked));
+    if (sum === undefined) return;
+    for (const each of [sum, ...parts]) used.add(each);
+    found.push({ sum, parts });
+  };
+  for (const [batch, parts] of groupBy(loose, ({ traits }) => traits.values(Trait.Batch)[0])) {
+    if (batch !== undefined) look(parts, true);
+  }
+  // Unmarked parts: all that only this statement lists, all that it does not list, or all that no balance has proved.
+  const added = sides[0]!.filter(({ change }) => change === "added");
+  for (const group of [added, ...sides, loose.filter(({ traits }) => !traits.isProved)]) {
+    for (const parts of groupBy(group, ({ amount }) => amount > 0).values()) look(parts, false);
+  }
+  return found;
+}
+
+/** @returns 0 if the equal amount may be chance */
+function evidenceFor({ traits, amount }: DraftEntry, parts: readonly DraftEntry[], isMarked: boolean): number {
+  if (parts.some((part) => traits.sharesBankReference(part.traits))) return 3;
+  if (isMarked && parts[0]!.traits.batchTotal !== amount) return 0;
+  if (parts.some((part) => traits.sharesFormat(part.traits))) return 0;
+  if (traits.has(Trait.Collective)) return 2;
+  return isMarked || traits.isProved || parts.every((part) => part.traits.isProved) ? 1 : 0;
+}
