@@ -24,8 +24,10 @@ export interface UploadedStatement {
   /** In a preview, the reason why the file cannot be booked. */
   readonly problem?: string | undefined;
   readonly table?: TablePreview | undefined;
-  readonly entries: readonly (Sent<"customers.book-statement-entry"> &
-    Partial<Replied<"customers.book-statement-entry">>)[];
+  readonly entries: readonly (Sent<"customers.book-statement-entry"> & {
+    /** `held` for a possible duplicate. A preview has only that and `known`. */
+    readonly booking?: Replied<"customers.book-statement-entry">["booking"] | "held";
+  })[];
   readonly balances: readonly Sent<"customers.report-balance">[];
   /** Numbers of the rows that are no payments, by their reason. */
   readonly skipped: Readonly<Record<string, number>>;

@@ -8,6 +8,9 @@ export const LAST_DAY = "9999-12-31";
 /** Writes the UTC day of a time. */
 export const dayOf = (timeUs: number): string => utcText(timeUs).slice(0, 10);
 
+/** Banks date a weekend's entries up to a week ahead. */
+export const lastBookingDay = (nowUs: number): string => dayOf(nowUs + 7 * 86_400_000_000);
+
 export function isDay(text: string): boolean {
   const [, year, month, day] = /^([12]\d{3})-(\d\d)-(\d\d)$/.exec(text)?.map(Number) ?? [];
   return year !== undefined && day! >= 1 && day! <= daysIn(year, month!);

@@ -1,39 +1,43 @@
-/*
- * Entries of bank statements.
- *
- * Invariants:
- * - An entry is booked once, in whatever files, formats and order it comes.
- * - Nothing is booked on a guess: an entry needs a reference, and to end a payment also its exact amount. All others wait for staff.
- */
-import { bool, enumOf, optional, u32, u53, whenAbsent } from "@lockstep/host/index";
-import { addToTotals, book } from "./books.ts";
-import { dayOf, isBookable, keptSince } from "./days.ts";
-import { addDeposit, charge, makeRoom, receive, reverse } from "./deposits.ts";
-import { BY_STAFF, command, record, type Row, type Values, type Writing } from "./handlers.ts";
+// The requests of the bank journal. bank-books.ts says what its entries mean here.
+import {
+  duplicateFields,
+  entryId,
+  entryStatusFields,
+  knownEntriesFields,
+  knownEntriesReply,
+  listEntriesFields,
+  listEntriesReply,
+  recordBalanceFields,
+  recordEntryFields,
+  Target,
+} from "@lockstep/domain/bank/journal-fields";
+import { findByFingerprints, knownEntries, listEntries, statusOf } from "@lockstep/domain/bank/journal-queries";
+import { withoutTokens } from "@lockstep/domain/contract/values/personal";
+import { bool, enumOf, optional, personal, type Refusal, u32, u53, whenAbsent } from "@lockstep/host/index";
+import { assignBeforeJournal, bookBeforeJournal } from "../legacy/before-journal.ts";
+import { chargeFor, differenceIdOf, entryIdIn, journalOf } from "./bank-books.ts";
+import { addToTotals } from "./books.ts";
+import { isBookable } from "./days.ts";
+import { makeRoom } from "./deposits.ts";
+import { assetOf, BY_STAFF, command, query, type Reading, record, type Values, type Writing } from "./handlers.ts";
 import {
   accountId,
   assetId,
+  BANK_JOURNAL,
+  batchId,
   Booking,
   Cause,
   day,
-  DAY_US,
-  DepositStatus,
   differenceFields,
   differenceId,
   note,
-  PayoutStatus,
   ROWS_MAX,
   signedMoney,
   withdrawalId,
 } from "./model.ts";
-import { depositReference, payoutReference } from "./references.ts";
+import { notePending } from "./pending-transfers.ts";
 
-const LAST = { reverse: true, limit: 1 };
-const DIFFERENCES_MAX = 100_000;
-/** Time after which a pending transfer that the bank has not booked counts as reversed. */
-const PENDING_US = 14 * DAY_US;
-
-const entryFields = {
+const singleEntryFields = {
   assetId,
   day,
   amount: signedMoney("negative for money out"),
@@ -45,210 +49,176 @@ const entryFields = {
   occurrence: whenAbsent(1, u32("counts the entries of a file that have this content, from 1")),
   bankId: whenAbsent(0, u53("fingerprint of the bank's own reference; 0 without one")),
 };
-type Entry = Values<typeof entryFields>;
-type Transfer = Pick<Entry, "assetId" | "day" | "amount">;
-type Result = (typeof Booking)[keyof typeof Booking];
-const booking = enumOf("Booking", "what the entry was booked as");
+const assignmentFields = {
+  differenceId,
+  accountId: optional(accountId),
+  withdrawalId: optional(withdrawalId),
+  note,
+  batchId: optional(batchId),
+};
+const booked = { booking: enumOf("Booking", "what the entry was booked as") };
+export type SingleEntry = Values<typeof singleEntryFields>;
+export type Assignment = Values<typeof assignmentFields>;
+export type Booked = Values<typeof booked>;
+
+/** The exchange pays only to saved destinations, and shows one text for a difference. */
+const { payer: _payer, iban: _iban, holder: _holder, ...uploadedFields } = recordEntryFields;
 
 export const statementCommands = {
   BookStatementEntry: command({
-    doc: "Books one entry of a bank statement, unless it is known. Uploading a statement sends these.",
-    fields: entryFields,
-    reply: { booking },
+    doc: "Books one entry from a bank's API, unless its fingerprints are known. Files go to upload-statement.",
+    fields: singleEntryFields,
+    reply: booked,
     handle(entry, context) {
-      const { state, now, reject } = context;
-      const method = state.methods.get(entry.assetId);
-      if (!method?.iban) return reject(method === undefined ? "NoFundingMethod" : "OtherFundingMethod");
-      if (!isBookable(entry.day, now)) return reject("BadBookingDay");
-      if (entry.amount === 0 || isKnown(context, entry)) return { booking: Booking.Known };
-      for (const [key] of state.entries.find("byDay", { day: { lt: dayOf(keptSince(now)) } }, { limit: 2 })) {
-        state.entries.delete(key);
-      }
-      if (state.entries.size >= ROWS_MAX || !makeRoom(context)) return reject("FundingRecordsFull", ROWS_MAX);
-      if (state.differences.size >= DIFFERENCES_MAX) return reject("FundingRecordsFull", DIFFERENCES_MAX);
-
-      const entryId = context.nextId();
-      const { assetId, day, amount, text, contentId, bankId } = entry;
-      state.entries.set(entryId, { day, contentId, bankId, occurrence: countOf(context, contentId) + 1 });
-      const accountId = state.customers.has(entry.accountId ?? 0) ? entry.accountId! : 0;
-      const booking = entry.isPending ? notePending(context, entry) : match(context, entry);
-      if (booking === Booking.Unassigned) {
-        book(context, `entry-${entryId}`, {
-          assetId,
-          day,
-          cause: Cause.Unassigned,
-          bankAmount: amount,
-          accountId,
-          text,
-        });
-      }
-      return { booking };
+      const refusal = checkEntry(context, entry);
+      if (refusal !== undefined) return refusal;
+      if (entry.amount === 0) return { booking: Booking.Known };
+      return context.version >= BANK_JOURNAL ? bookSingle(entry, context) : bookBeforeJournal(entry, context);
     },
   }),
 
   AssignEntry: command({
     ...BY_STAFF,
-    doc: "Books an unassigned entry as a customer's deposit or reversal, or as the payment or return of a withdrawal. Also charges a customer with a loss on a withdrawal.",
-    fields: { differenceId, accountId: optional(accountId), withdrawalId: optional(withdrawalId), note },
-    reply: { booking },
-    handle({ differenceId, accountId, withdrawalId, note }, context) {
-      const { state, reject } = context;
-      const entry = state.differences.get(differenceId);
-      if (entry === undefined) return reject("UnknownDifference");
-      const { cause, bankAmount, ledgerAmount } = entry;
-      const isLoss =
-        (cause === Cause.Payout || cause === Cause.Return) &&
-        bankAmount !== 0 &&
-        bankAmount < ledgerAmount &&
-        accountId !== undefined;
-      if (
-        (cause !== Cause.Unassigned && !isLoss) ||
-        (accountId === undefined) === (withdrawalId === undefined)
-      ) {
-        return reject("NotAssignable");
+    doc: "Books a waiting entry as a customer's deposit or reversal, as the payment or return of a withdrawal, or as the sum of a payment file. Also charges a customer with a loss on a withdrawal.",
+    fields: assignmentFields,
+    reply: booked,
+    handle(assignment, context) {
+      const { differenceId, accountId, withdrawalId, batchId } = assignment;
+      const [stored, entryId = 0] = [context.state.differences.get(differenceId), entryIdIn(differenceId)];
+      if (stored === undefined && !context.state.journal.has(entryId)) return context.reject("UnknownDifference");
+      if ([accountId, withdrawalId, batchId].filter((id) => id !== undefined).length !== 1) {
+        return context.reject("NotAssignable");
       }
-      const transfer = { assetId: entry.assetId, day: entry.day, amount: bankAmount - ledgerAmount };
-      addToTotals(context, { ...entry, bankAmount: ledgerAmount }); // The part on which both sides agree.
-      state.differences.delete(differenceId);
-      if (accountId === undefined) {
-        const row = state.withdrawals.get(withdrawalId!);
-        if (row?.assetId !== transfer.assetId || !row.isManual) return reject("UnknownPayout");
-        record(context, row.accountId, `Assigned ${differenceId} to withdrawal ${withdrawalId}`, note);
-        return { booking: bookPayout(context, transfer, withdrawalId!) };
-      }
-      if (!state.customers.has(accountId)) return reject("NotEnrolled", accountId);
-      record(context, accountId, `Assigned ${differenceId} to the customer`, note);
-      const booking = isLoss ? Booking.Unassigned : bookForCustomer(context, transfer, accountId);
-      if (booking !== Booking.Unassigned) return { booking };
-      const { assetId, day, amount } = transfer;
-      charge(
-        context,
-        `reversal-${differenceId}`,
-        { accountId, assetId, amount: -amount, reference: differenceId },
-        day,
+      if (stored === undefined) return assign(entryId, assignment, context);
+      return stored.cause === Cause.Unassigned ? assignBeforeJournal(assignment, context) : chargeLoss(assignment, context);
+    },
+  }),
+
+  RecordJournalEntry: command({
+    doc: "Adds a row of a statement to the bank journal. Uploading a statement sends these.",
+    fields: { ...uploadedFields, purpose: personal(differenceFields.text, { of: "entryId" }) },
+    reply: entryStatusFields,
+    handle(entry, context) {
+      if (!makeRoom(context)) return context.reject("FundingRecordsFull", ROWS_MAX);
+      return (
+        checkEntry(context, entry) ??
+        journalOf(context).record({ ...entry, payer: "", iban: "", holder: "" }) ??
+        statusOf(context.state, entry.entryId)
       );
-      return { booking: Booking.Reversal };
+    },
+  }),
+
+  RecordJournalBalance: command({
+    doc: "Records the closing balance of an uploaded statement.",
+    fields: recordBalanceFields,
+    handle(balance, context) {
+      record(context, 0, `Reported the ${assetOf(context, balance.assetId)?.code} balance of ${balance.day}`);
+      return checkEntry(context, balance) ?? journalOf(context).recordBalance(balance);
+    },
+  }),
+
+  UndoEntry: command({
+    ...BY_STAFF,
+    doc: "Reverses what an entry was booked as. It then waits for staff again.",
+    fields: { entryId, note },
+    reply: entryStatusFields,
+    handle({ entryId, note }, context) {
+      record(context, 0, `Undid the booking of ${differenceIdOf(entryId)}`, note);
+      return journalOf(context).undo(entryId) ?? statusOf(context.state, entryId);
+    },
+  }),
+
+  DecideDuplicate: command({
+    ...BY_STAFF,
+    doc: "Says whether a waiting entry repeats money that other entries have. Either answer can be changed.",
+    fields: duplicateFields,
+    reply: entryStatusFields,
+    handle({ entryId, isDuplicate }, context) {
+      record(context, 0, `Marked ${differenceIdOf(entryId)} as ${isDuplicate ? "a duplicate" : "no duplicate"}`);
+      return journalOf(context).decide(entryId, isDuplicate) ?? statusOf(context.state, entryId);
     },
   }),
 };
 
-export function expirePending({ key }: { readonly key: number }, context: Writing): void {
-  if (context.state.deposits.get(key)?.status === DepositStatus.Pending) {
-    reverse(context, key, dayOf(context.now));
+export const statementQueries = {
+  KnownJournalEntries: query({
+    doc: "Lists what an upload needs to recognise the entries of a period.",
+    fields: knownEntriesFields,
+    reply: knownEntriesReply,
+    handle: (page, context) => checkMigrated(context) ?? knownEntries(context.state, page),
+  }),
+
+  JournalEntries: query({
+    doc: "Lists the bank's entries of the last 400 days, with what each was booked as, and by whom.",
+    fields: listEntriesFields,
+    reply: listEntriesReply,
+    handle: (page, { state }) => listEntries(state, page),
+  }),
+};
+
+function checkEntry(context: Reading, { assetId, day }: Pick<SingleEntry, "assetId" | "day">): Refusal | undefined {
+  const method = context.state.methods.get(assetId);
+  if (!method?.iban) return context.reject(method === undefined ? "NoFundingMethod" : "OtherFundingMethod");
+  return isBookable(day, context.now) ? checkMigrated(context) : context.reject("BadBookingDay");
+}
+
+const checkMigrated = ({ state, version, reject }: Reading): Refusal | undefined =>
+  version >= BANK_JOURNAL && state.entries.size > 0 ? reject("UploadOvertaken") : undefined;
+
+function bookSingle(entry: SingleEntry, context: Writing): Booked | Refusal {
+  const { assetId, day, amount, contentId, bankId, accountId = 0, withdrawalId = 0 } = entry;
+  const knownId = findByFingerprints(context.state, entry, entry.occurrence);
+  if (knownId !== undefined) {
+    context.state.journal.get(knownId)!.bankId ||= bankId;
+    return { booking: Booking.Known };
   }
-}
-
-/** Equal transfers of one day differ only in the bank's reference, which CSV and MT940 lack. Without it, their number decides. */
-function isKnown(context: Writing, { contentId, occurrence, bankId }: Entry): boolean {
-  if (bankId === 0) return countOf(context, contentId) >= occurrence;
-  const find = (id: number): Row<"entries"> | undefined =>
-    context.state.entries.find("byBankId", { contentId, bankId: id }, LAST).at(0)?.[1];
-  const same = find(bankId) ?? find(0);
-  if (same !== undefined) same.bankId = bankId;
-  return same !== undefined;
-}
-
-const countOf = ({ state }: Writing, contentId: number): number =>
-  state.entries.find("byContent", { contentId }, LAST).at(0)?.[1].occurrence ?? 0;
-
-function match(context: Writing, entry: Entry): Result {
-  const { state } = context;
-  const { assetId, amount, accountId = 0, withdrawalId = 0 } = entry;
-  if (withdrawalId === 0) {
-    return state.customers.has(accountId) ? bookForCustomer(context, entry, accountId) : Booking.Unassigned;
+  if (!makeRoom(context)) return context.reject("FundingRecordsFull", ROWS_MAX);
+  if (entry.isPending) {
+    notePending(context, entry, accountId);
+    return { booking: Booking.Pending };
   }
-  const row = state.withdrawals.get(withdrawalId);
-  if (row?.assetId !== assetId || !row.isManual || row.amount !== Math.abs(amount)) return Booking.Unassigned;
-  // Anybody can send money with this reference, but only an exported withdrawal can have bounced.
-  const isUnsent = row.status === PayoutStatus.Paying && row.batchId === 0;
-  return amount > 0 && isUnsent ? Booking.Unassigned : bookPayout(context, entry, withdrawalId);
+  const named = [
+    { target: Target.Payment, targetId: accountId },
+    { target: Target.Payout, targetId: withdrawalId },
+  ].filter(({ targetId }) => targetId !== 0);
+  const [entryId, purpose] = [context.nextId(), withoutTokens(entry.text)];
+  const refusal = journalOf(context).add(entryId, { assetId, day, amount, contentId, bankId, named, purpose });
+  return refusal ?? bookingOf(context, entryId);
 }
 
-function bookForCustomer(context: Writing, transfer: Transfer, accountId: number): Result {
-  const { amount, day } = transfer;
-  const find = (status: Row<"deposits">["status"]): number | undefined =>
-    equalDeposit(context, transfer, accountId, status)?.[0];
-  if (amount > 0) {
-    const depositId = find(DepositStatus.Pending) ?? newDeposit(context, transfer, accountId);
-    context.cancel("PendingDepositExpires", depositId);
-    record(context, accountId, `Booked deposit ${depositId} from a statement`);
-    receive(context, depositId, day);
-    reverseIfReported(context, transfer, accountId, depositId);
-    return Booking.Deposit;
-  }
-  const depositId = find(DepositStatus.Held) ?? find(DepositStatus.Credited);
-  if (depositId === undefined) return Booking.Unassigned;
-  record(context, accountId, `Booked the reversal of deposit ${depositId} from a statement`);
-  reverse(context, depositId, day);
-  return Booking.Reversal;
+function assign(entryId: number, assignment: Assignment, context: Writing): Booked | Refusal {
+  const { differenceId, accountId, withdrawalId, batchId, note } = assignment;
+  const { journal, withdrawals } = context.state;
+  const [target, targetId, name] =
+    accountId !== undefined
+      ? [Target.Payment, accountId, "the customer"]
+      : withdrawalId !== undefined
+        ? [Target.Payout, withdrawalId, `withdrawal ${withdrawalId}`]
+        : [Target.File, batchId!, `payment file ${batchId}`];
+  const concernedId = accountId ?? withdrawals.get(withdrawalId ?? 0)?.accountId ?? 0;
+  record(context, concernedId, `Assigned ${differenceId} to ${name}`, note);
+  const part = { target, targetId, amount: journal.get(entryId)!.openAmount };
+  return journalOf(context).assign(entryId, [part]) ?? bookingOf(context, entryId);
 }
 
-/** The statement with a deposit's reversal may have come first. */
-function reverseIfReported(
-  context: Writing,
-  { assetId, day, amount }: Transfer,
-  accountId: number,
-  depositId: number,
-): void {
-  const { differences } = context.state;
-  const [differenceId, debit] =
-    differences
-      .find("byAccount", { accountId, cause: Cause.Unassigned, bankAmount: -amount })
-      .find(([, row]) => row.assetId === assetId && row.day >= day) ?? [];
-  if (debit === undefined) return;
-  differences.delete(differenceId!);
-  reverse(context, depositId, debit.day);
+/** A loss is a withdrawal that the bank has paid twice, or a return that is credited with more than came back. */
+function chargeLoss({ differenceId, accountId, note }: Assignment, context: Writing): Booked | Refusal {
+  const { state, version, reject } = context;
+  const difference = state.differences.get(differenceId)!;
+  const { assetId, day, cause, bankAmount, ledgerAmount } = difference;
+  const isLoss = (cause === Cause.Payout || cause === Cause.Return) && bankAmount < ledgerAmount;
+  if (!isLoss || accountId === undefined || (bankAmount === 0 && version < BANK_JOURNAL)) return reject("NotAssignable");
+  if (!state.customers.has(accountId)) return reject("NotEnrolled", accountId);
+  addToTotals(context, { ...difference, bankAmount: ledgerAmount }); // The part on which both sides agree.
+  state.differences.delete(differenceId);
+  record(context, accountId, `Assigned ${differenceId} to the customer`, note);
+  chargeFor(context, differenceId, { assetId, day, amount: bankAmount - ledgerAmount }, accountId);
+  return { booking: Booking.Reversal };
 }
 
-/** Books the bank's side. The ledger's follows in `afterWithdrawal`; where the status allows none, the difference stays open. */
-function bookPayout(context: Writing, { assetId, day, amount }: Transfer, withdrawalId: number): Result {
-  const { accountId, status } = context.state.withdrawals.get(withdrawalId)!;
-  const text = payoutReference(withdrawalId);
-  const [name, cause, result] =
-    amount < 0 ? ["payout", Cause.Payout, Booking.Payout] : ["return", Cause.Return, Booking.Return];
-  book(context, `${name}-${withdrawalId}`, { assetId, day, cause, bankAmount: amount, accountId, text });
-  record(context, accountId, `Booked the ${name} of withdrawal ${withdrawalId} from a statement`);
-  // A return shows that it was paid, even if that statement comes later.
-  if (status === PayoutStatus.Paying) {
-    context.commit("accounts.resolve-withdrawal", { withdrawalId, status: "completed", note: text });
-  }
-  if (amount > 0 && (status === PayoutStatus.Paying || status === PayoutStatus.Completed)) {
-    const returned = { withdrawalId, status: "returned", note: "Returned by the bank" } as const;
-    context.commit("accounts.resolve-withdrawal", returned, ({ code }) =>
-      record(context, accountId, `Could not credit the return of withdrawal ${withdrawalId}`, code),
-    );
-  }
-  return result;
-}
-
-/** Only shows the customer that money is on its way. A recent equal deposit may be the same transfer, from another file. */
-function notePending(context: Writing, entry: Entry): Result {
-  const { state, now, schedule } = context;
-  const { accountId = 0, amount } = entry;
-  if (amount < 0 || !state.customers.has(accountId)) return Booking.Pending;
-  const equals = Object.values(DepositStatus).map(
-    (status) => equalDeposit(context, entry, accountId, status)?.[1],
-  );
-  if (!equals.some((row) => row !== undefined && row.seenAtUs > now - PENDING_US)) {
-    schedule("PendingDepositExpires", now + PENDING_US, newDeposit(context, entry, accountId));
-  }
-  return Booking.Pending;
-}
-
-function newDeposit(context: Writing, { assetId, amount }: Transfer, accountId: number): number {
-  const depositId = context.nextId();
-  const reference = `${depositReference(accountId).replaceAll(" ", "")}/${depositId}`;
-  addDeposit(context, depositId, { accountId, assetId, amount, reference });
-  return depositId;
-}
-
-function equalDeposit(
-  { state }: Writing,
-  { assetId, amount }: Transfer,
-  accountId: number,
-  status: Row<"deposits">["status"],
-): [number, Row<"deposits">] | undefined {
-  return state.deposits
-    .find("byAmount", { accountId, status, assetId, amount: Math.abs(amount) }, LAST)
-    .at(0);
+function bookingOf({ state }: Writing, entryId: number): Booked {
+  const [{ target }, isCredit] = [statusOf(state, entryId), state.journal.get(entryId)!.amount > 0];
+  if (target === Target.Payment) return { booking: isCredit ? Booking.Deposit : Booking.Reversal };
+  if (target === Target.Payout) return { booking: isCredit ? Booking.Return : Booking.Payout };
+  return { booking: Booking.Unassigned };
 }

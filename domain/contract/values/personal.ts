@@ -20,6 +20,9 @@ export function keyNumberOf(value: string): number | undefined {
   return number === undefined ? undefined : Number(number);
 }
 
+/** Makes unmarked input safe to copy into a personal field, where a node would decrypt a token that somebody has typed. */
+export const withoutTokens = (text: string): string => text.replaceAll(TOKEN_PREFIX, "~pii ");
+
 export function isEncrypted(value: string): boolean {
   return keyNumberOf(value) !== undefined;
 }

@@ -29,7 +29,12 @@ export interface ColumnMapping {
   readonly decimalMark?: DecimalMark | undefined;
   /** Currency of the account, if the rows name none. */
   readonly currency?: string | undefined;
+  /** Order of a date such as `04/01/2027`, if no date of the file shows it. */
+  readonly dateOrder?: DateOrder | undefined;
 }
+
+export const DATE_ORDERS = ["dayFirst", "monthFirst"] as const;
+export type DateOrder = (typeof DATE_ORDERS)[number];
 
 export const NO_COLUMN = -1;
 

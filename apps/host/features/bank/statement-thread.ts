@@ -1,18 +1,40 @@
+import type { Caller } from "@lockstep/gateway/cluster-port";
+import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
+import { patiently } from "@lockstep/gateway/requests/patiently";
 import { WorkerPool } from "../../node/workers/worker-pool.ts";
-import type { Upload } from "./bank-file.ts";
-import type { StatementReport } from "./statement-report.ts";
-
-const READER = new URL("statement-report.ts", import.meta.url);
+import type { RelayedAnswer, RelayedRequest } from "./relayed-requests.ts";
 
 /**
- * Reads uploaded statements one at a time. It has its own thread, which alone loads the parsers: a large upload takes many
- * seconds, and `app.workers` may have a single thread, for which customers wait.
+ * Reads and books uploaded statements one at a time. It has its own thread, which alone loads the parsers: a large upload
+ * takes many seconds, and `app.workers` may have a single thread, for which customers wait.
  */
 export class StatementThread {
   readonly #pool = new WorkerPool(1);
 
-  read(upload: Upload): Promise<StatementReport> {
-    return this.#pool.run(READER, "reportStatement", upload);
+  constructor(private readonly cluster: GatewayCluster) {}
+
+  /**
+   * Calls an exported function in the thread, and sends its `relayedRequests` in the caller's name.
+   *
+   * @throws the function's exception; if that came from a request, with its class
+   */
+  async run<Result>(module: URL, name: string, task: unknown, caller: Caller): Promise<Result> {
+    const failures = new Map<string, unknown>();
+    const onAsk = async (question: unknown): Promise<RelayedAnswer> => {
+      const { kind, path, fields } = question as RelayedRequest;
+      try {
+        return { reply: (await patiently(() => this.cluster[kind](caller, path, fields))).body };
+      } catch (error) {
+        const { code = "", message } = error as Error & { readonly code?: string };
+        failures.set(message, error);
+        return { code, message };
+      }
+    };
+    try {
+      return await this.#pool.run(module, name, task, { onAsk });
+    } catch (error) {
+      throw failures.get((error as Error).message) ?? error;
+    }
   }
 
   close(): Promise<void> {

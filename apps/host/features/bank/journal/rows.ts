@@ -1,5 +1,8 @@
 // The rows of an upload as the journal takes them, grouped into statements.
+import { isDay } from "@lockstep/domain/bank/days";
+import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import type { StatedAccount, StatedBalance, StatementFormat, StatementLine } from "../bank-entry.ts";
+import { decimalOf, minorUnitsOf } from "../written-amount.ts";
 
 export type TargetName = "payment" | "claim" | "payout" | "file" | "own";
 
@@ -54,7 +57,7 @@ export function listsOf(
   for (const [at, account] of accounts.entries()) {
     const [opening, closing] = [account.opening, account.closing].map((stated) => {
       const balance = stated && read(stated, account);
-      return balance && { ...balance, isInterim: stated.isInterim === true };
+      return balance && isDay(balance.day) ? { ...balance, isInterim: stated.isInterim === true } : undefined;
     });
     const list = { format: account.format, rows: byStatement.get(at) ?? [], opening, closing };
     const page = lists.at(-1);
@@ -64,11 +67,34 @@ export function listsOf(
   return lists;
 }
 
-function continues(page: RowList, { format, rows: [first], opening }: RowList): boolean {
-  const last = page.rows.at(-1);
-  if (first === undefined || last === undefined || opening === undefined) return false;
-  const isSameFile = page.format === format && fileOf(last.line) === fileOf(first.line);
-  return isSameFile && page.closing?.amount === opening.amount && last.day >= first.day;
+function continues(page: RowList, { format, rows, opening }: RowList): boolean {
+  const [[earlier], [later]] = [page.rows, rows];
+  if (earlier === undefined || later === undefined || opening === undefined) return false;
+  const isSameFile = page.format === format && fileOf(earlier.line) === fileOf(later.line);
+  return isSameFile && page.closing?.amount === opening.amount && rows.some(({ day }) => day <= page.closing!.day);
+}
+
+/**
+ * Names the payment file of which a debit may be the sum. One that the bank marks as a sum may be that of any file.
+ *
+ * @param fileIdIn finds the product's id of a file in a text
+ */
+export function filesNamedBy(line: StatementLine, fileIdIn: (text: string) => number | undefined): Named[] {
+  if (line.isCredit === true) return [];
+  const fileId = [...(line.references.paymentFile ?? []), line.text].map(fileIdIn).find((id) => id !== undefined);
+  return fileId === undefined && line.kind !== "collective" ? [] : [{ target: "file", targetId: `${fileId ?? 0}` }];
+}
+
+/** True unless a statement names another account. An IBAN contains the national number, as in `37040044/532013000EUR`. */
+export function mayBeOf(iban: string, { name }: StatedAccount): boolean {
+  const numbers = name.replaceAll(/[\s.]/g, "").match(/[1-9]\d{4,}/g) ?? [];
+  return (ibanIn(name) ?? iban) === iban && iban.includes(numbers.at(-1) ?? "");
+}
+
+/** Converts a decimal that may have a minus sign; undefined if it is too large, or has too many decimals. */
+export function signedMinorUnits(decimal: string, decimals: number): number | undefined {
+  const amount = minorUnitsOf(decimalOf(decimal.replace("-", ""), ".")!, decimals);
+  return amount !== undefined && decimal.startsWith("-") ? 0 - amount : amount;
 }
 
 /** Returns the name of a line's file within its archive. */

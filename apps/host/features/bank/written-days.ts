@@ -1,5 +1,5 @@
-import { BankFileError } from "@lockstep/host/features/bank/bank-entry";
-import type { StatementUpload } from "../api.ts";
+import { BankFileError } from "./bank-entry.ts";
+import { DATE_ORDERS, type DateOrder } from "./column-mapping.ts";
 
 const MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec".split(" ");
 const YEAR = String.raw`(?:20)?(?<year>\d\d)(?!\d)`;
@@ -16,14 +16,23 @@ const EITHER_ORDER = new RegExp(String.raw`^(?<first>\d\d?)[-/](?<second>\d\d?)[
  * Makes a function that rewrites a file's dates as `2027-01-31`, and returns any other text as it is.
  *
  * @param all dates of the file: one such as `31/01/2027` shows the order of the others
+ * @param lastDay latest day that a bank can have booked: an order that leads past it is not the file's
  */
 export function dayReader(
   all: readonly string[],
-  given: StatementUpload["dateOrder"],
+  given: DateOrder | undefined,
+  lastDay: string,
 ): (written: string) => string {
   const hasDayAs = (part: string): boolean =>
     all.some((each) => Number(EITHER_ORDER.exec(each)?.groups?.[part]) > 12);
-  const order = given ?? (hasDayAs("first") ? "dayFirst" : hasDayAs("second") ? "monthFirst" : undefined);
+  const shown = given ?? (hasDayAs("first") ? "dayFirst" : hasDayAs("second") ? "monthFirst" : undefined);
+  if (shown !== undefined) return readerOf(shown);
+  const ambiguous = all.filter((each) => EITHER_ORDER.test(each));
+  const possible = DATE_ORDERS.filter((order) => ambiguous.map(readerOf(order)).every((day) => day <= lastDay));
+  return readerOf(possible.length === 1 ? possible[0] : undefined);
+}
+
+function readerOf(order: DateOrder | undefined): (written: string) => string {
   return (written) => {
     const parts = [...CERTAIN, EITHER_ORDER].map((form) => form.exec(written)?.groups).find(Boolean);
     if (parts === undefined) return written;

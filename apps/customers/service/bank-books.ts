@@ -1,0 +1,202 @@
+// What the exchange expects from the bank, and what a match means.
+import type { Books, JournalProblem, Part } from "@lockstep/domain/bank/books";
+import { Journal } from "@lockstep/domain/bank/journal";
+import { Target } from "@lockstep/domain/bank/journal-fields";
+import type { Entry, Posting } from "@lockstep/domain/bank/journal-state";
+import type { Refusal } from "@lockstep/host/index";
+import { addToTotals, book } from "./books.ts";
+import { dayOf, keptSince } from "./days.ts";
+import { addDeposit, charge, receive, reverse } from "./deposits.ts";
+import { record, type Row, type Writing } from "./handlers.ts";
+import { Cause, DepositStatus, DIFFERENCES_MAX, PayoutStatus, ROWS_MAX } from "./model.ts";
+import { withdrawalsOfFile } from "./payment-files.ts";
+import { depositReference, payoutReference } from "./references.ts";
+
+export type Transfer = Pick<Entry, "assetId" | "day" | "amount">;
+
+/** Payment files, the latest first, with which a sum that names none is compared. */
+const RECENT_FILES = { reverse: true, limit: 20 };
+const REJECTIONS = {
+  unknownEntry: "UnknownDifference",
+  badEntry: "BadBookingDay",
+  wrongAmount: "EntryDoesNotFit",
+  nothingToUndo: "EntryNotPosted",
+  stillPosted: "EntryStillPosted",
+  overtaken: "UploadOvertaken",
+  full: "FundingRecordsFull",
+} as const;
+
+export const journalOf = (context: Writing): Journal<Refusal> => new Journal(context.state, new CustomerBooks(context));
+
+export const differenceIdOf = (entryId: number): string => `entry-${entryId}`;
+
+/** @returns undefined for a difference that is no entry of the journal */
+export const entryIdIn = (differenceId: string): number | undefined =>
+  /^entry-\d+$/.test(differenceId) ? Number(differenceId.slice("entry-".length)) : undefined;
+
+class CustomerBooks implements Books<Refusal> {
+  readonly now: number;
+  readonly principalId: number;
+  readonly limits: Books<Refusal>["limits"];
+
+  constructor(private readonly context: Writing) {
+    ({ now: this.now, principalId: this.principalId } = context);
+    this.limits = { entriesMax: ROWS_MAX, waitingMax: DIFFERENCES_MAX, keptFromDay: dayOf(keptSince(this.now)) };
+  }
+
+  expected(entry: Entry): Part[][] {
+    const { context } = this;
+    const named = entry.named.find(({ target }) => target === Target.Payout) ?? entry.named[0]!;
+    const isExpected =
+      named.target === Target.Payout
+        ? isExpectedPayout(context, entry, named.targetId)
+        : named.target === Target.Payment &&
+          context.state.customers.has(named.targetId) &&
+          (entry.amount > 0 || reversibleDeposit(context, entry, named.targetId) !== undefined);
+    return isExpected ? [[{ ...named, amount: entry.amount }]] : [];
+  }
+
+  unconfirmedFiles(assetId: number, fileId: number): Part[][] {
+    const { batches, differences } = this.context.state;
+    const batchIds = fileId === 0 ? batches.range({}, RECENT_FILES).map(([batchId]) => batchId) : [fileId];
+    return batchIds.map((batchId) =>
+      withdrawalsOfFile(this.context, batchId)
+        .filter(([, row]) => row.assetId === assetId)
+        .filter(([id, row]) => row.status === PayoutStatus.Paying || differences.get(`payout-${id}`)?.bankAmount === 0)
+        .map(([targetId, { amount }]) => ({ target: Target.Payout, targetId, amount: -amount })),
+    );
+  }
+
+  post(entryId: number, { assetId, day }: Entry, { target, targetId, amount }: Part): number | Refusal {
+    const { context } = this;
+    const transfer = { assetId, day, amount };
+    if (target === Target.Payout) {
+      const row = context.state.withdrawals.get(targetId);
+      if (row?.assetId !== assetId || !row.isManual) return context.reject("UnknownPayout");
+      bookPayout(context, transfer, targetId);
+      return 0;
+    }
+    if (!context.state.customers.has(targetId)) return context.reject("NotEnrolled", targetId);
+    if (amount > 0) return bookDeposit(context, transfer, targetId);
+    const depositId = reversibleDeposit(context, transfer, targetId);
+    if (depositId !== undefined) bookReversal(context, day, targetId, depositId);
+    else chargeFor(context, `${differenceIdOf(entryId)}-${context.position}`, transfer, targetId);
+    return depositId ?? 0;
+  }
+
+  undo(entryId: number, entry: Entry, { target, targetId, amount, bookingId }: Posting): Refusal | undefined {
+    const { context } = this;
+    const transfer = { assetId: entry.assetId, day: entry.day, amount };
+    if (target === Target.Payout) return void unbookPayout(context, transfer, targetId);
+    if (!context.state.customers.has(targetId)) return context.reject("NotEnrolled", targetId);
+    if (amount < 0) bookDeposit(context, { ...transfer, amount: -amount }, targetId);
+    else {
+      // A recall takes any equal deposit.
+      const { status = DepositStatus.Reversed } = context.state.deposits.get(bookingId) ?? {};
+      const depositId = status === DepositStatus.Reversed ? reversibleDeposit(context, transfer, targetId) : bookingId;
+      if (depositId === undefined) return context.reject("DepositAlreadyRecalled");
+      reverse(context, depositId, entry.day);
+    }
+    record(context, targetId, `Undid the assignment of ${differenceIdOf(entryId)} to the customer`);
+    return undefined;
+  }
+
+  erase(entryId: number, { payer, purpose }: Pick<Entry, "payer" | "purpose">): void {
+    if (payer !== "" || purpose !== "") this.context.erase({ entryId });
+  }
+
+  dropTextsAt(entryId: number, timeUs: number): void {
+    this.context.schedule("EntryTextsExpire", timeUs, entryId);
+  }
+
+  refuse(problem: JournalProblem, value?: number): Refusal {
+    return this.context.reject(REJECTIONS[problem], value);
+  }
+}
+
+export function isExpectedPayout({ state }: Writing, { assetId, amount }: Transfer, withdrawalId: number): boolean {
+  const row = state.withdrawals.get(withdrawalId);
+  if (row?.assetId !== assetId || !row.isManual || row.amount !== Math.abs(amount)) return false;
+  // Anybody can send money with this reference, but only an exported withdrawal can have bounced.
+  return amount < 0 || row.status !== PayoutStatus.Paying || row.batchId !== 0;
+}
+
+/** @returns the deposit's id */
+export function bookDeposit(context: Writing, transfer: Transfer, accountId: number): number {
+  const [depositId = newDeposit(context, transfer, accountId)] =
+    equalDeposit(context, transfer, accountId, DepositStatus.Pending) ?? [];
+  context.cancel("PendingDepositExpires", depositId);
+  record(context, accountId, `Booked deposit ${depositId} from a statement`);
+  receive(context, depositId, transfer.day);
+  return depositId;
+}
+
+export function reversibleDeposit(context: Writing, transfer: Transfer, accountId: number): number | undefined {
+  const held = equalDeposit(context, transfer, accountId, DepositStatus.Held);
+  return (held ?? equalDeposit(context, transfer, accountId, DepositStatus.Credited))?.[0];
+}
+
+export function bookReversal(context: Writing, day: string, accountId: number, depositId: number): void {
+  record(context, accountId, `Booked the reversal of deposit ${depositId} from a statement`);
+  reverse(context, depositId, day);
+}
+
+/** Charges a customer with money out that reverses none of their deposits. */
+export function chargeFor(context: Writing, reference: string, { assetId, day, amount }: Transfer, accountId: number): void {
+  charge(context, `reversal-${reference}`, { accountId, assetId, amount: -amount, reference }, day);
+}
+
+const sideOf = (amount: number): readonly [name: string, cause: Row<"differences">["cause"]] =>
+  amount < 0 ? ["payout", Cause.Payout] : ["return", Cause.Return];
+
+/** Books the bank's side. The ledger's follows in `afterWithdrawal`; where the status allows none, the difference stays open. */
+export function bookPayout(context: Writing, { assetId, day, amount }: Transfer, withdrawalId: number): void {
+  const { accountId, status } = context.state.withdrawals.get(withdrawalId)!;
+  const text = payoutReference(withdrawalId);
+  const [name, cause] = sideOf(amount);
+  book(context, `${name}-${withdrawalId}`, { assetId, day, cause, bankAmount: amount, accountId, text });
+  record(context, accountId, `Booked the ${name} of withdrawal ${withdrawalId} from a statement`);
+  // A return shows that it was paid, even if that statement comes later.
+  if (status === PayoutStatus.Paying) {
+    context.commit("accounts.resolve-withdrawal", { withdrawalId, status: "completed", note: text });
+  }
+  if (amount > 0 && (status === PayoutStatus.Paying || status === PayoutStatus.Completed)) {
+    const returned = { withdrawalId, status: "returned", note: "Returned by the bank" } as const;
+    context.commit("accounts.resolve-withdrawal", returned, ({ code }) =>
+      record(context, accountId, `Could not credit the return of withdrawal ${withdrawalId}`, code),
+    );
+  }
+}
+
+/** Takes back the bank's side. A withdrawal never goes back to an earlier status, so it is listed until its own entry comes. */
+function unbookPayout(context: Writing, { assetId, day, amount }: Transfer, withdrawalId: number): void {
+  const { differences, withdrawals } = context.state;
+  const { accountId = 0 } = withdrawals.get(withdrawalId) ?? {};
+  const [[name, cause], text] = [sideOf(amount), payoutReference(withdrawalId)];
+  const open = differences.find("byAccount", { accountId, cause }).filter(([, row]) => row.text === text);
+  const own = open.find(([, { bankAmount }]) => bankAmount === amount);
+  if (own === undefined) addToTotals(context, { assetId, day, bankAmount: -amount, ledgerAmount: -amount });
+  else differences.delete(own[0]);
+  const { ledgerAmount = amount } = own?.[1] ?? {};
+  // The withdrawal's real entry may have come meanwhile, and been listed as a second payment.
+  const [differenceId = `${name}-${withdrawalId}`] = open.find((each) => each !== own) ?? [];
+  book(context, differenceId, { assetId, day, cause, ledgerAmount, accountId, text });
+  record(context, accountId, `Undid the ${name} of withdrawal ${withdrawalId} from a statement`);
+}
+
+export function newDeposit(context: Writing, { assetId, amount }: Transfer, accountId: number): number {
+  const depositId = context.nextId();
+  const reference = `${depositReference(accountId).replaceAll(" ", "")}/${depositId}`;
+  addDeposit(context, depositId, { accountId, assetId, amount, reference });
+  return depositId;
+}
+
+export function equalDeposit(
+  { state }: Writing,
+  { assetId, amount }: Transfer,
+  accountId: number,
+  status: Row<"deposits">["status"],
+): [number, Row<"deposits">] | undefined {
+  const where = { accountId, status, assetId, amount: Math.abs(amount) };
+  return state.deposits.find("byAmount", where, { reverse: true, limit: 1 }).at(0);
+}

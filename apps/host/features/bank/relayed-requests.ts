@@ -1,0 +1,34 @@
+// The thread's end of a `StatementThread`.
+import type { Ask } from "../../node/workers/worker-pool.ts";
+
+export interface RelayedRequest {
+  readonly kind: "send" | "query";
+  readonly path: string;
+  readonly fields: object;
+}
+export type RelayedAnswer = { readonly reply: unknown } | { readonly code: string; readonly message: string };
+
+type Paths = Readonly<Record<string, { readonly fields: object; readonly reply: unknown }>>;
+type Request<All> = <Path extends keyof All & string>(
+  path: Path,
+  fields: Extract<All[Path], Paths[string]>["fields"],
+) => Promise<Extract<All[Path], Paths[string]>["reply"]>;
+
+/** Commands have no idempotency key, so they must be safe to repeat. An error has only its `code` and message. */
+export interface RelayedRequests<Api extends { readonly commands: unknown; readonly queries: unknown }> {
+  readonly command: Request<Api["commands"]>;
+  readonly query: Request<Api["queries"]>;
+}
+
+export function relayedRequests<Api extends { readonly commands: unknown; readonly queries: unknown }>(
+  ask: Ask,
+): RelayedRequests<Api> {
+  const relay =
+    (kind: RelayedRequest["kind"]) =>
+    async (path: string, fields: object): Promise<never> => {
+      const answer = (await ask({ kind, path, fields })) as RelayedAnswer;
+      if ("reply" in answer) return answer.reply as never;
+      throw Object.assign(new Error(answer.message), { code: answer.code });
+    };
+  return { command: relay("send"), query: relay("query") };
+}
