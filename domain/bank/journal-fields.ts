@@ -63,6 +63,7 @@ export const targetFields = {
 export const postingFields = {
   ...targetFields,
   amount,
+  bookingId: id("the product's own record of it: the deposit or the order; 0 for none"),
   isInForce: bool("false for a posting that was undone, and for the one that undid it"),
   principalId: u32("who made it; 0 for an automatic match"),
   postedAtUs: u53("time of the posting", "microseconds since 1970"),

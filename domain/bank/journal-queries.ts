@@ -111,10 +111,11 @@ export function listEntries(
     entryId === undefined
       ? [
           ...journal.find("byDay", { day: toDay, number: { lt: beforeNumber } }, latest),
-          ...journal.find("byDay", { day: { gt: "", lt: toDay } }, latest),
+          ...journal.find("byDay", { day: { lt: toDay } }, latest),
         ].slice(0, LISTED_ENTRIES_MAX)
       : [journal.get(entryId)].flatMap((entry) => (entry === undefined ? [] : [[entryId, entry] as const]));
-  const last = page[LISTED_ENTRIES_MAX - 1]?.[1];
+  // Of the entries without an amount, an earlier version has left only the fingerprints.
+  const last = page.some(([, { amount }]) => amount !== 0) ? page[LISTED_ENTRIES_MAX - 1]?.[1] : undefined;
   const listed = page.filter(([, entry]) => entry.amount !== 0 && entry.assetId === (assetId ?? entry.assetId));
   return {
     nextDay: last?.day ?? "",

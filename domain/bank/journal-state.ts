@@ -1,6 +1,6 @@
 // The journal's tables. A product keeps them in its own state.
 import type { FieldValues } from "../contract/contract-types.ts";
-import { ascii, group, i53, id, u32, u53, u8 } from "../contract/fields.ts";
+import { ascii, group, i53, u32, u53, u8, utf8 } from "../contract/fields.ts";
 import {
   type ReadonlyTable,
   type Table,
@@ -35,11 +35,9 @@ export const journalTables = {
     {
       ...reportedFields,
       ...progressFields,
+      bookedOn: utf8(30, "its date as a client has written it; empty for an upload"),
       itemisedAmount: i53("part that other entries itemise"),
-      postings: group(POSTINGS_MAX, "where its money went, the oldest first", {
-        ...postingFields,
-        bookingId: id("the product's own record of it"),
-      }),
+      postings: group(POSTINGS_MAX, "where its money went, the oldest first", postingFields),
     },
     ENTRY_INDEXES,
   ),
@@ -94,6 +92,7 @@ export const BLANK_ENTRY: Entry = {
   assetId: 0,
   isReturn: false,
   day: OPENING_DAY,
+  bookedOn: "",
   amount: 0,
   twinId: 0,
   sumId: 0,

@@ -36,7 +36,7 @@ import {
 
 const { Open, Held, Decided, Settled, Duplicate } = EntryState;
 /** Time for which an entry that staff have assigned keeps its texts, so that they can correct a slip. */
-const TEXTS_KEPT_US = 30 * 86_400_000_000;
+export const TEXTS_KEPT_US = 30 * 86_400_000_000;
 /** Most waiting entries that one posting tries to match again. */
 const RETRIED_MAX = 50;
 const AUTOMATIC = 0;
@@ -108,8 +108,10 @@ export class Journal<Refusal extends object> {
       part.target === Target.File ? this.books.unconfirmedFiles(entry.assetId, part.targetId).flat() : [part],
     );
     const open = Math.abs(entry.openAmount);
-    const isWithin = parts.every(({ amount }) => amount * entry.amount > 0) && Math.abs(sumOf(parts)) <= open;
-    if (parts.length === 0 || !isWithin) return this.books.refuse("wrongAmount", open);
+    // Only a fee that the bank has deducted goes the other way.
+    const total = sumOf(parts) * Math.sign(entry.amount);
+    const isWithin = total > 0 && total <= open && parts.every((part) => part.target === Target.Own || part.amount * entry.amount > 0);
+    if (!isWithin) return this.books.refuse("wrongAmount", open);
     if (postingsInForce(entry).length + parts.length > POSTINGS_MAX) return this.books.refuse("full", POSTINGS_MAX);
     return this.post(entryId, parts, this.books.principalId);
   }
@@ -120,7 +122,10 @@ export class Journal<Refusal extends object> {
     const entry = this.tables.journal.get(entryId);
     if (entry === undefined) return books.refuse("unknownEntry", entryId);
     const undone: Posting[] = [];
-    for (const posting of postingsInForce(entry).filter(isMeant).reverse()) {
+    const latestFirst = postingsInForce(entry).filter(isMeant).reverse();
+    // The venue's own money comes last, so that a fee stays with a payment that the product refuses to undo.
+    const isOwn = ({ target }: Posting): number => Number(target === Target.Own);
+    for (const posting of latestFirst.sort((one, other) => isOwn(one) - isOwn(other))) {
       const refusal =
         posting.target === Target.Own
           ? void this.bookAsOwn(entry, -posting.amount)
@@ -166,16 +171,16 @@ export class Journal<Refusal extends object> {
     if (parts !== undefined) this.post(entryId, parts, AUTOMATIC);
   }
 
-  /** An entry that staff have touched is theirs. */
-  private expectedParts(entry: Entry): readonly Part[] | undefined {
+  /** Returns the automatic match of an entry. One that staff have touched is theirs. */
+  expectedParts(entry: Entry): readonly Part[] | undefined {
     const { state, postings, named, assetId, amount, openAmount } = entry;
     if (state !== Open || postings.length > 0 || named.length === 0 || openAmount !== amount) return undefined;
     const fits = (parts: readonly Part[]): boolean =>
       parts.length <= POSTINGS_MAX && sumOf(parts) === amount && parts.every((part) => part.amount !== 0);
-    const file = named.find(({ target }) => target === Target.File);
-    if (file === undefined) return this.books.expected(entry).find(fits);
-    const files = this.books.unconfirmedFiles(assetId, file.targetId).filter(fits);
-    return files.length === 1 ? files[0] : undefined;
+    const files = named.filter(({ target }) => target === Target.File);
+    if (files.length === 0) return this.books.expected(entry).find(fits);
+    const fitting = files.map(({ targetId }) => this.books.unconfirmedFiles(assetId, targetId).filter(fits));
+    return fitting.find(({ length }) => length === 1)?.[0];
   }
 
   /** Posts the parts that the product takes. @returns its refusal if it takes none */

@@ -4,6 +4,8 @@ import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import type { StatedAccount, StatedBalance, StatementFormat, StatementLine } from "../bank-entry.ts";
 import { decimalOf, minorUnitsOf } from "../written-amount.ts";
 
+const MT940_REFERENCE_LENGTH = 16;
+
 export type TargetName = "payment" | "claim" | "payout" | "file" | "own";
 
 /** Something of the product's that an entry names. */
@@ -75,14 +77,18 @@ function continues(page: RowList, { format, rows, opening }: RowList): boolean {
 }
 
 /**
- * Names the payment file of which a debit may be the sum. One that the bank marks as a sum may be that of any file.
+ * Names the payment file of which a debit may be the sum. File 0 stands for any, if the bank marks a sum without an id, or
+ * has cut the id short.
  *
  * @param fileIdIn finds the product's id of a file in a text
  */
 export function filesNamedBy(line: StatementLine, fileIdIn: (text: string) => number | undefined): Named[] {
   if (line.isCredit === true) return [];
-  const fileId = [...(line.references.paymentFile ?? []), line.text].map(fileIdIn).find((id) => id !== undefined);
-  return fileId === undefined && line.kind !== "collective" ? [] : [{ target: "file", targetId: `${fileId ?? 0}` }];
+  const given = line.references.paymentFile ?? [];
+  const fileId = [...given, line.text].map(fileIdIn).find((id) => id !== undefined);
+  const isCut = given.some((id) => id.length === MT940_REFERENCE_LENGTH && fileIdIn(`${id}-1`) !== undefined);
+  const isAny = isCut || (fileId === undefined && line.kind === "collective");
+  return [...(fileId === undefined ? [] : [fileId]), ...(isAny ? [0] : [])].map((id) => ({ target: "file", targetId: `${id}` }));
 }
 
 /** True unless a statement names another account. An IBAN contains the national number, as in `37040044/532013000EUR`. */

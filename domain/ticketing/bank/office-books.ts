@@ -1,0 +1,136 @@
+import type { Books, JournalProblem, Part } from "../../bank/books.ts";
+import { addToTotals } from "../../bank/comparison.ts";
+import { OPENING_DAY } from "../../bank/days.ts";
+import { Journal } from "../../bank/journal.ts";
+import { Target } from "../../bank/journal-fields.ts";
+import type { Entry, Posting } from "../../bank/journal-state.ts";
+import type { Context } from "../../contract/context.ts";
+import { isReversed, type LedgerPayment } from "../ledger/ledger-payment.ts";
+import { isSameAccount } from "../ledger/refund-accounts.ts";
+import type { Office } from "../office/office.ts";
+import { Refusal, refuse } from "../office/refusal.ts";
+import { encoders, RejectionCode } from "../ticketing-messages.ts";
+import { isReceivedTransfer } from "./expectations.ts";
+
+export type BankOffice = Pick<
+  Office,
+  "limits" | "bank" | "expectations" | "ledgerBook" | "incoming" | "payouts" | "refundAccounts"
+>;
+
+const REJECTIONS: Readonly<Record<JournalProblem, number>> = {
+  unknownEntry: RejectionCode.UnknownTransfer,
+  badEntry: RejectionCode.BankEntryIncomplete,
+  wrongAmount: RejectionCode.TooMuchAssigned,
+  nothingToUndo: RejectionCode.BankEntryNotPosted,
+  stillPosted: RejectionCode.BankEntryStillPosted,
+  overtaken: RejectionCode.BankUploadOvertaken,
+  full: RejectionCode.LimitReached,
+};
+
+/** What a match means in the ticket office, during one request. A posting's `bookingId` is its order. Cold path. */
+export class OfficeBooks implements Books<Refusal> {
+  readonly journal: Journal<Refusal>;
+  readonly now: number;
+  readonly principalId: number;
+  readonly limits: Books<Refusal>["limits"];
+  /** True once this request has paid an invoice whose seats are gone. */
+  isLate = false;
+
+  constructor(
+    private readonly office: BankOffice,
+    private readonly context: Context,
+  ) {
+    const { knownTransfersMax: entriesMax, openTransfersMax: waitingMax } = office.limits;
+    ({ now: this.now, principalId: this.principalId } = context);
+    this.limits = { entriesMax, waitingMax, keptFromDay: OPENING_DAY };
+    this.journal = new Journal(office.bank, this);
+  }
+
+  expected(entry: Entry): Part[][] {
+    return this.office.expectations.of(entry);
+  }
+
+  unconfirmedFiles(assetId: number, fileId: number): Part[][] {
+    return [...this.office.expectations.files(assetId, fileId).values()];
+  }
+
+  post(entryId: number, entry: Entry, part: Part): number | Refusal {
+    const orderId = this.book(entryId, entry, part);
+    if (!(orderId instanceof Refusal)) this.settle(entry, part.amount);
+    return orderId;
+  }
+
+  undo(entryId: number, entry: Entry, posting: Posting): Refusal | undefined {
+    const refusal = this.unbook(entryId, entry, posting);
+    if (refusal === undefined) this.settle(entry, -posting.amount);
+    return refusal;
+  }
+
+  erase(entryId: number, { payer, purpose, iban }: Pick<Entry, "payer" | "purpose" | "iban">): void {
+    if (payer !== "" || purpose !== "") {
+      this.context.erase?.({ entryId });
+      this.context.erase?.({ transferId: entryId }); // As RecordTransfer names it.
+    }
+    this.office.refundAccounts.release({ iban }, this.context);
+  }
+
+  dropTextsAt(entryId: number, timeUs: number): void {
+    new encoders.BankTextsExpire().schedule(this.context, timeUs, entryId);
+  }
+
+  refuse(problem: JournalProblem, value?: number): Refusal {
+    return refuse(REJECTIONS[problem], value);
+  }
+
+  private book(entryId: number, entry: Entry, { target, targetId, amount }: Part): number | Refusal {
+    const { expectations, ledgerBook, incoming, payouts } = this.office;
+    const { context } = this;
+    const unknown = refuse(RejectionCode.UnknownPayment, targetId);
+    if (target === Target.Payout) {
+      const payout = payouts.get(targetId);
+      if (payout?.amount !== Math.abs(amount) || !expectations.awaits(payout, entry)) return unknown;
+      return (amount < 0 ? payouts.confirm(targetId, entryId, context) : payouts.return(targetId, context)) ?? payout.orderId;
+    }
+    if (target === Target.Claim) {
+      const claim = ledgerBook.get(targetId);
+      if (claim?.assetId !== entry.assetId || amount < 0) return unknown;
+      const confirmed = incoming.confirm(targetId, amount, { ...entry, entryId }, context);
+      return confirmed instanceof Refusal ? confirmed : claim.orderId;
+    }
+    if (amount > 0) return this.receive(entryId, entry, targetId, amount);
+    const equal = expectations.receivedFor(targetId, entry).filter((each) => each.amount === -amount);
+    const recalled = equal.findLast((each) => isSameAccount(each, entry)) ?? equal.at(-1);
+    return recalled === undefined ? unknown : (incoming.reverse(recalled.ledgerId, context) ?? recalled.orderId);
+  }
+
+  private unbook(entryId: number, entry: Entry, { target, targetId, amount, bookingId }: Posting): Refusal | undefined {
+    const { ledgerBook, incoming, payouts } = this.office;
+    const { context } = this;
+    if (target === Target.Payout) {
+      return amount < 0 ? payouts.unconfirm(targetId, context) : payouts.undoReturn(targetId, context);
+    }
+    const isMeant = (each: LedgerPayment): boolean =>
+      amount < 0 ? isReversed(each) && each.paymentId === targetId : isReceivedTransfer(each) && each.entryId === entryId;
+    const payment = ledgerBook.of(bookingId).findLast((each) => each.amount === Math.abs(amount) && isMeant(each));
+    if (payment === undefined) return refuse(RejectionCode.BankPaymentGone);
+    if (target === Target.Claim) return incoming.unconfirm(payment.ledgerId, context);
+    if (amount > 0) return incoming.reverse(payment.ledgerId, context);
+    // The debit was somebody else's, and so is its account.
+    const received = this.receive(payment.entryId, { ...entry, iban: "", holder: "" }, targetId, -amount);
+    return received instanceof Refusal ? received : undefined;
+  }
+
+  private receive(entryId: number, entry: Entry, paymentId: number, amount: number): number | Refusal {
+    const { expectations, incoming } = this.office;
+    const invoice = expectations.invoiceOf(paymentId);
+    if (invoice?.assetId !== entry.assetId) return refuse(RejectionCode.InvoiceNotOpen, paymentId);
+    const refusal = incoming.check(invoice, amount);
+    if (refusal !== undefined) return refusal;
+    if (incoming.receive(invoice, amount, { ...entry, entryId }, this.context).isLate) this.isLate = true;
+    return invoice.orderId;
+  }
+
+  private settle({ assetId, day }: Entry, amount: number): void {
+    addToTotals(this.office.bank, { assetId, day, bankAmount: amount, ledgerAmount: amount });
+  }
+}
