@@ -16,6 +16,7 @@ import {
   useText,
 } from "../kit.tsx";
 import { AccountLink } from "./customer.tsx";
+import { Journal, WaitingEntry } from "./bank-entries.tsx";
 import { Upload } from "./upload.tsx";
 
 type Difference = Replied<"customers.reconciliation">["differences"][number];
@@ -23,7 +24,11 @@ type Difference = Replied<"customers.reconciliation">["differences"][number];
 const CAUSES: Readonly<Record<Difference["cause"], readonly [title: string, advice: string]>> = {
   unassigned: [
     "Unassigned entry",
-    "Assign it to an account or a withdrawal, or accept it as the venue's own, such as a bank fee.",
+    "Find its customer, or accept it as the venue's own, such as a bank fee. For a sum of deposits, upload the bank's camt.054 file.",
+  ],
+  possibleDuplicate: [
+    "Possible duplicate, not counted",
+    "Look it up in your online banking. A statement of the whole day books it by itself, if it is another transfer.",
   ],
   heldDeposit: [
     "Held deposit",
@@ -53,6 +58,7 @@ export function Bank(): JSX.Element {
       {choice}
       {iban !== "" && <Upload key={`upload ${assetId}`} assetId={assetId} />}
       <Reconciliation key={assetId} assetId={assetId} />
+      {iban !== "" && <Journal key={`journal ${assetId}`} assetId={assetId} />}
     </>
   );
 }
@@ -117,7 +123,7 @@ function Open({
   accountId,
   text,
 }: Difference): JSX.Element {
-  const [reason, number] = [useText(), useText()];
+  const reason = useText();
   const note = reason.value;
   const [title, advice] = CAUSES[cause];
   const accept = (): Promise<unknown> =>
@@ -129,40 +135,35 @@ function Open({
             command("customers.release-deposit", { depositId: differenceId.replace("deposit-", ""), note }),
         }
       : {
-          ...(cause === "unassigned" && {
-            "Assign to account": () =>
-              command("customers.assign-entry", { differenceId, accountId: Number(number.value), note }),
-            "Assign to withdrawal": () =>
-              command("customers.assign-entry", { differenceId, withdrawalId: number.value.trim(), note }),
-          }),
           ...((cause === "payout" || cause === "return") &&
-            bankAmount !== 0 &&
             bankAmount < ledgerAmount && {
               "Charge the customer": () =>
                 command("customers.assign-entry", { differenceId, accountId, note }),
             }),
           [cause === "debt" ? "Write off" : "Accept"]: accept,
         };
+  const isHeld = cause === "possibleDuplicate";
   const facts = {
     Day: day,
-    Bank: formatAmount(bankAmount, assetId),
-    Ledger: formatAmount(ledgerAmount, assetId),
+    ...(!isHeld && { Bank: formatAmount(bankAmount, assetId), Ledger: formatAmount(ledgerAmount, assetId) }),
     ...(accountId !== 0 && { Of: <AccountLink accountId={accountId} /> }),
     ...(text !== "" && { Text: text }),
   };
   return (
     <div class="item">
       <h3>
-        {title}: {formatAmount(bankAmount - ledgerAmount, assetId)}
+        {isHeld ? title : `${title}: ${formatAmount(bankAmount - ledgerAmount, assetId)}`}
       </h3>
       <Facts values={facts} />
       <p class="dim">{advice}</p>
-      <Form isIrreversible actions={actions}>
-        {cause === "unassigned" && (
-          <TextField label="Number" placeholder="account or withdrawal" {...number} />
-        )}
-        <TextField label="Reason" {...reason} />
-      </Form>
+      {(isHeld || cause === "unassigned") && (
+        <WaitingEntry {...{ differenceId, assetId, accountId, isHeld, note }} amount={bankAmount} />
+      )}
+      {!isHeld && (
+        <Form isIrreversible actions={actions}>
+          <TextField label="Reason" {...reason} />
+        </Form>
+      )}
     </div>
   );
 }

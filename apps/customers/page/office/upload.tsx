@@ -23,6 +23,7 @@ const BOOKINGS: Readonly<Record<NonNullable<Entry["booking"]>, string>> = {
   return: "Returned withdrawal",
   unassigned: "Unassigned",
   pending: "Pending",
+  held: "Possible duplicate",
 };
 
 /** Shows what a statement has, and books exactly that. */

@@ -177,6 +177,7 @@ export const movedModules: Moves = {
   "exchange/site/*": "theatre/site/*",
   "exchange/staff/*": "theatre/staff/*",
   "exchange/payments/*": "theatre/payments/*",
+  "theatre/payments/bank/match-transfers": "theatre/legacy/match-transfers",
   "theatre/payments/bank/*": "host/features/bank/*",
   "exchange/books/*": "theatre/books/*",
   "exchange/tickets/*": "theatre/documents/*",

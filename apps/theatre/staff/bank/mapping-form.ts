@@ -3,6 +3,7 @@ import {
   COLUMN_ROLES,
   type ColumnMapping,
   type ColumnRole,
+  DATE_ORDERS,
   NO_COLUMN,
   type TablePreview,
 } from "@lockstep/host/features/bank/column-mapping";
@@ -13,7 +14,7 @@ const MARK_LENGTH_MAX = 40;
 
 /** Writes the fields in which a clerk corrects the detected columns of a CSV file. */
 export function mappingFields({ layoutId, names, detected, corrections }: TablePreview): Html {
-  const { columns, creditMark = "", bookedMark = "", decimalMark = "", currency = "" } = corrections;
+  const { columns, creditMark = "", bookedMark = "", decimalMark = "", currency = "", dateOrder = "" } = corrections;
   const columnField = (role: ColumnRole): Html =>
     select(COLUMN_ROLES[role], role, `${columns[role] ?? ""}`, [
       ["", `Detected: ${names[detected[role] ?? NO_COLUMN] ?? "none"}`],
@@ -35,6 +36,11 @@ export function mappingFields({ layoutId, names, detected, corrections }: TableP
         ["", "Detected"],
         [".", "Point: 1,234.50"],
         [",", "Comma: 1.234,50"],
+      ])}
+      ${select("Date order", "dateOrder", dateOrder, [
+        ["", "Detected"],
+        ["dayFirst", "Day first: 31/01"],
+        ["monthFirst", "Month first: 01/31"],
       ])}
       <label
         >Account currency
@@ -65,6 +71,7 @@ export function correctionsIn(fields: FormData | URLSearchParams): ColumnMapping
     creditMark: textOf(fields, "creditMark").slice(0, MARK_LENGTH_MAX) || undefined,
     bookedMark: textOf(fields, "bookedMark").slice(0, MARK_LENGTH_MAX) || undefined,
     decimalMark: ([".", ","] as const).find((mark) => mark === textOf(fields, "decimalMark")),
+    dateOrder: DATE_ORDERS.find((order) => order === textOf(fields, "dateOrder")),
     currency: /^[A-Z]{3}$/.exec(textOf(fields, "accountCurrency").toUpperCase())?.[0],
   };
 }

@@ -1,9 +1,9 @@
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import { SKIP_REASONS } from "@lockstep/host/features/bank/bank-entry";
 import type { TablePreview } from "@lockstep/host/features/bank/column-mapping";
-import type { StatementReport } from "@lockstep/host/features/bank/statement-report";
 import { exact, exactText } from "@lockstep/host/features/bank/balances";
-import type { MatchedTransfer, TransferResult } from "../../payments/bank/match-transfers.ts";
+import type { BookedStatement } from "../../payments/bank/statement-upload.ts";
+import type { MatchedTransfer, TransferResult } from "../../payments/bank/transfer-results.ts";
 import { staffTable } from "../staff-table.ts";
 import { mappingFields, mappingText } from "./mapping-form.ts";
 import { assignButton, BANK_PATH } from "./transfer-pages.ts";
@@ -13,6 +13,12 @@ const RESULTS: Readonly<Record<TransferResult, string>> = {
   known: "already booked",
   recorded: "already recorded by hand",
   late: "seats no longer available: a refund is due",
+  refund: "pays a refund",
+  returned: "a refund has come back, and is owed again",
+  recalled: "the bank has taken a payment back",
+  possibleDuplicate: "possible duplicate",
+  collective: "a sum without its transfers: upload the bank's camt.054 file",
+  unexpected: "matches no refund or payment",
   noReference: "no reference",
   severalReferences: "several references, and not their sum",
   unknownInvoice: "no such invoice",
@@ -29,30 +35,20 @@ const OPEN_ROWS_MAX = 20;
 const DEFAULT_BUTTON = html`<button name="step" value="preview" hidden></button>`;
 
 /** Shows how a statement was read and what booking it would do. @param packed the file, for the next step */
-export function previewPage(
-  statement: StatementReport,
-  transfers: readonly MatchedTransfer[],
-  packed: string,
-): Html {
-  const { table, problem, formats } = statement;
-  const newCount = transfers.filter(
-    ({ result, status, transferId }) =>
-      result !== "known" && status !== "skipped" && transferId === undefined,
-  ).length;
+export function previewPage(statement: BookedStatement, packed: string): Html {
+  const { table, problem, formats, counts, transfers, otherAccount } = statement;
+  const newCount = (counts.booked ?? 0) + (counts.waiting ?? 0) + transfers.filter(({ result }) => result === "recorded").length;
   if (problem !== undefined && table === undefined) return html`<p role="alert">${problem}</p>`;
   return html`${problem === undefined ? html`<p role="status">Read as ${formats.join(" and ")}. Nothing is booked yet.</p>` : html`<p role="alert">${problem}</p>`}
+    ${otherAccount !== undefined && html`<p role="alert">This statement is of ${otherAccount}, which is not the account in your settings. Its entries would show as a difference.</p>`}
     <form method="post" action="${BANK_PATH}" enctype="multipart/form-data">
       <input type="hidden" name="statement" value="${packed}" />
       ${table !== undefined && DEFAULT_BUTTON}
       ${
         problem === undefined &&
-        html`${totals(statement, transfers)}
+        html`${totals(statement)}
           <section>
-            <h2>Incoming transfers</h2>
-            ${transferTable(
-              transfers.map(({ transferId: _transferId, ...each }) => each),
-              { ...RESULTS, paid: "matches its invoice" },
-            )}
+            ${entryTables(statement, true)}
             <button name="step" value="book">
               Book ${newCount} ${newCount === 1 ? "transfer" : "transfers"}
             </button>
@@ -72,12 +68,15 @@ export function previewPage(
 }
 
 /** Shows what a statement has booked. */
-export function bookedPage(statement: StatementReport, transfers: readonly MatchedTransfer[]): Html {
-  return html`<section>
-      <h2>Incoming transfers</h2>
-      ${transferTable(transfers, RESULTS)}
-    </section>
-    ${totals(statement, transfers)}`;
+export function bookedPage(statement: BookedStatement): Html {
+  return html`<p role="status">The statement is booked. <a href="${BANK_PATH}">See the differences</a></p>
+    <section>${entryTables(statement, false)}</section>
+    ${totals(statement)}`;
+}
+
+function entryTables({ transfers, others = [] }: BookedStatement, isPreview: boolean): Html {
+  return html`${transferTable("Incoming transfers", transfers, isPreview)}
+  ${others.length > 0 && transferTable("Money out, returns and sums", others, isPreview)}`;
 }
 
 /** Shows the beginning of a CSV file as it is, also on a phone, where it scrolls sideways. */
@@ -97,28 +96,35 @@ function firstRows({ names, rows }: TablePreview): Html {
   </div>`;
 }
 
-function transferTable(transfers: readonly MatchedTransfer[], results: typeof RESULTS): Html {
-  const rows = transfers.map(
-    ({ bookedOn, payer, amount, decimal, currency = "", text, purpose, result, status, transferId }) => [
+function transferTable(title: string, transfers: readonly MatchedTransfer[], isPreview: boolean): Html {
+  const rows = transfers.map((transfer) => {
+    const { bookedOn, payer, amount, decimal, isCredit = false, currency = "", text, purpose, transferId } = transfer;
+    return [
       bookedOn,
       payer,
-      `${decimal === undefined ? amount : exactText(exact(decimal))} ${currency}`,
+      `${decimal === undefined ? amount : exactText(exact(decimal, !isCredit))} ${currency}`,
       purpose || text,
-      transferId === undefined
-        ? status === "skipped"
-          ? UNSTORED
-          : `${status === "known" && result !== "known" && result !== "recorded" ? "already waiting: " : ""}${results[result]}`
-        : html`<div class="beside">${results[result]} ${assignButton(transferId)}</div>`,
-    ],
-  );
-  return staffTable("Incoming transfers", ["Date", "Payer", "Amount", "Purpose", "Result"], rows);
+      transferId === undefined || isPreview
+        ? resultText(transfer, isPreview)
+        : html`<div class="beside">${RESULTS[transfer.result]} ${assignButton(transferId)}</div>`,
+    ];
+  });
+  return html`<h2>${title}</h2>
+    ${staffTable(title, ["Date", "Name", "Amount", "Purpose", "Result"], rows)}`;
+}
+
+function resultText({ result, status }: MatchedTransfer, isPreview: boolean): string {
+  if (status === "skipped") return UNSTORED;
+  if (result === "paid" && isPreview) return "matches its invoice";
+  const wasWaiting = status === "known" && result !== "known" && result !== "recorded";
+  return `${wasWaiting ? "already waiting: " : ""}${RESULTS[result]}`;
 }
 
 /** Accounts for every row of the upload. */
-function totals({ totals: all, skipped }: StatementReport, transfers: readonly MatchedTransfer[]): Html {
-  const countOf = (wanted: MatchedTransfer["status"]): number =>
-    transfers.filter(({ status }) => status === wanted).length;
-  const skippedCount = all.reduce((sum, { count }) => sum + count, 0) - transfers.length;
+function totals({ totals: all, skipped: unpaying, counts, others }: BookedStatement): Html {
+  const countOf = (status: MatchedTransfer["status"]): number => counts[status] ?? 0;
+  const skipped = unpaying.filter(({ reason }) => others === undefined || (reason !== "outgoing" && reason !== "collective"));
+  const skippedCount = all.reduce((sum, { count }) => sum + count, 0) - Object.values(counts).reduce((sum, count) => sum + count, 0);
   const rows = all.map(({ kind, count, sums }) => [
     kind === "incoming" ? "Money in" : SKIP_REASONS[kind],
     count,
@@ -128,7 +134,7 @@ function totals({ totals: all, skipped }: StatementReport, transfers: readonly M
   return html`<section>
     <h2>Totals</h2>
     <p>
-      Booked on invoices: ${countOf("booked")}. Waiting for a clerk: ${countOf("waiting")}. Already known:
+      Booked: ${countOf("booked")}. Waiting for a clerk: ${countOf("waiting")}. Already known:
       ${countOf("known")}. Skipped: ${skippedCount + countOf("skipped")}.
     </p>
     ${staffTable("Totals", ["Entries", "Count", "Sum"], rows)}

@@ -1,6 +1,8 @@
+import type { FastifyReply } from "fastify";
+import { sendPage } from "@lockstep/host/features/pages/staff-pages";
 import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { accounts, ticketing } from "../../client/index.ts";
-import { dueOn } from "../../payments/bank/match-transfers.ts";
+import { dueOn } from "../../legacy/match-transfers.ts";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { confirmed } from "../../site/confirmation.ts";
 import { moneyText } from "../money-text.ts";
@@ -30,30 +32,17 @@ export const STATEMENT_FORM: Html = html`<form
 export const assignButton = (transferId: string, label = "Assign"): Html =>
   html`<form action="${BANK_PATH}/${transferId}"><button>${label}</button></form>`;
 
-/** Lists the transfers that wait for a clerk. */
-export function openTransfersSection(facts: BankFacts | undefined): Html {
-  if (facts === undefined) {
-    return html`<p>To assign transfers by hand, activate version 4 of the ticket office.</p>`;
-  }
-  const { transfers, transferCount } = facts.list;
-  const rows = transfers.map(({ transferId, bookedOn, payer, purpose, assetId, amount, openAmount }) => [
-    bookedOn,
-    payer,
-    purpose,
-    moneyText(facts.assets, assetId, amount),
-    moneyText(facts.assets, assetId, openAmount),
-    assignButton(transferId, openAmount > 0 ? "Assign" : "Review"),
-  ]);
-  return html`<section>
-    <h2>Unmatched transfers and part payments</h2>
-    ${staffTable("Unmatched transfers", ["Date", "Payer", "Purpose", "Amount", "Unassigned", "Action"], rows, "No transfers are waiting.")}
-    ${transferCount > transfers.length && html`<p>These are the oldest ${transfers.length} of ${transferCount}.</p>`}
-  </section>`;
-}
+export const sendBankPage = (reply: FastifyReply, body: Content): FastifyReply =>
+  sendPage(reply, "Bank", html`<nav><a href="/staff/money">Money</a> <a href="${BANK_PATH}">Bank</a></nav>${body}`);
 
-/** Shows a transfer with the unpaid invoices, the likeliest first. @param named invoices whose references it has */
-export function transferPage(facts: BankFacts, transfer: Transfer, named: readonly Invoice[]): Html {
-  const { transferId, bookedOn, payer, purpose, assetId, amount, openAmount } = transfer;
+export const dismissalForm = (transferId: string, amount: string): Html =>
+  html`<form method="post" action="${BANK_PATH}/${transferId}/dismissal">
+    ${confirmed("Paid back, or not for tickets", `Take ${amount} off the list, and book it on no order?`, html`<button>Dismiss</button>`)}
+  </form>`;
+
+/** Lists the unpaid invoices for a transfer, the likeliest first. @param named invoices whose references it has */
+export function invoiceSection(facts: BankFacts, transfer: Transfer, named: readonly Invoice[]): Html {
+  const { assetId } = transfer;
   const invoices = facts.invoices
     .filter((invoice) => invoice.assetId === assetId)
     .toSorted((one, other) => likeness(facts, transfer, other) - likeness(facts, transfer, one));
@@ -65,25 +54,11 @@ export function transferPage(facts: BankFacts, transfer: Transfer, named: readon
     moneyText(facts.assets, assetId, dueOf(facts, invoice)),
     assignmentForm(facts, transfer, invoice),
   ]);
-  const question = `Take ${moneyText(facts.assets, assetId, openAmount)} off the list? It can then no longer pay an invoice.`;
-  return html`<section>
-      <h2>${moneyText(facts.assets, assetId, amount)} from ${payer || "an unnamed payer"}</h2>
-      <p>${bookedOn}: ${purpose}</p>
-      <p><b>${moneyText(facts.assets, assetId, openAmount)}</b> is unassigned.</p>
-      ${named.map((invoice) => overpaymentForm(facts, transfer, invoice))}
-    </section>
-
+  return html`${named.map((invoice) => overpaymentForm(facts, transfer, invoice))}
     <section>
       <h2>Unpaid invoices</h2>
       ${staffTable("Unpaid invoices", ["Invoice", "Recipient", "Reference", "Total", "Due", "Action"], rows, "No unpaid invoices in this currency.")}
-    </section>
-    ${recordedSection(facts, transfer)}
-    ${
-      openAmount > 0 &&
-      html`<form method="post" action="${BANK_PATH}/${transferId}/dismissal">
-        ${confirmed("Paid back, or not for tickets", question, html`<button>Dismiss</button>`)}
-      </form>`
-    }`;
+    </section>`;
 }
 
 /** Offers to book all of a transfer on an invoice that needs less, or nothing. */
@@ -94,7 +69,7 @@ function overpaymentForm(facts: BankFacts, transfer: Transfer, invoice: Invoice)
   const part = facts.list.parts.find(
     (each) => each.transferId === transferId && each.paymentId === paymentId,
   );
-  const label = `Book on invoice ${invoiceNumber}, and owe ${moneyText(facts.assets, assetId, openAmount - dueAmount)} back`;
+  const label = `Book on invoice ${invoiceNumber} of ${invoice.recipient.split("\n", 1)[0]}, and owe ${moneyText(facts.assets, assetId, openAmount - dueAmount)} back`;
   return fixedForm(facts, transfer, {
     paymentId,
     amount: openAmount + (part?.amount ?? 0),
@@ -103,30 +78,7 @@ function overpaymentForm(facts: BankFacts, transfer: Transfer, invoice: Invoice)
   });
 }
 
-/** Lists the transfers that clerks have recorded by hand, of which this may be one. */
-function recordedSection(facts: BankFacts, transfer: Transfer): Content {
-  const { assetId, openAmount } = transfer;
-  const rows = (facts.list.expected ?? [])
-    .filter((each) => each.assetId === assetId)
-    .map(({ paymentId, invoiceNumber, recipient, amount }) => [
-      invoiceNumber,
-      recipient.split("\n", 1)[0],
-      moneyText(facts.assets, assetId, amount),
-      fixedForm(facts, transfer, {
-        paymentId,
-        amount: Math.min(amount, openAmount),
-        as: "recorded",
-        label: "This is the same transfer",
-      }),
-    ]);
-  if (rows.length === 0 || openAmount === 0) return false;
-  return html`<section>
-    <h2>Recorded by hand, and not yet in a statement</h2>
-    ${staffTable("Recorded transfers", ["Invoice", "Recipient", "Amount", "Action"], rows)}
-  </section>`;
-}
-
-function fixedForm(
+export function fixedForm(
   facts: BankFacts,
   { transferId, assetId }: Transfer,
   form: {
@@ -186,5 +138,5 @@ function likeness(facts: BankFacts, { payer, purpose, openAmount }: Transfer, in
 
 const dueOf = ({ list }: BankFacts, invoice: Invoice): number => dueOn(invoice, list);
 
-export const decimalsOf = ({ assets }: BankFacts, assetId: number): number =>
-  assets.find((asset) => asset.assetId === assetId)!.decimals;
+export const decimalsOf = ({ assets }: Pick<BankFacts, "assets">, assetId: number): number =>
+  assets.find((asset) => asset.assetId === assetId)?.decimals ?? 0;

@@ -71,6 +71,7 @@ export class Draft {
 
   /** Lists those that an earlier version or a client has booked, and of which only the fingerprints are known. */
   unseenWith(contentId: number): DraftEntry[] {
+    if (contentId === 0) return [];
     return (this.unseen.get(contentId) ?? []).filter(({ traits }) => traits.isEmpty);
   }
 

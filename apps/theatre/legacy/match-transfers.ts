@@ -1,38 +1,29 @@
+// Books statements until version 6 of the ticket office is active, and for programs that import these functions.
 import { invoicesOfTransferMax } from "@lockstep/domain/ticketing/bank/bank-part";
 import { RejectedError } from "@lockstep/gateway/problem";
 import { type Awaited, matchAmount } from "@lockstep/domain/ticketing/bank/transfer-match";
-import type { accounts, ticketing } from "../../client/index.ts";
-import { type Office, unlessInactive } from "../../site/office.ts";
-import type { BankEntry } from "@lockstep/host/features/bank/bank-entry";
+import type { accounts, ticketing } from "../client/index.ts";
+import { type Office, unlessInactive } from "../site/office.ts";
+import type { BankEntry, StatementLine } from "@lockstep/host/features/bank/bank-entry";
 import { identityOf, paymentsOf, withOccurrences } from "@lockstep/host/features/bank/transfer-identity";
 import { amountIn, minorUnitsOf } from "@lockstep/host/features/bank/written-amount";
 import { allAssets } from "@lockstep/gateway/client/units/all-rows";
+import { asReleased } from "@lockstep/host/features/bank/legacy/released-line";
+import type { StatementReport } from "@lockstep/host/features/bank/statement-report";
+import type { BookedStatement } from "../payments/bank/statement-upload.ts";
+import { type MatchedTransfer, mismatchOf, type TransferResult } from "../payments/bank/transfer-results.ts";
 
-/** A transfer has paid its invoices, was read before or recorded by hand, came too late for the seats, or needs a clerk for this reason. */
-export type TransferResult =
-  | "paid"
-  | "known"
-  | "recorded"
-  | "late"
-  | "noReference"
-  | "severalReferences"
-  | "unknownInvoice"
-  | "wrongAmount"
-  | "wrongCurrency"
-  | "paidBefore"
-  | "cancelled";
-
-export interface MatchedTransfer extends BankEntry {
-  readonly result: TransferResult;
-  /** `skipped` if the office has no currency for its amount, and so cannot store it. */
-  readonly status: "booked" | "waiting" | "known" | "skipped";
-  readonly invoice?: ticketing.InvoiceDetails;
-  /** Present if the transfer has money that a clerk can assign. */
-  readonly transferId?: string;
-}
+export type { MatchedTransfer, TransferResult };
 
 type Asset = accounts.AssetList["assets"][number];
 type Invoice = ticketing.InvoiceDetails;
+
+export async function uploadBeforeJournal(office: Office, report: StatementReport, isPreview: boolean): Promise<BookedStatement> {
+  const transfers = await (isPreview ? previewTransfers : matchTransfers)(office, report.incoming);
+  const counts: Partial<Record<MatchedTransfer["status"], number>> = {};
+  for (const { status } of transfers) counts[status] = (counts[status] ?? 0) + 1;
+  return { ...report, transfers, counts };
+}
 
 /**
  * Pays invoices with the transfers that name them and have their exact amount, and records the others for a clerk.
@@ -124,7 +115,7 @@ class Matcher {
     );
     const invoice = named.length === 1 ? named[0] : undefined;
     const about = invoice === undefined ? {} : { invoice };
-    const identity = identityOf(entry);
+    const identity = identityOf(asReleased(entry as StatementLine));
     const state = this.waiting && (await this.office.query("ticketing.transfer", identity));
     const isSettled = state?.wasKnown === true && state.openAmount === 0;
     if (isSettled || this.seen.has(identity.transferId) || invoice?.reference === entry.id) {
@@ -140,7 +131,7 @@ class Matcher {
     );
     const result =
       parts === undefined
-        ? this.mismatchOf(named, asset)
+        ? mismatchOf(named, asset?.assetId, (each) => this.awaitedBy(each, each).due === 0)
         : parts.some(({ due }) => due > 0)
           ? "paid"
           : "recorded";
@@ -186,16 +177,6 @@ class Matcher {
     const expected =
       this.waiting?.expected?.find(({ paymentId }) => paymentId === invoice.paymentId)?.amount ?? 0;
     return this.awaited.get(invoice.paymentId) ?? { due, expected };
-  }
-
-  private mismatchOf(named: readonly (Invoice | undefined)[], asset: Asset | undefined): TransferResult {
-    const [first] = named;
-    if (named.length === 0) return "noReference";
-    if (named.length > 1) return "severalReferences";
-    if (first === undefined) return "unknownInvoice";
-    if (first.status === "failed") return "cancelled";
-    if (this.awaitedBy(first, first).due === 0) return "paidBefore";
-    return first.assetId === asset?.assetId ? "wrongAmount" : "wrongCurrency";
   }
 
   /** Pays invoices as version 3 does, which keeps no transfers. */
