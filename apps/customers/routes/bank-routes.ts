@@ -1,16 +1,16 @@
 // Files from the bank.
 import { Problem } from "@lockstep/gateway/problem";
 import { COLUMN_ROLES } from "@lockstep/host/features/bank/column-mapping";
+import { StatementThread } from "@lockstep/host/features/bank/statement-thread";
 import type { FastifyInstance } from "fastify";
 import { Role } from "@lockstep/host/index";
 import type { StatementUpload, UploadedStatement } from "../api.ts";
-import { ID, Requests, routeSchema, TEXT } from "./requests.ts";
+import { ID, Requests, routeSchema, TEXT, unless } from "./requests.ts";
 import type { StatementTask } from "./statement-entries.ts";
 
-const READER = new URL("statement-entries.ts", import.meta.url);
+const UPLOADER = new URL("statement-upload.ts", import.meta.url);
 /** A file of 10 MB in Base64. */
 const UPLOAD_BYTES_MAX = 14_000_000;
-const IN_FLIGHT_MAX = 100;
 const OF_STAFF = { access: { right: "moveMoney", roles: Role.Operator } } as const;
 
 const MAPPING = {
@@ -31,9 +31,8 @@ const MAPPING = {
 };
 
 export function bankRoutes(app: FastifyInstance): void {
-  /** The route has checked the key, which need not have the right to read. */
-  const requestsOf = ({ principalId }: { readonly principalId: number }): Requests =>
-    new Requests(app.cluster, { principalId, roles: Role.Operator });
+  const thread = new StatementThread(app.cluster);
+  app.addHook("onClose", () => thread.close());
 
   app.post<{ Body: StatementUpload }>("/v1/customers/upload-statement", {
     schema: routeSchema(
@@ -46,39 +45,18 @@ export function bankRoutes(app: FastifyInstance): void {
     config: OF_STAFF,
     bodyLimit: UPLOAD_BYTES_MAX,
     async handler({ body: upload, principal }): Promise<UploadedStatement> {
-      const requests = requestsOf(principal!);
+      // The route has checked the key, which need not have the right to read.
+      const caller = { principalId: principal!.principalId, roles: Role.Operator };
+      const requests = new Requests(app.cluster, caller);
       const task: StatementTask = {
         upload,
         account: await requests.methodOf(upload.assetId),
         nowUs: app.authenticator.nowMs * 1_000,
+        hasJournal: (await unless(["UNSUPPORTED", "INVALID_MESSAGE"], requests.ask("customers.journal-entries", { entryId: "0" }))) !== undefined,
       };
-      const statement = await app.workers.run<UploadedStatement>(READER, "readEntries", task);
-      if (upload.isPreview === true) return statement;
-      if (statement.problem !== undefined) {
-        throw new Problem("INVALID_PARAMETER", statement.problem, { field: "file" });
-      }
-      const entries = [];
-      for (const batch of independentBatches(statement.entries)) {
-        const booked = batch.map(async (entry) => ({
-          ...entry,
-          ...(await requests.report("customers.book-statement-entry", entry)),
-        }));
-        entries.push(...(await Promise.all(booked)));
-      }
-      for (const balance of statement.balances) await requests.report("customers.report-balance", balance);
-      return { ...statement, entries };
+      const statement = await thread.run<UploadedStatement>(UPLOADER, "uploadStatement", task, caller);
+      if (upload.isPreview === true || statement.problem === undefined) return statement;
+      throw new Problem("INVALID_PARAMETER", statement.problem, { field: "file" });
     },
   });
-}
-
-/** Groups entries that may be booked in any order. A reversal must follow its deposit, and equal entries are counted in order. */
-function independentBatches(entries: UploadedStatement["entries"]): UploadedStatement["entries"][] {
-  const batches: Map<string, (typeof entries)[number]>[] = [];
-  for (const entry of entries) {
-    const subject = `${entry.withdrawalId ?? entry.accountId ?? entry.contentId} ${Math.abs(entry.amount)}`;
-    const last = batches.at(-1);
-    if (last === undefined || last.has(subject) || last.size === IN_FLIGHT_MAX) batches.push(new Map());
-    batches.at(-1)!.set(subject, entry);
-  }
-  return batches.map((batch) => [...batch.values()]);
 }

@@ -6,7 +6,7 @@ import { readStatement, type Statement } from "@lockstep/host/features/bank/bank
 import { filesNamedBy, listsOf, mayBeOf, type Named, type Row, type RowList, signedMinorUnits } from "@lockstep/host/features/bank/journal/rows";
 import { dayReader } from "@lockstep/host/features/bank/written-days";
 import type { Sent, StatementUpload, UploadedStatement } from "../api.ts";
-import { fingerprinter } from "../legacy/upload-before-journal.ts";
+import { fingerprinter } from "./legacy/upload-before-journal.ts";
 import { dayOf, isBookable, lastBookingDay } from "../service/days.ts";
 import { KEPT_DAYS } from "../service/model.ts";
 import { accountIn, paymentFileIn, withdrawalIn } from "../service/references.ts";

@@ -5,7 +5,7 @@ import { inBatches, type Outcome, uploadToJournal } from "@lockstep/host/feature
 import { type RelayedRequests, relayedRequests } from "@lockstep/host/features/bank/relayed-requests";
 import type { Ask } from "@lockstep/host/node/workers/worker-pool";
 import type { CustomersApi, UploadedStatement } from "../api.ts";
-import { uploadBeforeJournal } from "../legacy/upload-before-journal.ts";
+import { uploadBeforeJournal } from "./legacy/upload-before-journal.ts";
 import { readEntries, type StatementTask } from "./statement-entries.ts";
 
 type Entry = UploadedStatement["entries"][number];

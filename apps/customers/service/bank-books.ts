@@ -4,7 +4,7 @@ import { Journal } from "@lockstep/domain/bank/journal";
 import { Target } from "@lockstep/domain/bank/journal-fields";
 import type { Entry, Posting } from "@lockstep/domain/bank/journal-state";
 import type { Refusal } from "@lockstep/host/index";
-import { addToTotals, book } from "./books.ts";
+import { addToTotals, book, differenceIdOf } from "./books.ts";
 import { dayOf, keptSince } from "./days.ts";
 import { addDeposit, charge, receive, reverse } from "./deposits.ts";
 import { record, type Row, type Writing } from "./handlers.ts";
@@ -28,11 +28,12 @@ const REJECTIONS = {
 
 export const journalOf = (context: Writing): Journal<Refusal> => new Journal(context.state, new CustomerBooks(context));
 
-export const differenceIdOf = (entryId: number): string => `entry-${entryId}`;
-
-/** @returns undefined for a difference that is no entry of the journal */
-export const entryIdIn = (differenceId: string): number | undefined =>
-  /^entry-\d+$/.test(differenceId) ? Number(differenceId.slice("entry-".length)) : undefined;
+/** Erases the texts of the entries that staff have assigned to a customer. */
+export function forgetEntriesOf(context: Writing, accountId: number): void {
+  const accountOf = ({ target, targetId }: Posting): number | undefined =>
+    target === Target.Payout ? context.state.withdrawals.get(targetId)?.accountId : targetId;
+  journalOf(context).forget((posting) => accountOf(posting) === accountId);
+}
 
 class CustomerBooks implements Books<Refusal> {
   readonly now: number;

@@ -1,24 +1,24 @@
-/*
- * Each payment has two sides: what the bank or provider reports, and what the ledger books. They come in either order, and
- * days apart. A payment whose sides differ is an open difference; once they agree, or staff accept it, only its day's totals remain.
- *
- * Invariants:
- * - Each reported amount is in exactly one open difference or one day's totals, under the day on which the bank booked it.
- * - The ledger's side counts on that day too, so a statement that is uploaded late causes no difference.
- * - The report trusts none of this. It takes the ledger's own total and the bank's own balance, and lists what the payments
- *   do not explain as a gap.
- */
+// The exchange's open differences. Invariant: each amount that a bank or provider has reported is in exactly one waiting entry of
+// the journal, one open difference, or one day's totals. domain/bank/comparison.ts has the method.
+import * as shared from "@lockstep/domain/bank/comparison";
+import { Target } from "@lockstep/domain/bank/journal-fields";
+import { waitingEntries } from "@lockstep/domain/bank/journal-queries";
+import { isCounted, type Sides } from "@lockstep/domain/bank/journal-state";
+import { withoutTokens } from "@lockstep/domain/contract/values/personal";
 import { dayOf } from "./days.ts";
 import { debtDifferences } from "./debt-differences.ts";
 import type { Changing, Reading, Row } from "./handlers.ts";
 import { Cause } from "./model.ts";
 
 export type Difference = Row<"differences">;
-type Sides = Pick<Difference, "assetId" | "day" | "bankAmount" | "ledgerAmount">;
+type Listed = Difference & { readonly differenceId: string };
 type Readable = Pick<Reading, "state" | "ask" | "version">;
 
-/** Day of the money that was there when the asset got its funding method. It sorts before all others. */
-export const OPENING_DAY = "";
+export const differenceIdOf = (entryId: number): string => `entry-${entryId}`;
+
+/** @returns undefined for a difference that is no entry of the journal */
+export const entryIdIn = (differenceId: string): number | undefined =>
+  /^entry-\d+$/.test(differenceId) ? Number(differenceId.slice("entry-".length)) : undefined;
 
 /** Books one side of a payment, or both. @param differenceId the same for both sides */
 export function book(
@@ -43,16 +43,7 @@ export function close(context: Changing, differenceId: string): void {
   context.state.differences.delete(differenceId);
 }
 
-export function addToTotals(context: Changing, { assetId, day, bankAmount, ledgerAmount }: Sides): void {
-  const totals = totalsOf(context, assetId, day);
-  totals.bankAmount += bankAmount;
-  totals.ledgerAmount += ledgerAmount;
-}
-
-export function totalsOf({ state: { days } }: Changing, assetId: number, day: string): Row<"days"> {
-  const key = `${assetId} ${day}`;
-  return days.get(key) ?? days.set(key, { assetId, day });
-}
+export const addToTotals = ({ state }: Changing, sides: Sides): void => shared.addToTotals(state, sides);
 
 /** Returns the sum of all accounts' balances. */
 export function ledgerTotal({ ask }: Readable, assetId: number): number {
@@ -61,58 +52,42 @@ export function ledgerTotal({ ask }: Readable, assetId: number): number {
   return free + held;
 }
 
-export interface Comparison {
+export interface Comparison extends Omit<shared.Comparison, "ledgerAmount" | "bankGap" | "ledgerGap"> {
   readonly owedAmount: number;
-  readonly bankAmount: number;
-  readonly acceptedAmount: number;
-  readonly differenceAmount: number;
-  readonly balanceDay: string;
   /** They sum to `differenceAmount`. */
-  readonly differences: readonly (Difference & { readonly differenceId: string })[];
+  readonly differences: readonly Listed[];
 }
 
 /** Compares the ledger with the bank at the end of a day. */
 export function compare(context: Readable, assetId: number, day: string): Comparison {
-  const { state } = context;
-  const totals = state.days.find("byAsset", { assetId }).map(([, row]) => row);
-  const open = state.differences
+  const open = context.state.differences
     .find("byAsset", { assetId })
     .map(([differenceId, row]) => ({ differenceId, ...row }))
     .concat(debtDifferences(context, assetId))
+    .map((each) => ({ ...each, text: withoutTokens(each.text) }))
+    .concat(entryDifferences(context, assetId))
     .toSorted((one, other) => Number(one.day > other.day) - Number(one.day < other.day));
-  const all = [...totals, ...open];
-  const sum = (rows: readonly Sides[], side: "bankAmount" | "ledgerAmount", lastDay: string = "9"): number =>
-    rows.reduce((total, row) => (row.day <= lastDay ? total + row[side] : total), 0);
-
-  const balances = totals.filter((row) => row.day <= day && row.balance !== undefined);
-  const gapOf = (row: Readonly<Row<"days">>): number => row.balance! - sum(all, "bankAmount", row.day);
-  const reported = balances.at(-1);
-  const bankGap = reported === undefined ? 0 : gapOf(reported);
-  // A gap has the day on which it first showed, so that accepting it clears all reports since.
-  const gapDay =
-    bankGap === 0 ? day : balances[balances.findLastIndex((row) => gapOf(row) !== bankGap) + 1]!.day;
-  const ledgerGap = ledgerTotal(context, assetId) - sum(all, "ledgerAmount");
-  const gap = { assetId, accountId: 0, text: "", bankAmount: 0, ledgerAmount: 0 };
+  const { ledgerAmount: owedAmount, bankGap, ledgerGap, ...sums } = shared.compare(context.state, { assetId, day }, open, ledgerTotal(context, assetId));
   const gaps = [
-    {
-      ...gap,
-      differenceId: `bank-gap-${bankGap}`,
-      cause: Cause.BankGap,
-      day: gapDay,
-      bankAmount: bankGap,
-    },
-    { ...gap, differenceId: `ledger-gap-${ledgerGap}`, cause: Cause.LedgerGap, day, ledgerAmount: ledgerGap },
-  ].filter((each) => each.bankAmount !== each.ledgerAmount);
+    { ...bankGap, differenceId: `bank-gap-${bankGap.bankAmount}`, cause: Cause.BankGap },
+    { ...ledgerGap, differenceId: `ledger-gap-${ledgerGap.ledgerAmount}`, cause: Cause.LedgerGap },
+  ]
+    .filter((each) => each.bankAmount !== each.ledgerAmount)
+    .map((each) => ({ ...each, accountId: 0, text: "" }));
+  return { ...sums, owedAmount, differences: [...gaps, ...open.filter((row) => row.day <= day)] };
+}
 
-  const owedAmount = sum(all, "ledgerAmount", day) + ledgerGap;
-  const bankAmount = sum(all, "bankAmount", day) + bankGap;
-  const acceptedAmount = sum(totals, "bankAmount", day) - sum(totals, "ledgerAmount", day);
-  return {
-    owedAmount,
-    bankAmount,
-    acceptedAmount,
-    differenceAmount: bankAmount - owedAmount - acceptedAmount,
-    balanceDay: reported?.day ?? "",
-    differences: [...gaps, ...open.filter((row) => row.day <= day)],
-  };
+function entryDifferences({ state }: Readable, assetId: number): Listed[] {
+  return waitingEntries(state)
+    .filter((each) => each.assetId === assetId)
+    .map(({ entryId, entry, ...sides }) => {
+      const { targetId = 0 } = entry.named.find(({ target }) => target === Target.Payment) ?? {};
+      return {
+        ...sides,
+        differenceId: differenceIdOf(entryId),
+        cause: isCounted(entry) ? Cause.Unassigned : Cause.PossibleDuplicate,
+        accountId: state.customers.has(targetId) ? targetId : 0,
+        text: entry.purpose,
+      };
+    });
 }

@@ -1,6 +1,7 @@
 // The end of a customer's life. Amounts, times and references stay, because the books need them.
 import { bool, whenAbsent } from "@lockstep/host/index";
-import { BY_STAFF, type Changing, command, type Looking, record } from "./handlers.ts";
+import { forgetEntriesOf } from "./bank-books.ts";
+import { BY_STAFF, command, type Looking, record, type Writing } from "./handlers.ts";
 import { accountId, DepositStatus, note } from "./model.ts";
 import * as version1 from "./legacy/own-standing.ts";
 import { blocksOf, isClosed, setBlock } from "./standing.ts";
@@ -40,7 +41,9 @@ export const closureCommands = {
 };
 
 /** Deposit addresses stay, so that a late payment is still noticed. */
-function eraseTexts({ state }: Changing, accountId: number): void {
+function eraseTexts(context: Writing, accountId: number): void {
+  const { state } = context;
+  forgetEntriesOf(context, accountId);
   state.customers.get(accountId)!.name = "";
   for (const [key] of state.destinations.find("byAccount", { accountId })) state.destinations.delete(key);
   for (const [, row] of state.withdrawals.find("byAccount", { accountId })) {

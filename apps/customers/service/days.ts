@@ -1,16 +1,7 @@
-import { dayOf, isDay, lastBookingDay } from "@lockstep/domain/bank/days";
+import { dayOf, isDay, lastBookingDay, timeOf } from "@lockstep/domain/bank/days";
 import { DAY_US, KEPT_DAYS } from "./model.ts";
 
-export { dayOf, isDay, lastBookingDay };
-
-/** The inverse of `dayOf`. */
-export function timeOf(text: string): number {
-  const [year, month, day] = text.split("-").map(Number) as [number, number, number];
-  let days = day - 1;
-  for (let each = 1970; each < year; each++) days += isLeap(each) ? 366 : 365;
-  for (let each = 1; each < month; each++) days += daysIn(year, each);
-  return days * DAY_US;
-}
+export { dayOf, isDay, lastBookingDay, timeOf };
 
 export const startOfDay = (timeUs: number): number => timeUs - (timeUs % DAY_US);
 

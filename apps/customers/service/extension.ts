@@ -1,10 +1,12 @@
 import { defineExtension, EffectFailed } from "@lockstep/host/index";
+import { journalOf } from "./bank-books.ts";
 import { closureCommands } from "./closure.ts";
 import { customerCommands, customerQueries } from "./customers.ts";
 import { afterDebt } from "./debts.ts";
 import { depositCommands, depositQueries, storeAddress } from "./deposits.ts";
 import { destinationCommands, destinationQueries } from "./destinations.ts";
 import { announceDestination, notifyCustomer } from "./emails.ts";
+import { moveFingerprints, moveUnassigned } from "./legacy/before-journal.ts";
 import { keepFile } from "./legacy/open-files.ts";
 import {
   address,
@@ -21,12 +23,13 @@ import {
 import { notify } from "./notices.ts";
 import { paymentFileCommands, paymentFileQueries } from "./payment-files.ts";
 import { beforePayout, checkOutflow } from "./payout-check.ts";
+import { expirePending } from "./pending-transfers.ts";
 import { product } from "./product.ts";
 import { afterFunding, reconciliationCommands, reconciliationQueries } from "./reconciliation.ts";
 import { settingCommands, settingQueries } from "./settings.ts";
 import { afterWithdrawalLimit, recordFunding, recordTransfer } from "./staff-actions.ts";
 import { afterBlock, settle } from "./standing.ts";
-import { expirePending, statementCommands } from "./statements.ts";
+import { statementCommands, statementQueries } from "./statements.ts";
 import { afterWithdrawal, withdrawalCommands, withdrawalQueries } from "./withdrawals.ts";
 
 export const customersExtension = defineExtension(product, {
@@ -71,17 +74,21 @@ export const customersExtension = defineExtension(product, {
     ...destinationQueries,
     ...withdrawalQueries,
     ...paymentFileQueries,
+    ...statementQueries,
     ...reconciliationQueries,
   },
   migrations: {
     KeepFiles: { table: "batches", handle: ({ key }, context) => keepFile(context, key) },
     HandOverFacts: { table: "customers", handle: ({ key }, context) => settle(context, key) },
+    MoveUnassigned: { table: "differences", handle: ({ key }, context) => moveUnassigned(context, key) },
+    MoveFingerprints: { table: "entries", handle: ({ key }, context) => moveFingerprints(context, key) },
   },
   timers: {
     RecallNoticeDue: {
       fields: timerFields.RecallNoticeDue,
       handle: (recall, context) => notify(context, recall.accountId, "recalled", recall),
     },
+    EntryTextsExpire: { handle: ({ key }, context) => journalOf(context).dropTexts(key) },
     PendingDepositExpires: { handle: (timer, context) => expirePending(timer, context) },
   },
   effects: {

@@ -26,7 +26,7 @@ export interface Writing
       typeof state,
       EventFields,
       typeof timerFields,
-      "PendingDepositExpires" | keyof typeof timerFields,
+      "PendingDepositExpires" | "EntryTextsExpire" | keyof typeof timerFields,
       typeof rejections,
       typeof enums,
       keyof typeof effectFields,

@@ -1,4 +1,6 @@
 // The tables, events and rejections of the extension. The other files of this folder have their handlers.
+import { balanceFields, journalEnums } from "@lockstep/domain/bank/journal-fields";
+import { journalTables } from "@lockstep/domain/bank/journal-state";
 import {
   ascii,
   bool,
@@ -18,10 +20,11 @@ import {
 
 export const NAME = "customers";
 export const DAY_US = 86_400_000_000;
-/** Deposits, ended withdrawals and the fingerprints of statement entries stay in memory this long. */
+/** Deposits, ended withdrawals and the entries of statements stay in memory this long. */
 export const KEPT_DAYS = 400;
 /** Most rows in each of those tables. */
 export const ROWS_MAX = 1_000_000;
+export const DIFFERENCES_MAX = 100_000;
 export const PAGE_ROWS = 50;
 export const METHODS_MAX = 200;
 
@@ -44,6 +47,7 @@ export const Cause = {
   Direct: 6,
   BankGap: 7,
   LedgerGap: 8,
+  PossibleDuplicate: 9,
 } as const;
 export const Booking = {
   Known: 1,
@@ -56,6 +60,7 @@ export const Booking = {
 } as const;
 
 export const enums = {
+  ...journalEnums,
   DepositStatus: enumeration("u8", {
     Pending: [DepositStatus.Pending, "the bank or provider has seen it, but it is not final"],
     Held: [DepositStatus.Held, "it has arrived, but the customer's level does not allow it"],
@@ -80,6 +85,7 @@ export const enums = {
     Direct: [Cause.Direct, "money that an operator has moved with the accounts service"],
     BankGap: [Cause.BankGap, "part of the reported balance without entries, as when a statement is missing"],
     LedgerGap: [Cause.LedgerGap, "other money in the ledger, such as card payments for tickets"],
+    PossibleDuplicate: [Cause.PossibleDuplicate, "an entry that may repeat another, or contradicts a closing balance; it does not count yet"],
   }),
   Booking: enumeration("u8", {
     Known: [Booking.Known, "it was booked before"],
@@ -254,6 +260,8 @@ export const state = {
     holder,
     ...postalFields,
   }),
+  ...journalTables,
+  // Only version 1 has rows here.
   entries: table(
     id("statement entry"),
     {
@@ -275,6 +283,7 @@ export const state = {
       day,
       ...sides,
       balance: optional(signedMoney("closing balance that the bank or provider has reported")),
+      ...balanceFields,
     },
     { byAsset: ["assetId", "day"] },
   ),
@@ -356,9 +365,14 @@ export const rejections = {
   BadBookingDay: "The day must be a date such as 2027-01-31, and for a booking within the last 400 days.",
   UnknownDifference: "This difference does not exist, or was resolved.",
   NotAssignable:
-    "Assign an unassigned entry to either an account or a withdrawal, or a loss on a withdrawal to an account.",
+    "Assign an unassigned entry to one account, withdrawal or payment file, or a loss on a withdrawal to an account.",
   DepositStillHeld: "Release a held deposit, or send it back with the customer's reference.",
   ReasonNeeded: "Enter a reason.",
+  EntryDoesNotFit: "The entry does not cover the unconfirmed withdrawals of this file.",
+  EntryNotPosted: "This entry has no booking that can be undone.",
+  EntryStillPosted: "Money of this entry is booked. Undo that first.",
+  DepositAlreadyRecalled: "The bank has recalled this deposit. Undo the entry of the recall first.",
+  UploadOvertaken: "The bank journal is busy with another upload or with its migration. Try again.",
   FundingRecordsFull: "The limit of[ {value}] records is reached.",
 } as const;
 

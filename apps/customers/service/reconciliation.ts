@@ -1,12 +1,17 @@
 // The daily report, and how staff and providers complete it. books.ts has the method.
 import type { FundingMovement } from "@lockstep/domain/accounts/accounts-hooks";
-import { ascii, group, optional, u32, whenAbsent } from "@lockstep/host/index";
-import { addToTotals, book, close, compare, OPENING_DAY, totalsOf } from "./books.ts";
+import { changeDay } from "@lockstep/domain/bank/comparison";
+import { OPENING_DAY } from "@lockstep/domain/bank/days";
+import { Target } from "@lockstep/domain/bank/journal-fields";
+import { ascii, group, optional, personal, u32, whenAbsent } from "@lockstep/host/index";
+import { journalOf } from "./bank-books.ts";
+import { addToTotals, book, close, compare, entryIdIn } from "./books.ts";
 import { dayOf, isBookable, isDay } from "./days.ts";
 import { writeOff } from "./debts.ts";
 import { assetOf, BY_STAFF, type Changing, command, query, record } from "./handlers.ts";
 import { assetId, Cause, day, differenceFields, differenceId, note, signedMoney } from "./model.ts";
 import { settle } from "./standing.ts";
+import { BANK_JOURNAL } from "./versions.ts";
 
 const LISTED_MAX = 100;
 /** Beyond this number of open differences, operators' movements count in the ledger's gap instead. */
@@ -22,7 +27,7 @@ export const reconciliationCommands = {
     handle({ assetId, day, balance }, context) {
       if (!context.state.methods.has(assetId)) return context.reject("NoFundingMethod");
       if (!isBookable(day, context.now)) return context.reject("BadBookingDay");
-      totalsOf(context, assetId, day).balance = balance;
+      changeDay(context.state, { assetId, day }, () => ({ balance, isInterim: false }));
       record(context, 0, `Reported the ${assetOf(context, assetId)?.code} balance of ${day}`);
     },
   }),
@@ -36,6 +41,12 @@ export const reconciliationCommands = {
       const { day = dayOf(now) } = given;
       if (!state.methods.has(assetId)) return reject("NoFundingMethod");
       if (note.trim() === "") return reject("ReasonNeeded");
+      const entryId = entryIdIn(differenceId) ?? 0;
+      const entry = state.journal.get(entryId);
+      if (entry?.assetId === assetId) {
+        record(context, 0, `Accepted ${differenceId}`, note);
+        return journalOf(context).assign(entryId, [{ target: Target.Own, targetId: 0, amount: entry.openAmount }]);
+      }
       // The id of a gap has its amount, so staff accept only what they have seen.
       const stored = state.differences.get(differenceId);
       const difference =
@@ -75,6 +86,7 @@ export const reconciliationQueries = {
       differences: group(LISTED_MAX, "open differences: the gaps, and then by day", {
         differenceId,
         ...differenceFields,
+        text: personal(differenceFields.text, { since: BANK_JOURNAL }),
       }),
     },
     handle({ assetId, offset, ...given }, context) {

@@ -1,7 +1,8 @@
 // The venue's verification levels, and the way in and out of each asset.
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { bool, group, optional, utf8 } from "@lockstep/host/index";
-import { addToTotals, ledgerTotal, OPENING_DAY } from "./books.ts";
+import { OPENING_DAY } from "@lockstep/domain/bank/days";
+import { addToTotals, ledgerTotal } from "./books.ts";
 import { assetOf, BY_GATEWAY, BY_STAFF, command, query, record } from "./handlers.ts";
 import { assetId, level, levelFields, methodFields, METHODS_MAX, postalFields } from "./model.ts";
 import { levelAt } from "./levels.ts";

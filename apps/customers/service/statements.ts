@@ -14,16 +14,15 @@ import {
 import { findByFingerprints, knownEntries, listEntries, statusOf } from "@lockstep/domain/bank/journal-queries";
 import { withoutTokens } from "@lockstep/domain/contract/values/personal";
 import { bool, enumOf, optional, personal, type Refusal, u32, u53, whenAbsent } from "@lockstep/host/index";
-import { assignBeforeJournal, bookBeforeJournal } from "../legacy/before-journal.ts";
-import { chargeFor, differenceIdOf, entryIdIn, journalOf } from "./bank-books.ts";
-import { addToTotals } from "./books.ts";
+import { assignBeforeJournal, bookBeforeJournal } from "./legacy/before-journal.ts";
+import { chargeFor, journalOf } from "./bank-books.ts";
+import { addToTotals, differenceIdOf, entryIdIn } from "./books.ts";
 import { isBookable } from "./days.ts";
 import { makeRoom } from "./deposits.ts";
 import { assetOf, BY_STAFF, command, query, type Reading, record, type Values, type Writing } from "./handlers.ts";
 import {
   accountId,
   assetId,
-  BANK_JOURNAL,
   batchId,
   Booking,
   Cause,
@@ -36,6 +35,7 @@ import {
   withdrawalId,
 } from "./model.ts";
 import { notePending } from "./pending-transfers.ts";
+import { BANK_JOURNAL } from "./versions.ts";
 
 const singleEntryFields = {
   assetId,

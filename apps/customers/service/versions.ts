@@ -8,3 +8,5 @@ export const PAYOUT_CHECKS = 2;
 export const FIXED_FILES = 2;
 /** Customers get emails about their money, and the record of actions has no addresses. */
 export const NOTICES = 2;
+/** Statements go through the bank journal. */
+export const BANK_JOURNAL = 2;

@@ -12,7 +12,7 @@ import { openTransfersSection, transferPage } from "../../legacy/transfer-pages.
 import { type Office, unlessInactive, unlessUnknown } from "../../site/office.ts";
 import { bookkeeperOf, BOX_OFFICE } from "../money-access.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "../staff-forms.ts";
-import { staffNames } from "../staff-names.ts";
+import { staffName } from "../money-facts.ts";
 import { entriesPage, type EntryFacts, entryPage } from "./entry-pages.ts";
 import { journalForms, typedAmount } from "./journal-forms.ts";
 import { reconciliationSections } from "./reconciliation-page.ts";
@@ -115,10 +115,10 @@ async function entryFacts(office: Office, entryId: string): Promise<EntryFacts |
   const [assets, { candidates }, staff, twin] = await Promise.all([
     allAssets(office),
     office.query("ticketing.bank-candidates", { entryId }),
-    staffNames(office, postings.map(({ principalId }) => principalId)),
+    Promise.all(postings.map(async ({ principalId }) => [principalId, await staffName(office, principalId)] as const)),
     entry.twinId === "0" ? undefined : office.query("ticketing.bank-entries", { entryId: entry.twinId }),
   ]);
-  return { assets, entry, postings, candidates, staff, twin };
+  return { assets, entry, postings, candidates, staff: new Map(staff), twin };
 }
 
 async function invoicesNamedBy(office: Office, { purpose }: Transfer): Promise<ticketing.InvoiceDetails[]> {

@@ -4,8 +4,8 @@ import { fileOf } from "@lockstep/host/features/bank/journal/rows";
 import { fingerprint } from "@lockstep/host/features/bank/journal/traits";
 import { asReleased } from "@lockstep/host/features/bank/legacy/released-line";
 import type { RelayedRequests } from "@lockstep/host/features/bank/relayed-requests";
-import type { CustomersApi, Sent, UploadedStatement } from "../api.ts";
-import { accountIn, withdrawalIn } from "../service/references.ts";
+import type { CustomersApi, Sent, UploadedStatement } from "../../api.ts";
+import { accountIn, withdrawalIn } from "../../service/references.ts";
 
 type Entry = Sent<"customers.book-statement-entry">;
 type Fingerprints = Record<"contentId" | "occurrence" | "bankId", number>;

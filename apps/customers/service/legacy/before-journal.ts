@@ -8,20 +8,18 @@ import {
   bookPayout,
   bookReversal,
   chargeFor,
-  differenceIdOf,
-  entryIdIn,
   isExpectedPayout,
   journalOf,
   reversibleDeposit,
   type Transfer,
-} from "../service/bank-books.ts";
-import { addToTotals, book } from "../service/books.ts";
-import { dayOf, keptSince } from "../service/days.ts";
-import { makeRoom, reverse } from "../service/deposits.ts";
-import { record, type Row, type Writing } from "../service/handlers.ts";
-import { Booking, Cause, DIFFERENCES_MAX, ROWS_MAX } from "../service/model.ts";
-import { notePending } from "../service/pending-transfers.ts";
-import type { Assignment, Booked, SingleEntry } from "../service/statements.ts";
+} from "../bank-books.ts";
+import { addToTotals, book, differenceIdOf, entryIdIn } from "../books.ts";
+import { dayOf, keptSince } from "../days.ts";
+import { makeRoom, reverse } from "../deposits.ts";
+import { record, type Row, type Writing } from "../handlers.ts";
+import { Booking, Cause, DIFFERENCES_MAX, ROWS_MAX } from "../model.ts";
+import { notePending } from "../pending-transfers.ts";
+import type { Assignment, Booked, SingleEntry } from "../statements.ts";
 
 const LAST = { reverse: true, limit: 1 };
 
@@ -70,11 +68,8 @@ export function assignBeforeJournal(
   return { booking: Booking.Reversal };
 }
 
-/** Moves both into the journal. Until `entries` is empty, nothing else is booked. */
-export const journalMigrations = {
-  MoveUnassignedEntries: {
-    table: "differences",
-    handle({ key, row }: { readonly key: string; readonly row: Row<"differences"> }, context: Writing): void {
+export function moveUnassigned(context: Writing, key: string): void {
+const row = context.state.differences.get(key)!;
       if (row.cause !== Cause.Unassigned) return;
       const { assetId, day, bankAmount: amount, accountId, text } = row;
       const entryId = entryIdIn(key)!;
@@ -83,19 +78,16 @@ export const journalMigrations = {
       const entry = { assetId, day, amount, openAmount: amount, contentId, bankId, named, purpose: withoutTokens(text) };
       journalOf(context).insert(entryId, { ...BLANK_ENTRY, ...entry });
       context.state.differences.delete(key);
-    },
-  },
-  MoveFingerprints: {
-    table: "entries",
-    handle({ key, row }: { readonly key: number; readonly row: Row<"entries"> }, context: Writing): void {
-      const { day, contentId, bankId } = row;
+}
+
+/** The last migration. Until it has emptied `entries`, nothing is booked. */
+export function moveFingerprints(context: Writing, key: number): void {
+const { day, contentId, bankId } = context.state.entries.get(key)!;
       if (!context.state.journal.has(key)) {
         journalOf(context).insert(key, { ...BLANK_ENTRY, day, contentId, bankId, state: EntryState.Settled });
       }
       context.state.entries.delete(key);
-    },
-  },
-} as const;
+}
 
 function isKnown(context: Writing, { contentId, occurrence, bankId }: SingleEntry): boolean {
   if (bankId === 0) return countOf(context, contentId) >= occurrence;
