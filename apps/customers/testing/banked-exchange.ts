@@ -44,7 +44,7 @@ export class BankedExchange implements Venue {
     for (const [at, name] of PAYER_NAMES.entries()) {
       const { accountId } = await command("accounts.open-account", { ownerPrincipalId: 10 + at });
       await command("customers.enrol-customer", { accountId, name, level: 1 });
-      venue.payers.push({ id: `${accountId}`, name, iban: ibanOf("DE", 100 + at), reference: depositReference(accountId) });
+      venue.payers.push({ id: `${accountId}`, name, iban: ibanOf("DE", `50010517000000010${at}`), reference: depositReference(accountId) });
     }
     return venue;
   }
