@@ -42,6 +42,8 @@ const ONLY_IN_FIRST = [
   ...under(
     "ticketing",
     `contact custom-fields next-show-id record-transfer assign-transfer dismiss-transfer transfer
+    record-bank-entry record-bank-balance assign-bank-entry undo-bank-entry decide-bank-duplicate accept-bank-gap
+    known-bank-entries bank-entries bank-match bank-candidates bank-reconciliation
     open-transfers store-bank-layout bank-layouts set-site-text upload-site-picture reset-site-item site-items site-item
     set-bank-account set-return-policy venue-settings`,
   ),

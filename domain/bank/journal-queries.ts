@@ -10,6 +10,7 @@ import {
   LISTED_POSTINGS_MAX,
   type listEntriesFields,
   type listEntriesReply,
+  Target,
 } from "./journal-fields.ts";
 import {
   type Entry,
@@ -21,8 +22,8 @@ import {
   type Values,
 } from "./journal-state.ts";
 
-/** A reply has 64 KiB, of which the other fields of a full page take 40. */
-const PAGE_TRAITS_BYTES = 22_000;
+/** A reply has 64 KiB, of which the other fields of a full page take 42. */
+const PAGE_TRAITS_BYTES = 21_000;
 
 /** An entry that waits for staff, as a difference. A held one does not count yet. */
 export interface WaitingEntry extends Sides {
@@ -83,6 +84,7 @@ export function knownEntries(
         ...entry,
         entryId,
         isPosted: postingsInForce(entry).length > 0,
+        payoutId: postingsInForce(entry).find(({ target }) => target === Target.Payout)?.targetId ?? 0,
         hasText: entry.payer !== "" || entry.purpose !== "",
       })),
   };

@@ -2,6 +2,7 @@ import { accountsRejections } from "../accounts/accounts-rejections.ts";
 import { defineContract } from "../contract/define-contract.ts";
 import { afterSalePart } from "./after-sale/after-sale-part.ts";
 import { bankPart } from "./bank/bank-part.ts";
+import { journalPart } from "./bank/journal-part.ts";
 import { booksPart } from "./books/books-part.ts";
 import { customersPart } from "./customers/customers-part.ts";
 import { doorPart } from "./door/door-part.ts";
@@ -53,6 +54,7 @@ export const ticketingContract = defineContract({
     customFieldsPart,
     ordersPart,
     ledgerPart,
+    journalPart,
   ),
   rejections: { ...accountsRejections, ...ticketingRejections },
 });

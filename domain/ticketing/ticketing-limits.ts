@@ -20,9 +20,9 @@ export interface TicketingLimits {
   readonly undeliveredEmailsMax: number;
   /** Emails to all guests of a show. A letter is forgotten with its announcement. */
   readonly announcementsMax: number;
-  /** Bank transfers that are recognised in a later statement. */
+  /** Bank entries that are recognised in a later statement. */
   readonly knownTransfersMax: number;
-  /** Bank transfers that wait for a clerk. None makes room: further ones are rejected. */
+  /** Incoming transfers that wait for a clerk. None makes room: further ones are rejected. */
   readonly openTransfersMax: number;
   /** Delay of a timer that indicates an outage of the cluster; infinite for clocks that jump, as in tests. */
   readonly outageUs: number;

@@ -23,6 +23,7 @@ export const {
   PaymentOutcome,
   PaymentStatus,
   RefundCause,
+  BankCause,
   LedgerState,
   RefundState,
   ReversalStatus,
@@ -43,6 +44,7 @@ export type SaleSwitch = codec.EnumOf<Ticketing, "SaleSwitch">;
 export type SeatUse = codec.EnumOf<Ticketing, "SeatUse">;
 export type SiteTopic = codec.EnumOf<Ticketing, "SiteTopic">;
 export type RefundCause = codec.EnumOf<Ticketing, "RefundCause">;
+export type BankCause = codec.EnumOf<Ticketing, "BankCause">;
 export type LedgerState = codec.EnumOf<Ticketing, "LedgerState">;
 export type RefundState = codec.EnumOf<Ticketing, "RefundState">;
 export type PaymentOutcome = codec.EnumOf<Ticketing, "PaymentOutcome">;

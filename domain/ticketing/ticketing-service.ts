@@ -2,7 +2,8 @@ import type { Accounts } from "../accounts/accounts.ts";
 import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../contract/context.ts";
 import type { Lifecycle } from "../contract/service.ts";
 import { StoredState } from "../contract/services/state/stored-state.ts";
-import { bankParts } from "./bank/transfer-book.ts";
+import { journalParts } from "./bank/journal-book.ts";
+import { bankParts } from "./legacy/transfer-book.ts";
 import { Catalogue } from "./halls/catalogue.ts";
 import { emailParts } from "./emails/email-book.ts";
 import { numberAfterRestore } from "./office/restored-numbers.ts";
@@ -41,6 +42,7 @@ const wholeState = new StoredState<TicketingState>([
   ...settingsParts,
   ...ledgerParts,
   refundFilesPart,
+  ...journalParts,
 ]);
 
 /** The ticketing service: the lifecycle of the `Office`, and the commands that involve several of its handlers. */

@@ -166,3 +166,5 @@ export const REJECTED_SHOW_CHANGES = 6;
 export const PAYMENT_LEDGER = 6;
 /** Commands take shows and refunds in the order of their ids. That of their maps depends on whether a snapshot has filled them. */
 export const ORDER_OF_IDS = 6;
+/** Every entry of a statement, in both directions, goes through the bank journal. */
+export const BANK_JOURNAL = 6;

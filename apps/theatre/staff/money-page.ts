@@ -103,7 +103,7 @@ export function moneyPage(facts: MoneyFacts): Html {
       <section>
         <h2>Bank transfers</h2>
         ${STATEMENT_FORM}
-        <p><a href="${BANK_PATH}">Unmatched transfers</a></p>
+        <p><a href="${BANK_PATH}">Compare with the bank</a></p>
       </section>
       <section>
         <h2>Monthly export</h2>

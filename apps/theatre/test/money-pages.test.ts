@@ -157,7 +157,7 @@ test("a clerk corrects the columns in a preview, books what it shows, and is not
   expect([await statusOf(one), await statusOf(other)]).toEqual(["bought", "bought"]);
 });
 
-test("a clerk assigns a transfer without a reference to two invoices", async () => {
+test("a clerk assigns a transfer without a reference to two invoices, and can undo that", async () => {
   const invoices = [await invoice(), await invoice()];
   const file = new Blob([
     `Date,Payer,Purpose,Amount\n2027-01-06,<b>School,Tickets,${(invoices[0]!.amount + invoices[1]!.amount) / 100}`,
@@ -175,7 +175,13 @@ test("a clerk assigns a transfer without a reference to two invoices", async () 
     ).toBe(303);
     expect(await client.query("ticketing.invoice", { paymentId })).toMatchObject({ status: "bought" });
   }
-  expect((await open(path)).statusCode).toBe(404);
+  expect((await submit(`${path}/undo`)).headers.location).toBe(`${path}?done=undone`);
+  expect((await open(path)).body).toMatch(/from &#60;b&#62;School[^]*Undone: /);
+  for (const { paymentId, amount } of invoices) {
+    expect(await client.query("ticketing.invoice", { paymentId })).toMatchObject({ dueAmount: amount });
+    await submit(path, { payment: paymentId, amount: (amount / 100).toFixed(2) });
+  }
+  expect((await open("/staff/money/bank/17")).statusCode).toBe(404);
 });
 
 test("a form that the office refuses leads to a page with the cause", async () => {

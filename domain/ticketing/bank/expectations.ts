@@ -62,10 +62,9 @@ export class Expectations {
       .all()
       .filter((each) => this.awaits(each, entry))
       .map((each) => ({ ...partFor(each, entry), orderId: each.orderId }));
-    const received = ledgerBook
-      .all()
-      .filter((each) => each.assetId === assetId && isReceivedTransfer(each))
-      .map(({ paymentId, amount, orderId }) => ({ target: Target.Payment, targetId: paymentId, amount: Math.sign(openAmount) * amount, orderId }));
+    const received = byTransfer(ledgerBook.all().filter((each) => each.assetId === assetId && isReceivedTransfer(each))).map(
+      (payments) => ({ ...partOf(payments, Math.sign(openAmount)), orderId: payments[0]!.orderId }),
+    );
     const claims = incoming
       .unconfirmed()
       .filter((each) => each.assetId === assetId)
@@ -127,16 +126,29 @@ export class Expectations {
     ]);
   }
 
-  /** A recall takes back one transfer, which may have become several payments. */
+  /** A recall takes back one transfer, which may have paid several invoices. */
   private recallsOf(paymentIds: readonly number[], entry: Entry): Part[][] {
-    const received = paymentIds.flatMap((id) => this.receivedFor(id, entry));
-    return received.map((one) =>
-      received
-        .filter((each) => each === one || (each.entryId === one.entryId && one.entryId !== 0))
-        .map(({ paymentId, amount }) => ({ target: Target.Payment, targetId: paymentId, amount: -amount })),
-    );
+    const received = byTransfer(paymentIds.flatMap((id) => this.receivedFor(id, entry)));
+    const entryOf = ([first]: readonly LedgerPayment[]): number => first!.entryId || -first!.ledgerId;
+    return received.map((one) => received.filter((each) => entryOf(each) === entryOf(one)).map((each) => partOf(each, -1)));
   }
 }
+
+/** Groups payments by invoice and transfer. One transfer becomes several if a clerk had recorded a part of it. */
+export function byTransfer(payments: readonly LedgerPayment[]): LedgerPayment[][] {
+  const groups = new Map<string, LedgerPayment[]>();
+  for (const payment of payments) {
+    const key = `${payment.paymentId} ${payment.entryId || -payment.ledgerId}`;
+    groups.set(key, [...(groups.get(key) ?? []), payment]);
+  }
+  return [...groups.values()];
+}
+
+const partOf = (payments: readonly LedgerPayment[], sign: number): Part => ({
+  target: Target.Payment,
+  targetId: payments[0]!.paymentId,
+  amount: sign * sumOf(payments),
+});
 
 const partFor = ({ payoutId, amount }: Payout, entry: Pick<Entry, "amount">): Part => ({
   target: Target.Payout,

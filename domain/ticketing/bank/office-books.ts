@@ -3,14 +3,14 @@ import { addToTotals } from "../../bank/comparison.ts";
 import { OPENING_DAY } from "../../bank/days.ts";
 import { Journal } from "../../bank/journal.ts";
 import { Target } from "../../bank/journal-fields.ts";
-import type { Entry, Posting } from "../../bank/journal-state.ts";
+import { type Entry, type Posting, sumOf } from "../../bank/journal-state.ts";
 import type { Context } from "../../contract/context.ts";
-import { isReversed, type LedgerPayment } from "../ledger/ledger-payment.ts";
+import { isReversed } from "../ledger/ledger-payment.ts";
 import { isSameAccount } from "../ledger/refund-accounts.ts";
 import type { Office } from "../office/office.ts";
 import { Refusal, refuse } from "../office/refusal.ts";
 import { encoders, RejectionCode } from "../ticketing-messages.ts";
-import { isReceivedTransfer } from "./expectations.ts";
+import { byTransfer, isReceivedTransfer } from "./expectations.ts";
 
 export type BankOffice = Pick<
   Office,
@@ -98,25 +98,33 @@ export class OfficeBooks implements Books<Refusal> {
       return confirmed instanceof Refusal ? confirmed : claim.orderId;
     }
     if (amount > 0) return this.receive(entryId, entry, targetId, amount);
-    const equal = expectations.receivedFor(targetId, entry).filter((each) => each.amount === -amount);
-    const recalled = equal.findLast((each) => isSameAccount(each, entry)) ?? equal.at(-1);
-    return recalled === undefined ? unknown : (incoming.reverse(recalled.ledgerId, context) ?? recalled.orderId);
+    const equal = byTransfer(expectations.receivedFor(targetId, entry)).filter((each) => sumOf(each) === -amount);
+    const recalled = equal.findLast(([first]) => isSameAccount(first!, entry)) ?? equal.at(-1) ?? [];
+    for (const { ledgerId } of recalled) incoming.reverse(ledgerId, context);
+    return recalled[0]?.orderId ?? unknown;
   }
 
-  private unbook(entryId: number, entry: Entry, { target, targetId, amount, bookingId }: Posting): Refusal | undefined {
+  private unbook(entryId: number, entry: Entry, posting: Posting): Refusal | undefined {
     const { ledgerBook, incoming, payouts } = this.office;
-    const { context } = this;
+    const [{ context }, { target, targetId, amount, bookingId }] = [this, posting];
     if (target === Target.Payout) {
       return amount < 0 ? payouts.unconfirm(targetId, context) : payouts.undoReturn(targetId, context);
     }
-    const isMeant = (each: LedgerPayment): boolean =>
-      amount < 0 ? isReversed(each) && each.paymentId === targetId : isReceivedTransfer(each) && each.entryId === entryId;
-    const payment = ledgerBook.of(bookingId).findLast((each) => each.amount === Math.abs(amount) && isMeant(each));
+    if (amount < 0) return this.undoRecall(entry, posting);
+    const payment = ledgerBook
+      .of(bookingId)
+      .findLast((each) => isReceivedTransfer(each) && each.entryId === entryId && each.amount === amount);
     if (payment === undefined) return refuse(RejectionCode.BankPaymentGone);
-    if (target === Target.Claim) return incoming.unconfirm(payment.ledgerId, context);
-    if (amount > 0) return incoming.reverse(payment.ledgerId, context);
+    return target === Target.Claim ? incoming.unconfirm(payment.ledgerId, context) : incoming.reverse(payment.ledgerId, context);
+  }
+
+  private undoRecall(entry: Entry, { targetId, amount, bookingId, postedAtUs }: Posting): Refusal | undefined {
+    const reversed = this.office.ledgerBook
+      .of(bookingId)
+      .filter((each) => isReversed(each) && each.paymentId === targetId && each.changedAt === postedAtUs);
+    const { entryId } = byTransfer(reversed).findLast((each) => sumOf(each) === -amount)?.[0] ?? { entryId: 0 };
     // The debit was somebody else's, and so is its account.
-    const received = this.receive(payment.entryId, { ...entry, iban: "", holder: "" }, targetId, -amount);
+    const received = this.receive(entryId, { ...entry, iban: "", holder: "" }, targetId, -amount);
     return received instanceof Refusal ? received : undefined;
   }
 

@@ -1,216 +1,171 @@
+import { isDay, OPENING_DAY } from "../../bank/days.ts";
+import { EntryState, Target } from "../../bank/journal-fields.ts";
+import { findByFingerprints } from "../../bank/journal-queries.ts";
+import { type Entry, isWaiting, type Posting, postingsInForce, sumOf } from "../../bank/journal-state.ts";
 import type { Context } from "../../contract/context.ts";
+import type { Office } from "../office/office.ts";
+import { type Refusal, refuse, reject } from "../office/refusal.ts";
 import { isOpen, type Payment } from "../payments/payment-book.ts";
 import { AssignedAs, type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
-import { layoutsMax, listedMax } from "./bank-part.ts";
-import type { Transfer } from "./transfer-book.ts";
-import type { Office } from "../office/office.ts";
-import { ORDER_LEDGER, PAYMENT_LEDGER } from "../ticketing-versions.ts";
-import type { Assignments, Part } from "./assignments.ts";
-import { matchAmount } from "./transfer-match.ts";
-import { depositsMax, paymentMax } from "../ledger/order-ledger.ts";
+import { BANK_JOURNAL } from "../ticketing-versions.ts";
+import { listedMax } from "./bank-part.ts";
+import { type BankOffice, OfficeBooks } from "./office-books.ts";
 
-/**
- * Reconciles bank transfers with invoices. The money of a transfer is always in one of three places: used, assigned to
- * an unpaid invoice, or open. Cold path.
- */
+interface Fingerprints {
+  readonly transferId: number;
+  readonly contentId: number;
+}
+type Assignment = ReturnType<Decoder<"AssignTransfer">["toObject"]>;
+
+/** A transfer's two fingerprints are equal if the bank has given it no reference. */
+export const fingerprintsOf = ({ transferId, contentId }: Fingerprints): Pick<Entry, "contentId" | "bankId"> => ({
+  contentId,
+  bankId: transferId === contentId ? 0 : transferId,
+});
+
+/** Reads a date whose order is certain. An entry without a day gets one from the next statement that has it. */
+export function dayIn(bookedOn: string): string {
+  const day = bookedOn.slice(0, 10).replace(/^(\d\d)\.(\d\d)\.(\d{4})$/, "$3-$2-$1");
+  return isDay(day) ? day : OPENING_DAY;
+}
+
+/** Incoming transfers and the invoices that they pay. A transfer is an entry of the bank journal, with the same id. Cold path. */
 export class TransferHandlers {
-  constructor(
-    private readonly office: Pick<
-      Office,
-      | "limits"
-      | "payments"
-      | "transfers"
-      | "refundAccounts"
-      | "ledger"
-      | "assignments"
-      | "promisedParts"
-      | "incoming"
-    >,
-  ) {}
+  constructor(private readonly office: BankOffice & Pick<Office, "ledger" | "formerTransfers">) {}
 
   onRecordTransfer(command: Decoder<"RecordTransfer">, context: Context): void {
-    const { transferId, iban = "", holder = "" } = command.toObject();
-    this.record(command, context);
+    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.recordTransfer(command, context);
+    const { transferId, invoices, iban = "", holder = "", ...arrived } = command.toObject();
+    const [books, knownId] = [new OfficeBooks(this.office, context), this.find(command)];
+    const named = invoices.map(({ paymentId }) => ({ target: Target.Payment, targetId: paymentId }));
+    const entry = { ...arrived, ...fingerprintsOf(command), day: dayIn(arrived.bookedOn), named, iban, holder };
+    if (knownId !== undefined) this.reply(knownId, { wasKnown: true }, context);
+    else if (arrived.amount === 0) context.reject(RejectionCode.AmountOutOfRange, 0);
+    else if (transferId === 0) context.reject(RejectionCode.UnknownTransfer, 0);
+    else {
+      const refusal = books.journal.add(transferId, entry);
+      if (refusal) reject(refusal, context);
+      else this.reply(transferId, { wasKnown: false, isLate: books.isLate }, context);
+    }
     // The log has the payer of a known or rejected transfer, too.
-    if (!this.office.transfers.open.has(transferId)) context.erase?.({ transferId });
-    this.office.refundAccounts.release({ iban, holder }, context);
-  }
-
-  private record(command: Decoder<"RecordTransfer">, context: Context): void {
-    const { transfers } = this.office;
-    const { contentId, invoices: named, iban = "", holder = "", ...arrived } = command.toObject();
-    const { transferId, assetId, amount } = arrived;
-    const knownId = transfers.find({ transferId, contentId });
-    if (knownId !== undefined) return this.reply(knownId, { wasKnown: true }, context);
-    if (amount === 0) return context.reject(RejectionCode.AmountOutOfRange, amount);
-    if (transferId === 0 && context.version >= ORDER_LEDGER) {
-      return context.reject(RejectionCode.UnknownTransfer, 0);
-    }
-    const assignments = this.assignmentsIn(context);
-    const invoices = [...new Set(named.map(({ paymentId }) => paymentId))].map((id) => this.invoiceOf(id));
-    const parts = matchAmount(
-      amount,
-      invoices.map((invoice) => {
-        if (invoice?.assetId !== assetId) return { due: 0, expected: 0 };
-        return {
-          due: isOpen(invoice) ? assignments.dueOn(invoice) : 0,
-          expected: this.expected().get(invoice.paymentId) ?? 0,
-        };
-      }),
-    );
-    const { openTransfersMax } = this.office.limits;
-    if (parts === undefined && transfers.open.size >= openTransfersMax) {
-      return context.reject(RejectionCode.LimitReached, openTransfersMax);
-    }
-    const number = transfers.remember({ transferId, contentId });
-    transfers.open.set(transferId, { ...arrived, iban, holder, number, usedAmount: 0, parts: [] });
-    const areLate = (parts ?? []).map(({ expected, due }, at) => {
-      if (expected > 0) this.recognise(transfers.open.get(transferId)!, invoices[at]!, expected, context);
-      return due > 0 && assignments.assign(transfers.open.get(transferId)!, invoices[at]!, due, context);
-    });
-    this.office.assignments.close(context);
-    this.reply(transferId, { wasKnown: false, isLate: areLate.includes(true) }, context);
+    const { payer = "", purpose = "" } = this.office.bank.journal.get(transferId) ?? {};
+    if (payer === "" && purpose === "") context.erase?.({ transferId });
+    this.office.refundAccounts.release({ iban }, context);
   }
 
   onAssignTransfer(command: Decoder<"AssignTransfer">, context: Context): void {
-    const { transferId, paymentId, amount, assignedAs } = command.toObject();
-    const { transfers, ledger } = this.office;
-    const [transfer, invoice] = [transfers.open.get(transferId), this.invoiceOf(paymentId)];
-    if (transfer === undefined) return context.reject(RejectionCode.UnknownTransfer, transferId);
-    if (invoice === undefined || (assignedAs === undefined ? !isOpen(invoice) : invoice.orderId === 0)) {
-      return context.reject(RejectionCode.InvoiceNotOpen, paymentId);
-    }
-    const assignments = this.assignmentsIn(context);
-    const [parts, due, isRecorded] = [
-      assignments.parts(),
-      assignments.dueOn(invoice),
-      assignedAs === AssignedAs.Recorded,
-    ];
-    const former =
-      parts.find((part) => part.transferId === transferId && part.paymentId === paymentId)?.amount ?? 0;
-    const room = isRecorded
-      ? Math.min(openOf(transfer, parts), this.expected().get(paymentId) ?? 0)
-      : Math.min(openOf(transfer, parts), assignedAs === AssignedAs.Overpayment ? paymentMax : due) + former;
-    const amountMax = invoice.assetId === transfer.assetId ? room : 0;
-    if (amount > amountMax) return context.reject(RejectionCode.TooMuchAssigned, amountMax);
-    if (!isRecorded && amount > 0 && amount !== due && former === 0) {
-      if (parts.length >= listedMax) return context.reject(RejectionCode.LimitReached, listedMax);
-      if (!ledger.hasRoom(invoice.orderId)) return context.reject(RejectionCode.LimitReached, depositsMax);
-    }
-    if (isRecorded && amount > 0) this.recognise(transfer, invoice, amount, context);
-    const isLate = !isRecorded && assignments.assign(transfer, invoice, amount, context);
-    this.office.assignments.close(context);
-    this.reply(transferId, { wasKnown: true, isLate }, context);
+    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.assignTransfer(command, context);
+    const assignment = command.toObject();
+    const { transferId, paymentId } = assignment;
+    const [entry, invoice] = [this.office.bank.journal.get(transferId), this.office.expectations.invoiceOf(paymentId)];
+    if (entry === undefined || entry.amount <= 0) return context.reject(RejectionCode.UnknownTransfer, transferId);
+    if (invoice === undefined) return context.reject(RejectionCode.InvoiceNotOpen, paymentId);
+    const books = new OfficeBooks(this.office, context);
+    const refusal =
+      assignment.assignedAs === AssignedAs.Recorded
+        ? this.confirm(books, assignment, invoice)
+        : this.pay(books, assignment, entry, invoice);
+    if (refusal) return reject(refusal, context);
+    this.reply(transferId, { wasKnown: true, isLate: books.isLate }, context);
   }
 
-  onDismissTransfer({ transferId }: Decoder<"DismissTransfer">, context: Context): void {
-    const transfer = this.office.transfers.open.get(transferId);
-    if (transfer === undefined) return context.reject(RejectionCode.UnknownTransfer, transferId);
-    this.use(transferId, openOf(transfer, this.assignmentsIn(context).parts()), context);
-    this.office.assignments.close(context);
+  onDismissTransfer(command: Decoder<"DismissTransfer">, context: Context): void {
+    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.dismissTransfer(command, context);
+    const { transferId } = command;
+    const entry = this.office.bank.journal.get(transferId);
+    if (entry === undefined || !this.isListed(entry)) return context.reject(RejectionCode.UnknownTransfer, transferId);
+    const { journal } = new OfficeBooks(this.office, context);
+    const own = { target: Target.Own, targetId: 0, amount: entry.openAmount };
+    const refusal = own.amount === 0 ? undefined : journal.assign(transferId, [own]);
+    if (refusal) return reject(refusal, context);
     this.reply(transferId, { wasKnown: true }, context);
   }
 
   onTransfer(query: Decoder<"Transfer">, context: Context): void {
-    const knownId = this.office.transfers.find(query.toObject());
+    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.transfer(query, context);
+    const knownId = this.find(query);
     this.reply(knownId ?? query.transferId, { wasKnown: knownId !== undefined }, context);
   }
 
   onOpenTransfers(query: Decoder<"OpenTransfers">, context: Context): void {
-    const [{ open }, expected] = [this.office.transfers, this.expected()];
-    const { transferId } = query.toObject();
-    const parts = this.assignmentsIn(context).parts();
-    const asked = [...open.values()].filter((each) => (transferId ?? each.transferId) === each.transferId);
-    const newest = [...expected].sort(([one], [other]) => other - one).slice(0, listedMax);
+    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.openTransfers(query, context);
+    const { bank, expectations, incoming } = this.office;
+    const asked = query.toObject().transferId;
+    const all = bank.journal
+      .find("byState", { state: { lte: EntryState.Decided } })
+      .filter(([, entry]) => entry.amount > 0 && this.isListed(entry))
+      .map(([transferId, entry]) => ({ ...entry, transferId, bookedOn: entry.bookedOn || entry.day }))
+      .sort((one, other) => one.number - other.number);
+    const parts = all.flatMap((entry) =>
+      this.partPaymentsOf(entry).map(({ targetId, amount }) => ({ transferId: entry.transferId, paymentId: targetId, amount })),
+    );
+    const expected = [...new Set(incoming.unconfirmed().map(({ paymentId }) => paymentId))]
+      .sort((one, other) => other - one)
+      .flatMap((paymentId) => expectations.invoiceOf(paymentId) ?? [])
+      .map((invoice) => ({ ...invoice, amount: sumOf(expectations.claimsOn(invoice)) }));
+    const transfers = all.filter(({ transferId }) => transferId === (asked ?? transferId));
     new encoders.TransferList().reply(context).set({
-      transferCount: open.size,
-      transfers: asked.slice(0, listedMax).map((each) => ({ ...each, openAmount: openOf(each, parts) })),
+      transferCount: all.length,
+      transfers: within(TRANSFERS_BYTES_MAX, transfers, ({ payer, purpose }) => payer + purpose),
       parts: parts.slice(0, listedMax),
-      expected: newest.map(([paymentId, amount]) => ({ ...this.invoiceOf(paymentId)!, amount })),
+      expected: within(EXPECTED_BYTES_MAX, expected, ({ recipient }) => recipient),
     });
   }
 
-  onStoreBankLayout(command: Decoder<"StoreBankLayout">, context: Context): void {
-    const { layouts } = this.office.transfers;
-    const { layoutId, mapping } = command.toObject();
-    layouts.delete(layoutId);
-    layouts.set(layoutId, mapping);
-    if (layouts.size > layoutsMax) layouts.delete(layouts.keys().next().value!);
-    this.listLayouts(context);
+  private confirm({ journal }: OfficeBooks, { transferId, amount }: Assignment, invoice: Payment): Refusal | undefined {
+    const parts = this.office.expectations.confirming(invoice, amount);
+    if (sumOf(parts) < amount) return refuse(RejectionCode.TooMuchAssigned, sumOf(parts));
+    return amount === 0 ? undefined : journal.assign(transferId, parts);
   }
 
-  onBankLayouts(_query: Decoder<"BankLayouts">, context: Context): void {
-    this.listLayouts(context);
+  /** Replaces what the transfer has paid on this invoice so far. */
+  private pay({ journal }: OfficeBooks, assignment: Assignment, entry: Entry, invoice: Payment): Refusal | undefined {
+    const { ledger, incoming } = this.office;
+    const { transferId, paymentId, amount, assignedAs } = assignment;
+    const isFormer = ({ target, targetId }: Posting): boolean => target === Target.Payment && targetId === paymentId;
+    // Only UndoBankEntry takes back a payment that has issued tickets.
+    const replaced = sumOf(this.partPaymentsOf(entry).filter(isFormer));
+    const due = assignedAs === AssignedAs.Overpayment ? Infinity : ledger.dueOn(invoice);
+    if (!this.isListed(entry)) return refuse(RejectionCode.UnknownTransfer, transferId);
+    if (due === 0) return refuse(RejectionCode.InvoiceNotOpen, paymentId);
+    const amountMax = invoice.assetId === entry.assetId ? Math.min(entry.openAmount, due) + replaced : 0;
+    if (amount > amountMax) return refuse(RejectionCode.TooMuchAssigned, amountMax);
+    if (amount === replaced) return undefined;
+    return (
+      (amount === 0 ? undefined : incoming.check(invoice, amount)) ??
+      (replaced === 0 ? undefined : journal.undo(transferId, isFormer)) ??
+      (amount === 0 ? undefined : journal.assign(transferId, [{ target: Target.Payment, targetId: paymentId, amount }]))
+    );
   }
 
-  private listLayouts(context: Context): void {
-    const layouts = Array.from(this.office.transfers.layouts, ([layoutId, mapping]) => ({
-      layoutId,
-      mapping,
-    }));
-    new encoders.BankLayoutList().reply(context).set({ layouts });
+  private isListed(entry: Entry): boolean {
+    return isWaiting(entry) || this.partPaymentsOf(entry).length > 0;
   }
 
-  /** Counts money as used, and erases the details of a transfer that has no other. @param transferId 0 for none */
-  use(transferId: number, amount: number, context: Context): void {
-    const { transfers, refundAccounts, promisedParts } = this.office;
-    const transfer = transfers.open.get(transferId);
-    if (transfer === undefined) return;
-    const usedAmount = transfer.usedAmount + amount;
-    if (usedAmount < transfer.amount) {
-      transfers.open.set(transferId, { ...transfer, usedAmount, parts: promisedParts.liveOf(transfer) });
-      return;
-    }
-    transfers.open.delete(transferId);
-    context.erase?.({ transferId });
-    refundAccounts.release(transfer, context);
+  private partPaymentsOf(entry: Entry): Posting[] {
+    return postingsInForce(entry).filter(({ target, targetId }) => {
+      const invoice = target === Target.Payment ? this.office.expectations.invoiceOf(targetId) : undefined;
+      return invoice !== undefined && isOpen(invoice);
+    });
   }
 
-  /** Ticks off money that a clerk has recorded by hand, and that is therefore in the books already. */
-  private recognise(transfer: Transfer, invoice: Payment, amount: number, context: Context): void {
-    if (context.version >= PAYMENT_LEDGER) {
-      let left = amount;
-      for (const claim of this.office.incoming.unconfirmed(invoice.orderId)) {
-        const part = claim.paymentId === invoice.paymentId ? Math.min(left, claim.amount) : 0;
-        left -= part;
-        if (part > 0)
-          this.office.incoming.confirm(claim.ledgerId, part, { ...transfer, entryId: 0 }, context);
-      }
-      return this.use(transfer.transferId, amount, context);
-    }
-    this.office.transfers.expect(invoice.paymentId, -amount);
-    this.office.assignments.notePayer(transfer, invoice, context);
-    this.use(transfer.transferId, amount, context);
-  }
-
-  private expected(): Map<number, number> {
-    const sums = new Map(this.office.transfers.expected);
-    for (const { paymentId, amount } of this.office.incoming.unconfirmed()) {
-      if (this.invoiceOf(paymentId) !== undefined) sums.set(paymentId, (sums.get(paymentId) ?? 0) + amount);
-    }
-    return sums;
-  }
-
-  private assignmentsIn({ version }: Context): Assignments {
-    return version < ORDER_LEDGER ? this.office.promisedParts : this.office.assignments;
-  }
-
-  private invoiceOf(paymentId: number): Payment | undefined {
-    const payment = this.office.payments.get(paymentId);
-    return payment?.invoiceNumber === 0 ? undefined : payment;
+  private find(fingerprints: Fingerprints): number | undefined {
+    const [{ bank }, { transferId }] = [this.office, fingerprints];
+    return bank.journal.get(transferId) === undefined ? findByFingerprints(bank, fingerprintsOf(fingerprints)) : transferId;
   }
 
   private reply(transferId: number, facts: { wasKnown: boolean; isLate?: boolean }, context: Context): void {
-    const transfer = this.office.transfers.open.get(transferId);
-    const openAmount = transfer === undefined ? 0 : openOf(transfer, this.assignmentsIn(context).parts());
+    const entry = this.office.bank.journal.get(transferId);
+    const openAmount = entry !== undefined && isWaiting(entry) ? Math.abs(entry.openAmount) : 0;
     new encoders.TransferState().reply(context).set({ transferId, openAmount, isLate: false, ...facts });
   }
 }
 
-/** Returns the money of a transfer that is neither used nor assigned. */
-function openOf({ transferId, amount, usedAmount }: Transfer, parts: readonly Part[]): number {
-  return parts.reduce(
-    (left, part) => left - (part.transferId === transferId ? part.amount : 0),
-    amount - usedAmount,
-  );
+/** Shares of the 64 KiB of a reply. The part payments take at most 12. */
+const [TRANSFERS_BYTES_MAX, EXPECTED_BYTES_MAX] = [38_000, 14_000];
+const ROW_BYTES = 70;
+
+function within<Row>(bytesMax: number, rows: readonly Row[], textOf: (row: Row) => string): Row[] {
+  let left = bytesMax;
+  return rows.slice(0, listedMax).filter((row) => (left -= ROW_BYTES + textOf(row).length) >= 0);
 }

@@ -15,7 +15,7 @@ export class RefundAccounts {
   /** Accounts that were named before the order had a payment to put them on. Version 5 has every order's here. */
   readonly byOrder: Map<number, PayerAccount> = new Map();
 
-  constructor(private readonly office: Pick<BoxOffice, "transfers" | "ledgerBook">) {}
+  constructor(private readonly office: Pick<BoxOffice, "transfers" | "bank" | "ledgerBook">) {}
 
   of(orderId: number): PayerAccount {
     return this.byOrder.get(orderId) ?? noAccount;
@@ -65,7 +65,7 @@ export class RefundAccounts {
 
   /** Destroys the key of an account, unless it is still in use. */
   release({ iban }: Pick<PayerAccount, "iban"> & Partial<PayerAccount>, context: Context): void {
-    if (iban === "" || this.office.ledgerBook.hasAccount(iban)) return;
+    if (iban === "" || this.office.ledgerBook.hasAccount(iban) || this.office.bank.hasAccount(iban)) return;
     const person = personOf(iban);
     const users = [...this.byOrder.values(), ...this.office.transfers.open.values()];
     if (!users.some((each) => personOf(each.iban) === person)) context.erase?.(iban);

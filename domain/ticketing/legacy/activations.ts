@@ -2,6 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import type { Office } from "../office/office.ts";
 import { isCardPayment } from "../payments/payment-book.ts";
 import {
+  BANK_JOURNAL,
   CHECKS_PER_PAYMENT,
   EMAIL_EFFECTS,
   ORDER_LEDGER,
@@ -11,6 +12,7 @@ import {
   REFUND_EFFECTS,
   UNPAID_ORDER_EMAILS,
 } from "../ticketing-versions.ts";
+import { migrateToJournal } from "./journal-migration.ts";
 import { migrateToLedger } from "./ledger-migration.ts";
 
 /** Most reservations that get a reminder at the activation, because one command sets a limited number of timers. */
@@ -33,6 +35,7 @@ export function takeOverOpenWork(office: Office, context: Context): void {
   if (version === PAYMENT_CHECKS) office.paymentPolling.pollOpen(context);
   if (version === ORDER_LEDGER) office.promisedParts.migrate(context);
   if (version === PAYMENT_LEDGER) migrateToLedger(office, context);
+  if (version === BANK_JOURNAL) migrateToJournal(office, context);
   if (version === UNPAID_ORDER_EMAILS) {
     const unpaid = office.holds
       .slotsById()

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
-import type { Assignments, Part } from "../bank/assignments.ts";
-import type { Transfer } from "../bank/transfer-book.ts";
+import type { Assignments, Part } from "./assignments.ts";
+import type { Transfer } from "./transfer-book.ts";
 import type { Share } from "../books/receipt-book.ts";
 import { depositFor, type Unpaid } from "../ledger/order-ledger.ts";
 import type { Office } from "../office/office.ts";
@@ -45,7 +45,7 @@ function captureWhole(office: Payer, payment: Payment, reference: string, contex
 export class PromisedParts implements Assignments {
   constructor(
     private readonly office: Payer &
-      Pick<Office, "payments" | "transfers" | "transferHandlers" | "depositLedger">,
+      Pick<Office, "payments" | "transfers" | "formerTransfers" | "depositLedger">,
   ) {}
 
   parts(): readonly Part[] {
@@ -59,7 +59,7 @@ export class PromisedParts implements Assignments {
   }
 
   assign(transfer: Transfer, invoice: Payment, amount: number, context: Context): boolean {
-    const { transfers, transferHandlers } = this.office;
+    const { transfers, formerTransfers } = this.office;
     const [{ transferId }, { paymentId }] = [transfer, invoice];
     const others = this.liveOf(transfer).filter((part) => part.paymentId !== paymentId);
     transfers.open.set(transferId, {
@@ -69,7 +69,7 @@ export class PromisedParts implements Assignments {
     if (this.dueOn(invoice) > 0) return false;
     const parts = this.partsFor(invoice);
     const { status } = captureWhole(this.office, invoice, `transfer ${transferId}`, context);
-    for (const part of parts) transferHandlers.use(part.transferId, part.amount, context);
+    for (const part of parts) formerTransfers.use(part.transferId, part.amount, context);
     return status === PaymentStatus.Refunded;
   }
 

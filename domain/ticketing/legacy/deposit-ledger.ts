@@ -9,21 +9,21 @@ export class DepositLedger {
   constructor(
     private readonly office: Pick<
       Office,
-      "storedDeposits" | "payments" | "receipts" | "prepayments" | "timeline" | "transferHandlers" | "ledger"
+      "storedDeposits" | "payments" | "receipts" | "prepayments" | "timeline" | "formerTransfers" | "ledger"
     >,
   ) {}
 
   /** @param slots holds that the payment buys together with the order's deposits; undefined if it buys none */
   book(last: Deposit, slots: readonly number[] | undefined, context: Context): void {
     if (slots === undefined) return this.deposit(last, context);
-    const { storedDeposits: deposits, payments, receipts, transferHandlers, ledger } = this.office;
+    const { storedDeposits: deposits, payments, receipts, formerTransfers, ledger } = this.office;
     const { orderId } = last;
     const earlier = deposits.usableOf(orderId);
     const isCard = last.paymentId !== 0 && !payments.isInvoice(last.paymentId);
     const funds = isCard ? [last, ...earlier] : [...earlier, last];
     deposits.set(orderId, deposits.filedOf(orderId));
     for (const deposit of earlier) receipts.deposit(deposit, true, context);
-    for (const { transferId, amount } of funds) transferHandlers.use(transferId, amount, context);
+    for (const { transferId, amount } of funds) formerTransfers.use(transferId, amount, context);
     for (const surplus of ledger.sell(slots, funds, last, context))
       this.deposit({ ...surplus, transferId: 0 }, context);
   }
@@ -70,7 +70,7 @@ export class DepositLedger {
   }
 
   private takeOut({ orderId, refundId, transferId, amount }: Deposit, context: Context): void {
-    const { storedDeposits: deposits, payments, transferHandlers } = this.office;
+    const { storedDeposits: deposits, payments, formerTransfers } = this.office;
     const rest = deposits.of(orderId).flatMap((each) => {
       if (each.refundId !== refundId) return each;
       // The rest gets another id, so that a repeated command cannot pay it.
@@ -79,15 +79,15 @@ export class DepositLedger {
         : { ...each, amount: each.amount - amount, refundId: ++payments.lastRefundId };
     });
     deposits.set(orderId, rest);
-    transferHandlers.use(transferId, amount, context);
+    formerTransfers.use(transferId, amount, context);
   }
 
   /** Makes the assignments to an invoice final, when it is no longer open. The money stays with the order. */
   settleTransfers({ orderId, paymentId }: Payment, context: Context): void {
-    const { storedDeposits: deposits, transferHandlers } = this.office;
+    const { storedDeposits: deposits, formerTransfers } = this.office;
     const settled = deposits.of(orderId).map((each) => {
       if (each.paymentId !== paymentId) return each;
-      transferHandlers.use(each.transferId, each.amount, context);
+      formerTransfers.use(each.transferId, each.amount, context);
       return { ...each, transferId: 0 };
     });
     deposits.set(orderId, settled);

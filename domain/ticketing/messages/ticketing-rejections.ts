@@ -253,6 +253,12 @@ export const ticketingRejections = {
     doc: "[File {value}|The file] does not exist, or can no longer be changed.",
   },
   RefundsUnfit: { code: 245, doc: "A file needs at least one refund, and all of them in one currency." },
+  BankEntryIncomplete: { code: 260, doc: "This needs a day such as 2027-01-31, and an entry also an id and an amount." },
+  BankEntryNotPosted: { code: 261, doc: "This entry has no booking that can be undone." },
+  BankEntryStillPosted: { code: 262, doc: "Money of this entry is booked. Undo that first." },
+  BankUploadOvertaken: { code: 263, doc: "Another statement is being booked. Try again." },
+  BankPaymentGone: { code: 264, doc: "This payment has left memory, or the bank has recalled it. Undo the entry of a recall first." },
+  BankGapChanged: { code: 265, doc: "This gap has changed, or was accepted. Reload the page." },
   BadIban: { code: 195, doc: "The IBAN is incomplete or mistyped." },
   TimesOutOfOrder: { code: 146, doc: "The sale must end after it begins[, not at {value:time}]." },
 } as const satisfies Readonly<Record<string, RejectionDefinition>>;

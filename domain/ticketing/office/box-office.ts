@@ -1,6 +1,7 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import { Extensions } from "../../contract/services/extensions/extensions.ts";
-import { TransferBook } from "../bank/transfer-book.ts";
+import { JournalBook } from "../bank/journal-book.ts";
+import { TransferBook } from "../legacy/transfer-book.ts";
 import type { Catalogue } from "../halls/catalogue.ts";
 import type { TicketingLimits } from "../ticketing-limits.ts";
 import type { Show } from "../halls/show.ts";
@@ -39,6 +40,7 @@ export class BoxOffice {
   readonly dueRefunds: DueRefunds = new DueRefunds(this);
   readonly storedDeposits: StoredDeposits = new StoredDeposits();
   readonly refundAccounts: RefundAccounts = new RefundAccounts(this);
+  readonly bank: JournalBook = new JournalBook();
   readonly transfers: TransferBook;
   /** Names of guests without an account, by the hold that was sold to them. Orders have them since version 4. */
   readonly guests: Map<number, string> = new Map();

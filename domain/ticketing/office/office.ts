@@ -1,5 +1,9 @@
 import { AfterSaleHandlers } from "../after-sale/after-sale-handlers.ts";
 import { TicketExchange } from "../after-sale/ticket-exchange.ts";
+import { Expectations } from "../bank/expectations.ts";
+import { JournalHandlers } from "../bank/journal-handlers.ts";
+import { Reconciliation } from "../bank/reconciliation.ts";
+import { FormerTransfers } from "../legacy/former-transfers.ts";
 import { TransferHandlers } from "../bank/transfer-handlers.ts";
 import { InvoiceHandlers } from "../books/invoice-handlers.ts";
 import { OwedMoneyHandlers } from "../books/owed-money-handlers.ts";
@@ -49,7 +53,7 @@ import { OrderMigration } from "../legacy/order-migration.ts";
 import { OrderPlacement } from "../orders/order-placement.ts";
 import { OrderTimeline } from "../orders/order-timeline.ts";
 import { PlainDataHandlers } from "../legacy/plain-data-handlers.ts";
-import { LedgerAssignments } from "../bank/assignments.ts";
+import { LedgerAssignments } from "../legacy/assignments.ts";
 import { Prepayments } from "../ledger/prepayments.ts";
 import { OrderLedger } from "../ledger/order-ledger.ts";
 import { ReservationNotices } from "../orders/reservation-notices.ts";
@@ -93,7 +97,7 @@ export class Office extends BoxOffice {
   readonly funding: Funding = new Funding(this);
   readonly payouts: Payouts = new Payouts(this);
   readonly prepayments: Prepayments = new Prepayments(this);
-  readonly assignments: LedgerAssignments = new LedgerAssignments(this);
+  readonly expectations: Expectations = new Expectations(this);
 
   // Handlers. The service finds them by their `on…` methods.
   readonly customFieldHandlers: CustomFieldHandlers = new CustomFieldHandlers(this);
@@ -123,6 +127,8 @@ export class Office extends BoxOffice {
   readonly programmeQueries: ProgrammeQueries = new ProgrammeQueries(this);
   readonly takingsReport: TakingsReport = new TakingsReport(this);
   readonly contactHandlers: ContactHandlers = new ContactHandlers(this);
+  readonly journalHandlers: JournalHandlers = new JournalHandlers(this);
+  readonly reconciliation: Reconciliation = new Reconciliation(this);
   readonly transferHandlers: TransferHandlers = new TransferHandlers(this);
   readonly owedMoneyHandlers: OwedMoneyHandlers = new OwedMoneyHandlers(this);
   readonly incoming: IncomingPayments = new IncomingPayments(this);
@@ -137,6 +143,8 @@ export class Office extends BoxOffice {
   readonly orderMigration: OrderMigration = new OrderMigration(this);
   readonly plainDataHandlers: PlainDataHandlers = new PlainDataHandlers(this);
   readonly paymentPolling: PaymentPolling = new PaymentPolling(this);
+  readonly assignments: LedgerAssignments = new LedgerAssignments(this);
+  readonly formerTransfers: FormerTransfers = new FormerTransfers(this);
   readonly promisedParts: PromisedParts = new PromisedParts(this);
 }
 

@@ -18,6 +18,8 @@ export type RefundCause = JsonNamesOf<Contract, "RefundCause">;
 export type ReversalStatus = JsonNamesOf<Contract, "ReversalStatus">;
 export type OrderStep = JsonNamesOf<Contract, "OrderStep">;
 export type PaymentWay = JsonNamesOf<Contract, "PaymentWay">;
+export type BankCause = JsonNamesOf<Contract, "BankCause">;
+export type Target = JsonNamesOf<Contract, "Target">;
 export type AssignedAs = JsonNamesOf<Contract, "AssignedAs">;
 export type Together = JsonNamesOf<Contract, "Together">;
 export type HoldStatus = JsonNamesOf<Contract, "HoldStatus">;
@@ -214,6 +216,10 @@ export interface OpenInvoices extends JsonOf<Contract, "OpenInvoices"> {}
 export interface CreditNotes extends JsonOf<Contract, "CreditNotes"> {}
 export interface OwedMoney extends JsonOf<Contract, "OwedMoney"> {}
 export interface InvoiceDetails extends JsonOf<Contract, "InvoiceDetails"> {}
+export interface BankEntryStatus extends JsonOf<Contract, "BankEntryStatus"> {}
+export interface BankEntryList extends JsonOf<Contract, "BankEntryList"> {}
+export interface BankCandidateList extends JsonOf<Contract, "BankCandidateList"> {}
+export interface BankComparison extends JsonOf<Contract, "BankComparison"> {}
 export interface InvoiceList extends JsonOf<Contract, "InvoiceList"> {}
 export interface CreditNoteList extends JsonOf<Contract, "CreditNoteList"> {}
 export interface GuestForgotten extends JsonOf<Contract, "GuestForgotten"> {}

@@ -66,10 +66,11 @@ async function salesOf(from: Client, { showId }: ShowSummary): Promise<string> {
 }
 
 async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "attention">> {
-  const [{ invoices, reservations }, owed, bank, { undelivered }] = await Promise.all([
+  const [{ invoices, reservations }, owed, bank, comparison, { undelivered }] = await Promise.all([
     from.query("ticketing.open-invoices", {}),
     from.query("ticketing.owed-money", {}),
     ifAllowed(from.query("ticketing.open-transfers", {})),
+    ifAllowed(from.query("ticketing.bank-reconciliation", {})),
     from.query("ticketing.mails", {}),
   ]);
   const due = invoices
@@ -77,12 +78,10 @@ async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "atte
     .map(({ assetId, amount, dueAmount = amount }) => ({ assetId, amount: dueAmount }));
   const reserved = reservations.map(({ assetId, dueAmount }) => ({ assetId, amount: dueAmount }));
   const bounced = undelivered.find(({ orderId }) => orderId !== undefined);
+  const toAssign = bank?.transfers.filter(({ openAmount }) => openAmount > 0).length ?? 0;
   const counts = [
-    [
-      "Transfers to assign",
-      bank?.transfers.filter(({ openAmount }) => openAmount > 0).length ?? 0,
-      moneyLink("/bank"),
-    ],
+    ["Transfers to assign", toAssign, moneyLink("/bank")],
+    ["Differences between books and bank", (comparison?.differenceCount ?? 0) - toAssign, moneyLink("/bank")],
     ["Overdue invoices", invoices.filter(({ payBy }) => payBy === 0).length, "#money"],
     [
       "Refunds for you to pay",

@@ -9,7 +9,7 @@ import type { StatementThread } from "@lockstep/host/features/bank/statement-thr
 import { html } from "@lockstep/host/features/pages/html";
 import { uploadBeforeJournal } from "../../legacy/match-transfers.ts";
 import type { BookedStatement, StatementTask } from "../../payments/bank/statement-upload.ts";
-import { type Office, unlessInactive } from "../../site/office.ts";
+import { hasLedger, type Office, unlessInactive } from "../../site/office.ts";
 import { bookkeeperOf, mayRead } from "../money-access.ts";
 import { textOf } from "../staff-forms.ts";
 import { correctionsIn, mappingIn, mappingText } from "./mapping-form.ts";
@@ -36,8 +36,7 @@ export async function handleUpload(
     nowUs: request.server.authenticator.nowMs * 1_000,
   };
   const caller = { principalId: request.principal!.principalId, roles: Role.Operator };
-  const hasJournal = (await unlessInactive(office.query("ticketing.bank-entries", { entryId: "0" }))) !== undefined;
-  const statement: BookedStatement = hasJournal
+  const statement: BookedStatement = (await hasLedger(office))
     ? await thread.run(UPLOADER, "uploadStatement", task, caller)
     : await uploadBeforeJournal(office, await thread.run(UPLOADER, "reportStatement", task, caller), task.isPreview);
   const { problem, transfers, others, skipped, totals } = statement;

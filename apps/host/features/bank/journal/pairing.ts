@@ -49,7 +49,7 @@ export class Pairing {
       for (const [sighting, entry] of this.search("same", group.filter(isUnpaired), onDay)) this.pair(sighting, entry);
     }
     for (const { group, onDay, near } of groups) {
-      const unsure = group.filter(({ entry }) => entry === undefined || !isCounted(entry));
+      const unsure = group.filter(isUnsure);
       const possible = [...onDay, ...near].filter(({ state }) => state !== "duplicate");
       for (const [sighting, twin] of this.search("doubtful", unsure, possible)) this.twins.set(sighting, twin);
     }
@@ -87,7 +87,7 @@ export class Pairing {
       ({ row }: Sighting, bankId: number): boolean => bankId === row.bankId,
       ({ row }: Sighting, bankId: number): boolean => bankId === 0 || row.bankId === 0,
     ];
-    for (const [contentId, group] of groupBy(sightings.filter(isUnpaired), ({ row }) => row.contentId)) {
+    for (const [contentId, group] of groupBy(sightings.filter(isUnsure), ({ row }) => row.contentId)) {
       const left = this.draft.unseenWith(contentId);
       for (const test of tests) {
         for (const sighting of group.filter(isUnpaired)) {
@@ -95,7 +95,7 @@ export class Pairing {
           if (at >= 0) this.pair(sighting, left.splice(at, 1)[0]!);
         }
       }
-      if (left.length > 0) for (const sighting of group.filter(isUnpaired)) this.twins.set(sighting, left[0]!);
+      if (left.length > 0) for (const sighting of group.filter(isUnsure)) this.twins.set(sighting, left[0]!);
     }
   }
 
@@ -103,9 +103,11 @@ export class Pairing {
     const { day, traits } = sighting;
     if (this.areInOtherBookings(sighting, entry)) return "other";
     if (entry.day === day) return likenessOnDay(traits, entry.traits);
+    // A statement may have a batch in its other form.
+    const isSingle = (each: Traits): boolean => each.batchTotal === 0 && !each.has(Trait.Collective);
     const isLacking = (each: Sighting | DraftEntry): boolean =>
-      !each.traits.isProved && each.traits.batchTotal === 0 && this.draft.isClosed(each.day);
-    const isOmitted = this.covers(entry.day) && entry.traits.batchTotal === 0 && !entry.traits.has(Trait.Collective);
+      !each.traits.isProved && isSingle(each.traits) && this.draft.isClosed(each.day);
+    const isOmitted = this.covers(entry.day) && isSingle(entry.traits);
     return likenessAcrossDays(traits, entry.traits, isOmitted || isLacking(entry) || isLacking(sighting));
   }
 
@@ -153,4 +155,5 @@ export class Pairing {
   }
 }
 
+const isUnsure = ({ entry }: Sighting): boolean => entry === undefined || !isCounted(entry);
 const isUnpaired = ({ entry }: Sighting): boolean => entry === undefined;

@@ -29,6 +29,7 @@ export function itemisationsOf(entries: readonly DraftEntry[], listed: ReadonlyS
     const [sum] = (sums.get(sumOf(parts)) ?? [])
       .filter((each) => !used.has(each) && !parts.includes(each))
       .filter((each) => !(listed.has(each) && parts.some((part) => listed.has(part))))
+      .filter((each) => !each.isPosted || mayHavePosted(each, parts))
       .filter((each) => evidenceFor(each, parts, isMarked) > 0)
       .sort((one, other) => evidenceFor(other, parts, isMarked) - evidenceFor(one, parts, isMarked));
     if (sum === undefined) return;
@@ -44,6 +45,13 @@ export function itemisationsOf(entries: readonly DraftEntry[], listed: ReadonlyS
     for (const parts of groupBy(group, ({ amount }) => amount > 0).values()) look(parts, false);
   }
   return found;
+}
+
+/** Two payment files of one day may have the same sum. Parts that name payouts belong to no sum that is booked as something else. */
+function mayHavePosted({ payoutId, amount }: DraftEntry, parts: readonly DraftEntry[]): boolean {
+  const named = parts.filter(({ traits }) => traits.has(Trait.Subject));
+  if (parts.some(({ isPosted }) => isPosted)) return false;
+  return amount > 0 || named.length === 0 || named.some(({ traits }) => traits.namesPayout(payoutId));
 }
 
 /** @returns 0 if the equal amount may be chance */

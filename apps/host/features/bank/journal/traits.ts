@@ -23,6 +23,8 @@ export const Trait = {
   Words: "w",
   /** `total:booking` of the collective booking that it is a part of. */
   Batch: "b",
+  /** All transfers of that booking. */
+  BatchContent: "k",
   /** The bank marks it as a sum of transfers. */
   Collective: "c",
   /** `before:after`: the balances around its day's entries, in a statement that has a balance. */
@@ -48,6 +50,9 @@ const CAMT_SOURCES = new Set([SOURCES["camt.052"], SOURCES["camt.053"], SOURCES[
 const OF_KIND_MAX = 3;
 const PARTY_LETTERS = 4;
 
+/** Values of the traits that depend on a row's neighbours. */
+export type Place = Readonly<Partial<Record<"span" | "batch" | "batchContent", string | undefined>>>;
+
 export class Traits {
   constructor(private readonly words: readonly string[]) {}
 
@@ -58,7 +63,7 @@ export class Traits {
   static of(
     { line, named }: Row,
     format: StatementFormat,
-    place: { readonly span: string | undefined; readonly batch: string | undefined },
+    place: Place,
   ): Traits {
     const { references, payer, iban, text, purpose } = line;
     const word = (kind: Trait, value: string | undefined): string[] =>
@@ -76,6 +81,7 @@ export class Traits {
       ...hashed(Trait.Account, iban, 3),
       ...hashed(Trait.Party, lettersOf(payer).slice(0, PARTY_LETTERS), 3),
       ...word(Trait.Batch, place.batch),
+      ...hashed(Trait.BatchContent, place.batchContent, 4),
       ...word(Trait.Collective, line.kind === "collective" ? "" : undefined),
       ...word(Trait.Span, place.span),
     ]);
@@ -102,6 +108,10 @@ export class Traits {
 
   get bankReferences(): string[] {
     return BANK_REFERENCES.flatMap((kind) => this.values(kind));
+  }
+
+  namesPayout(payoutId: string): boolean {
+    return this.values(Trait.Subject).includes(`-${payoutId}`);
   }
 
   has(kind: Trait): boolean {

@@ -13,7 +13,7 @@ import type { KnownEntries, RecordedBalance } from "./journal-port.ts";
 import { Pairing } from "./pairing.ts";
 import { addDays, groupBy, type Row, type RowList } from "./rows.ts";
 import { type Itemisation, itemisationsOf } from "./sums.ts";
-import { fingerprint, Traits } from "./traits.ts";
+import { fingerprint, type Place, Traits } from "./traits.ts";
 
 export class UploadPlan {
   /** The entry of each row. That of a part of a posted sum is the sum. */
@@ -53,7 +53,7 @@ export class UploadPlan {
       if (entry === undefined) this.addEntry(sighting, twins.get(sighting));
       else {
         this.learn(entry, sighting);
-        const isShown = entry.twinId === NO_ID ? entry.state === "held" && traits.isProved : pairedIds.has(entry.twinId);
+        const isShown = pairedIds.has(entry.twinId) || (entry.state === "held" && traits.isProved);
         if (!isCounted(entry) && isShown && !twins.has(sighting)) this.release(entry);
       }
       this.entryOf.set(sighting.row, sighting.entry!);
@@ -79,6 +79,7 @@ export class UploadPlan {
       bankId,
       traits,
       isPosted: false,
+      payoutId: NO_ID,
       hasText: false,
       row,
       change: "added",
@@ -103,20 +104,29 @@ export class UploadPlan {
   }
 
   private itemise({ sum, parts }: Itemisation): void {
-    if (sum.isPosted) {
-      const added = new Set(parts.filter(({ change }) => change === "added"));
-      for (const part of added) this.draft.remove(part);
-      for (const [row, entry] of this.entryOf) {
-        if (!added.has(entry)) continue;
-        this.entryOf.set(row, sum);
-        this.news.delete(row);
-      }
-      return;
-    }
+    if (sum.isPosted) return sum.amount < 0 ? this.absorb(sum, parts) : this.holdBeside(sum, parts);
     for (const each of [sum, ...parts]) if (!isCounted(each)) this.release(each);
     for (const part of parts) Object.assign(part, { sumId: sum.entryId, change: part.change ?? "changed" });
     Object.assign(sum, { openAmount: 0, state: "settled" });
     this.news.delete(sum.row!);
+  }
+
+  /** The transfers of a payment file add nothing to its sum. */
+  private absorb(sum: DraftEntry, parts: readonly DraftEntry[]): void {
+    const added = new Set(parts.filter(({ change }) => change === "added"));
+    for (const part of added) this.draft.remove(part);
+    for (const [row, entry] of this.entryOf) {
+      if (!added.has(entry)) continue;
+      this.entryOf.set(row, sum);
+      this.news.delete(row);
+    }
+  }
+
+  /** Staff have booked a collective credit as a whole, so its payers would go unnoticed. */
+  private holdBeside(sum: DraftEntry, parts: readonly DraftEntry[]): void {
+    for (const part of parts) {
+      if (this.news.has(part.row!)) Object.assign(part, { state: "held", twinId: sum.entryId });
+    }
   }
 
   /** A day keeps its latest balance, in whatever order its statements come. */
@@ -155,13 +165,16 @@ function sightingsOf({ format, rows, closing }: RowList, uploadId: number): Sigh
       after = before;
     }
   }
-  const batches = new Map<number | undefined, string>();
+  const batches = new Map<number | undefined, Omit<Place, "span">>();
   for (const [booking, parts] of groupBy(rows, ({ line }) => line.batch?.booking)) {
     if (booking === undefined || parts.length === 1) continue;
-    batches.set(booking, `${sumOf(parts)}:${fingerprint(uploadId, booking).toString(36).slice(-6)}`);
+    const batch = `${sumOf(parts)}:${fingerprint(uploadId, booking).toString(36).slice(-6)}`;
+    const isWhole = parts.every(({ line }) => line.kind !== "collective");
+    const content = parts.map(({ amount, line }) => `${amount} ${line.text}`).sort();
+    batches.set(booking, { batch, ...(isWhole && { batchContent: `${fingerprint(content)}` }) });
   }
   return rows.map((row) => {
-    const place = { span: spans.get(dayOf(row)), batch: batches.get(row.line.batch?.booking) };
+    const place = { span: spans.get(dayOf(row)), ...batches.get(row.line.batch?.booking) };
     return { row, day: dayOf(row), traits: Traits.of(row, format, place) };
   });
 }

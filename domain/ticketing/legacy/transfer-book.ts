@@ -34,13 +34,11 @@ const storedMarks = new StoredEntity("knownTransfer", { number: key, transferId:
 type Mark = Unchanged<StoredIn<typeof storedMarks>>;
 export type TransferIdentity = Omit<Mark, "number">;
 
-/** Transfers of bank statements: the fingerprints of the latest ones, and the details of those that are not settled. */
+/** Transfers of bank statements in versions 4 and 5: the fingerprints of the latest ones, and the details of those that are not settled. */
 export class TransferBook {
   /** Unsettled transfers by id, the oldest first. */
   readonly open: Map<number, Transfer> = new Map();
   readonly marks: Map<number, Mark> = new Map();
-  /** Mappings of CSV columns by layout id, the oldest first. */
-  readonly layouts: Map<string, string> = new Map();
   /** Money that clerks have recorded by hand and no statement has shown yet, by invoice. */
   readonly expected: Map<number, number> = new Map();
   private readonly byContent = new Map<number, readonly Mark[]>();
@@ -77,6 +75,10 @@ export class TransferBook {
     else this.expected.delete(paymentId);
   }
 
+  clear(): void {
+    for (const map of [this.open, this.marks, this.byContent]) map.clear();
+  }
+
   private forget(mark: Mark): void {
     const others = this.byContent.get(mark.contentId)!.filter((each) => each !== mark);
     this.marks.delete(mark.transferId);
@@ -103,8 +105,8 @@ export const bankParts: readonly StatePart<TicketingState>[] = [
   partOf(
     new StoredEntity("bankLayout", { age: key, layoutId: text, mapping: text }),
     ({ office }) =>
-      Array.from(office.transfers.layouts, ([layoutId, mapping], age) => ({ age, layoutId, mapping })),
-    ({ office }, { layoutId, mapping }) => office.transfers.layouts.set(layoutId, mapping),
+      Array.from(office.bank.layouts, ([layoutId, mapping], age) => ({ age, layoutId, mapping })),
+    ({ office }, { layoutId, mapping }) => office.bank.layouts.set(layoutId, mapping),
     versions,
   ),
   partOf(

@@ -3,8 +3,6 @@ import { BY_TRANSFER } from "../ledger/deposits.ts";
 import type { Office } from "../office/office.ts";
 import type { Payment } from "../payments/payment-book.ts";
 import type { Transfer } from "./transfer-book.ts";
-import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
-import { isReversed, type LedgerPayment, totalOf } from "../ledger/ledger-payment.ts";
 
 /** Money of a transfer for an invoice that is not paid in full. A clerk can still undo it. */
 export interface Part {
@@ -23,40 +21,10 @@ export interface Assignments {
 
 /** Assignments as payments in the ledger of the invoice's order. */
 export class LedgerAssignments implements Assignments {
-  constructor(
-    private readonly office: Pick<
-      Office,
-      | "orders"
-      | "deposits"
-      | "refundAccounts"
-      | "ledger"
-      | "depositLedger"
-      | "incoming"
-      | "ledgerBook"
-      | "payments"
-      | "transfers"
-      | "transferHandlers"
-    >,
-  ) {}
+  constructor(private readonly office: Pick<Office, "orders" | "deposits" | "refundAccounts" | "ledger" | "depositLedger">) {}
 
   parts(): readonly Part[] {
-    const entered = this.entered().map((each) => ({ ...each, transferId: each.entryId }));
-    return [...this.office.deposits.all().filter(({ transferId }) => transferId !== 0), ...entered];
-  }
-
-  private entered(): LedgerPayment[] {
-    const { ledgerBook, transfers } = this.office;
-    return ledgerBook.all().filter((each) => !isReversed(each) && transfers.open.has(each.entryId));
-  }
-
-  /** Closes the transfers whose money is all on invoices that are no longer open. */
-  close(context: Context): void {
-    const { transfers, payments, transferHandlers } = this.office;
-    const final = this.entered().filter(({ paymentId }) => !payments.open.has(paymentId));
-    for (const { transferId, amount, usedAmount } of transfers.open.values()) {
-      const sum = totalOf(final.filter(({ entryId }) => entryId === transferId));
-      if (sum + usedAmount === amount) transferHandlers.use(transferId, sum, context);
-    }
+    return this.office.deposits.all().filter(({ transferId }) => transferId !== 0);
   }
 
   dueOn(invoice: Payment): number {
@@ -66,17 +34,6 @@ export class LedgerAssignments implements Assignments {
   assign(transfer: Transfer, invoice: Payment, amount: number, context: Context): boolean {
     const { deposits, refundAccounts, ledger } = this.office;
     const [{ transferId }, { orderId, paymentId }] = [transfer, invoice];
-    if (context.version >= PAYMENT_LEDGER) {
-      const { incoming } = this.office;
-      const earlier = this.entered().find(
-        (each) => each.entryId === transferId && each.paymentId === paymentId,
-      );
-      if (amount === (earlier?.amount ?? 0)) return false;
-      if (earlier !== undefined) incoming.reverse(earlier.ledgerId, context);
-      return (
-        amount > 0 && incoming.receive(invoice, amount, { ...transfer, entryId: transferId }, context).isLate
-      );
-    }
     const former = deposits
       .of(orderId)
       .find((each) => each.transferId === transferId && each.paymentId === paymentId);

@@ -1,0 +1,195 @@
+import { BANK_REFERENCES, Traits } from "@lockstep/host/features/bank/journal/traits";
+import { Random } from "@lockstep/test-kit/drawing/random";
+import { BANK_FORMATS, type BankHabits } from "@lockstep/test-kit/providers/bank/habits";
+import { SimulatedBank } from "@lockstep/test-kit/providers/bank/simulated-bank";
+import { bankSeeds, BankWeek, type Payer } from "@lockstep/test-kit/reconciliation/bank-week";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { BankedExchange } from "../testing/banked-exchange.ts";
+
+async function open(habits: Partial<BankHabits> = {}, version: 1 | 2 = 2, seed = 1) {
+  const venue = await BankedExchange.open(version);
+  const bank = new SimulatedBank(new Random(seed), { iban: venue.iban, day: "2026-01-01", habits: { feeCents: 0, ...habits } });
+  const [ann, ben] = venue.payers as [Payer, Payer];
+  return {
+    venue,
+    bank,
+    ann,
+    ben,
+    from: ({ name, iban, reference }: Payer, cents: number, purpose = reference) => ({ cents, name, iban, purpose }),
+    upload: async (text: string) => (await venue.upload(text)).entries.map(({ booking }) => booking),
+    balances: () => Promise.all([ann, ben].map((each) => venue.netOf(each))),
+    listed: async () => (await venue.report()).differences.map((each) => [each.cause, each.bankAmount - each.ledgerAmount]),
+    waiting: async () => (await venue.entries({})).entries.find(({ openAmount }) => openAmount !== 0)!,
+  };
+}
+
+const WITH_REFERENCES = { hasEntryReference: true, hasTransactionReference: false, hasEndToEnd: true, hasDetails: false, nameLengthMax: 54 };
+const REFERENCED = {
+  of: Object.fromEntries(BANK_FORMATS.map((format) => [format, { ...WITH_REFERENCES, hasDetails: format === "camt.054" }])) as BankHabits["of"],
+};
+
+describe("an entry", () => {
+  const pairs = BANK_FORMATS.flatMap((first) => BANK_FORMATS.map((second) => [first, second] as const));
+  test.each(pairs)("of a %s file is known in a %s file, which adds an equal one", async (first, second) => {
+    const { bank, ann, from, upload, balances, listed } = await open({}, 2, pairs.findIndex(([a, b]) => a === first && b === second));
+    bank.book(from(ann, 500));
+    await upload(bank.statement(first).text);
+    bank.book(from(ann, 500));
+    await upload(bank.statement(second).text);
+    expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
+  });
+
+  test.each(BANK_FORMATS)("that version 1 has booked from a %s file is known in every format", async (format) => {
+    const { venue, bank, ann, ben, from, upload, balances, listed, waiting } = await open(REFERENCED, 1);
+    for (const order of [from(ann, 500), from(ann, 500), from(ben, 70, "Hello")]) bank.book(order);
+    await upload(bank.statement(format).text);
+    venue.activateJournal();
+    for (const each of [format, ...BANK_FORMATS]) expect(await upload(bank.statement(each).text)).toEqual(["known", "known", "known"]);
+    await venue.assign(await waiting(), "payment", ben.id);
+    expect([await balances(), await listed()]).toEqual([[1_000, 70], []]);
+  });
+
+  test("for which the closing balance has no room waits, until a statement has it", async () => {
+    const { bank, ann, ben, from, upload, balances, listed } = await open(REFERENCED);
+    bank.book(from(ann, 500));
+    await upload(bank.statement("MT940").text.replace(":62M:", ":62F:"));
+    bank.book(from(ben, 70));
+    expect(await upload(bank.statement("camt.054").text)).toEqual(["known", "held"]);
+    expect([await balances(), await listed()]).toEqual([[500, 0], [["possibleDuplicate", 0]]]);
+    await upload(bank.statement("camt.053").text);
+    expect([await balances(), await listed()]).toEqual([[500, 70], []]);
+  });
+
+  test("that comes again with another reference waits for staff, whose answer lasts", async () => {
+    const { venue, bank, ann, from, upload, balances, listed, waiting } = await open(REFERENCED);
+    bank.book(from(ann, 500));
+    const { text } = bank.statement("camt.053");
+    const renumbered = text.replaceAll(bank.bookings[0]!.reference, "OTHER");
+    expect([await upload(text), await upload(renumbered)]).toEqual([["deposit"], ["held"]]);
+    await venue.decide((await waiting()).entryId, true);
+    expect([await upload(renumbered), await balances(), await listed()]).toEqual([["known"], [500, 0], []]);
+  });
+
+  test("is known by its reference on another day", async () => {
+    const { bank, ann, from, upload, balances, listed } = await open(REFERENCED);
+    bank.book(from(ann, 500));
+    await upload(bank.statement("camt.054").text.replaceAll("2026-01-01", "2026-01-03"));
+    expect(await upload(bank.statement("camt.053").text)).toEqual(["known"]);
+    expect([await balances(), await listed()]).toEqual([[500, 0], []]);
+  });
+
+  test.each([
+    [0, 1],
+    [1, 0],
+  ])("is not its twin in the day's next statement, uploaded as %i and %i", async (...order) => {
+    const { venue, ann, upload, balances, listed } = await open();
+    const page = (at: number): string =>
+      `:20:1\n:25:${venue.iban}\n:28C:${at + 1}\n:60F:C260101EUR${5 * at},00\n:61:260101C5,00NTRFNONREF\n:86:${ann.reference}\n:62F:C260101EUR${5 * at + 5},00\n-`;
+    for (const at of [...order, ...order]) await upload(page(at));
+    expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
+  });
+
+  test("is booked once by uploads that run at the same time", async () => {
+    const { bank, ann, from, upload, balances } = await open();
+    bank.book(from(ann, 500));
+    await Promise.all([upload(bank.statement("CSV").text), upload(bank.statement("MT940").text)]);
+    expect(await balances()).toEqual([500, 0]);
+  });
+});
+
+describe("a sum", () => {
+  test.each([["camt.053"], ["MT940", "camt.054"], ["camt.054", "CSV"]] as const)(
+    "pays its file once, beginning with %s",
+    async (...formats) => {
+      const { venue, bank, ann, ben, from, upload, balances, listed } = await open({ ...REFERENCED, payouts: "sumWithDetails" });
+      for (const payer of [ann, ben]) bank.book(from(payer, 500));
+      await upload(bank.statement("camt.054").text);
+      bank.pay(await venue.payOut([ann, ben], 200));
+      for (const format of formats) await upload(bank.statement(format).text);
+      expect([await balances(), await listed()]).toEqual([[300, 300], []]);
+    },
+  );
+
+  test("that names no file is assigned to it by staff", async () => {
+    const { venue, bank, ann, ben, from, upload, balances, waiting } = await open();
+    for (const payer of [ann, ben]) bank.book(from(payer, 500));
+    await upload(bank.statement("camt.054").text);
+    const [, batchId] = /withdrawals-(\d+)/.exec(await venue.payOut([ann, ben], 200))!;
+    expect(await upload("Date,Purpose,Amount\n2026-01-01,Online order,-4.00")).toEqual(["unassigned"]);
+    await venue.assign(await waiting(), "file", batchId!);
+    expect(await balances()).toEqual([300, 300]);
+  });
+
+  test("of deposits that staff took for their own holds its transfers, until they undo that", async () => {
+    const { venue, bank, ann, ben, from, upload, balances, listed, waiting } = await open({ ...REFERENCED, collectsCredits: true });
+    bank.receive([from(ann, 500), from(ben, 70)]);
+    await upload(bank.statement("camt.053").text);
+    const sum = await waiting();
+    await venue.assign(sum, "own", "");
+    expect(await upload(bank.statement("camt.054").text)).toEqual(["held", "held"]);
+    await venue.undo(sum.entryId);
+    await upload(bank.statement("camt.054").text);
+    expect([await balances(), await listed()]).toEqual([[500, 70], []]);
+  });
+});
+
+describe("undoing", () => {
+  test("a wrong assignment moves the money back, in a posting that names who did it", async () => {
+    const { venue, bank, ann, ben, from, upload, balances, listed, waiting } = await open();
+    bank.book(from(ben, 70, "Hello"));
+    await upload(bank.statement("camt.053").text);
+    const entry = await waiting();
+    await venue.assign(entry, "payment", ann.id);
+    await venue.undo(entry.entryId);
+    await expect(venue.undo(entry.entryId)).rejects.toMatchObject({ code: "ENTRY_NOT_POSTED" });
+    expect(await waiting()).toMatchObject({ purpose: entry.purpose });
+    await venue.assign(entry, "payment", ben.id);
+    expect([await balances(), await listed()]).toEqual([[0, 70], []]);
+    expect((await venue.entries({})).postings).toMatchObject([70, -70, 70].map((amount) => ({ amount, principalId: 1 })));
+  });
+
+  test("the payment of a withdrawal lists it until its own entry comes", async () => {
+    const { venue, bank, ann, from, upload, listed, waiting } = await open({ payouts: "single" });
+    bank.book(from(ann, 500));
+    bank.book({ cents: -200, purpose: "Rent" });
+    await upload(bank.statement("camt.053").text);
+    const [file, rent] = [await venue.payOut([ann], 200), await waiting()];
+    await venue.assign(rent, "payout", /WD0*(\d+)/.exec(file)![1]!);
+    await venue.undo(rent.entryId);
+    await venue.assign(rent, "own", "");
+    expect(await listed()).toEqual([["payout", 200]]);
+    bank.pay(file);
+    await upload(bank.statement("camt.053").text);
+    expect(await listed()).toEqual([]);
+  });
+});
+
+describe("a week with the bank", () => {
+  async function play(seed: number): Promise<BankedExchange> {
+    const venue = await BankedExchange.open();
+    await new BankWeek(venue.run, venue, new Random(seed)).play();
+    return venue;
+  }
+
+  // The last ones have failed before.
+  test.each([...bankSeeds(5), 12, 29, 75])("ends with the bank's balance in the books: seed %i", async (seed) => {
+    await expect(play(seed)).resolves.toBeDefined();
+  });
+
+  test("is the same with a restart after each step", async () => {
+    const { run } = await play(1);
+    expect(() => run.repeatWithSnapshots()).not.toThrow();
+  });
+
+  test("catches the mutant that knows an entry by its most specific reference alone", async () => {
+    const best = (traits: Traits): string | undefined => BANK_REFERENCES.flatMap((kind) => traits.values(kind))[0];
+    const mutant = vi.spyOn(Traits.prototype, "differsInFormat").mockImplementation(function (this: Traits, other) {
+      return best(this) !== undefined && best(other) !== undefined && best(this) !== best(other);
+    });
+    onTestFinished(() => mutant.mockRestore());
+    const seeds = async (): Promise<void> => {
+      for (let seed = 1; seed <= 20; seed++) await play(seed);
+    };
+    await expect(seeds()).rejects.toThrow(/a transfer is credited once/);
+  });
+});
