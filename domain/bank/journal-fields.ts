@@ -141,7 +141,7 @@ export const knownEntriesReply = {
     openAmount,
     isPosted: bool("true if a posting is in force"),
     payoutId: id("a withdrawal or refund that it is booked as; 0 for none"),
-    hasText: bool("true if it has a payer or purpose"),
+    isDescribed: bool("true if it has a payer or purpose"),
     ...identity,
   }),
 };

@@ -85,7 +85,7 @@ export function knownEntries(
         entryId,
         isPosted: postingsInForce(entry).length > 0,
         payoutId: postingsInForce(entry).find(({ target }) => target === Target.Payout)?.targetId ?? 0,
-        hasText: entry.payer !== "" || entry.purpose !== "",
+        isDescribed: entry.payer !== "" || entry.purpose !== "",
       })),
   };
 }

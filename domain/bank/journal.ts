@@ -59,6 +59,7 @@ export class Journal<Refusal extends object> {
       if (refusal !== undefined) return refusal;
     } else {
       const state = isCounted(known) || isHeld ? known.state : Open;
+      if (known.day !== reported.day) this.moveTotals(known, reported.day);
       this.change(entryId, { ...learnt(known, reported), state });
       this.match(entryId);
     }
@@ -209,6 +210,15 @@ export class Journal<Refusal extends object> {
     return 0;
   }
 
+  private moveTotals(entry: Entry, day: string): void {
+    const { assetId } = entry;
+    for (const { target, amount } of postingsInForce(entry)) {
+      const ledgerAmount = target === Target.Own ? 0 : amount;
+      addToTotals(this.tables, { assetId, day: entry.day, bankAmount: -amount, ledgerAmount: -ledgerAmount });
+      addToTotals(this.tables, { assetId, day, bankAmount: amount, ledgerAmount });
+    }
+  }
+
   /** Moves money from a collective booking to one of its transfers, so that it counts once. */
   private itemise(sumId: number, partId: number): void {
     const [sum, part] = [this.tables.journal.get(sumId), this.tables.journal.get(partId)!];
@@ -287,6 +297,7 @@ type Reported = Omit<Values<typeof recordEntryFields>, "uploadId" | "revision" |
 function learnt(known: Entry, reported: Reported): Partial<Entry> {
   const { traits, named, payer, purpose, iban, holder, assetId, day, amount } = reported;
   return {
+    day,
     traits,
     isReturn: known.isReturn || reported.isReturn,
     payer: known.payer || payer,
@@ -294,7 +305,6 @@ function learnt(known: Entry, reported: Reported): Partial<Entry> {
     ...(named.length > 0 && { named }),
     ...(known.iban === "" && known.holder === "" && { iban, holder }),
     ...(known.amount === 0 && { assetId, amount }),
-    ...(!isDay(known.day) && { day }),
   };
 }
 

@@ -62,8 +62,8 @@ export class BankedTheatre implements Venue {
   readonly decide: Venue["decide"] = (entryId, isDuplicate) => this.staff.command("ticketing.decide-bank-duplicate", { entryId, isDuplicate });
 
   async report(): Promise<BankReport> {
-    const { currencies: [sums], differences } = await this.staff.query("ticketing.bank-reconciliation", {});
-    return { bankAmount: 0, ledgerAmount: 0, acceptedAmount: 0, ...sums, differences };
+    const { currencies, differences } = await this.staff.query("ticketing.bank-reconciliation", {});
+    return { bankAmount: 0, ledgerAmount: 0, acceptedAmount: 0, ...currencies.at(0), differences };
   }
 
   /** Takes what the entry's page offers. */

@@ -119,7 +119,7 @@ export const journalPart = addedIn(BANK_JOURNAL, {
       doc: "Compares the transfers in the books with the bank's balance, and lists each difference.",
       roles: office,
       reply: "BankComparison",
-      fields: { offset: whenAbsent(0, u32("differences to skip")) },
+      fields: { skipCount: whenAbsent(0, u32("differences to skip")) },
     },
   },
   replies: {

@@ -26,14 +26,14 @@ export function buyerOf({ orders, payments }: Pick<Office, "orders" | "payments"
 export class Reconciliation {
   constructor(private readonly office: Pick<Office, "bank" | "orders" | "payments" | "ledgerBook" | "incoming" | "payouts">) {}
 
-  onBankReconciliation({ offset }: Decoder<"BankReconciliation">, context: Context): void {
+  onBankReconciliation({ skipCount }: Decoder<"BankReconciliation">, context: Context): void {
     const open = this.differences();
     const totals = this.office.bank.days.find("byAsset").map(([, day]) => day);
     const currencies = [...new Set([...totals, ...open].map(({ assetId }) => assetId))]
       .slice(0, listedCurrenciesMax)
       .map((assetId) => ({ assetId, ...this.compare(assetId, open) }));
     const all = [...currencies.flatMap(gapsOf), ...open];
-    const differences = all.slice(offset, offset + listedDifferencesMax).map((each) => ({
+    const differences = all.slice(skipCount, skipCount + listedDifferencesMax).map((each) => ({
       heldAmount: 0,
       entryId: 0,
       orderId: 0,

@@ -50,7 +50,7 @@ export const bankRoutes: GatewayPlugin = async (app) => {
 
   app.get<BankRoute>(BANK_PATH, page, async (request, reply) => {
     const [office, offset] = [bookkeeperOf(request), Number(request.query.offset ?? 0)];
-    const report = await unlessInactive(office.query("ticketing.bank-reconciliation", { offset }));
+    const report = await unlessInactive(office.query("ticketing.bank-reconciliation", { skipCount: offset }));
     return sendBankPage(reply, [
       noticeOf(request),
       html`<section>

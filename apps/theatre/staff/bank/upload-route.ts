@@ -33,7 +33,7 @@ export async function handleUpload(
     layouts: { ...stored, ...(edited && { [edited.layoutId]: edited.corrections }) },
     isPreview: isUnseen || textOf(body, "step") === "preview",
     assets: await allAssets(office),
-    nowUs: request.server.authenticator.nowMs * 1_000,
+    nowUs: Date.now() * 1_000,
   };
   const caller = { principalId: request.principal!.principalId, roles: Role.Operator };
   const statement: BookedStatement = (await hasLedger(office))

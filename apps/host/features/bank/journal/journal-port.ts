@@ -24,7 +24,7 @@ export interface EntryStatus {
 export interface KnownEntry extends Identity, Omit<EntryStatus, "target"> {
   readonly isPosted: boolean;
   readonly payoutId: string;
-  readonly hasText: boolean;
+  readonly isDescribed: boolean;
 }
 
 export interface Period {

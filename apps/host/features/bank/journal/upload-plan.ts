@@ -80,7 +80,7 @@ export class UploadPlan {
       traits,
       isPosted: false,
       payoutId: NO_ID,
-      hasText: false,
+      isDescribed: false,
       row,
       change: "added",
     };
@@ -91,9 +91,12 @@ export class UploadPlan {
   private learn(entry: DraftEntry, { row, day, traits }: Sighting): void {
     const before = entry.traits;
     entry.traits = before.with(traits);
-    if (before.isEmpty) this.draft.add(Object.assign(entry, { day, amount: row.amount }));
+    // The first statement with a balance says on which day it counts.
+    const isMoved = !before.isEmpty && !before.isProved && traits.isProved && entry.day !== day;
+    if (isMoved) this.draft.remove(entry);
+    if (before.isEmpty || isMoved) this.draft.add(Object.assign(entry, { day, amount: row.amount }));
     if (entry.row === undefined || entry.row.named.length < row.named.length) entry.row = row;
-    const lacksText = entry.state === "open" && !entry.hasText;
+    const lacksText = entry.state === "open" && !entry.isDescribed;
     if (entry.traits !== before || lacksText) entry.change ??= "changed";
   }
 
