@@ -32,7 +32,10 @@ export const PURPOSE_BYTES_MAX = 400;
 export const journalEnums = {
   EntryState: enumeration("u8", {
     Open: [EntryState.Open, "some of its money waits for staff"],
-    Held: [EntryState.Held, "it may be a duplicate, or contradicts a closing balance, and does not count yet"],
+    Held: [
+      EntryState.Held,
+      "it may be a duplicate, or contradicts a closing balance, and does not count yet",
+    ],
     Decided: [EntryState.Decided, "staff have assigned all of it; its texts are kept for 30 days"],
     Settled: [EntryState.Settled, "all of it is explained, and its texts are erased"],
     Duplicate: [EntryState.Duplicate, "staff have found that other entries already have this money"],

@@ -65,8 +65,16 @@ export function knownEntries(
   { assetId, fromDay, afterNumber, toDay }: Values<typeof knownEntriesFields>,
 ): Values<typeof knownEntriesReply> {
   const { journal } = view;
-  const rest = journal.find("byDay", { day: fromDay, number: { gt: afterNumber } }, { limit: KNOWN_PAGE_MAX });
-  const later = journal.find("byDay", { day: { gt: fromDay, lte: toDay } }, { limit: KNOWN_PAGE_MAX - rest.length });
+  const rest = journal.find(
+    "byDay",
+    { day: fromDay, number: { gt: afterNumber } },
+    { limit: KNOWN_PAGE_MAX },
+  );
+  const later = journal.find(
+    "byDay",
+    { day: { gt: fromDay, lte: toDay } },
+    { limit: KNOWN_PAGE_MAX - rest.length },
+  );
   const found = [...rest, ...later];
   let bytes = 0;
   const page = found.filter(([, { traits }]) => (bytes += traits.length) <= PAGE_TRAITS_BYTES);
@@ -118,7 +126,9 @@ export function listEntries(
       : [journal.get(entryId)].flatMap((entry) => (entry === undefined ? [] : [[entryId, entry] as const]));
   // Of the entries without an amount, an earlier version has left only the fingerprints.
   const last = page.some(([, { amount }]) => amount !== 0) ? page[LISTED_ENTRIES_MAX - 1]?.[1] : undefined;
-  const listed = page.filter(([, entry]) => entry.amount !== 0 && entry.assetId === (assetId ?? entry.assetId));
+  const listed = page.filter(
+    ([, entry]) => entry.amount !== 0 && entry.assetId === (assetId ?? entry.assetId),
+  );
   return {
     nextDay: last?.day ?? "",
     nextNumber: last?.number ?? 0,

@@ -1,11 +1,7 @@
 // The journal's tables. A product keeps them in its own state.
 import type { FieldValues } from "../contract/contract-types.ts";
 import { ascii, group, i53, u32, u53, u8, utf8 } from "../contract/fields.ts";
-import {
-  type ReadonlyTable,
-  type Table,
-  table,
-} from "../contract/services/declaration/declaration.ts";
+import { type ReadonlyTable, type Table, table } from "../contract/services/declaration/declaration.ts";
 import { OPENING_DAY } from "./days.ts";
 import {
   entryId,
@@ -111,7 +107,8 @@ const FIRST_HEAD: Head = { uploadId: 0, revision: 0, lastNumber: 0, waitingCount
 
 export const headOf = ({ journalHead }: JournalView): Head => journalHead.get(0) ?? FIRST_HEAD;
 
-export const isWaiting = ({ state }: Entry): boolean => state === EntryState.Open || state === EntryState.Held;
+export const isWaiting = ({ state }: Entry): boolean =>
+  state === EntryState.Open || state === EntryState.Held;
 
 /** False for an entry whose money is not taken to be at the bank. */
 export const isCounted = ({ state }: Entry): boolean =>

@@ -111,9 +111,13 @@ export class Journal<Refusal extends object> {
     const open = Math.abs(entry.openAmount);
     // Only a fee that the bank has deducted goes the other way.
     const total = sumOf(parts) * Math.sign(entry.amount);
-    const isWithin = total > 0 && total <= open && parts.every((part) => part.target === Target.Own || part.amount * entry.amount > 0);
+    const isWithin =
+      total > 0 &&
+      total <= open &&
+      parts.every((part) => part.target === Target.Own || part.amount * entry.amount > 0);
     if (!isWithin) return this.books.refuse("wrongAmount", open);
-    if (postingsInForce(entry).length + parts.length > POSTINGS_MAX) return this.books.refuse("full", POSTINGS_MAX);
+    if (postingsInForce(entry).length + parts.length > POSTINGS_MAX)
+      return this.books.refuse("full", POSTINGS_MAX);
     return this.post(entryId, parts, this.books.principalId);
   }
 
@@ -175,7 +179,8 @@ export class Journal<Refusal extends object> {
   /** Returns the automatic match of an entry. One that staff have touched is theirs. */
   expectedParts(entry: Entry): readonly Part[] | undefined {
     const { state, postings, named, assetId, amount, openAmount } = entry;
-    if (state !== Open || postings.length > 0 || named.length === 0 || openAmount !== amount) return undefined;
+    if (state !== Open || postings.length > 0 || named.length === 0 || openAmount !== amount)
+      return undefined;
     const fits = (parts: readonly Part[]): boolean =>
       parts.length <= POSTINGS_MAX && sumOf(parts) === amount && parts.every((part) => part.amount !== 0);
     const files = named.filter(({ target }) => target === Target.File);
@@ -198,8 +203,8 @@ export class Journal<Refusal extends object> {
     }
     const postings = bounded([...entry.postings, ...posted]);
     this.change(entryId, { state: Open, postings, openAmount: entry.openAmount - sumOf(posted) });
-    if (entry.amount < 0) return undefined;
-    // The statement with this payment's recall may have come first.
+    if (entry.amount < 0 || principalId !== AUTOMATIC) return undefined;
+    // The statement with this payment's recall may have come first. An assignment may be a slip, so nothing follows from it.
     const recalls = { state: Open, openAmount: -entry.amount, day: { gte: entry.day } };
     for (const [id] of tables.journal.find("byState", recalls, { limit: RETRIED_MAX })) this.match(id);
     return undefined;
@@ -222,7 +227,8 @@ export class Journal<Refusal extends object> {
   /** Moves money from a collective booking to one of its transfers, so that it counts once. */
   private itemise(sumId: number, partId: number): void {
     const [sum, part] = [this.tables.journal.get(sumId), this.tables.journal.get(partId)!];
-    if (sum === undefined || sumId === partId || part.sumId !== 0 || !isCounted(sum) || !isCounted(part)) return;
+    if (sum === undefined || sumId === partId || part.sumId !== 0 || !isCounted(sum) || !isCounted(part))
+      return;
     this.change(partId, { sumId });
     this.change(sumId, {
       itemisedAmount: sum.itemisedAmount + part.amount,
@@ -264,7 +270,8 @@ export class Journal<Refusal extends object> {
     const { journal } = this.tables;
     const { entriesMax, keptFromDay } = this.books.limits;
     const isFull = (): boolean => journal.size >= entriesMax;
-    if (!isFull() && journal.find("byDay", { day: { lt: keptFromDay } }, { limit: 1 }).length === 0) return true;
+    if (!isFull() && journal.find("byDay", { day: { lt: keptFromDay } }, { limit: 1 }).length === 0)
+      return true;
     const explained = [Settled, Decided, Duplicate].flatMap((state) =>
       journal.find("byState", { state }, { limit: 2 }),
     );
@@ -291,7 +298,10 @@ export class Journal<Refusal extends object> {
   }
 }
 
-type Reported = Omit<Values<typeof recordEntryFields>, "uploadId" | "revision" | "entryId" | "isHeld" | "sumId">;
+type Reported = Omit<
+  Values<typeof recordEntryFields>,
+  "uploadId" | "revision" | "entryId" | "isHeld" | "sumId"
+>;
 
 /** Returns what another report adds to an entry. Of one that an earlier version booked, even the amount is unknown. */
 function learnt(known: Entry, reported: Reported): Partial<Entry> {

@@ -144,11 +144,18 @@
       <type name="length" primitiveType="uint32" maxValue="34"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
+    <type name="ascii10" primitiveType="char" length="10" characterEncoding="US-ASCII"/>
+    <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
+    <composite name="utf8Max700">
+      <type name="length" primitiveType="uint32" maxValue="700"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="text24Optional" primitiveType="char" length="24" presence="optional" characterEncoding="UTF-8" sinceVersion="3"/>
     <composite name="groupSizeMax128">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="128"/>
     </composite>
+    <type name="ascii10Optional" primitiveType="char" length="10" presence="optional" characterEncoding="US-ASCII"/>
     <composite name="groupSizeMax1000">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
@@ -166,7 +173,6 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="5"/>
     </composite>
-    <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <type name="text16" primitiveType="char" length="16" characterEncoding="UTF-8" sinceVersion="3"/>
     <composite name="groupSizeMax999">
       <type name="blockLength" primitiveType="uint16"/>
@@ -192,6 +198,18 @@
     <composite name="groupSizeMax400">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="400"/>
+    </composite>
+    <composite name="groupSizeMax40">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="40"/>
+    </composite>
+    <composite name="groupSizeMax320">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="320"/>
+    </composite>
+    <composite name="groupSizeMax30">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="30"/>
     </composite>
     <type name="ascii16Optional" primitiveType="char" length="16" presence="optional" characterEncoding="US-ASCII"/>
     <enum name="SectionKind" encodingType="uint8">
@@ -324,6 +342,28 @@
       <validValue name="Returned" description="the bank has sent it back, and it is owed again">5</validValue>
       <validValue name="Discarded" description="its file was discarded, and it is owed again">6</validValue>
     </enum>
+    <enum name="EntryState" encodingType="uint8">
+      <validValue name="Open" description="some of its money waits for staff">1</validValue>
+      <validValue name="Held" description="it may be a duplicate, or contradicts a closing balance, and does not count yet">2</validValue>
+      <validValue name="Decided" description="staff have assigned all of it; its texts are kept for 30 days">3</validValue>
+      <validValue name="Settled" description="all of it is explained, and its texts are erased">4</validValue>
+      <validValue name="Duplicate" description="staff have found that other entries already have this money">5</validValue>
+    </enum>
+    <enum name="Target" encodingType="uint8">
+      <validValue name="Payment" description="money from a customer or for an invoice; money out is its recall">1</validValue>
+      <validValue name="Claim" description="a transfer that staff have recorded by hand">2</validValue>
+      <validValue name="Payout" description="a withdrawal or refund; money in is its return">3</validValue>
+      <validValue name="File" description="all unconfirmed transfers of a payment file">4</validValue>
+      <validValue name="Own" description="the venue's own money, such as a bank fee">5</validValue>
+    </enum>
+    <enum name="BankCause" encodingType="uint8">
+      <validValue name="Unassigned" description="an entry that matches nothing">1</validValue>
+      <validValue name="PossibleDuplicate" description="an entry that may repeat another, or contradicts a closing balance; it does not count yet">2</validValue>
+      <validValue name="UnconfirmedPayment" description="a transfer that a clerk has recorded, and no statement has shown">3</validValue>
+      <validValue name="UnconfirmedRefund" description="a refund, or its return, that the books have and no statement has shown">4</validValue>
+      <validValue name="BankGap" description="part of the balance without entries: the opening balance, or a missing statement">5</validValue>
+      <validValue name="LedgerGap" description="unconfirmed payments and refunds that have left memory">6</validValue>
+    </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
       <validValue name="Forbidden" description="Your roles do not allow this request, and you do not own account {value}.">1</validValue>
       <validValue name="Skipped" description="The service failed on this command, and an operator skipped it.">2</validValue>
@@ -433,6 +473,12 @@
       <validValue name="RefundNotOwed" description="The money of refund {value} has been filed, paid or used since.">243</validValue>
       <validValue name="RefundFileClosed" description="File {value} does not exist, or can no longer be changed.">244</validValue>
       <validValue name="RefundsUnfit" description="A file needs at least one refund, and all of them in one currency.">245</validValue>
+      <validValue name="BankEntryIncomplete" description="This needs a day such as 2027-01-31, and an entry also an id and an amount.">260</validValue>
+      <validValue name="BankEntryNotPosted" description="This entry has no booking that can be undone.">261</validValue>
+      <validValue name="BankEntryStillPosted" description="Money of this entry is booked. Undo that first.">262</validValue>
+      <validValue name="BankUploadOvertaken" description="Another statement is being booked. Try again.">263</validValue>
+      <validValue name="BankPaymentGone" description="This payment has left memory, or the bank has recalled it. Undo the entry of a recall first.">264</validValue>
+      <validValue name="BankGapChanged" description="This gap has changed, or was accepted. Reload the page.">265</validValue>
       <validValue name="BadIban" description="The IBAN is incomplete or mistyped.">195</validValue>
       <validValue name="TimesOutOfOrder" description="The sale must end after it begins, not at {value:time}.">146</validValue>
     </enum>
@@ -976,6 +1022,56 @@
   <sbe:message name="DiscardRefundFile" id="1952" description="Discards a file that the bank will not carry out. Its unpaid refunds can go into a new file." sinceVersion="6" blockLength="8">
     <field name="fileId" id="1" description="the file of bank transfers" type="id"/>
   </sbe:message>
+  <sbe:message name="RecordBankEntry" id="1900" description="Adds a row of a statement to the bank journal. Uploading a statement sends these." sinceVersion="6" blockLength="80">
+    <field name="uploadId" id="1" description="fingerprint of the upload" type="u53"/>
+    <field name="revision" id="2" description="counts the changes that uploads have made" type="u53"/>
+    <field name="entryId" id="3" description="the entry of the bank journal" type="id"/>
+    <field name="isHeld" id="4" description="true if it may be a duplicate, or contradicts a closing balance" type="bool"/>
+    <field name="assetId" id="5" description="the asset" type="u32"/>
+    <field name="isReturn" id="6" description="true if the bank marks it as a return or reversal" type="bool"/>
+    <field name="day" id="7" description="booking day, such as 2027-01-31" type="ascii10"/>
+    <field name="amount" id="8" description="negative for money out (minor units of the asset)" type="i53"/>
+    <field name="twinId" id="9" description="entry that it may repeat; 0 for none" type="id"/>
+    <field name="sumId" id="10" description="collective booking of which it is a part; 0 for none" type="id"/>
+    <field name="contentId" id="11" description="fingerprint of its content, as a client that books single entries gives it" type="u53"/>
+    <field name="bankId" id="12" description="the same of the bank's reference; 0 without one" type="u53"/>
+    <group name="named" id="13" description="what its references name" dimensionType="groupSizeMax50" blockLength="9">
+      <field name="target" id="1" description="what the money is for" type="Target"/>
+      <field name="targetId" id="2" description="the account or invoice, recorded payment, withdrawal or refund, or payment file" type="id"/>
+    </group>
+    <data name="traits" id="14" description="fingerprints of all its references and details, by file format" type="utf8Max700"/>
+    <data name="payer" id="15" description="name of the other party" type="utf8Max242"/>
+    <data name="purpose" id="16" description="text of the transfer" type="utf8Max588"/>
+    <data name="iban" id="17" description="the other party's account, for refunds" type="utf8Max100"/>
+    <data name="holder" id="18" description="holder of that account" type="utf8Max242"/>
+  </sbe:message>
+  <sbe:message name="RecordBankBalance" id="1901" description="Records the closing balance of a statement." sinceVersion="6" blockLength="49">
+    <field name="uploadId" id="1" description="fingerprint of the upload" type="u53"/>
+    <field name="revision" id="2" description="counts the changes that uploads have made" type="u53"/>
+    <field name="assetId" id="3" description="the asset" type="u32"/>
+    <field name="day" id="4" description="booking day, such as 2027-01-31" type="ascii10"/>
+    <field name="balance" id="5" description="balance after the statement's last entry (minor units of the asset)" type="i53"/>
+    <field name="closesFrom" id="6" description="first day of which the statement has all entries; empty if it closes none" type="ascii10"/>
+    <field name="isInterim" id="7" description="true if the day may get further entries" type="bool"/>
+  </sbe:message>
+  <sbe:message name="AssignBankEntry" id="1902" description="Books a waiting entry as one of its BankCandidates. What a returned refund lacks is booked as the bank's fee." sinceVersion="6" blockLength="25">
+    <field name="entryId" id="1" description="the entry of the bank journal" type="id"/>
+    <field name="target" id="2" description="what the money is for" type="Target"/>
+    <field name="targetId" id="3" description="the account or invoice, recorded payment, withdrawal or refund, or payment file" type="id"/>
+    <field name="amount" id="4" description="negative for money out (minor units of the asset)" type="i53"/>
+  </sbe:message>
+  <sbe:message name="UndoBankEntry" id="1903" description="Reverses what an entry was booked as. It then waits for a clerk again." sinceVersion="6" blockLength="8">
+    <field name="entryId" id="1" description="the entry of the bank journal" type="id"/>
+  </sbe:message>
+  <sbe:message name="DecideBankDuplicate" id="1904" description="Says whether a waiting entry repeats money that other entries have. Either answer can be changed." sinceVersion="6" blockLength="9">
+    <field name="entryId" id="1" description="the entry of the bank journal" type="id"/>
+    <field name="isDuplicate" id="2" description="true if other entries already have this money, false if it is a transfer of its own" type="bool"/>
+  </sbe:message>
+  <sbe:message name="AcceptBankGap" id="1905" description="Books a gap, such as the opening balance, as the venue's own money." sinceVersion="6" blockLength="13">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+    <field name="cause" id="2" description="kind of the difference" type="BankCause"/>
+    <field name="amount" id="3" description="the gap as BankReconciliation lists it: bank less ledger (minor units)" type="i53"/>
+  </sbe:message>
   <sbe:message name="Chart" id="22" description="Returns the sections of a chart." blockLength="4">
     <field name="chartId" id="1" description="the chart" type="u32"/>
   </sbe:message>
@@ -1144,6 +1240,34 @@
   </sbe:message>
   <sbe:message name="RefundFile" id="1954" description="Returns the content of a file of bank transfers." sinceVersion="6" blockLength="8">
     <field name="fileId" id="1" description="the file of bank transfers" type="id"/>
+  </sbe:message>
+  <sbe:message name="KnownBankEntries" id="1910" description="Lists what an upload needs to recognise the entries of a period." sinceVersion="6" blockLength="32">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+    <field name="fromDay" id="2" description="booking day, such as 2027-01-31" type="ascii10"/>
+    <field name="afterNumber" id="3" description="leaves out the entries of the first day up to this number" type="u53"/>
+    <field name="toDay" id="4" description="booking day, such as 2027-01-31" type="ascii10"/>
+  </sbe:message>
+  <sbe:message name="BankEntries" id="1911" description="Lists the bank's entries, with what each was booked as, and by whom." sinceVersion="6" blockLength="30">
+    <field name="entryId" id="1" description="lists only this entry" type="idOptional" presence="optional"/>
+    <field name="assetId" id="2" description="the asset" type="u32Optional" presence="optional"/>
+    <field name="toDay" id="3" description="last day to list" type="ascii10Optional" presence="optional"/>
+    <field name="beforeNumber" id="4" description="leaves out the entries of the last day from this number on" type="u53Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="BankMatch" id="1912" description="Tells what a new entry would be booked as." sinceVersion="6" blockLength="23">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+    <field name="day" id="2" description="booking day, such as 2027-01-31" type="ascii10"/>
+    <field name="amount" id="3" description="negative for money out (minor units of the asset)" type="i53"/>
+    <field name="isReturn" id="4" description="true if the bank marks it as a return or reversal" type="bool"/>
+    <group name="named" id="5" description="what its references name" dimensionType="groupSizeMax50" blockLength="9">
+      <field name="target" id="1" description="what the money is for" type="Target"/>
+      <field name="targetId" id="2" description="the account or invoice, recorded payment, withdrawal or refund, or payment file" type="id"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="BankCandidates" id="1913" description="Lists what a waiting entry can be, other than a payment of an open invoice, the closest amounts first." sinceVersion="6" blockLength="8">
+    <field name="entryId" id="1" description="the entry of the bank journal" type="id"/>
+  </sbe:message>
+  <sbe:message name="BankReconciliation" id="1914" description="Compares the transfers in the books with the bank's balance, and lists each difference." sinceVersion="6" blockLength="4">
+    <field name="skipCount" id="1" description="differences to skip" type="u32"/>
   </sbe:message>
   <sbe:message name="ChartChanged" id="40" description="The size of the chart so far." blockLength="15">
     <field name="chartId" id="1" description="the chart" type="u32"/>
@@ -2088,6 +2212,103 @@
     <data name="postcode" id="8" description="postcode; may be empty" type="utf8Max32" sinceVersion="6"/>
     <data name="town" id="9" description="town; empty without an address" type="utf8Max70" sinceVersion="6"/>
     <data name="country" id="10" description="ISO code of the country, such as DE; empty without an address" type="utf8Max2" sinceVersion="6"/>
+  </sbe:message>
+  <sbe:message name="BankEntryStatus" id="1920" description="State of a bank entry." sinceVersion="6" blockLength="19">
+    <field name="entryId" id="1" description="the entry of the bank journal" type="id"/>
+    <field name="state" id="2" description="state of the entry" type="EntryState"/>
+    <field name="openAmount" id="3" description="part that is not explained (minor units of the asset)" type="i53"/>
+    <field name="target" id="4" description="what its last posting in force is for" type="Target" presence="optional"/>
+    <field name="isLate" id="5" description="true if this request has paid an invoice whose seats are gone" type="bool"/>
+  </sbe:message>
+  <sbe:message name="BankBalanceNoted" id="1921" description="The command was applied." sinceVersion="6" blockLength="4">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+  </sbe:message>
+  <sbe:message name="KnownBankEntryList" id="1922" description="Entries as an upload compares them." sinceVersion="6" blockLength="36">
+    <field name="revision" id="1" description="counts the changes that uploads have made" type="u53"/>
+    <field name="forgottenDay" id="2" description="last day of which the journal has forgotten an entry" type="ascii10"/>
+    <field name="nextDay" id="3" description="`fromDay` of the next page" type="ascii10"/>
+    <field name="nextNumber" id="4" description="`afterNumber` of the next page; 0 after the last" type="u53"/>
+    <group name="closed" id="5" description="periods that statements have closed; only on the first page" dimensionType="groupSizeMax400" blockLength="20">
+      <field name="fromDay" id="1" description="booking day, such as 2027-01-31" type="ascii10"/>
+      <field name="toDay" id="2" description="booking day, such as 2027-01-31" type="ascii10"/>
+    </group>
+    <group name="entries" id="6" description="entries by day" dimensionType="groupSizeMax400" blockLength="77">
+      <field name="entryId" id="1" description="the entry of the bank journal" type="id"/>
+      <field name="state" id="2" description="state of the entry" type="EntryState"/>
+      <field name="openAmount" id="3" description="part that is not explained (minor units of the asset)" type="i53"/>
+      <field name="isPosted" id="4" description="true if a posting is in force" type="bool"/>
+      <field name="payoutId" id="5" description="a withdrawal or refund that it is booked as; 0 for none" type="id"/>
+      <field name="isDescribed" id="6" description="true if it has a payer or purpose" type="bool"/>
+      <field name="day" id="7" description="booking day, such as 2027-01-31" type="ascii10"/>
+      <field name="amount" id="8" description="negative for money out (minor units of the asset)" type="i53"/>
+      <field name="twinId" id="9" description="entry that it may repeat; 0 for none" type="id"/>
+      <field name="sumId" id="10" description="collective booking of which it is a part; 0 for none" type="id"/>
+      <field name="contentId" id="11" description="fingerprint of its content, as a client that books single entries gives it" type="u53"/>
+      <field name="bankId" id="12" description="the same of the bank's reference; 0 without one" type="u53"/>
+      <data name="traits" id="13" description="fingerprints of all its references and details, by file format" type="utf8Max700"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="BankEntryList" id="1923" description="A page of the bank journal." sinceVersion="6" blockLength="18">
+    <field name="nextDay" id="1" description="`toDay` of the next page" type="ascii10"/>
+    <field name="nextNumber" id="2" description="`beforeNumber` of the next page; 0 after the last" type="u53"/>
+    <group name="entries" id="3" description="entries, the latest first" dimensionType="groupSizeMax40" blockLength="59">
+      <field name="entryId" id="1" description="the entry of the bank journal" type="id"/>
+      <field name="assetId" id="2" description="the asset" type="u32"/>
+      <field name="day" id="3" description="booking day, such as 2027-01-31" type="ascii10"/>
+      <field name="amount" id="4" description="negative for money out (minor units of the asset)" type="i53"/>
+      <field name="state" id="5" description="state of the entry" type="EntryState"/>
+      <field name="openAmount" id="6" description="part that is not explained (minor units of the asset)" type="i53"/>
+      <field name="twinId" id="7" description="entry that it may repeat; 0 for none" type="id"/>
+      <field name="itemisedAmount" id="8" description="part that other entries itemise (minor units of the asset)" type="i53"/>
+      <field name="postingCount" id="9" description="number of its postings" type="u32"/>
+      <data name="payer" id="10" description="name of the other party" type="utf8Max242"/>
+      <data name="purpose" id="11" description="text of the transfer" type="utf8Max588"/>
+    </group>
+    <group name="postings" id="4" description="the last eight postings of each entry" dimensionType="groupSizeMax320" blockLength="46">
+      <field name="entryId" id="1" description="the entry of the bank journal" type="id"/>
+      <field name="target" id="2" description="what the money is for" type="Target"/>
+      <field name="targetId" id="3" description="the account or invoice, recorded payment, withdrawal or refund, or payment file" type="id"/>
+      <field name="amount" id="4" description="negative for money out (minor units of the asset)" type="i53"/>
+      <field name="bookingId" id="5" description="the product's own record of it: the deposit or the order; 0 for none" type="id"/>
+      <field name="isInForce" id="6" description="false for a posting that was undone, and for the one that undid it" type="bool"/>
+      <field name="principalId" id="7" description="who made it; 0 for an automatic match" type="u32"/>
+      <field name="postedAtUs" id="8" description="time of the posting (microseconds since 1970)" type="u53"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="BankMatchDetails" id="1924" description="The match of an entry." sinceVersion="6" blockLength="1">
+    <field name="target" id="1" description="absent if it would wait for a clerk" type="Target" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="BankCandidateList" id="1925" description="What an entry can be assigned to." sinceVersion="6" blockLength="0">
+    <group name="candidates" id="1" description="the candidates" dimensionType="groupSizeMax30" blockLength="25">
+      <field name="target" id="1" description="what the money is for" type="Target"/>
+      <field name="targetId" id="2" description="the account or invoice, recorded payment, withdrawal or refund, or payment file" type="id"/>
+      <field name="amount" id="3" description="negative for money out (minor units of the asset)" type="i53"/>
+      <field name="orderId" id="4" description="the order; 0 for none" type="id"/>
+      <data name="name" id="5" description="name and address of the school or group" type="utf8Max643"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="BankComparison" id="1926" description="The books against the bank." sinceVersion="6" blockLength="4">
+    <field name="differenceCount" id="1" description="number of open differences" type="u32"/>
+    <group name="currencies" id="2" description="for each, the bank's amount is the sum of the other three" dimensionType="groupSizeMax100" blockLength="46">
+      <field name="assetId" id="1" description="the asset" type="u32"/>
+      <field name="bankAmount" id="2" description="the last reported balance, plus later entries (minor units)" type="i53"/>
+      <field name="ledgerAmount" id="3" description="transfers in the books, less the refunds paid by transfer (minor units)" type="i53"/>
+      <field name="acceptedAmount" id="4" description="money that is not for tickets (minor units)" type="i53"/>
+      <field name="differenceAmount" id="5" description="sum of the open differences (minor units)" type="i53"/>
+      <field name="balanceDay" id="6" description="day of that balance; empty if none was reported" type="ascii10"/>
+    </group>
+    <group name="differences" id="3" description="open differences; debits that match nothing come last" dimensionType="groupSizeMax50" blockLength="55">
+      <field name="cause" id="1" description="kind of the difference" type="BankCause"/>
+      <field name="assetId" id="2" description="the asset" type="u32"/>
+      <field name="day" id="3" description="booking day, such as 2027-01-31" type="ascii10"/>
+      <field name="bankAmount" id="4" description="change at the bank (minor units)" type="i53"/>
+      <field name="ledgerAmount" id="5" description="change in the books (minor units)" type="i53"/>
+      <field name="heldAmount" id="6" description="amount of a possible duplicate (minor units)" type="i53"/>
+      <field name="entryId" id="7" description="the entry; 0 for none" type="id"/>
+      <field name="orderId" id="8" description="the order; 0 for none" type="id"/>
+      <data name="name" id="9" description="name and address of the school or group" type="utf8Max643"/>
+      <data name="purpose" id="10" description="text of the transfer" type="utf8Max588"/>
+    </group>
   </sbe:message>
   <sbe:message name="SaleChanged" id="80" description="A show was announced, or its sale has entered another phase." blockLength="13">
     <field name="showId" id="1" description="the show" type="u32"/>

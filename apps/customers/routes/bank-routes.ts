@@ -52,7 +52,11 @@ export function bankRoutes(app: FastifyInstance): void {
         upload,
         account: await requests.methodOf(upload.assetId),
         nowUs: app.authenticator.nowMs * 1_000,
-        hasJournal: (await unless(["UNSUPPORTED", "INVALID_MESSAGE"], requests.ask("customers.journal-entries", { entryId: "0" }))) !== undefined,
+        hasJournal:
+          (await unless(
+            ["UNSUPPORTED", "INVALID_MESSAGE"],
+            requests.ask("customers.journal-entries", { entryId: "0" }),
+          )) !== undefined,
       };
       const statement = await thread.run<UploadedStatement>(UPLOADER, "uploadStatement", task, caller);
       if (upload.isPreview === true || statement.problem === undefined) return statement;

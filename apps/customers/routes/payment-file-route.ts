@@ -57,7 +57,11 @@ export function paymentFileRoutes(app: FastifyInstance): void {
 }
 
 /** A bank refuses a whole file for one bad payee, so one that was accepted under other rules is left out, and named. */
-export async function paymentFile(requests: Requests, assetId: number, batchId: string): Promise<PaymentFile> {
+export async function paymentFile(
+  requests: Requests,
+  assetId: number,
+  batchId: string,
+): Promise<PaymentFile> {
   const method = await requests.methodOf(assetId);
   const file = await requests.ask("customers.payment-file-transfers", { assetId, batchId });
   if (file.transfers.length < file.count || file.transfers.some(({ address }) => address === "")) {

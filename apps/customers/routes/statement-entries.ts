@@ -3,7 +3,15 @@ import { printedIban } from "@lockstep/domain/contract/values/iban";
 import { cutToBytes } from "@lockstep/domain/contract/values/text";
 import { BankFileError, SKIP_REASONS, type StatementLine } from "@lockstep/host/features/bank/bank-entry";
 import { readStatement, type Statement } from "@lockstep/host/features/bank/bank-file";
-import { filesNamedBy, listsOf, mayBeOf, type Named, type Row, type RowList, signedMinorUnits } from "@lockstep/host/features/bank/journal/rows";
+import {
+  filesNamedBy,
+  listsOf,
+  mayBeOf,
+  type Named,
+  type Row,
+  type RowList,
+  signedMinorUnits,
+} from "@lockstep/host/features/bank/journal/rows";
 import { dayReader } from "@lockstep/host/features/bank/written-days";
 import type { Sent, StatementUpload, UploadedStatement } from "../api.ts";
 import { fingerprinter } from "./legacy/upload-before-journal.ts";
@@ -48,7 +56,15 @@ export function readEntries(task: StatementTask): ReadStatement {
     return { table, ...entriesOf(statement, task) };
   } catch (error) {
     if (!(error instanceof BankFileError)) throw error;
-    return { table, problem: error.message, entries: [], balances: [], skipped: {}, lists: [], rowOf: new Map() };
+    return {
+      table,
+      problem: error.message,
+      entries: [],
+      balances: [],
+      skipped: {},
+      lists: [],
+      rowOf: new Map(),
+    };
   }
 }
 
@@ -98,7 +114,8 @@ function entriesOf({ lines, skipped: others, accounts = [] }: Statement, task: S
     };
     const { contentId, bankId } = entry;
     const texts = { payer: "", purpose: entry.text };
-    if (!isPending && amount !== 0) rowOf.set(entry, { line, day, amount, contentId, bankId, named: namedBy(line, entry), texts });
+    if (!isPending && amount !== 0)
+      rowOf.set(entry, { line, day, amount, contentId, bankId, named: namedBy(line, entry), texts });
     return [entry];
   });
   // Within a day, deposits come before the debits that reverse them, and payouts before their returns.
@@ -107,7 +124,10 @@ function entriesOf({ lines, skipped: others, accounts = [] }: Statement, task: S
   const entries = found.toSorted((one, next) => rank(one).localeCompare(rank(next)));
 
   const rows = entries.flatMap((entry) => rowOf.get(entry) ?? []);
-  const lists = listsOf(accounts, rows, (balance) => ({ day: readDay(balance.day), amount: amountOf(balance, "A balance", task) }));
+  const lists = listsOf(accounts, rows, (balance) => ({
+    day: readDay(balance.day),
+    amount: amountOf(balance, "A balance", task),
+  }));
   const balances = lists.flatMap(({ closing }) =>
     closing === undefined || (closing.isInterim && !task.hasJournal)
       ? []

@@ -20,7 +20,9 @@ export async function uploadStatement(task: StatementTask, ask: Ask): Promise<Up
     const outcomes = await uploadToJournal(portOf(requests), { assetId, lists, isPreview });
     const entries = await inBatches(statement.entries, async (entry): Promise<Entry> => {
       if (entry.isPending === true) {
-        return isPreview ? entry : { ...entry, ...(await requests.command("customers.book-statement-entry", entry)) };
+        return isPreview
+          ? entry
+          : { ...entry, ...(await requests.command("customers.book-statement-entry", entry)) };
       }
       const booking = bookingOf(entry, outcomes.get(rowOf.get(entry)!));
       return isPreview && booking === "unassigned" ? entry : { ...entry, booking };
@@ -39,7 +41,10 @@ const portOf = ({ command, query }: RelayedRequests<CustomersApi>): JournalPort 
   recordBalance: (balance) => command("customers.record-journal-balance", balance),
 });
 
-function bookingOf({ amount }: Entry, outcome: Outcome<EntryStatus> | undefined): NonNullable<Entry["booking"]> {
+function bookingOf(
+  { amount }: Entry,
+  outcome: Outcome<EntryStatus> | undefined,
+): NonNullable<Entry["booking"]> {
   if (outcome?.state === "held") return "held";
   if (outcome?.isNew !== true) return "known";
   if (outcome.target === "payment") return amount > 0 ? "deposit" : "reversal";

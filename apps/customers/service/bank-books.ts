@@ -26,7 +26,8 @@ const REJECTIONS = {
   full: "FundingRecordsFull",
 } as const;
 
-export const journalOf = (context: Writing): Journal<Refusal> => new Journal(context.state, new CustomerBooks(context));
+export const journalOf = (context: Writing): Journal<Refusal> =>
+  new Journal(context.state, new CustomerBooks(context));
 
 /** Erases the texts of the entries that staff have assigned to a customer. */
 export function forgetEntriesOf(context: Writing, accountId: number): void {
@@ -42,7 +43,11 @@ class CustomerBooks implements Books<Refusal> {
 
   constructor(private readonly context: Writing) {
     ({ now: this.now, principalId: this.principalId } = context);
-    this.limits = { entriesMax: ROWS_MAX, waitingMax: DIFFERENCES_MAX, keptFromDay: dayOf(keptSince(this.now)) };
+    this.limits = {
+      entriesMax: ROWS_MAX,
+      waitingMax: DIFFERENCES_MAX,
+      keptFromDay: dayOf(keptSince(this.now)),
+    };
   }
 
   expected(entry: Entry): Part[][] {
@@ -63,7 +68,10 @@ class CustomerBooks implements Books<Refusal> {
     return batchIds.map((batchId) =>
       withdrawalsOfFile(this.context, batchId)
         .filter(([, row]) => row.assetId === assetId)
-        .filter(([id, row]) => row.status === PayoutStatus.Paying || differences.get(`payout-${id}`)?.bankAmount === 0)
+        .filter(
+          ([id, row]) =>
+            row.status === PayoutStatus.Paying || differences.get(`payout-${id}`)?.bankAmount === 0,
+        )
         .map(([targetId, { amount }]) => ({ target: Target.Payout, targetId, amount: -amount })),
     );
   }
@@ -94,7 +102,8 @@ class CustomerBooks implements Books<Refusal> {
     else {
       // A recall takes any equal deposit.
       const { status = DepositStatus.Reversed } = context.state.deposits.get(bookingId) ?? {};
-      const depositId = status === DepositStatus.Reversed ? reversibleDeposit(context, transfer, targetId) : bookingId;
+      const depositId =
+        status === DepositStatus.Reversed ? reversibleDeposit(context, transfer, targetId) : bookingId;
       if (depositId === undefined) return context.reject("DepositAlreadyRecalled");
       reverse(context, depositId, entry.day);
     }
@@ -115,7 +124,11 @@ class CustomerBooks implements Books<Refusal> {
   }
 }
 
-export function isExpectedPayout({ state }: Writing, { assetId, amount }: Transfer, withdrawalId: number): boolean {
+export function isExpectedPayout(
+  { state }: Writing,
+  { assetId, amount }: Transfer,
+  withdrawalId: number,
+): boolean {
   const row = state.withdrawals.get(withdrawalId);
   if (row?.assetId !== assetId || !row.isManual || row.amount !== Math.abs(amount)) return false;
   // Anybody can send money with this reference, but only an exported withdrawal can have bounced.
@@ -132,7 +145,11 @@ export function bookDeposit(context: Writing, transfer: Transfer, accountId: num
   return depositId;
 }
 
-export function reversibleDeposit(context: Writing, transfer: Transfer, accountId: number): number | undefined {
+export function reversibleDeposit(
+  context: Writing,
+  transfer: Transfer,
+  accountId: number,
+): number | undefined {
   const held = equalDeposit(context, transfer, accountId, DepositStatus.Held);
   return (held ?? equalDeposit(context, transfer, accountId, DepositStatus.Credited))?.[0];
 }
@@ -143,7 +160,12 @@ export function bookReversal(context: Writing, day: string, accountId: number, d
 }
 
 /** Charges a customer with money out that reverses none of their deposits. */
-export function chargeFor(context: Writing, reference: string, { assetId, day, amount }: Transfer, accountId: number): void {
+export function chargeFor(
+  context: Writing,
+  reference: string,
+  { assetId, day, amount }: Transfer,
+  accountId: number,
+): void {
   charge(context, `reversal-${reference}`, { accountId, assetId, amount: -amount, reference }, day);
 }
 

@@ -67,7 +67,12 @@ export function compare(context: Readable, assetId: number, day: string): Compar
     .map((each) => ({ ...each, text: withoutTokens(each.text) }))
     .concat(entryDifferences(context, assetId))
     .toSorted((one, other) => Number(one.day > other.day) - Number(one.day < other.day));
-  const { ledgerAmount: owedAmount, bankGap, ledgerGap, ...sums } = shared.compare(context.state, { assetId, day }, open, ledgerTotal(context, assetId));
+  const {
+    ledgerAmount: owedAmount,
+    bankGap,
+    ledgerGap,
+    ...sums
+  } = shared.compare(context.state, { assetId, day }, open, ledgerTotal(context, assetId));
   const gaps = [
     { ...bankGap, differenceId: `bank-gap-${bankGap.bankAmount}`, cause: Cause.BankGap },
     { ...ledgerGap, differenceId: `ledger-gap-${ledgerGap.ledgerAmount}`, cause: Cause.LedgerGap },

@@ -85,7 +85,10 @@ export const enums = {
     Direct: [Cause.Direct, "money that an operator has moved with the accounts service"],
     BankGap: [Cause.BankGap, "part of the reported balance without entries, as when a statement is missing"],
     LedgerGap: [Cause.LedgerGap, "other money in the ledger, such as card payments for tickets"],
-    PossibleDuplicate: [Cause.PossibleDuplicate, "an entry that may repeat another, or contradicts a closing balance; it does not count yet"],
+    PossibleDuplicate: [
+      Cause.PossibleDuplicate,
+      "an entry that may repeat another, or contradicts a closing balance; it does not count yet",
+    ],
   }),
   Booking: enumeration("u8", {
     Known: [Booking.Known, "it was booked before"],

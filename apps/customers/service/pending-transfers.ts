@@ -12,7 +12,9 @@ const PENDING_US = 14 * DAY_US;
 export function notePending(context: Writing, transfer: Transfer, accountId: number = 0): void {
   const { state, now, schedule } = context;
   if (transfer.amount < 0 || !state.customers.has(accountId)) return;
-  const equals = Object.values(DepositStatus).map((status) => equalDeposit(context, transfer, accountId, status)?.[1]);
+  const equals = Object.values(DepositStatus).map(
+    (status) => equalDeposit(context, transfer, accountId, status)?.[1],
+  );
   if (!equals.some((row) => row !== undefined && row.seenAtUs > now - PENDING_US)) {
     schedule("PendingDepositExpires", now + PENDING_US, newDeposit(context, transfer, accountId));
   }

@@ -45,7 +45,9 @@ export const reconciliationCommands = {
       const entry = state.journal.get(entryId);
       if (entry?.assetId === assetId) {
         record(context, 0, `Accepted ${differenceId}`, note);
-        return journalOf(context).assign(entryId, [{ target: Target.Own, targetId: 0, amount: entry.openAmount }]);
+        return journalOf(context).assign(entryId, [
+          { target: Target.Own, targetId: 0, amount: entry.openAmount },
+        ]);
       }
       // The id of a gap has its amount, so staff accept only what they have seen.
       const stored = state.differences.get(differenceId);

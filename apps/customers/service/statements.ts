@@ -11,7 +11,12 @@ import {
   recordEntryFields,
   Target,
 } from "@lockstep/domain/bank/journal-fields";
-import { findByFingerprints, knownEntries, listEntries, statusOf } from "@lockstep/domain/bank/journal-queries";
+import {
+  findByFingerprints,
+  knownEntries,
+  listEntries,
+  statusOf,
+} from "@lockstep/domain/bank/journal-queries";
 import { withoutTokens } from "@lockstep/domain/contract/values/personal";
 import { bool, enumOf, optional, personal, type Refusal, u32, u53, whenAbsent } from "@lockstep/host/index";
 import { assignBeforeJournal, bookBeforeJournal } from "./legacy/before-journal.ts";
@@ -19,7 +24,16 @@ import { chargeFor, journalOf } from "./bank-books.ts";
 import { addToTotals, differenceIdOf, entryIdIn } from "./books.ts";
 import { isBookable } from "./days.ts";
 import { makeRoom } from "./deposits.ts";
-import { assetOf, BY_STAFF, command, query, type Reading, record, type Values, type Writing } from "./handlers.ts";
+import {
+  assetOf,
+  BY_STAFF,
+  command,
+  query,
+  type Reading,
+  record,
+  type Values,
+  type Writing,
+} from "./handlers.ts";
 import {
   accountId,
   assetId,
@@ -85,12 +99,15 @@ export const statementCommands = {
     handle(assignment, context) {
       const { differenceId, accountId, withdrawalId, batchId } = assignment;
       const [stored, entryId = 0] = [context.state.differences.get(differenceId), entryIdIn(differenceId)];
-      if (stored === undefined && !context.state.journal.has(entryId)) return context.reject("UnknownDifference");
+      if (stored === undefined && !context.state.journal.has(entryId))
+        return context.reject("UnknownDifference");
       if ([accountId, withdrawalId, batchId].filter((id) => id !== undefined).length !== 1) {
         return context.reject("NotAssignable");
       }
       if (stored === undefined) return assign(entryId, assignment, context);
-      return stored.cause === Cause.Unassigned ? assignBeforeJournal(assignment, context) : chargeLoss(assignment, context);
+      return stored.cause === Cause.Unassigned
+        ? assignBeforeJournal(assignment, context)
+        : chargeLoss(assignment, context);
     },
   }),
 
@@ -134,7 +151,11 @@ export const statementCommands = {
     fields: duplicateFields,
     reply: entryStatusFields,
     handle({ entryId, isDuplicate }, context) {
-      record(context, 0, `Marked ${differenceIdOf(entryId)} as ${isDuplicate ? "a duplicate" : "no duplicate"}`);
+      record(
+        context,
+        0,
+        `Marked ${differenceIdOf(entryId)} as ${isDuplicate ? "a duplicate" : "no duplicate"}`,
+      );
       return journalOf(context).decide(entryId, isDuplicate) ?? statusOf(context.state, entryId);
     },
   }),
@@ -156,7 +177,10 @@ export const statementQueries = {
   }),
 };
 
-function checkEntry(context: Reading, { assetId, day }: Pick<SingleEntry, "assetId" | "day">): Refusal | undefined {
+function checkEntry(
+  context: Reading,
+  { assetId, day }: Pick<SingleEntry, "assetId" | "day">,
+): Refusal | undefined {
   const method = context.state.methods.get(assetId);
   if (!method?.iban) return context.reject(method === undefined ? "NoFundingMethod" : "OtherFundingMethod");
   return isBookable(day, context.now) ? checkMigrated(context) : context.reject("BadBookingDay");
@@ -182,7 +206,15 @@ function bookSingle(entry: SingleEntry, context: Writing): Booked | Refusal {
     { target: Target.Payout, targetId: withdrawalId },
   ].filter(({ targetId }) => targetId !== 0);
   const [entryId, purpose] = [context.nextId(), withoutTokens(entry.text)];
-  const refusal = journalOf(context).add(entryId, { assetId, day, amount, contentId, bankId, named, purpose });
+  const refusal = journalOf(context).add(entryId, {
+    assetId,
+    day,
+    amount,
+    contentId,
+    bankId,
+    named,
+    purpose,
+  });
   return refusal ?? bookingOf(context, entryId);
 }
 
@@ -207,7 +239,8 @@ function chargeLoss({ differenceId, accountId, note }: Assignment, context: Writ
   const difference = state.differences.get(differenceId)!;
   const { assetId, day, cause, bankAmount, ledgerAmount } = difference;
   const isLoss = (cause === Cause.Payout || cause === Cause.Return) && bankAmount < ledgerAmount;
-  if (!isLoss || accountId === undefined || (bankAmount === 0 && version < BANK_JOURNAL)) return reject("NotAssignable");
+  if (!isLoss || accountId === undefined || (bankAmount === 0 && version < BANK_JOURNAL))
+    return reject("NotAssignable");
   if (!state.customers.has(accountId)) return reject("NotEnrolled", accountId);
   addToTotals(context, { ...difference, bankAmount: ledgerAmount }); // The part on which both sides agree.
   state.differences.delete(differenceId);

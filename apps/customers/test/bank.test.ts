@@ -8,30 +8,52 @@ import { BankedExchange } from "../testing/banked-exchange.ts";
 
 async function open(habits: Partial<BankHabits> = {}, version: 1 | 2 = 2, seed = 1) {
   const venue = await BankedExchange.open(version);
-  const bank = new SimulatedBank(new Random(seed), { iban: venue.iban, day: "2026-01-01", habits: { feeCents: 0, ...habits } });
+  const bank = new SimulatedBank(new Random(seed), {
+    iban: venue.iban,
+    day: "2026-01-01",
+    habits: { feeCents: 0, ...habits },
+  });
   const [ann, ben] = venue.payers as [Payer, Payer];
   return {
     venue,
     bank,
     ann,
     ben,
-    from: ({ name, iban, reference }: Payer, cents: number, purpose = reference) => ({ cents, name, iban, purpose }),
+    from: ({ name, iban, reference }: Payer, cents: number, purpose = reference) => ({
+      cents,
+      name,
+      iban,
+      purpose,
+    }),
     upload: async (text: string) => (await venue.upload(text)).entries.map(({ booking }) => booking),
     balances: () => Promise.all([ann, ben].map((each) => venue.netOf(each))),
-    listed: async () => (await venue.report()).differences.map((each) => [each.cause, each.bankAmount - each.ledgerAmount]),
+    listed: async () =>
+      (await venue.report()).differences.map((each) => [each.cause, each.bankAmount - each.ledgerAmount]),
     waiting: async () => (await venue.entries({})).entries.find(({ openAmount }) => openAmount !== 0)!,
   };
 }
 
-const WITH_REFERENCES = { hasEntryReference: true, hasTransactionReference: false, hasEndToEnd: true, hasDetails: false, nameLengthMax: 54 };
+const WITH_REFERENCES = {
+  hasEntryReference: true,
+  hasTransactionReference: false,
+  hasEndToEnd: true,
+  hasDetails: false,
+  nameLengthMax: 54,
+};
 const REFERENCED = {
-  of: Object.fromEntries(BANK_FORMATS.map((format) => [format, { ...WITH_REFERENCES, hasDetails: format === "camt.054" }])) as BankHabits["of"],
+  of: Object.fromEntries(
+    BANK_FORMATS.map((format) => [format, { ...WITH_REFERENCES, hasDetails: format === "camt.054" }]),
+  ) as BankHabits["of"],
 };
 
 describe("an entry", () => {
   const pairs = BANK_FORMATS.flatMap((first) => BANK_FORMATS.map((second) => [first, second] as const));
   test.each(pairs)("of a %s file is known in a %s file, which adds an equal one", async (first, second) => {
-    const { bank, ann, from, upload, balances, listed } = await open({}, 2, pairs.findIndex(([a, b]) => a === first && b === second));
+    const { bank, ann, from, upload, balances, listed } = await open(
+      {},
+      2,
+      pairs.findIndex(([a, b]) => a === first && b === second),
+    );
     bank.book(from(ann, 500));
     await upload(bank.statement(first).text);
     bank.book(from(ann, 500));
@@ -39,15 +61,19 @@ describe("an entry", () => {
     expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
   });
 
-  test.each(BANK_FORMATS)("that version 1 has booked from a %s file is known in every format", async (format) => {
-    const { venue, bank, ann, ben, from, upload, balances, listed, waiting } = await open(REFERENCED, 1);
-    for (const order of [from(ann, 500), from(ann, 500), from(ben, 70, "Hello")]) bank.book(order);
-    await upload(bank.statement(format).text);
-    venue.activateJournal();
-    for (const each of [format, ...BANK_FORMATS]) expect(await upload(bank.statement(each).text)).toEqual(["known", "known", "known"]);
-    await venue.assign(await waiting(), "payment", ben.id);
-    expect([await balances(), await listed()]).toEqual([[1_000, 70], []]);
-  });
+  test.each(BANK_FORMATS)(
+    "that version 1 has booked from a %s file is known in every format",
+    async (format) => {
+      const { venue, bank, ann, ben, from, upload, balances, listed, waiting } = await open(REFERENCED, 1);
+      for (const order of [from(ann, 500), from(ann, 500), from(ben, 70, "Hello")]) bank.book(order);
+      await upload(bank.statement(format).text);
+      venue.activateJournal();
+      for (const each of [format, ...BANK_FORMATS])
+        expect(await upload(bank.statement(each).text)).toEqual(["known", "known", "known"]);
+      await venue.assign(await waiting(), "payment", ben.id);
+      expect([await balances(), await listed()]).toEqual([[1_000, 70], []]);
+    },
+  );
 
   test("for which the closing balance has no room waits, until a statement has it", async () => {
     const { bank, ann, ben, from, upload, balances, listed } = await open(REFERENCED);
@@ -101,7 +127,10 @@ describe("a sum", () => {
   test.each([["camt.053"], ["MT940", "camt.054"], ["camt.054", "CSV"]] as const)(
     "pays its file once, beginning with %s",
     async (...formats) => {
-      const { venue, bank, ann, ben, from, upload, balances, listed } = await open({ ...REFERENCED, payouts: "sumWithDetails" });
+      const { venue, bank, ann, ben, from, upload, balances, listed } = await open({
+        ...REFERENCED,
+        payouts: "sumWithDetails",
+      });
       for (const payer of [ann, ben]) bank.book(from(payer, 500));
       await upload(bank.statement("camt.054").text);
       bank.pay(await venue.payOut([ann, ben], 200));
@@ -121,7 +150,10 @@ describe("a sum", () => {
   });
 
   test("of deposits that staff took for their own holds its transfers, until they undo that", async () => {
-    const { venue, bank, ann, ben, from, upload, balances, listed, waiting } = await open({ ...REFERENCED, collectsCredits: true });
+    const { venue, bank, ann, ben, from, upload, balances, listed, waiting } = await open({
+      ...REFERENCED,
+      collectsCredits: true,
+    });
     bank.receive([from(ann, 500), from(ben, 70)]);
     await upload(bank.statement("camt.053").text);
     const sum = await waiting();
@@ -145,7 +177,9 @@ describe("undoing", () => {
     expect(await waiting()).toMatchObject({ purpose: entry.purpose });
     await venue.assign(entry, "payment", ben.id);
     expect([await balances(), await listed()]).toEqual([[0, 70], []]);
-    expect((await venue.entries({})).postings).toMatchObject([70, -70, 70].map((amount) => ({ amount, principalId: 1 })));
+    expect((await venue.entries({})).postings).toMatchObject(
+      [70, -70, 70].map((amount) => ({ amount, principalId: 1 })),
+    );
   });
 
   test("the payment of a withdrawal lists it until its own entry comes", async () => {
@@ -172,9 +206,12 @@ describe("a week with the bank", () => {
   }
 
   // The last ones have failed before.
-  test.each([...bankSeeds(5), 12, 29, 75])("ends with the bank's balance in the books: seed %i", async (seed) => {
-    await expect(play(seed)).resolves.toBeDefined();
-  });
+  test.each([...bankSeeds(5), 12, 29, 75])(
+    "ends with the bank's balance in the books: seed %i",
+    async (seed) => {
+      await expect(play(seed)).resolves.toBeDefined();
+    },
+  );
 
   test("is the same with a restart after each step", async () => {
     const { run } = await play(1);
@@ -182,8 +219,12 @@ describe("a week with the bank", () => {
   });
 
   test("catches the mutant that knows an entry by its most specific reference alone", async () => {
-    const best = (traits: Traits): string | undefined => BANK_REFERENCES.flatMap((kind) => traits.values(kind))[0];
-    const mutant = vi.spyOn(Traits.prototype, "differsInFormat").mockImplementation(function (this: Traits, other) {
+    const best = (traits: Traits): string | undefined =>
+      BANK_REFERENCES.flatMap((kind) => traits.values(kind))[0];
+    const mutant = vi.spyOn(Traits.prototype, "differsInFormat").mockImplementation(function (
+      this: Traits,
+      other,
+    ) {
       return best(this) !== undefined && best(other) !== undefined && best(this) !== best(other);
     });
     onTestFinished(() => mutant.mockRestore());

@@ -5,7 +5,13 @@ import { access, accounts, defineApplication } from "@lockstep/host/index";
 import type { Ask } from "@lockstep/host/node/workers/worker-pool";
 import type { Random } from "@lockstep/test-kit/drawing/random";
 import { ibanOf } from "@lockstep/test-kit/providers/bank/payment-file";
-import { type BankReport, type ListedEntry, type Payer, PAYER_NAMES, type Venue } from "@lockstep/test-kit/reconciliation/bank-week";
+import {
+  type BankReport,
+  type ListedEntry,
+  type Payer,
+  PAYER_NAMES,
+  type Venue,
+} from "@lockstep/test-kit/reconciliation/bank-week";
 import { JsonRun } from "@lockstep/test-kit/reconciliation/json-run";
 import { trading } from "@lockstep/trading/feature";
 import type { CustomersApi, UploadedStatement } from "../api.ts";
@@ -16,7 +22,9 @@ import { depositReference } from "../service/references.ts";
 import { VENUE_IBAN } from "./bank-account.ts";
 
 const features = [accounts, trading, access, customersExtension];
-const start = JsonRun.of(defineApplication({ name: "test", description: "", module: import.meta.url, features }));
+const start = JsonRun.of(
+  defineApplication({ name: "test", description: "", module: import.meta.url, features }),
+);
 const assetId = 1;
 const EURO = { assetId, code: "EUR", decimals: 2, iban: VENUE_IBAN };
 
@@ -44,7 +52,12 @@ export class BankedExchange implements Venue {
     for (const [at, name] of PAYER_NAMES.entries()) {
       const { accountId } = await command("accounts.open-account", { ownerPrincipalId: 10 + at });
       await command("customers.enrol-customer", { accountId, name, level: 1 });
-      venue.payers.push({ id: `${accountId}`, name, iban: ibanOf("DE", `50010517000000010${at}`), reference: depositReference(accountId) });
+      venue.payers.push({
+        id: `${accountId}`,
+        name,
+        iban: ibanOf("DE", `50010517000000010${at}`),
+        reference: depositReference(accountId),
+      });
     }
     return venue;
   }
@@ -56,14 +69,18 @@ export class BankedExchange implements Venue {
 
   async upload(text: string, ask: Ask = this.run.ask): Promise<UploadedStatement> {
     const upload = { assetId, file: Buffer.from(text).toString("base64") };
-    const statement = await uploadStatement({ upload, account: EURO, nowUs: this.run.nowUs, hasJournal: this.hasJournal }, ask);
+    const statement = await uploadStatement(
+      { upload, account: EURO, nowUs: this.run.nowUs, hasJournal: this.hasJournal },
+      ask,
+    );
     assert.equal(statement.problem, undefined);
     return statement;
   }
 
   readonly entries: Venue["entries"] = (cursor) => this.staff.query("customers.journal-entries", cursor);
   readonly undo: Venue["undo"] = (entryId) => this.staff.command("customers.undo-entry", { entryId });
-  readonly decide: Venue["decide"] = (entryId, isDuplicate) => this.staff.command("customers.decide-duplicate", { entryId, isDuplicate });
+  readonly decide: Venue["decide"] = (entryId, isDuplicate) =>
+    this.staff.command("customers.decide-duplicate", { entryId, isDuplicate });
 
   async report(): Promise<BankReport> {
     const report = await this.staff.query("customers.reconciliation", { assetId, day: "2099-01-01" });
@@ -72,14 +89,21 @@ export class BankedExchange implements Venue {
 
   assign({ entryId }: ListedEntry, target: string, id: string): Promise<unknown> {
     const differenceId = `entry-${entryId}`;
-    if (target === "own") return this.staff.command("customers.accept-difference", { assetId, differenceId, note: "Ours" });
-    const to = target === "payment" ? { accountId: Number(id) } : target === "file" ? { batchId: id } : { withdrawalId: id };
+    if (target === "own")
+      return this.staff.command("customers.accept-difference", { assetId, differenceId, note: "Ours" });
+    const to =
+      target === "payment"
+        ? { accountId: Number(id) }
+        : target === "file"
+          ? { batchId: id }
+          : { withdrawalId: id };
     return this.staff.command("customers.assign-entry", { differenceId, ...to });
   }
 
   async work(random: Random): Promise<string | undefined> {
     const paid = [];
-    for (const payer of this.payers) if (random.chance(0.5) && (await this.netOf(payer, "free")) >= 3_000) paid.push(payer);
+    for (const payer of this.payers)
+      if (random.chance(0.5) && (await this.netOf(payer, "free")) >= 3_000) paid.push(payer);
     return paid.length > 0 && random.chance(0.6) ? this.payOut(paid, 3_000) : undefined;
   }
 

@@ -51,7 +51,11 @@ export interface BankReport {
   readonly bankAmount: number;
   readonly ledgerAmount: number;
   readonly acceptedAmount: number;
-  readonly differences: readonly { readonly cause: string; readonly bankAmount: number; readonly ledgerAmount: number }[];
+  readonly differences: readonly {
+    readonly cause: string;
+    readonly bankAmount: number;
+    readonly ledgerAmount: number;
+  }[];
 }
 
 /** A product as its staff use it. */
@@ -74,10 +78,16 @@ export interface Venue {
   netOf(payer: Payer): Promise<number>;
 }
 
-export const PAYER_NAMES: readonly string[] = ["Ann Müller", "Anna Berg-Lindqvist", "Riverside Primary School", "Bob Stone"];
+export const PAYER_NAMES: readonly string[] = [
+  "Ann Müller",
+  "Anna Berg-Lindqvist",
+  "Riverside Primary School",
+  "Bob Stone",
+];
 /** Few amounts, so that equal transfers and equal sums are common. */
 const AMOUNTS = [3_000, 6_000, 6_000, 12_000];
-const DAY_US = 86_400_000_000;
+/** A day of the bank takes a minute of the cluster, whose periodic timers would take most of the time. */
+export const BANK_DAY_US = 60_000_000;
 const OPENING_CENTS = 1_000_000;
 const CUT_OFF = "the upload is cut off";
 
@@ -92,7 +102,11 @@ export class BankWeek {
     private readonly venue: Venue,
     private readonly random: Random,
   ) {
-    this.bank = new SimulatedBank(random, { iban: venue.iban, day: dayOf(run.nowUs), openingCents: OPENING_CENTS });
+    this.bank = new SimulatedBank(random, {
+      iban: venue.iban,
+      day: dayOf(run.nowUs),
+      openingCents: OPENING_CENTS,
+    });
   }
 
   async play(): Promise<void> {
@@ -101,7 +115,7 @@ export class BankWeek {
       await this.moveMoney();
       if (halfDay % 2 === 0) {
         bank.nextDay();
-        run.play({ kind: "time", toUs: run.nowUs + DAY_US });
+        run.play({ kind: "time", toUs: run.nowUs + BANK_DAY_US });
       }
       if (random.chance(0.7)) this.download();
       while (this.inbox.length > 0 && random.chance(0.75)) await this.uploadOne();
@@ -121,7 +135,13 @@ export class BankWeek {
     const orders = Array.from({ length: random.below(4) }, () => {
       const { name, iban, reference } = random.pick(venue.payers);
       const purpose = random.chance(0.8) ? reference : `Thanks from ${iban.slice(-3)}`;
-      return { cents: random.pick(AMOUNTS), name, iban, purpose, endToEnd: random.pick(["", `E${random.below(1e6)}`]) };
+      return {
+        cents: random.pick(AMOUNTS),
+        name,
+        iban,
+        purpose,
+        endToEnd: random.pick(["", `E${random.below(1e6)}`]),
+      };
     });
     const file = await venue.work(random, bank.receive(orders));
     if (file !== undefined) assert.equal(bank.pay(file).refusal, undefined);
@@ -141,7 +161,9 @@ export class BankWeek {
     const at = random.chance(0.6) ? 0 : random.below(inbox.length);
     let left = random.chance(0.15) ? random.between(3, 12) : Infinity;
     try {
-      await this.venue.upload(inbox[at]!, (request) => (left-- > 0 ? run.ask(request) : Promise.reject(new Error(CUT_OFF))));
+      await this.venue.upload(inbox[at]!, (request) =>
+        left-- > 0 ? run.ask(request) : Promise.reject(new Error(CUT_OFF)),
+      );
       if (random.chance(0.8)) inbox.splice(at, 1);
     } catch (error) {
       if ((error as Error).message !== CUT_OFF) throw error;
@@ -171,7 +193,9 @@ export class BankWeek {
     }
     await this.checkBalance();
     for (const isTakenBack of [false, true]) {
-      for (const { entryId } of (await this.journal()).entries.toReversed().filter(({ state }) => state === "open")) {
+      for (const { entryId } of (await this.journal()).entries
+        .toReversed()
+        .filter(({ state }) => state === "open")) {
         const entry = (await this.journal()).entries.find((each) => each.entryId === entryId)!;
         if (entry.state === "open") await this.assignByTruth(entry, isTakenBack);
       }
@@ -207,9 +231,16 @@ export class BankWeek {
     const { postings } = await this.journal();
     for (const { id, iban, name } of this.venue.payers) {
       const credited = postings
-        .filter((each) => each.target === "payment" && each.targetId === id && each.principalId === 0 && each.amount > 0)
+        .filter(
+          (each) =>
+            each.target === "payment" && each.targetId === id && each.principalId === 0 && each.amount > 0,
+        )
         .reduce((sum, { amount }) => sum + amount, 0);
-      const paid = sumOf(transfersOf(this.bank.bookings).filter((each) => each.iban === iban && each.cents > 0 && !each.takesBack));
+      const paid = sumOf(
+        transfersOf(this.bank.bookings).filter(
+          (each) => each.iban === iban && each.cents > 0 && !each.takesBack,
+        ),
+      );
       assert(credited <= paid, `a transfer is credited once: ${name} has paid ${paid}, and got ${credited}`);
     }
   }
@@ -226,12 +257,16 @@ export class BankWeek {
     const { venue, bank } = this;
     await this.checkAlways();
     const { differences } = await this.checkBalance();
-    assert.deepEqual(differences.filter(({ cause }) => cause !== "bankGap" && !venue.lastingCauses.includes(cause)), []);
+    assert.deepEqual(
+      differences.filter(({ cause }) => cause !== "bankGap" && !venue.lastingCauses.includes(cause)),
+      [],
+    );
     for (const payer of venue.payers) {
       const net = sumOf(transfersOf(bank.bookings).filter(({ iban }) => iban === payer.iban));
       assert.equal(await venue.netOf(payer), net, `the books have the money of ${payer.name}`);
     }
-    if (bank.bookings.some(({ fileId, transfers }) => fileId !== "" && transfers.length > 1)) this.seen.add("file as one sum");
+    if (bank.bookings.some(({ fileId, transfers }) => fileId !== "" && transfers.length > 1))
+      this.seen.add("file as one sum");
   }
 
   private async journal(): Promise<Pick<EntryPage, "entries" | "postings">> {
@@ -239,7 +274,10 @@ export class BankWeek {
     for (let page = pages[0]!; page.nextNumber !== 0; page = pages.at(-1)!) {
       pages.push(await this.venue.entries({ toDay: page.nextDay, beforeNumber: page.nextNumber }));
     }
-    return { entries: pages.flatMap(({ entries }) => entries), postings: pages.flatMap(({ postings }) => postings) };
+    return {
+      entries: pages.flatMap(({ entries }) => entries),
+      postings: pages.flatMap(({ postings }) => postings),
+    };
   }
 }
 
@@ -249,6 +287,7 @@ export function bankSeeds(count: number): number[] {
   return Array.from({ length: last - first + 1 }, (_, at) => first + at);
 }
 
-const transfersOf = (bookings: readonly Booking[]): Transfer[] => bookings.flatMap(({ transfers }) => transfers);
+const transfersOf = (bookings: readonly Booking[]): Transfer[] =>
+  bookings.flatMap(({ transfers }) => transfers);
 const compact = (text: string): string => text.toLowerCase().replaceAll(/\W/g, "");
 const numberIn = (id: string): string => String(Number(/\d+$/.exec(id)![0]));

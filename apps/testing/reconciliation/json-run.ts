@@ -9,7 +9,10 @@ import type { Played } from "../scenario.ts";
 import type { Step } from "../step.ts";
 import { runVariants } from "../variants/choice.ts";
 
-export const STAFF: { readonly principalId: number; readonly roles: number } = { principalId: 1, roles: Role.Operator | Role.Gateway };
+export const STAFF: { readonly principalId: number; readonly roles: number } = {
+  principalId: 1,
+  roles: Role.Operator | Role.Gateway,
+};
 
 /** Takes the requests of a gateway in JSON, on a state machine without a node. */
 export class JsonRun {
@@ -28,7 +31,8 @@ export class JsonRun {
   /** Makes the function that starts a run, at the highest versions but those that it gets. */
   static of(tested: Tested): (activeVersions?: Readonly<Record<string, number>>) => JsonRun {
     const [vocabulary, catalog] = [new Vocabulary(tested.protocols), new Catalog(tested.protocols)];
-    return (activeVersions = {}) => new JsonRun({ ...tested, projections: [], activeVersions }, vocabulary, catalog);
+    return (activeVersions = {}) =>
+      new JsonRun({ ...tested, projections: [], activeVersions }, vocabulary, catalog);
   }
 
   get nowUs(): number {
@@ -41,7 +45,9 @@ export class JsonRun {
     const kind = sent === "send" ? "command" : "query";
     const message = this.catalog.request(kind, path).encode(fields).slice();
     const answer = this.catalog.answer(this.play({ kind, caller: STAFF, message, words: () => path })!);
-    return answer.kind === "reply" ? { reply: answer.body } : { code: answer.problem.code, message: `${path}: ${answer.problem.detail}` };
+    return answer.kind === "reply"
+      ? { reply: answer.body }
+      : { code: answer.problem.code, message: `${path}: ${answer.problem.detail}` };
   };
 
   /** @returns the reply */

@@ -18,7 +18,11 @@ export type { MatchedTransfer, TransferResult };
 type Asset = accounts.AssetList["assets"][number];
 type Invoice = ticketing.InvoiceDetails;
 
-export async function uploadBeforeJournal(office: Office, report: StatementReport, isPreview: boolean): Promise<BookedStatement> {
+export async function uploadBeforeJournal(
+  office: Office,
+  report: StatementReport,
+  isPreview: boolean,
+): Promise<BookedStatement> {
   const transfers = await (isPreview ? previewTransfers : matchTransfers)(office, report.incoming);
   const counts: Partial<Record<MatchedTransfer["status"], number>> = {};
   for (const { status } of transfers) counts[status] = (counts[status] ?? 0) + 1;

@@ -1,6 +1,12 @@
 // The bank pages until version 6 of the ticket office is active.
 import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
-import { assignButton, type BankFacts, dismissalForm, fixedForm, type Transfer } from "../staff/bank/transfer-pages.ts";
+import {
+  assignButton,
+  type BankFacts,
+  dismissalForm,
+  fixedForm,
+  type Transfer,
+} from "../staff/bank/transfer-pages.ts";
 import { moneyText } from "../staff/money-text.ts";
 import { staffTable } from "../staff/staff-table.ts";
 
@@ -59,4 +65,3 @@ function recordedSection(facts: BankFacts, transfer: Transfer): Content {
     ${staffTable("Recorded transfers", ["Invoice", "Recipient", "Amount", "Action"], rows)}
   </section>`;
 }
-

@@ -10,34 +10,41 @@ import { BankedTheatre, type School } from "../testing/banked-theatre.ts";
 
 async function open(version?: number) {
   const venue = await BankedTheatre.open(version);
-  const bank = new SimulatedBank(new Random(1), { iban: venue.iban, day: "2026-01-01", habits: { feeCents: 0, payouts: "single" } });
+  const bank = new SimulatedBank(new Random(1), {
+    iban: venue.iban,
+    day: "2026-01-01",
+    habits: { feeCents: 0, payouts: "single" },
+  });
   const [school, other] = venue.payers as [School, School];
   return {
     venue,
     bank,
     school,
     other,
-    pay: ({ name, iban, reference }: School, cents: number, purpose = reference) => bank.book({ cents, name, iban, purpose }),
+    pay: ({ name, iban, reference }: School, cents: number, purpose = reference) =>
+      bank.book({ cents, name, iban, purpose }),
     async upload(text = bank.statement("camt.053").text, isPreview = false) {
       const { transfers, others = [] } = await venue.upload(text, venue.run.ask, isPreview);
       return [...transfers, ...others].map(({ result }) => result);
     },
     order: ({ orderId }: School) => venue.staff.query("ticketing.order", { orderId }),
-    listed: async () => (await venue.report()).differences.map((each) => [each.cause, each.bankAmount - each.ledgerAmount]),
+    listed: async () =>
+      (await venue.report()).differences.map((each) => [each.cause, each.bankAmount - each.ledgerAmount]),
     waiting: async () => (await venue.entries({})).entries.find(({ openAmount }) => openAmount !== 0)!,
   };
 }
 
 test.each([
-  ["another number and payer", "2,Bob Stone", "paid"],
-  ["another number", "2,Ann Lee", "paid"],
+  ["another number and payer", "T-1002,Bob Stone", "paid"],
+  ["another number", "T-1002,Ann Lee", "paid"],
   ["another payer", ",Bob Stone", "paid"],
   ["a similar payer", ",Ann Lewis", "possibleDuplicate"],
   ["nothing new", ",Ann Lee", "known"],
 ])("an equal transfer in the next file is judged by what differs: %s", async (_, second, result) => {
   const { venue, school, upload, waiting } = await open();
-  const file = (who: string): string => `Transaction ID,Payer,Date,Reference,Amount\n${who},2026-01-01,${school.reference},60.00`;
-  await upload(file("1,Ann Lee"));
+  const file = (who: string): string =>
+    `Transaction ID,Payer,Date,Reference,Amount\n${who},2026-01-01,${school.reference},60.00`;
+  await upload(file("T-1001,Ann Lee"));
   await venue.assign(await waiting(), "payment", school.id);
   expect(await upload(file(second))).toEqual([result]);
 });
@@ -48,7 +55,11 @@ test("a preview says what booking then does, and changes nothing", async () => {
   pay(other, 5);
   bank.book({ cents: -900, purpose: "Rent" });
   const results = ["paid", "paidBefore", "wrongAmount", "unexpected"];
-  expect([await upload(undefined, true), (await venue.entries({})).entries, await upload()]).toEqual([results, [], results]);
+  expect([await upload(undefined, true), (await venue.entries({})).entries, await upload()]).toEqual([
+    results,
+    [],
+    results,
+  ]);
 });
 
 test("a refund is listed until the bank shows it, and owed again when it comes back", async () => {
@@ -73,14 +84,22 @@ test("a refund that comes back less a fee is owed in full", async () => {
   bank.book({ ...refund!, cents: 2_700 });
   await upload();
   const { entryId } = await waiting();
-  const { target, targetId, amount } = (await venue.staff.query("ticketing.bank-candidates", { entryId })).candidates[0]!;
+  const { target, targetId, amount } = (await venue.staff.query("ticketing.bank-candidates", { entryId }))
+    .candidates[0]!;
   await venue.staff.command("ticketing.assign-bank-entry", { entryId, target, targetId, amount });
-  expect([await order(school), await venue.report()]).toMatchObject([{ owedAmount: 3_000 }, { acceptedAmount: -300, differences: [] }]);
+  expect([await order(school), await venue.report()]).toMatchObject([
+    { owedAmount: 3_000 },
+    { acceptedAmount: -300, differences: [] },
+  ]);
 });
 
 test("what a clerk has typed beyond the bank's amount stays listed, and is paid to nobody", async () => {
   const { venue, school, pay, upload, listed } = await open();
-  await venue.staff.command("ticketing.pay-order", { orderId: school.orderId, way: "transfer", amount: 21_000 });
+  await venue.staff.command("ticketing.pay-order", {
+    orderId: school.orderId,
+    way: "transfer",
+    amount: 21_000,
+  });
   pay(school, 12_000);
   expect([await upload(), await listed()]).toEqual([["recorded"], [["unconfirmedPayment", -9_000]]]);
   expect(await venue.fileRefunds(false)).toBeUndefined();
@@ -98,7 +117,10 @@ test("a recalled payment is due again, also if the recall is uploaded first, and
   await venue.undo(recall!.entryId);
   expect((await order(school)).dueAmount).toBe(0);
   await venue.undo(credit!.entryId);
-  expect(await listed()).toEqual([["unassigned", 12_000], ["unassigned", -12_000]]);
+  expect(await listed()).toEqual([
+    ["unassigned", 12_000],
+    ["unassigned", -12_000],
+  ]);
 });
 
 test("an assigned entry keeps its texts for 30 days", async () => {
@@ -113,20 +135,32 @@ test("an assigned entry keeps its texts for 30 days", async () => {
   expect([await purposeAfter(29), await purposeAfter(1)]).toEqual(["Class trip", ""]);
 });
 
-test.each(BANK_FORMATS)("what version 5 has booked from a %s file is known afterwards, in every format", async (format) => {
-  const { venue, bank, school, other, pay, upload, order, listed, waiting } = await open(5);
-  pay(school, 12_000);
-  pay(other, 5_000);
-  pay(other, 7_000, "Class trip");
-  const [, part] = await matchTransfers(venue.staff as Office, readBankFile(Buffer.from(bank.statement(format).text)).toSorted((a, b) => a.decimal!.localeCompare(b.decimal!)));
-  await venue.staff.command("ticketing.assign-transfer", { transferId: part!.transferId!, paymentId: other.id, amount: 5_000 });
-  venue.run.play({ kind: "activate", version: 6, service: "ticketing" });
-  for (const each of [format, ...BANK_FORMATS]) {
-    expect((await upload(bank.statement(each).text)).sort()).toEqual(["known", "known", "noReference"]);
-  }
-  await venue.assign(await waiting(), "payment", other.id);
-  expect([(await order(other)).dueAmount, await listed()]).toEqual([0, []]);
-});
+test.each(BANK_FORMATS)(
+  "what version 5 has booked from a %s file is known afterwards, in every format",
+  async (format) => {
+    const { venue, bank, school, other, pay, upload, order, listed, waiting } = await open(5);
+    pay(school, 12_000);
+    pay(other, 5_000);
+    pay(other, 7_000, "Class trip");
+    const [, part] = await matchTransfers(
+      venue.staff as Office,
+      readBankFile(Buffer.from(bank.statement(format).text)).toSorted((a, b) =>
+        a.decimal!.localeCompare(b.decimal!),
+      ),
+    );
+    await venue.staff.command("ticketing.assign-transfer", {
+      transferId: part!.transferId!,
+      paymentId: other.id,
+      amount: 5_000,
+    });
+    venue.run.play({ kind: "activate", version: 6, service: "ticketing" });
+    for (const each of [format, ...BANK_FORMATS]) {
+      expect((await upload(bank.statement(each).text)).sort()).toEqual(["known", "known", "noReference"]);
+    }
+    await venue.assign(await waiting(), "payment", other.id);
+    expect([(await order(other)).dueAmount, await listed()]).toEqual([0, []]);
+  },
+);
 
 describe("a week with the bank", () => {
   async function play(seed: number): Promise<BankedTheatre> {
@@ -135,7 +169,7 @@ describe("a week with the bank", () => {
     return venue;
   }
 
-  test.each(bankSeeds(6))("ends with the bank's balance in the books: seed %i", async (seed) => {
+  test.each([...bankSeeds(5), 13])("ends with the bank's balance in the books: seed %i", async (seed) => {
     await expect(play(seed)).resolves.toBeDefined();
   });
 

@@ -222,7 +222,7 @@ test("the month has each receipt by the house's clock, and totals by tax rate an
     "kind,number,date,show,showDate,way,currency,amount,taxRate,tax,kept,taken,givenBack,clerk,recipient",
   );
   const numbers = lines
-    .filter((line) => /^(fee )?receipt,/.test(line))
+    .filter((line) => /^(fee |deposit )?receipt,/.test(line))
     .map((line) => Number(line.split(",")[1]));
   expect(numbers).toEqual(numbers.map((_, at) => at + 1));
   expect(lines.find((line) => line.includes("bank transfer"))).toContain(`,${inTokyo},`);

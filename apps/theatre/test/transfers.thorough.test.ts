@@ -170,9 +170,7 @@ test("refunds go to the account of the statement, or to one that the guest enter
     "2027-01-04,Friend,,Gift,5.00",
     "2027-01-04,Landlord,,Rent,-9.00",
   );
-  expect(wordsOf(booked)).toContain(
-    "Booked: 1. Waiting for a clerk: 2. Already known: 1. Skipped: 0.",
-  );
+  expect(wordsOf(booked)).toContain("Booked: 1. Waiting for a clerk: 2. Already known: 1. Skipped: 0.");
   for (const { showId } of [known, asked]) await client.command("ticketing.cancel-show", { showId });
   expect((await emailTo(known.mail, /^Cancelled/)).text).toContain(
     "€63.00 to your bank account ending in 2051",

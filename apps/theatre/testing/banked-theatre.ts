@@ -6,7 +6,14 @@ import type { Ask } from "@lockstep/host/node/workers/worker-pool";
 import type { Random } from "@lockstep/test-kit/drawing/random";
 import type { Transfer } from "@lockstep/test-kit/providers/bank/bookings";
 import { ibanOf } from "@lockstep/test-kit/providers/bank/payment-file";
-import { type BankReport, type ListedEntry, type Payer, PAYER_NAMES, type Venue } from "@lockstep/test-kit/reconciliation/bank-week";
+import {
+  BANK_DAY_US,
+  type BankReport,
+  type ListedEntry,
+  type Payer,
+  PAYER_NAMES,
+  type Venue,
+} from "@lockstep/test-kit/reconciliation/bank-week";
 import { JsonRun } from "@lockstep/test-kit/reconciliation/json-run";
 import { application } from "../application.ts";
 import type { LockstepApi, ticketing } from "../client/index.ts";
@@ -39,27 +46,46 @@ export class BankedTheatre implements Venue {
     const [{ command }, { nowUs }] = [theatre.staff, theatre.run];
     const venue = await openVenue(theatre.staff as Office);
     await command("ticketing.set-bank-account", ACCOUNT);
-    const show = { showId: 1, name: "Othello", startsAt: nowUs + 60 * DAY_US, prices: [{ category: 1, price: 3_000 }] };
+    const show = {
+      showId: 1,
+      name: "Othello",
+      startsAt: nowUs + 60 * DAY_US,
+      prices: [{ category: 1, price: 3_000 }],
+    };
     await command("ticketing.create-show", { ...venue, ...show });
     for (const [at, name] of PAYER_NAMES.entries()) {
       const seats = { showId: 1, accountId: venue.payeeAccountId, seatCount: 4, together: "row" } as const;
       const { holdId } = await command("ticketing.hold-best-available", seats);
-      const { paymentId: id, orderId } = await command("ticketing.write-invoice", { holdId, payBy: nowUs + (3 + 4 * at) * DAY_US, recipient: name });
-      theatre.payers.push({ id, orderId: orderId!, name, iban: ibanOf("DE", `50010517000000010${at}`), reference: referenceOf(id) });
+      const { paymentId: id, orderId } = await command("ticketing.write-invoice", {
+        holdId,
+        payBy: nowUs + (3 + 4 * at) * BANK_DAY_US,
+        recipient: name,
+      });
+      theatre.payers.push({
+        id,
+        orderId: orderId!,
+        name,
+        iban: ibanOf("DE", `50010517000000010${at}`),
+        reference: referenceOf(id),
+      });
     }
     return theatre;
   }
 
   async upload(text: string, ask: Ask = this.run.ask, isPreview: boolean = false): Promise<BookedStatement> {
     const { assets } = await this.staff.query("accounts.assets", {});
-    const statement = await uploadStatement({ bytes: Buffer.from(text), layouts: {}, isPreview, assets, nowUs: this.run.nowUs }, ask);
+    const statement = await uploadStatement(
+      { bytes: Buffer.from(text), layouts: {}, isPreview, assets, nowUs: this.run.nowUs },
+      ask,
+    );
     assert.equal(statement.problem, undefined);
     return statement;
   }
 
   readonly entries: Venue["entries"] = (cursor) => this.staff.query("ticketing.bank-entries", cursor);
   readonly undo: Venue["undo"] = (entryId) => this.staff.command("ticketing.undo-bank-entry", { entryId });
-  readonly decide: Venue["decide"] = (entryId, isDuplicate) => this.staff.command("ticketing.decide-bank-duplicate", { entryId, isDuplicate });
+  readonly decide: Venue["decide"] = (entryId, isDuplicate) =>
+    this.staff.command("ticketing.decide-bank-duplicate", { entryId, isDuplicate });
 
   async report(): Promise<BankReport> {
     const { currencies, differences } = await this.staff.query("ticketing.bank-reconciliation", {});
@@ -67,15 +93,27 @@ export class BankedTheatre implements Venue {
   }
 
   /** Takes what the entry's page offers. */
-  async assign({ entryId, openAmount }: ListedEntry, target: ticketing.Target, targetId: string): Promise<unknown> {
+  async assign(
+    { entryId, openAmount }: ListedEntry,
+    target: ticketing.Target,
+    targetId: string,
+  ): Promise<unknown> {
     const { command, query } = this.staff;
     if (target === "own") return command("ticketing.dismiss-transfer", { transferId: entryId });
     if (target === "payment" && openAmount > 0) {
-      return command("ticketing.assign-transfer", { transferId: entryId, paymentId: targetId, amount: openAmount, assignedAs: "overpayment" });
+      return command("ticketing.assign-transfer", {
+        transferId: entryId,
+        paymentId: targetId,
+        amount: openAmount,
+        assignedAs: "overpayment",
+      });
     }
     const { candidates } = await query("ticketing.bank-candidates", { entryId });
     const { amount } = candidates.find((each) => each.target === target && each.targetId === targetId) ?? {};
-    assert(amount === openAmount, `${target} ${targetId} is offered with ${amount} for an entry of ${openAmount}`);
+    assert(
+      amount === openAmount,
+      `${target} ${targetId} is offered with ${amount} for an entry of ${openAmount}`,
+    );
     return command("ticketing.assign-bank-entry", { entryId, target, targetId, amount });
   }
 
@@ -86,12 +124,18 @@ export class BankedTheatre implements Venue {
       const { dueAmount = 0, tickets } = await query("ticketing.order", { orderId });
       const phoned = arrived.find((each) => each.iban === iban);
       if (phoned !== undefined && dueAmount > 0 && random.chance(0.3)) {
-        await command("ticketing.pay-order", { orderId, way: "transfer", amount: phoned.cents + random.pick([0, 0, 9_000, -1_800]) });
+        await command("ticketing.pay-order", {
+          orderId,
+          way: "transfer",
+          amount: phoned.cents + random.pick([0, 0, 9_000, -1_800]),
+        });
       }
       if (tickets.some(({ status }) => status === "valid") && random.chance(0.5)) await this.refund(school);
       if (random.chance(0.3)) await command("ticketing.set-refund-account", { orderId, iban, holder: name });
     }
-    for (const entry of (await this.entries({})).entries.filter(({ state, amount }) => state === "open" && amount > 0)) {
+    for (const entry of (await this.entries({})).entries.filter(
+      ({ state, amount }) => state === "open" && amount > 0,
+    )) {
       const school = this.payers.find(({ reference }) => entry.purpose.includes(reference));
       if (school !== undefined && random.chance(0.5)) await this.assign(entry, "payment", school.id);
     }
@@ -110,7 +154,12 @@ export class BankedTheatre implements Venue {
     const { command, query } = this.staff;
     const refunds = (await query("ticketing.owed-money", {})).refunds
       .filter((each) => each.iban && !each.fileId && !each.isUnconfirmed && !each.isAccountRefused)
-      .map(({ refundId, amount, iban, holder }) => ({ refundId, amount, iban: iban!, holder: sepaText(holder!, 70) }));
+      .map(({ refundId, amount, iban, holder }) => ({
+        refundId,
+        amount,
+        iban: iban!,
+        holder: sepaText(holder!, 70),
+      }));
     if (refunds.length === 0) return undefined;
     const { fileId } = await command("ticketing.create-refund-file", { refunds, ...ACCOUNT });
     if (isRecorded) for (const { refundId } of refunds) await command("ticketing.pay-refund", { refundId });
@@ -120,14 +169,21 @@ export class BankedTheatre implements Venue {
   /** Reverses what clerks have recorded and the bank has not shown. */
   async tidy(): Promise<void> {
     for (const { orderId } of this.payers) {
-      for (const { ledgerId, state } of (await this.staff.query("ticketing.order-payments", { orderId })).payments) {
-        if (state === "unconfirmed") await this.staff.command("ticketing.reverse-payment", { orderId, ledgerId: ledgerId! });
+      for (const { ledgerId, state } of (await this.staff.query("ticketing.order-payments", { orderId }))
+        .payments) {
+        if (state === "unconfirmed")
+          await this.staff.command("ticketing.reverse-payment", { orderId, ledgerId: ledgerId! });
       }
     }
   }
 
   async netOf(payer: Payer): Promise<number> {
-    const { payments } = await this.staff.query("ticketing.order-payments", { orderId: (payer as School).orderId });
-    return payments.reduce((net, { state, amount, refundedAmount }) => net + (state === "reversed" ? 0 : amount) - refundedAmount, 0);
+    const { payments } = await this.staff.query("ticketing.order-payments", {
+      orderId: (payer as School).orderId,
+    });
+    return payments.reduce(
+      (net, { state, amount, refundedAmount }) => net + (state === "reversed" ? 0 : amount) - refundedAmount,
+      0,
+    );
   }
 }

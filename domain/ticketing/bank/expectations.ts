@@ -19,7 +19,10 @@ export const isReceivedTransfer = ({ method, state }: LedgerPayment): boolean =>
 /** What the ticket office expects from the bank. All of it is derived from the ledger. Cold path. */
 export class Expectations {
   constructor(
-    private readonly office: Pick<Office, "bank" | "payments" | "ledgerBook" | "refundFiles" | "ledger" | "incoming" | "payouts">,
+    private readonly office: Pick<
+      Office,
+      "bank" | "payments" | "ledgerBook" | "refundFiles" | "ledger" | "incoming" | "payouts"
+    >,
   ) {}
 
   /** Lists the readings of an entry's references. */
@@ -28,7 +31,8 @@ export class Expectations {
       ...new Set(entry.named.filter(({ target }) => target === kind).map(({ targetId }) => targetId)),
     ];
     const payouts = idsOf(Target.Payout).flatMap((id) => this.office.payouts.get(id) ?? []);
-    if (payouts.length > 0) return [payouts.filter((each) => this.awaits(each, entry)).map((each) => partFor(each, entry))];
+    if (payouts.length > 0)
+      return [payouts.filter((each) => this.awaits(each, entry)).map((each) => partFor(each, entry))];
     if (entry.amount > 0) return entry.isReturn ? [] : [this.paymentOf(idsOf(Target.Payment), entry)];
     // Anybody can quote a reference in a direct debit, so only the bank's mark makes a recall.
     return entry.isReturn ? this.recallsOf(idsOf(Target.Payment), entry) : [];
@@ -51,7 +55,9 @@ export class Expectations {
   awaits({ assetId, payoutId, entryId, state }: Payout, entry: Pick<Entry, "assetId" | "amount">): boolean {
     if (assetId !== entry.assetId) return false;
     if (entry.amount < 0) return entryId === 0;
-    return state !== RefundState.Owed && state !== RefundState.Discarded && !this.office.bank.hasReturnOf(payoutId);
+    return (
+      state !== RefundState.Owed && state !== RefundState.Discarded && !this.office.bank.hasReturnOf(payoutId)
+    );
   }
 
   /** Lists all that a waiting entry can be, beside a payment of an open invoice, the closest amounts first. */
@@ -62,23 +68,41 @@ export class Expectations {
       .all()
       .filter((each) => this.awaits(each, entry))
       .map((each) => ({ ...partFor(each, entry), orderId: each.orderId }));
-    const received = byTransfer(ledgerBook.all().filter((each) => each.assetId === assetId && isReceivedTransfer(each))).map(
-      (payments) => ({ ...partOf(payments, Math.sign(openAmount)), orderId: payments[0]!.orderId }),
-    );
+    const received = byTransfer(
+      ledgerBook.all().filter((each) => each.assetId === assetId && isReceivedTransfer(each)),
+    ).map((payments) => ({ ...partOf(payments, Math.sign(openAmount)), orderId: payments[0]!.orderId }));
     const claims = incoming
       .unconfirmed()
       .filter((each) => each.assetId === assetId)
-      .map(({ ledgerId, amount, orderId }) => ({ target: Target.Claim, targetId: ledgerId, amount, orderId }));
-    const files = Array.from(this.files(assetId, 0), ([targetId, parts]) => ({ target: Target.File, targetId, amount: sumOf(parts), orderId: 0 }));
+      .map(({ ledgerId, amount, orderId }) => ({
+        target: Target.Claim,
+        targetId: ledgerId,
+        amount,
+        orderId,
+      }));
+    const files = Array.from(this.files(assetId, 0), ([targetId, parts]) => ({
+      target: Target.File,
+      targetId,
+      amount: sumOf(parts),
+      orderId: 0,
+    }));
     // A return may lack the bank's fee, and a debit may include it.
     const all: Candidate[] =
       openAmount > 0
-        ? [...received.filter(({ amount }) => amount === openAmount), ...refunds.filter(({ amount }) => amount >= openAmount), ...claims]
+        ? [
+            ...received.filter(({ amount }) => amount === openAmount),
+            ...refunds.filter(({ amount }) => amount >= openAmount),
+            ...claims,
+          ]
         : [...received, ...refunds, ...files].filter(({ amount }) => amount >= openAmount);
     const isNamed = (each: Candidate): number =>
-      Number(entry.named.some(({ target, targetId }) => target === each.target && targetId === each.targetId));
+      Number(
+        entry.named.some(({ target, targetId }) => target === each.target && targetId === each.targetId),
+      );
     const distance = ({ amount }: Candidate): number => Math.abs(amount - openAmount);
-    return all.reverse().sort((one, other) => isNamed(other) - isNamed(one) || distance(one) - distance(other));
+    return all
+      .reverse()
+      .sort((one, other) => isNamed(other) - isNamed(one) || distance(one) - distance(other));
   }
 
   invoiceOf(paymentId: number): Payment | undefined {
@@ -113,13 +137,22 @@ export class Expectations {
   }
 
   private paymentOf(paymentIds: readonly number[], { assetId, amount }: Entry): Part[] {
-    const invoices = paymentIds.flatMap((id) => this.invoiceOf(id) ?? []).filter((each) => each.assetId === assetId);
+    const invoices = paymentIds
+      .flatMap((id) => this.invoiceOf(id) ?? [])
+      .filter((each) => each.assetId === assetId);
     if (invoices.length < paymentIds.length) return [];
     const [only, other] = invoices;
-    if (only !== undefined && other === undefined && this.claimsOn(only).some((claim) => claim.amount === amount)) {
+    if (
+      only !== undefined &&
+      other === undefined &&
+      this.claimsOn(only).some((claim) => claim.amount === amount)
+    ) {
       return this.confirming(only, amount);
     }
-    const awaited = invoices.map((each) => ({ due: this.office.ledger.dueOn(each), expected: sumOf(this.claimsOn(each)) }));
+    const awaited = invoices.map((each) => ({
+      due: this.office.ledger.dueOn(each),
+      expected: sumOf(this.claimsOn(each)),
+    }));
     return (matchAmount(amount, awaited) ?? []).flatMap(({ expected, due }, at) => [
       ...this.confirming(invoices[at]!, expected),
       ...(due === 0 ? [] : [{ target: Target.Payment, targetId: invoices[at]!.paymentId, amount: due }]),
@@ -130,7 +163,9 @@ export class Expectations {
   private recallsOf(paymentIds: readonly number[], entry: Entry): Part[][] {
     const received = byTransfer(paymentIds.flatMap((id) => this.receivedFor(id, entry)));
     const entryOf = ([first]: readonly LedgerPayment[]): number => first!.entryId || -first!.ledgerId;
-    return received.map((one) => received.filter((each) => entryOf(each) === entryOf(one)).map((each) => partOf(each, -1)));
+    return received.map((one) =>
+      received.filter((each) => entryOf(each) === entryOf(one)).map((each) => partOf(each, -1)),
+    );
   }
 }
 

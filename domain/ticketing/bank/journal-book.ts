@@ -1,8 +1,23 @@
 import { dayKeyOf } from "../../bank/comparison.ts";
 import { type EntryState, Target } from "../../bank/journal-fields.ts";
-import { DAY_INDEXES, type DayTotals, type Entry, ENTRY_INDEXES, type Head, type JournalTables } from "../../bank/journal-state.ts";
+import {
+  DAY_INDEXES,
+  type DayTotals,
+  type Entry,
+  ENTRY_INDEXES,
+  type Head,
+  type JournalTables,
+} from "../../bank/journal-state.ts";
 import { IndexedRows } from "../../contract/services/state/indexed-rows.ts";
-import { flag, key, list, number, oneOf, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
+import {
+  flag,
+  key,
+  list,
+  number,
+  oneOf,
+  StoredEntity,
+  text,
+} from "../../contract/services/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { personOf } from "../../contract/values/personal.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
@@ -61,9 +76,22 @@ const storedEntries = new StoredEntity("bankEntry", {
   iban: text,
   holder: text,
   named: list("namedCount", target),
-  postings: list("postingCount", { ...target, amount: number, bookingId: number, isInForce: flag, principalId: number, postedAtUs: number }),
+  postings: list("postingCount", {
+    ...target,
+    amount: number,
+    bookingId: number,
+    isInForce: flag,
+    principalId: number,
+    postedAtUs: number,
+  }),
 });
-const storedHead = new StoredEntity("bankJournal", { uploadId: number, revision: number, lastNumber: number, waitingCount: number, forgottenDay: text });
+const storedHead = new StoredEntity("bankJournal", {
+  uploadId: number,
+  revision: number,
+  lastNumber: number,
+  waitingCount: number,
+  forgottenDay: text,
+});
 const storedDays = new StoredEntity("bankDay", {
   rank: key,
   assetId: number,
@@ -95,7 +123,12 @@ export const journalParts: readonly StatePart<TicketingState>[] = [
     ({ office }) =>
       office.bank.days
         .find("byAsset")
-        .map(([, day], rank) => ({ ...day, rank, hasBalance: day.balance !== undefined, balance: day.balance ?? 0 })),
+        .map(([, day], rank) => ({
+          ...day,
+          rank,
+          hasBalance: day.balance !== undefined,
+          balance: day.balance ?? 0,
+        })),
     ({ office }, { rank: _rank, hasBalance, balance, ...day }) =>
       office.bank.days.set(dayKeyOf(day), hasBalance ? { ...day, balance } : day),
     versions,

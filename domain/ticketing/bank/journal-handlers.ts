@@ -31,7 +31,9 @@ export class JournalHandlers {
     const { entryId, ...part } = command.toObject();
     const { openAmount = 0 } = this.office.bank.journal.get(entryId) ?? {};
     const lacksFee = part.target === Target.Payout && openAmount > 0 && part.amount > openAmount;
-    const fee: Part[] = lacksFee ? [{ target: Target.Own, targetId: 0, amount: openAmount - part.amount }] : [];
+    const fee: Part[] = lacksFee
+      ? [{ target: Target.Own, targetId: 0, amount: openAmount - part.amount }]
+      : [];
     this.change(entryId, context, (journal) => journal.assign(entryId, [part, ...fee]));
   }
 
@@ -94,10 +96,16 @@ export class JournalHandlers {
     new encoders.BankLayoutList().reply(context).set({ layouts });
   }
 
-  private change(entryId: number, context: Context, step: (journal: OfficeBooks["journal"]) => Refusal | undefined): void {
+  private change(
+    entryId: number,
+    context: Context,
+    step: (journal: OfficeBooks["journal"]) => Refusal | undefined,
+  ): void {
     const books = new OfficeBooks(this.office, context);
     const refusal = step(books.journal);
     if (refusal) return reject(refusal, context);
-    new encoders.BankEntryStatus().reply(context).set({ ...statusOf(this.office.bank, entryId), isLate: books.isLate });
+    new encoders.BankEntryStatus()
+      .reply(context)
+      .set({ ...statusOf(this.office.bank, entryId), isLate: books.isLate });
   }
 }

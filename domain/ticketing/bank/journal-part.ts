@@ -12,7 +12,18 @@ import {
   reportedFields,
   targetFields,
 } from "../../bank/journal-fields.ts";
-import { ascii, bool, enumeration, enumOf, group, i53, id, optional, u32, whenAbsent } from "../../contract/fields.ts";
+import {
+  ascii,
+  bool,
+  enumeration,
+  enumOf,
+  group,
+  i53,
+  id,
+  optional,
+  u32,
+  whenAbsent,
+} from "../../contract/fields.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { recipient } from "../messages/personal-fields.ts";
 import { office } from "../ticketing-roles.ts";
@@ -34,7 +45,10 @@ export const journalPart = addedIn(BANK_JOURNAL, {
     ...journalEnums,
     BankCause: enumeration("u8", {
       Unassigned: [1, "an entry that matches nothing"],
-      PossibleDuplicate: [2, "an entry that may repeat another, or contradicts a closing balance; it does not count yet"],
+      PossibleDuplicate: [
+        2,
+        "an entry that may repeat another, or contradicts a closing balance; it does not count yet",
+      ],
       UnconfirmedPayment: [3, "a transfer that a clerk has recorded, and no statement has shown"],
       UnconfirmedRefund: [4, "a refund, or its return, that the books have and no statement has shown"],
       BankGap: [5, "part of the balance without entries: the opening balance, or a missing statement"],
@@ -126,7 +140,10 @@ export const journalPart = addedIn(BANK_JOURNAL, {
     BankEntryStatus: {
       id: 1920,
       doc: "State of a bank entry.",
-      fields: { ...entryStatusFields, isLate: bool("true if this request has paid an invoice whose seats are gone") },
+      fields: {
+        ...entryStatusFields,
+        isLate: bool("true if this request has paid an invoice whose seats are gone"),
+      },
     },
     BankBalanceNoted: { id: 1921, doc: "The command was applied.", fields: { assetId } },
     KnownBankEntryList: { id: 1922, doc: "Entries as an upload compares them.", fields: knownEntriesReply },
@@ -139,7 +156,14 @@ export const journalPart = addedIn(BANK_JOURNAL, {
     BankCandidateList: {
       id: 1925,
       doc: "What an entry can be assigned to.",
-      fields: { candidates: group(candidatesMax, "the candidates", { ...targetFields, amount, orderId, name: recipient }) },
+      fields: {
+        candidates: group(candidatesMax, "the candidates", {
+          ...targetFields,
+          amount,
+          orderId,
+          name: recipient,
+        }),
+      },
     },
     BankComparison: {
       id: 1926,
@@ -170,6 +194,11 @@ export const journalPart = addedIn(BANK_JOURNAL, {
     },
   },
   timers: {
-    BankTextsExpire: { id: 1930, doc: "Erases the texts of an assigned entry.", key: "the entry", fields: {} },
+    BankTextsExpire: {
+      id: 1930,
+      doc: "Erases the texts of an assigned entry.",
+      key: "the entry",
+      fields: {},
+    },
   },
 });

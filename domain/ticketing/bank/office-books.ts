@@ -89,7 +89,10 @@ export class OfficeBooks implements Books<Refusal> {
     if (target === Target.Payout) {
       const payout = payouts.get(targetId);
       if (payout?.amount !== Math.abs(amount) || !expectations.awaits(payout, entry)) return unknown;
-      return (amount < 0 ? payouts.confirm(targetId, entryId, context) : payouts.return(targetId, context)) ?? payout.orderId;
+      return (
+        (amount < 0 ? payouts.confirm(targetId, entryId, context) : payouts.return(targetId, context)) ??
+        payout.orderId
+      );
     }
     if (target === Target.Claim) {
       const claim = ledgerBook.get(targetId);
@@ -98,7 +101,9 @@ export class OfficeBooks implements Books<Refusal> {
       return confirmed instanceof Refusal ? confirmed : claim.orderId;
     }
     if (amount > 0) return this.receive(entryId, entry, targetId, amount);
-    const equal = byTransfer(expectations.receivedFor(targetId, entry)).filter((each) => sumOf(each) === -amount);
+    const equal = byTransfer(expectations.receivedFor(targetId, entry)).filter(
+      (each) => sumOf(each) === -amount,
+    );
     const recalled = equal.findLast(([first]) => isSameAccount(first!, entry)) ?? equal.at(-1) ?? [];
     for (const { ledgerId } of recalled) incoming.reverse(ledgerId, context);
     return recalled[0]?.orderId ?? unknown;
@@ -115,14 +120,21 @@ export class OfficeBooks implements Books<Refusal> {
       .of(bookingId)
       .findLast((each) => isReceivedTransfer(each) && each.entryId === entryId && each.amount === amount);
     if (payment === undefined) return refuse(RejectionCode.BankPaymentGone);
-    return target === Target.Claim ? incoming.unconfirm(payment.ledgerId, context) : incoming.reverse(payment.ledgerId, context);
+    return target === Target.Claim
+      ? incoming.unconfirm(payment.ledgerId, context)
+      : incoming.reverse(payment.ledgerId, context);
   }
 
-  private undoRecall(entry: Entry, { targetId, amount, bookingId, postedAtUs }: Posting): Refusal | undefined {
+  private undoRecall(
+    entry: Entry,
+    { targetId, amount, bookingId, postedAtUs }: Posting,
+  ): Refusal | undefined {
     const reversed = this.office.ledgerBook
       .of(bookingId)
       .filter((each) => isReversed(each) && each.paymentId === targetId && each.changedAt === postedAtUs);
-    const { entryId } = byTransfer(reversed).findLast((each) => sumOf(each) === -amount)?.[0] ?? { entryId: 0 };
+    const { entryId } = byTransfer(reversed).findLast((each) => sumOf(each) === -amount)?.[0] ?? {
+      entryId: 0,
+    };
     // The debit was somebody else's, and so is its account.
     const received = this.receive(entryId, { ...entry, iban: "", holder: "" }, targetId, -amount);
     return received instanceof Refusal ? received : undefined;

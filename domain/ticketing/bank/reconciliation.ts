@@ -24,7 +24,12 @@ export function buyerOf({ orders, payments }: Pick<Office, "orders" | "payments"
 
 /** Compares the ledger's transfers with the bank. No difference is stored: each follows from the ledger and the journal. Cold path. */
 export class Reconciliation {
-  constructor(private readonly office: Pick<Office, "bank" | "orders" | "payments" | "ledgerBook" | "incoming" | "payouts">) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "bank" | "orders" | "payments" | "ledgerBook" | "incoming" | "payouts"
+    >,
+  ) {}
 
   onBankReconciliation({ skipCount }: Decoder<"BankReconciliation">, context: Context): void {
     const open = this.differences();
@@ -41,12 +46,16 @@ export class Reconciliation {
       purpose: "",
       ...each,
     }));
-    new encoders.BankComparison().reply(context).set({ differenceCount: all.length, currencies, differences });
+    new encoders.BankComparison()
+      .reply(context)
+      .set({ differenceCount: all.length, currencies, differences });
   }
 
   onAcceptBankGap({ assetId, cause, amount }: Decoder<"AcceptBankGap">, context: Context): void {
     // The amount is checked, so that a clerk accepts only what they have seen.
-    const gap = gapsOf(this.compare(assetId)).find((each) => each.cause === cause && each.bankAmount - each.ledgerAmount === amount);
+    const gap = gapsOf(this.compare(assetId)).find(
+      (each) => each.cause === cause && each.bankAmount - each.ledgerAmount === amount,
+    );
     if (gap === undefined) return context.reject(RejectionCode.BankGapChanged);
     addToTotals(this.office.bank, gap);
     new encoders.BankBalanceNoted().reply(context).assetId = assetId;
@@ -80,7 +89,9 @@ export class Reconciliation {
       const shown = (bank.hasReturnOf(payoutId) ? amount : 0) - (entryId === 0 ? 0 : amount);
       const ledgerAmount = (isPaidOut(payout) ? -amount : 0) - shown;
       const day = dayOf(changedAt);
-      return ledgerAmount === 0 ? [] : [{ cause: BankCause.UnconfirmedRefund, assetId, orderId, day, bankAmount: 0, ledgerAmount }];
+      return ledgerAmount === 0
+        ? []
+        : [{ cause: BankCause.UnconfirmedRefund, assetId, orderId, day, bankAmount: 0, ledgerAmount }];
     });
     // Most debits are the venue's other business, which must not hide a guest's money.
     const debits = entries.filter(({ bankAmount }) => bankAmount < 0);

@@ -18,7 +18,10 @@ interface Fingerprints {
 type Assignment = ReturnType<Decoder<"AssignTransfer">["toObject"]>;
 
 /** A transfer's two fingerprints are equal if the bank has given it no reference. */
-export const fingerprintsOf = ({ transferId, contentId }: Fingerprints): Pick<Entry, "contentId" | "bankId"> => ({
+export const fingerprintsOf = ({
+  transferId,
+  contentId,
+}: Fingerprints): Pick<Entry, "contentId" | "bankId"> => ({
   contentId,
   bankId: transferId === contentId ? 0 : transferId,
 });
@@ -38,7 +41,14 @@ export class TransferHandlers {
     const { transferId, invoices, iban = "", holder = "", ...arrived } = command.toObject();
     const [books, knownId] = [new OfficeBooks(this.office, context), this.find(command)];
     const named = invoices.map(({ paymentId }) => ({ target: Target.Payment, targetId: paymentId }));
-    const entry = { ...arrived, ...fingerprintsOf(command), day: dayIn(arrived.bookedOn), named, iban, holder };
+    const entry = {
+      ...arrived,
+      ...fingerprintsOf(command),
+      day: dayIn(arrived.bookedOn),
+      named,
+      iban,
+      holder,
+    };
     if (knownId !== undefined) this.reply(knownId, { wasKnown: true }, context);
     else if (arrived.amount === 0) context.reject(RejectionCode.AmountOutOfRange, 0);
     else if (transferId === 0) context.reject(RejectionCode.UnknownTransfer, 0);
@@ -57,8 +67,12 @@ export class TransferHandlers {
     if (context.version < BANK_JOURNAL) return this.office.formerTransfers.assignTransfer(command, context);
     const assignment = command.toObject();
     const { transferId, paymentId } = assignment;
-    const [entry, invoice] = [this.office.bank.journal.get(transferId), this.office.expectations.invoiceOf(paymentId)];
-    if (entry === undefined || entry.amount <= 0) return context.reject(RejectionCode.UnknownTransfer, transferId);
+    const [entry, invoice] = [
+      this.office.bank.journal.get(transferId),
+      this.office.expectations.invoiceOf(paymentId),
+    ];
+    if (entry === undefined || entry.amount <= 0)
+      return context.reject(RejectionCode.UnknownTransfer, transferId);
     if (invoice === undefined) return context.reject(RejectionCode.InvoiceNotOpen, paymentId);
     const books = new OfficeBooks(this.office, context);
     const refusal =
@@ -73,7 +87,8 @@ export class TransferHandlers {
     if (context.version < BANK_JOURNAL) return this.office.formerTransfers.dismissTransfer(command, context);
     const { transferId } = command;
     const entry = this.office.bank.journal.get(transferId);
-    if (entry === undefined || !this.isListed(entry)) return context.reject(RejectionCode.UnknownTransfer, transferId);
+    if (entry === undefined || !this.isListed(entry))
+      return context.reject(RejectionCode.UnknownTransfer, transferId);
     const { journal } = new OfficeBooks(this.office, context);
     const own = { target: Target.Own, targetId: 0, amount: entry.openAmount };
     const refusal = own.amount === 0 ? undefined : journal.assign(transferId, [own]);
@@ -97,7 +112,11 @@ export class TransferHandlers {
       .map(([transferId, entry]) => ({ ...entry, transferId, bookedOn: entry.bookedOn || entry.day }))
       .sort((one, other) => one.number - other.number);
     const parts = all.flatMap((entry) =>
-      this.partPaymentsOf(entry).map(({ targetId, amount }) => ({ transferId: entry.transferId, paymentId: targetId, amount })),
+      this.partPaymentsOf(entry).map(({ targetId, amount }) => ({
+        transferId: entry.transferId,
+        paymentId: targetId,
+        amount,
+      })),
     );
     const expected = [...new Set(incoming.unconfirmed().map(({ paymentId }) => paymentId))]
       .sort((one, other) => other - one)
@@ -112,17 +131,27 @@ export class TransferHandlers {
     });
   }
 
-  private confirm({ journal }: OfficeBooks, { transferId, amount }: Assignment, invoice: Payment): Refusal | undefined {
+  private confirm(
+    { journal }: OfficeBooks,
+    { transferId, amount }: Assignment,
+    invoice: Payment,
+  ): Refusal | undefined {
     const parts = this.office.expectations.confirming(invoice, amount);
     if (sumOf(parts) < amount) return refuse(RejectionCode.TooMuchAssigned, sumOf(parts));
     return amount === 0 ? undefined : journal.assign(transferId, parts);
   }
 
   /** Replaces what the transfer has paid on this invoice so far. */
-  private pay({ journal }: OfficeBooks, assignment: Assignment, entry: Entry, invoice: Payment): Refusal | undefined {
+  private pay(
+    { journal }: OfficeBooks,
+    assignment: Assignment,
+    entry: Entry,
+    invoice: Payment,
+  ): Refusal | undefined {
     const { ledger, incoming } = this.office;
     const { transferId, paymentId, amount, assignedAs } = assignment;
-    const isFormer = ({ target, targetId }: Posting): boolean => target === Target.Payment && targetId === paymentId;
+    const isFormer = ({ target, targetId }: Posting): boolean =>
+      target === Target.Payment && targetId === paymentId;
     // Only UndoBankEntry takes back a payment that has issued tickets.
     const replaced = sumOf(this.partPaymentsOf(entry).filter(isFormer));
     const due = assignedAs === AssignedAs.Overpayment ? Infinity : ledger.dueOn(invoice);
@@ -134,7 +163,9 @@ export class TransferHandlers {
     return (
       (amount === 0 ? undefined : incoming.check(invoice, amount)) ??
       (replaced === 0 ? undefined : journal.undo(transferId, isFormer)) ??
-      (amount === 0 ? undefined : journal.assign(transferId, [{ target: Target.Payment, targetId: paymentId, amount }]))
+      (amount === 0
+        ? undefined
+        : journal.assign(transferId, [{ target: Target.Payment, targetId: paymentId, amount }]))
     );
   }
 
@@ -151,7 +182,9 @@ export class TransferHandlers {
 
   private find(fingerprints: Fingerprints): number | undefined {
     const [{ bank }, { transferId }] = [this.office, fingerprints];
-    return bank.journal.get(transferId) === undefined ? findByFingerprints(bank, fingerprintsOf(fingerprints)) : transferId;
+    return bank.journal.get(transferId) === undefined
+      ? findByFingerprints(bank, fingerprintsOf(fingerprints))
+      : transferId;
   }
 
   private reply(transferId: number, facts: { wasKnown: boolean; isLate?: boolean }, context: Context): void {

@@ -21,7 +21,12 @@ export interface Assignments {
 
 /** Assignments as payments in the ledger of the invoice's order. */
 export class LedgerAssignments implements Assignments {
-  constructor(private readonly office: Pick<Office, "orders" | "deposits" | "refundAccounts" | "ledger" | "depositLedger">) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "orders" | "deposits" | "refundAccounts" | "ledger" | "depositLedger"
+    >,
+  ) {}
 
   parts(): readonly Part[] {
     return this.office.deposits.all().filter(({ transferId }) => transferId !== 0);

@@ -16,7 +16,11 @@ export function migrateToJournal(office: Office, context: Context): void {
   const partPayments = payments.filter(({ entryId }) => entryId !== 0);
   for (const mark of transfers.marks.values()) {
     if (transfers.open.has(mark.transferId)) continue;
-    books.journal.insert(mark.transferId, { ...BLANK_ENTRY, ...fingerprintsOf(mark), state: EntryState.Settled });
+    books.journal.insert(mark.transferId, {
+      ...BLANK_ENTRY,
+      ...fingerprintsOf(mark),
+      state: EntryState.Settled,
+    });
   }
   for (const { transferId, usedAmount, parts: _parts, ...transfer } of transfers.open.values()) {
     const postings = partPayments
@@ -46,6 +50,7 @@ export function migrateToJournal(office: Office, context: Context): void {
   // The transfers that the ledger has as confirmed count as being at the bank.
   for (const assetId of new Set(payments.map((payment) => payment.assetId))) {
     const { ledgerAmount } = reconciliation.compare(assetId).ledgerGap;
-    if (ledgerAmount !== 0) addToTotals(bank, { assetId, day: OPENING_DAY, bankAmount: ledgerAmount, ledgerAmount });
+    if (ledgerAmount !== 0)
+      addToTotals(bank, { assetId, day: OPENING_DAY, bankAmount: ledgerAmount, ledgerAmount });
   }
 }

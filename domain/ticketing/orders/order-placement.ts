@@ -16,7 +16,15 @@ export class OrderPlacement {
   constructor(
     private readonly office: Pick<
       Office,
-      "holds" | "tickets" | "contacts" | "emails" | "orders" | "timeline" | "keyLinks" | "refundAccounts" | "journalHandlers"
+      | "holds"
+      | "tickets"
+      | "contacts"
+      | "emails"
+      | "orders"
+      | "timeline"
+      | "keyLinks"
+      | "refundAccounts"
+      | "journalHandlers"
     >,
   ) {}
 
@@ -133,7 +141,10 @@ export class OrderPlacement {
 
   /** Erases the name and email address of orders, in the history too. */
   erase(orders: readonly Order[], context: Context): void {
-    this.office.journalHandlers.forget(orders.map(({ orderId }) => orderId), context);
+    this.office.journalHandlers.forget(
+      orders.map(({ orderId }) => orderId),
+      context,
+    );
     for (const order of orders) {
       this.office.refundAccounts.erase(order.orderId, context);
       if (order.name === "" && order.mail === "") continue;

@@ -2,7 +2,19 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Replied, Sent } from "../../api.ts";
-import { Button, command, Form, formatAmount, formatTime, Panel, Table, TextField, usePages, useQuery, useText } from "../kit.tsx";
+import {
+  Button,
+  command,
+  Form,
+  formatAmount,
+  formatTime,
+  Panel,
+  Table,
+  TextField,
+  usePages,
+  useQuery,
+  useText,
+} from "../kit.tsx";
 import { AccountLink, PrincipalName } from "./customer.tsx";
 
 type List = Replied<"customers.journal-entries">;
@@ -33,7 +45,11 @@ export function WaitingEntry(entry: Waiting): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   const entryId = entry.differenceId.replace("entry-", "");
   if (!isOpen) {
-    return <p><Button onClick={() => setOpen(true)}>{entry.isHeld ? "Review" : "Assign"}</Button></p>;
+    return (
+      <p>
+        <Button onClick={() => setOpen(true)}>{entry.isHeld ? "Review" : "Assign"}</Button>
+      </p>
+    );
   }
   if (entry.isHeld) return <Held entryId={entryId} />;
   return (
@@ -52,10 +68,18 @@ function Held({ entryId }: { readonly entryId: string }): JSX.Element {
     <>
       <p>
         {entry && formatAmount(entry.amount, entry.assetId)}:{" "}
-        {entry?.twinId === "0" ? "the closing balance of its day leaves no room for it." : "an earlier file had an entry like it."}
+        {entry?.twinId === "0"
+          ? "the closing balance of its day leaves no room for it."
+          : "an earlier file had an entry like it."}
       </p>
       {twin !== undefined && twin.entries.length > 0 && <Entries list={twin} />}
-      <Form isIrreversible actions={{ "It is a duplicate": decide(entryId, true), "It is another transfer": decide(entryId, false) }} />
+      <Form
+        isIrreversible
+        actions={{
+          "It is a duplicate": decide(entryId, true),
+          "It is another transfer": decide(entryId, false),
+        }}
+      />
     </>
   );
 }
@@ -70,14 +94,21 @@ function CustomerSearch(entry: Waiting): JSX.Element {
         <TextField label="Customer" placeholder="name, email or account" {...search} />
       </div>
       {text !== "" && found?.length === 0 && <p class="dim">No customer matches.</p>}
-      {text !== "" && found?.slice(0, FOUND_MAX).map((each) => <Candidate key={each.accountId} entry={entry} {...each} />)}
+      {text !== "" &&
+        found?.slice(0, FOUND_MAX).map((each) => <Candidate key={each.accountId} entry={entry} {...each} />)}
     </>
   );
 }
 
-function Candidate({ entry, accountId, name, mail }: { readonly entry: Waiting } & Replied<"customers.find-customers">["customers"][number]): JSX.Element {
+function Candidate({
+  entry,
+  accountId,
+  name,
+  mail,
+}: { readonly entry: Waiting } & Replied<"customers.find-customers">["customers"][number]): JSX.Element {
   const isCredit = entry.amount > 0;
-  const distance = ({ amount }: { readonly amount: number }): number => Math.abs(amount - Math.abs(entry.amount));
+  const distance = ({ amount }: { readonly amount: number }): number =>
+    Math.abs(amount - Math.abs(entry.amount));
   const withdrawals = (useQuery("customers.customer-withdrawals", { accountId }).data?.withdrawals ?? [])
     .filter(({ assetId, status }) => assetId === entry.assetId && status !== "cancelled")
     .toSorted((one, other) => distance(one) - distance(other))
@@ -87,7 +118,13 @@ function Candidate({ entry, accountId, name, mail }: { readonly entry: Waiting }
       assign(entry, { withdrawalId }),
     ]);
   return (
-    <Form isIrreversible actions={{ [`${isCredit ? "Credit" : "Charge"} ${name}`]: assign(entry, { accountId }), ...Object.fromEntries(withdrawals) }}>
+    <Form
+      isIrreversible
+      actions={{
+        [`${isCredit ? "Credit" : "Charge"} ${name}`]: assign(entry, { accountId }),
+        ...Object.fromEntries(withdrawals),
+      }}
+    >
       <span>
         <b>{name}</b> {mail}, account {accountId}
       </span>
@@ -99,7 +136,10 @@ function Files(entry: Waiting): JSX.Element | false {
   const { assetId } = entry;
   const files = (useQuery("customers.payment-files", { assetId }).data?.files ?? [])
     .filter(({ amount }) => amount <= -entry.amount)
-    .map(({ batchId, amount }) => [`Sum of payment file ${batchId} (${formatAmount(amount, assetId)})`, assign(entry, { batchId })]);
+    .map(({ batchId, amount }) => [
+      `Sum of payment file ${batchId} (${formatAmount(amount, assetId)})`,
+      assign(entry, { batchId }),
+    ]);
   return files.length > 0 && <Form isIrreversible actions={Object.fromEntries(files)} />;
 }
 
@@ -132,7 +172,11 @@ function Entries({ list: { entries, postings } }: { readonly list: List }): JSX.
         Amount: ({ amount, assetId }) => formatAmount(amount, assetId),
         "Booked as": (entry) => (
           <div key={entry.entryId} class="long">
-            {postings.filter(({ entryId }) => entryId === entry.entryId).map((each, at) => <Posting key={at} posting={each} entry={entry} />)}
+            {postings
+              .filter(({ entryId }) => entryId === entry.entryId)
+              .map((each, at) => (
+                <Posting key={at} posting={each} entry={entry} />
+              ))}
             <Standing {...entry} />
           </div>
         ),
@@ -141,7 +185,13 @@ function Entries({ list: { entries, postings } }: { readonly list: List }): JSX.
   );
 }
 
-function Posting({ posting, entry }: { readonly posting: List["postings"][number]; readonly entry: Entry }): JSX.Element {
+function Posting({
+  posting,
+  entry,
+}: {
+  readonly posting: List["postings"][number];
+  readonly entry: Entry;
+}): JSX.Element {
   const { target, targetId, isInForce, principalId, postedAtUs } = posting;
   const isCredit = entry.amount > 0;
   return (
@@ -149,17 +199,30 @@ function Posting({ posting, entry }: { readonly posting: List["postings"][number
       {posting.amount * entry.amount < 0 && "Undone: "}
       {target === "own" && "The venue's own"}
       {target === "payout" && `${isCredit ? "Returned" : "Paid"} withdrawal ${targetId}`}
-      {target === "payment" && <>{isCredit ? "Deposit" : "Reversal"}, <AccountLink accountId={Number(targetId)} /></>}
-      {principalId !== 0 && <>, by <PrincipalName key={principalId} principalId={principalId} /> on {formatTime(postedAtUs)}</>}
+      {target === "payment" && (
+        <>
+          {isCredit ? "Deposit" : "Reversal"}, <AccountLink accountId={Number(targetId)} />
+        </>
+      )}
+      {principalId !== 0 && (
+        <>
+          , by <PrincipalName key={principalId} principalId={principalId} /> on {formatTime(postedAtUs)}
+        </>
+      )}
     </div>
   );
 }
 
 function Standing({ entryId, state, amount, openAmount, itemisedAmount, postingCount }: Entry): JSX.Element {
   if (state === "duplicate") {
-    return <Form isIrreversible actions={{ "It is another transfer": decide(entryId, false) }}>Duplicate, not counted</Form>;
+    return (
+      <Form isIrreversible actions={{ "It is another transfer": decide(entryId, false) }}>
+        Duplicate, not counted
+      </Form>
+    );
   }
   if (openAmount === amount) return <>Waits for staff</>;
-  if (postingCount === 0) return <>{itemisedAmount === 0 ? "Booked before the upgrade" : "Sum of other entries"}</>;
+  if (postingCount === 0)
+    return <>{itemisedAmount === 0 ? "Booked before the upgrade" : "Sum of other entries"}</>;
   return <Form isIrreversible actions={{ Undo: () => command("customers.undo-entry", { entryId }) }} />;
 }

@@ -151,9 +151,7 @@ function Open({
   };
   return (
     <div class="item">
-      <h3>
-        {isHeld ? title : `${title}: ${formatAmount(bankAmount - ledgerAmount, assetId)}`}
-      </h3>
+      <h3>{isHeld ? title : `${title}: ${formatAmount(bankAmount - ledgerAmount, assetId)}`}</h3>
       <Facts values={facts} />
       <p class="dim">{advice}</p>
       {(isHeld || cause === "unassigned") && (

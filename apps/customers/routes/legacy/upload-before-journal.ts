@@ -13,7 +13,9 @@ type Fingerprints = Record<"contentId" | "occurrence" | "bankId", number>;
 const IN_FLIGHT_MAX = 100;
 
 /** Makes the function that gives each line of one upload its fingerprints, in the order of the lines. */
-export function fingerprinter(assetId: number): (line: StatementLine, day: string, amount: number) => Fingerprints {
+export function fingerprinter(
+  assetId: number,
+): (line: StatementLine, day: string, amount: number) => Fingerprints {
   const counts = new Map<string, number>();
   /** Counts within each file of an archive, because their periods may overlap. */
   const count = (line: StatementLine, content: string): number => {
@@ -31,7 +33,8 @@ export function fingerprinter(assetId: number): (line: StatementLine, day: strin
     return {
       contentId,
       occurrence: count(line, `${contentId}`),
-      bankId: bankReference === "" ? 0 : fingerprint(bankReference, count(line, `${contentId}/${bankReference}`)),
+      bankId:
+        bankReference === "" ? 0 : fingerprint(bankReference, count(line, `${contentId}/${bankReference}`)),
     };
   };
 }
@@ -42,7 +45,10 @@ export async function uploadBeforeJournal(
 ): Promise<UploadedStatement> {
   const entries = [];
   for (const batch of independentBatches(statement.entries)) {
-    const booked = batch.map(async (entry) => ({ ...entry, ...(await command("customers.book-statement-entry", entry)) }));
+    const booked = batch.map(async (entry) => ({
+      ...entry,
+      ...(await command("customers.book-statement-entry", entry)),
+    }));
     entries.push(...(await Promise.all(booked)));
   }
   for (const balance of statement.balances) await command("customers.report-balance", balance);

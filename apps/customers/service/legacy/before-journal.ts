@@ -69,24 +69,33 @@ export function assignBeforeJournal(
 }
 
 export function moveUnassigned(context: Writing, key: string): void {
-const row = context.state.differences.get(key)!;
-      if (row.cause !== Cause.Unassigned) return;
-      const { assetId, day, bankAmount: amount, accountId, text } = row;
-      const entryId = entryIdIn(key)!;
-      const { contentId = 0, bankId = 0 } = context.state.entries.get(entryId) ?? {};
-      const named = accountId === 0 ? [] : [{ target: Target.Payment, targetId: accountId }];
-      const entry = { assetId, day, amount, openAmount: amount, contentId, bankId, named, purpose: withoutTokens(text) };
-      journalOf(context).insert(entryId, { ...BLANK_ENTRY, ...entry });
-      context.state.differences.delete(key);
+  const row = context.state.differences.get(key)!;
+  if (row.cause !== Cause.Unassigned) return;
+  const { assetId, day, bankAmount: amount, accountId, text } = row;
+  const entryId = entryIdIn(key)!;
+  const { contentId = 0, bankId = 0 } = context.state.entries.get(entryId) ?? {};
+  const named = accountId === 0 ? [] : [{ target: Target.Payment, targetId: accountId }];
+  const entry = {
+    assetId,
+    day,
+    amount,
+    openAmount: amount,
+    contentId,
+    bankId,
+    named,
+    purpose: withoutTokens(text),
+  };
+  journalOf(context).insert(entryId, { ...BLANK_ENTRY, ...entry });
+  context.state.differences.delete(key);
 }
 
 /** The last migration. Until it has emptied `entries`, nothing is booked. */
 export function moveFingerprints(context: Writing, key: number): void {
-const { day, contentId, bankId } = context.state.entries.get(key)!;
-      if (!context.state.journal.has(key)) {
-        journalOf(context).insert(key, { ...BLANK_ENTRY, day, contentId, bankId, state: EntryState.Settled });
-      }
-      context.state.entries.delete(key);
+  const { day, contentId, bankId } = context.state.entries.get(key)!;
+  if (!context.state.journal.has(key)) {
+    journalOf(context).insert(key, { ...BLANK_ENTRY, day, contentId, bankId, state: EntryState.Settled });
+  }
+  context.state.entries.delete(key);
 }
 
 function isKnown(context: Writing, { contentId, occurrence, bankId }: SingleEntry): boolean {
@@ -104,7 +113,9 @@ const countOf = ({ state }: Writing, contentId: number): number =>
 function match(context: Writing, entry: SingleEntry): Booked["booking"] {
   const { accountId = 0, withdrawalId = 0 } = entry;
   if (withdrawalId === 0) {
-    return context.state.customers.has(accountId) ? bookForCustomer(context, entry, accountId) : Booking.Unassigned;
+    return context.state.customers.has(accountId)
+      ? bookForCustomer(context, entry, accountId)
+      : Booking.Unassigned;
   }
   return isExpectedPayout(context, entry, withdrawalId)
     ? bookForWithdrawal(context, entry, withdrawalId)
@@ -128,7 +139,12 @@ function bookForCustomer(context: Writing, transfer: Transfer, accountId: number
 }
 
 /** The statement with a deposit's reversal may have come first. */
-function reverseIfReported(context: Writing, { assetId, day, amount }: Transfer, accountId: number, depositId: number): void {
+function reverseIfReported(
+  context: Writing,
+  { assetId, day, amount }: Transfer,
+  accountId: number,
+  depositId: number,
+): void {
   const { differences } = context.state;
   const [differenceId, debit] =
     differences

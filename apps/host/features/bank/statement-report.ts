@@ -26,7 +26,12 @@ const LISTED_OF_REASON_MAX = 1_000;
 /** Reads an upload, in a worker thread. */
 export const reportStatement = (upload: Upload): StatementReport => reportOf(readStatement(upload));
 
-export function reportOf({ lines, skipped: others, accounts: _accounts, ...rest }: Statement): StatementReport {
+export function reportOf({
+  lines,
+  skipped: others,
+  accounts: _accounts,
+  ...rest
+}: Statement): StatementReport {
   const totals = new Map<EntryKind | SkipReason, { count: number; readonly sums: Map<string, bigint> }>();
   const count = (kind: EntryKind | SkipReason): number => {
     if (!totals.has(kind)) totals.set(kind, { count: 0, sums: new Map() });

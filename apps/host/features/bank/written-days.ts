@@ -28,7 +28,9 @@ export function dayReader(
   const shown = given ?? (hasDayAs("first") ? "dayFirst" : hasDayAs("second") ? "monthFirst" : undefined);
   if (shown !== undefined) return readerOf(shown);
   const ambiguous = all.filter((each) => EITHER_ORDER.test(each));
-  const possible = DATE_ORDERS.filter((order) => ambiguous.map(readerOf(order)).every((day) => day <= lastDay));
+  const possible = DATE_ORDERS.filter((order) =>
+    ambiguous.map(readerOf(order)).every((day) => day <= lastDay),
+  );
   return readerOf(possible.length === 1 ? possible[0] : undefined);
 }
 

@@ -33,7 +33,8 @@ export function rowOf(
   if (!isDay(day)) throw new BankFileError(`${place}: "${day}" is not a booking date.`);
   const [payer, named] = [cutToBytes(line.payer, PAYER_BYTES_MAX), namedBy(line)];
   // Some tables have only the venue's own IBAN. That of a debit matters only to tell whose payment it recalls.
-  const hasAccount = iban !== undefined && iban !== ownIban && (isCredit === true || named[0]?.target === "payment");
+  const hasAccount =
+    iban !== undefined && iban !== ownIban && (isCredit === true || named[0]?.target === "payment");
   return {
     line,
     day,

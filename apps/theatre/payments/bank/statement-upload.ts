@@ -3,8 +3,20 @@ import { lastBookingDay } from "@lockstep/domain/bank/days";
 import { BankFileError, isIncoming, type StatementLine } from "@lockstep/host/features/bank/bank-entry";
 import { readStatement, type Statement, type Upload } from "@lockstep/host/features/bank/bank-file";
 import type { JournalPort } from "@lockstep/host/features/bank/journal/journal-port";
-import { groupBy, listsOf, mayBeOf, type Row, signedMinorUnits } from "@lockstep/host/features/bank/journal/rows";
-import { inBatches, isWaiting, type JournalUpload, type Outcome, uploadToJournal } from "@lockstep/host/features/bank/journal/upload";
+import {
+  groupBy,
+  listsOf,
+  mayBeOf,
+  type Row,
+  signedMinorUnits,
+} from "@lockstep/host/features/bank/journal/rows";
+import {
+  inBatches,
+  isWaiting,
+  type JournalUpload,
+  type Outcome,
+  uploadToJournal,
+} from "@lockstep/host/features/bank/journal/upload";
 import { type RelayedRequests, relayedRequests } from "@lockstep/host/features/bank/relayed-requests";
 import { reportOf, type StatementReport } from "@lockstep/host/features/bank/statement-report";
 import { dayReader } from "@lockstep/host/features/bank/written-days";
@@ -43,7 +55,10 @@ export async function uploadStatement(task: StatementTask, ask: Ask): Promise<Bo
   const { incoming: _incoming, ...report } = reportOf(statement);
   try {
     if (report.problem !== undefined) throw new BankFileError(report.problem);
-    return { ...report, ...(await new OfficeUpload(relayedRequests<LockstepApi>(ask), task, statement).run()) };
+    return {
+      ...report,
+      ...(await new OfficeUpload(relayedRequests<LockstepApi>(ask), task, statement).run()),
+    };
   } catch (error) {
     if (!(error instanceof BankFileError)) throw error;
     return { ...report, problem: error.message, transfers: [], counts: {} };
@@ -69,21 +84,29 @@ class OfficeUpload {
   async run(): Promise<Pick<BookedStatement, "transfers" | "others" | "counts" | "otherAccount">> {
     const { lines, office } = this;
     if (lines.length > ENTRIES_MAX) {
-      throw new BankFileError(`The statement has more than ${ENTRIES_MAX} entries. Download a shorter period.`);
+      throw new BankFileError(
+        `The statement has more than ${ENTRIES_MAX} entries. Download a shorter period.`,
+      );
     }
-    await inBatches([...new Set(lines.filter(isIncoming).flatMap(invoiceIdsOf))], (id) => this.loadInvoice(id));
+    await inBatches([...new Set(lines.filter(isIncoming).flatMap(invoiceIdsOf))], (id) =>
+      this.loadInvoice(id),
+    );
     const { iban } = await office.query("ticketing.venue-settings", {});
     for (const upload of this.uploadsOf(iban, await this.usualAsset())) await this.book(upload);
 
     const resultOf = (line: StatementLine): MatchedTransfer =>
-      this.matched.get(line) ?? this.describe(line, { result: this.reasonFor(line, undefined), status: "skipped" });
-    const [transfers, others] = [true, false].map((side) => lines.filter((line) => isIncoming(line) === side).map(resultOf));
+      this.matched.get(line) ??
+      this.describe(line, { result: this.reasonFor(line, undefined), status: "skipped" });
+    const [transfers, others] = [true, false].map((side) =>
+      lines.filter((line) => isIncoming(line) === side).map(resultOf),
+    );
     const byStatus = groupBy([...transfers!, ...others!], ({ status }) => status);
     return {
       transfers: transfers!,
       others: others!.slice(0, OTHERS_LISTED_MAX),
       counts: Object.fromEntries(Array.from(byStatus, ([status, { length }]) => [status, length])),
-      otherAccount: iban === "" ? undefined : this.statement.accounts?.find((each) => !mayBeOf(iban, each))?.name,
+      otherAccount:
+        iban === "" ? undefined : this.statement.accounts?.find((each) => !mayBeOf(iban, each))?.name,
     };
   }
 
@@ -93,13 +116,19 @@ class OfficeUpload {
     const { accounts: stated = [], table } = this.statement;
     const assetOf = ({ currency }: Pick<StatementLine, "currency">): Asset | undefined =>
       currency === undefined ? usual : assets.find(({ code }) => code === currency);
-    const readDay = dayReader(this.lines.map(({ bookedOn }) => bookedOn), table?.corrections.dateOrder, lastBookingDay(nowUs));
+    const readDay = dayReader(
+      this.lines.map(({ bookedOn }) => bookedOn),
+      table?.corrections.dateOrder,
+      lastBookingDay(nowUs),
+    );
     const byAsset = groupBy(this.lines, assetOf);
     const named = new Set([...byAsset.keys(), ...stated.map(({ closing }) => closing && assetOf(closing))]);
     return assets
       .filter((asset) => named.has(asset))
       .map((asset) => {
-        const rows = (byAsset.get(asset) ?? []).flatMap((line) => rowOf(line, readDay(line.bookedOn), asset, iban) ?? []);
+        const rows = (byAsset.get(asset) ?? []).flatMap(
+          (line) => rowOf(line, readDay(line.bookedOn), asset, iban) ?? [],
+        );
         const lists = listsOf(stated, rows, (balance, account) => {
           const amount = signedMinorUnits(balance.decimal, asset.decimals);
           const isOurs = assetOf(balance) === asset && (iban === "" || mayBeOf(iban, account));
@@ -120,22 +149,37 @@ class OfficeUpload {
     };
     const outcomes = await inBatches([...(await uploadToJournal(port, upload))], async ([row, outcome]) => {
       const { day, amount, named, line } = row;
-      if (!isPreview || !outcome.isNew || outcome.state !== "open" || named.length === 0) return { row, outcome };
-      const match = await query("ticketing.bank-match", { assetId, day, amount, named, isReturn: line.isReturn === true });
+      if (!isPreview || !outcome.isNew || outcome.state !== "open" || named.length === 0)
+        return { row, outcome };
+      const match = await query("ticketing.bank-match", {
+        assetId,
+        day,
+        amount,
+        named,
+        isReturn: line.isReturn === true,
+      });
       return { row, outcome: { ...outcome, ...match } };
     });
     for (const { row, outcome } of outcomes) this.matched.set(row.line, this.resultOf(row, outcome, assetId));
   }
 
-  private resultOf({ line, amount, named }: Row, outcome: Outcome<ticketing.BankEntryStatus>, assetId: number): MatchedTransfer {
+  private resultOf(
+    { line, amount, named }: Row,
+    outcome: Outcome<ticketing.BankEntryStatus>,
+    assetId: number,
+  ): MatchedTransfer {
     const { entryId, isNew, state, target, isLate = false } = outcome;
     const { isPreview } = this.task;
     const subjects = named.map((each) => subjectOf(each.target, each.targetId, amount));
     if (isNew && target !== undefined && !(isPreview && subjects.some((each) => this.paid.has(each)))) {
       for (const each of subjects) this.paid.add(each);
       if (target === "claim") return this.describe(line, { result: "recorded", status: "known" });
-      const [ofCredit, ofDebit] = target === "payout" ? (["returned", "refund"] as const) : (["paid", "recalled"] as const);
-      return this.describe(line, { result: isLate ? "late" : amount > 0 ? ofCredit : ofDebit, status: "booked" });
+      const [ofCredit, ofDebit] =
+        target === "payout" ? (["returned", "refund"] as const) : (["paid", "recalled"] as const);
+      return this.describe(line, {
+        result: isLate ? "late" : amount > 0 ? ofCredit : ofDebit,
+        status: "booked",
+      });
     }
     if (!isWaiting(outcome)) return this.describe(line, { result: "known", status: "known" });
     return this.describe(line, {
@@ -148,10 +192,17 @@ class OfficeUpload {
   private reasonFor(line: StatementLine, assetId: number | undefined): TransferResult {
     if (!isIncoming(line)) return line.kind === "collective" ? "collective" : "unexpected";
     const named = invoiceIdsOf(line).map((id) => this.invoices.get(id));
-    return mismatchOf(named, assetId, ({ paymentId, dueAmount }) => dueAmount === 0 || this.paid.has(subjectOf("payment", paymentId, 1)));
+    return mismatchOf(
+      named,
+      assetId,
+      ({ paymentId, dueAmount }) => dueAmount === 0 || this.paid.has(subjectOf("payment", paymentId, 1)),
+    );
   }
 
-  private describe(line: StatementLine, result: Pick<MatchedTransfer, "result" | "status" | "transferId">): MatchedTransfer {
+  private describe(
+    line: StatementLine,
+    result: Pick<MatchedTransfer, "result" | "status" | "transferId">,
+  ): MatchedTransfer {
     const { released: _released, ...shown } = line;
     const [only, other] = invoiceIdsOf(line);
     const invoice = other === undefined ? this.invoices.get(only ?? "") : undefined;
@@ -181,4 +232,5 @@ class OfficeUpload {
   }
 }
 
-const subjectOf = (target: string, id: string, amount: number): string => `${target} ${id} ${Math.sign(amount)}`;
+const subjectOf = (target: string, id: string, amount: number): string =>
+  `${target} ${id} ${Math.sign(amount)}`;

@@ -16,7 +16,15 @@ import { staffName } from "../money-facts.ts";
 import { entriesPage, type EntryFacts, entryPage } from "./entry-pages.ts";
 import { journalForms, typedAmount } from "./journal-forms.ts";
 import { reconciliationSections } from "./reconciliation-page.ts";
-import { BANK_PATH, type BankFacts, decimalsOf, invoiceSection, sendBankPage, STATEMENT_FORM, type Transfer } from "./transfer-pages.ts";
+import {
+  BANK_PATH,
+  type BankFacts,
+  decimalsOf,
+  invoiceSection,
+  sendBankPage,
+  STATEMENT_FORM,
+  type Transfer,
+} from "./transfer-pages.ts";
 import { handleUpload } from "./upload-route.ts";
 
 const FILE_BYTES_MAX = 20_000_000;
@@ -57,15 +65,22 @@ export const bankRoutes: GatewayPlugin = async (app) => {
         <h2>Upload a statement</h2>
         ${STATEMENT_FORM}
       </section>`,
-      report === undefined ? openTransfersSection(await bankFacts(office)) : reconciliationSections(await allAssets(office), report, offset),
+      report === undefined
+        ? openTransfersSection(await bankFacts(office))
+        : reconciliationSections(await allAssets(office), report, offset),
     ]);
   });
 
-  app.post<BankRoute>(BANK_PATH, { ...form, bodyLimit: FILE_BYTES_MAX }, (request, reply) => handleUpload(thread, request, reply));
+  app.post<BankRoute>(BANK_PATH, { ...form, bodyLimit: FILE_BYTES_MAX }, (request, reply) =>
+    handleUpload(thread, request, reply),
+  );
 
   app.get<BankRoute>(`${BANK_PATH}/entries`, page, async (request, reply) => {
     const [office, { day: toDay = "", before }] = [bookkeeperOf(request), request.query];
-    const list = await office.query("ticketing.bank-entries", before === undefined ? {} : { toDay, beforeNumber: Number(before) });
+    const list = await office.query(
+      "ticketing.bank-entries",
+      before === undefined ? {} : { toDay, beforeNumber: Number(before) },
+    );
     return sendBankPage(reply, entriesPage(await allAssets(office), list));
   });
 
@@ -110,12 +125,15 @@ export const bankRoutes: GatewayPlugin = async (app) => {
 
 /** Undefined for an unknown entry, and until version 6. */
 async function entryFacts(office: Office, entryId: string): Promise<EntryFacts | undefined> {
-  const { entries: [entry] = [], postings = [] } = (await unlessInactive(office.query("ticketing.bank-entries", { entryId }))) ?? {};
+  const { entries: [entry] = [], postings = [] } =
+    (await unlessInactive(office.query("ticketing.bank-entries", { entryId }))) ?? {};
   if (entry === undefined) return undefined;
   const [assets, { candidates }, staff, twin] = await Promise.all([
     allAssets(office),
     office.query("ticketing.bank-candidates", { entryId }),
-    Promise.all(postings.map(async ({ principalId }) => [principalId, await staffName(office, principalId)] as const)),
+    Promise.all(
+      postings.map(async ({ principalId }) => [principalId, await staffName(office, principalId)] as const),
+    ),
     entry.twinId === "0" ? undefined : office.query("ticketing.bank-entries", { entryId: entry.twinId }),
   ]);
   return { assets, entry, postings, candidates, staff: new Map(staff), twin };

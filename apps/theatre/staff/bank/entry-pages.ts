@@ -65,7 +65,10 @@ export function entryPage(facts: EntryFacts, invoices: Content): Html {
     ${
       entry.state === "open" &&
       openAmount === amount &&
-      duplicateForm(entry, confirmed("Already booked from another file", "It then no longer counts.", duplicateButton(true)))
+      duplicateForm(
+        entry,
+        confirmed("Already booked from another file", "It then no longer counts.", duplicateButton(true)),
+      )
     }`;
 }
 
@@ -78,7 +81,9 @@ function stateText({ state, itemisedAmount, postingCount }: Entry): string {
 }
 
 const duplicateButton = (isDuplicate: boolean): Html =>
-  html`<button name="duplicate" value="${`${isDuplicate}`}">${isDuplicate ? "It is a duplicate" : "It is another transfer"}</button>`;
+  html`<button name="duplicate" value="${`${isDuplicate}`}">
+    ${isDuplicate ? "It is a duplicate" : "It is another transfer"}
+  </button>`;
 
 const duplicateForm = ({ entryId }: Entry, buttons: Content): Html =>
   html`<form method="post" action="${BANK_PATH}/${entryId}/duplicate">${buttons}</form>`;
@@ -94,7 +99,10 @@ function duplicateSection({ assets, entry, twin }: EntryFacts): Content {
         : html`<p>An earlier file had an entry like it.</p>
             ${twin.entries.length > 0 && entryTable(assets, twin)}`
     }
-    <p>Look it up in your online banking. A statement of the whole day books it by itself, if it is another transfer.</p>
+    <p>
+      Look it up in your online banking. A statement of the whole day books it by itself, if it is another
+      transfer.
+    </p>
     ${duplicateForm(entry, [duplicateButton(true), duplicateButton(false)])}
   </section>`;
 }
@@ -103,11 +111,14 @@ function postingSection({ assets, entry, postings, staff }: EntryFacts): Content
   if (postings.length === 0) return false;
   const rows = postings.map((posting) => [
     new Date(posting.postedAtUs / 1_000).toISOString().slice(0, 10),
-    html`<div>${!posting.isInForce && posting.amount * entry.amount < 0 && "Undone: "}${postingText(posting, entry)}</div>`,
+    html`<div>
+      ${!posting.isInForce && posting.amount * entry.amount < 0 && "Undone: "}${postingText(posting, entry)}
+    </div>`,
     moneyText(assets, entry.assetId, posting.amount),
     posting.principalId === 0 ? "Automatic match" : staff.get(posting.principalId),
   ]);
-  const question = "Take this money out of the books? Tickets stay valid, and their invoice is due again. The entry then waits for you.";
+  const question =
+    "Take this money out of the books? Tickets stay valid, and their invoice is due again. The entry then waits for you.";
   return html`<section>
     <h2>Booked as</h2>
     ${staffTable("Postings", ["Date", "Posting", "Amount", "By"], rows)}
@@ -123,7 +134,8 @@ function postingSection({ assets, entry, postings, staff }: EntryFacts): Content
 
 function postingText({ target, bookingId }: Posting, { amount }: Entry): Html {
   if (target === "own") return html`Not for tickets`;
-  const [ofCredit, ofDebit] = target === "payout" ? ["Returned refund", "Refund"] : ["Payment", "Recalled payment"];
+  const [ofCredit, ofDebit] =
+    target === "payout" ? ["Returned refund", "Refund"] : ["Payment", "Recalled payment"];
   return html`${amount > 0 ? ofCredit : ofDebit}, ${orderLink(bookingId)}`;
 }
 
@@ -134,7 +146,8 @@ function candidateSection({ assets, entry, candidates }: EntryFacts): Content {
     const { target, targetId, orderId, name } = candidate;
     const amount = target === "claim" ? Math.min(candidate.amount, entry.openAmount) : candidate.amount;
     const [kind, label] = wordsFor(candidate);
-    const fee = amount > 0 && amount > entry.openAmount && `, less a fee of ${money(amount - entry.openAmount)}`;
+    const fee =
+      amount > 0 && amount > entry.openAmount && `, less a fee of ${money(amount - entry.openAmount)}`;
     return [
       kind,
       orderId !== "0" && orderLink(orderId),

@@ -17,7 +17,10 @@ interface FormRoute {
 /** The forms by which clerks resolve differences. @param form the options of their routes */
 export function journalForms(app: FastifyInstance, form: object): void {
   /** @param act returns what follows the bank page's address in that of the next page */
-  const post = (path: string, act: (request: FastifyRequest<FormRoute>, office: Office) => Promise<string>): void => {
+  const post = (
+    path: string,
+    act: (request: FastifyRequest<FormRoute>, office: Office) => Promise<string>,
+  ): void => {
     app.post<FormRoute>(BANK_PATH + path, form, async (request, reply) =>
       reply.redirect(BANK_PATH + (await act(request, bookkeeperOf(request))), 303),
     );
@@ -27,16 +30,29 @@ export function journalForms(app: FastifyInstance, form: object): void {
 
   post("/:id/assignment", async (request, office) => {
     const { body, params } = request;
-    const part = { target: textOf(body, "target") as ticketing.Target, targetId: textOf(body, "id"), amount: Number(textOf(body, "amount")) };
-    return after(await office.command("ticketing.assign-bank-entry", { entryId: params.id, ...part }, once(request)), "assigned");
+    const part = {
+      target: textOf(body, "target") as ticketing.Target,
+      targetId: textOf(body, "id"),
+      amount: Number(textOf(body, "amount")),
+    };
+    return after(
+      await office.command("ticketing.assign-bank-entry", { entryId: params.id, ...part }, once(request)),
+      "assigned",
+    );
   });
 
   post("/:id/undo", async (request, office) =>
-    after(await office.command("ticketing.undo-bank-entry", { entryId: request.params.id }, once(request)), "undone"),
+    after(
+      await office.command("ticketing.undo-bank-entry", { entryId: request.params.id }, once(request)),
+      "undone",
+    ),
   );
 
   post("/:id/duplicate", async (request, office) => {
-    const decision = { entryId: request.params.id, isDuplicate: textOf(request.body, "duplicate") !== "false" };
+    const decision = {
+      entryId: request.params.id,
+      isDuplicate: textOf(request.body, "duplicate") !== "false",
+    };
     return after(await office.command("ticketing.decide-bank-duplicate", decision, once(request)), "saved");
   });
 
@@ -55,15 +71,32 @@ export function journalForms(app: FastifyInstance, form: object): void {
   post("/gaps", async (request, office) => {
     const [assetId, amount] = ["asset", "amount"].map((name) => Number(textOf(request.body, name)));
     const cause = textOf(request.body, "cause") as ticketing.BankCause;
-    await office.command("ticketing.accept-bank-gap", { assetId: assetId!, cause, amount: amount! }, once(request));
+    await office.command(
+      "ticketing.accept-bank-gap",
+      { assetId: assetId!, cause, amount: amount! },
+      once(request),
+    );
     return "?done=saved";
   });
 
   post("/balances", async ({ body }, office) => {
     const [assetId, day] = [Number(textOf(body, "asset")), textOf(body, "day")];
     const balance = typedAmount(body, decimalsOf({ assets: await allAssets(office) }, assetId));
-    const { revision } = await office.query("ticketing.known-bank-entries", { assetId, fromDay: LAST_DAY, toDay: LAST_DAY, afterNumber: 0 });
-    await office.command("ticketing.record-bank-balance", { uploadId: 0, revision, assetId, day, balance, closesFrom: "", isInterim: false });
+    const { revision } = await office.query("ticketing.known-bank-entries", {
+      assetId,
+      fromDay: LAST_DAY,
+      toDay: LAST_DAY,
+      afterNumber: 0,
+    });
+    await office.command("ticketing.record-bank-balance", {
+      uploadId: 0,
+      revision,
+      assetId,
+      day,
+      balance,
+      closesFrom: "",
+      isInterim: false,
+    });
     return "?done=saved";
   });
 }

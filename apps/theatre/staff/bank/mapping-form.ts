@@ -14,7 +14,14 @@ const MARK_LENGTH_MAX = 40;
 
 /** Writes the fields in which a clerk corrects the detected columns of a CSV file. */
 export function mappingFields({ layoutId, names, detected, corrections }: TablePreview): Html {
-  const { columns, creditMark = "", bookedMark = "", decimalMark = "", currency = "", dateOrder = "" } = corrections;
+  const {
+    columns,
+    creditMark = "",
+    bookedMark = "",
+    decimalMark = "",
+    currency = "",
+    dateOrder = "",
+  } = corrections;
   const columnField = (role: ColumnRole): Html =>
     select(COLUMN_ROLES[role], role, `${columns[role] ?? ""}`, [
       ["", `Detected: ${names[detected[role] ?? NO_COLUMN] ?? "none"}`],

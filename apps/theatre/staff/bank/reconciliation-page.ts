@@ -8,10 +8,15 @@ import { assignButton, BANK_PATH } from "./transfer-pages.ts";
 type Assets = accounts.AssetList["assets"];
 type Difference = ticketing.BankComparison["differences"][number];
 
-export const orderLink = (orderId: string): Html => html`<a href="/staff/#orders/${orderId}">Order ${orderId}</a>`;
+export const orderLink = (orderId: string): Html =>
+  html`<a href="/staff/#orders/${orderId}">Order ${orderId}</a>`;
 
 /** Shows the books against the bank, and a page of the differences. */
-export function reconciliationSections(assets: Assets, report: ticketing.BankComparison, offset: number): Html {
+export function reconciliationSections(
+  assets: Assets,
+  report: ticketing.BankComparison,
+  offset: number,
+): Html {
   const { currencies, differences, differenceCount } = report;
   const next = offset + differences.length;
   const rows = differences.map((each) => [
@@ -66,7 +71,10 @@ function titleOf({ cause, bankAmount, ledgerAmount }: Difference): string {
     unassigned: bankAmount > 0 ? "Unmatched money in" : "Unmatched money out",
     possibleDuplicate: "Possible duplicate, not counted",
     unconfirmedPayment: "Payment recorded by hand, in no statement",
-    unconfirmedRefund: ledgerAmount < 0 ? "Refund recorded as paid, in no statement" : "Refund reopened, but its return is in no statement",
+    unconfirmedRefund:
+      ledgerAmount < 0
+        ? "Refund recorded as paid, in no statement"
+        : "Refund reopened, but its return is in no statement",
     bankGap: "Balance without entries: the opening balance, or a missing statement",
     ledgerGap: "Old payments that no statement has shown",
   };
@@ -93,7 +101,10 @@ function bulkDismissal(assets: Assets, differences: readonly Difference[]): Cont
     .map(
       ({ entryId, assetId, bankAmount, name, purpose }) =>
         html`<p>
-          <label><input type="checkbox" name="entry" value="${entryId}" checked /> ${moneyText(assets, assetId, bankAmount)} ${name} ${purpose}</label>
+          <label
+            ><input type="checkbox" name="entry" value="${entryId}" checked />
+            ${moneyText(assets, assetId, bankAmount)} ${name} ${purpose}</label
+          >
         </p>`,
     );
   if (boxes.length < 2) return false;

@@ -37,7 +37,10 @@ const DEFAULT_BUTTON = html`<button name="step" value="preview" hidden></button>
 /** Shows how a statement was read and what booking it would do. @param packed the file, for the next step */
 export function previewPage(statement: BookedStatement, packed: string): Html {
   const { table, problem, formats, counts, transfers, otherAccount } = statement;
-  const newCount = (counts.booked ?? 0) + (counts.waiting ?? 0) + transfers.filter(({ result }) => result === "recorded").length;
+  const newCount =
+    (counts.booked ?? 0) +
+    (counts.waiting ?? 0) +
+    transfers.filter(({ result }) => result === "recorded").length;
   if (problem !== undefined && table === undefined) return html`<p role="alert">${problem}</p>`;
   return html`${problem === undefined ? html`<p role="status">Read as ${formats.join(" and ")}. Nothing is booked yet.</p>` : html`<p role="alert">${problem}</p>`}
     ${otherAccount !== undefined && html`<p role="alert">This statement is of ${otherAccount}, which is not the account in your settings. Its entries would show as a difference.</p>`}
@@ -98,7 +101,17 @@ function firstRows({ names, rows }: TablePreview): Html {
 
 function transferTable(title: string, transfers: readonly MatchedTransfer[], isPreview: boolean): Html {
   const rows = transfers.map((transfer) => {
-    const { bookedOn, payer, amount, decimal, isCredit = false, currency = "", text, purpose, transferId } = transfer;
+    const {
+      bookedOn,
+      payer,
+      amount,
+      decimal,
+      isCredit = false,
+      currency = "",
+      text,
+      purpose,
+      transferId,
+    } = transfer;
     return [
       bookedOn,
       payer,
@@ -123,8 +136,12 @@ function resultText({ result, status }: MatchedTransfer, isPreview: boolean): st
 /** Accounts for every row of the upload. */
 function totals({ totals: all, skipped: unpaying, counts, others }: BookedStatement): Html {
   const countOf = (status: MatchedTransfer["status"]): number => counts[status] ?? 0;
-  const skipped = unpaying.filter(({ reason }) => others === undefined || (reason !== "outgoing" && reason !== "collective"));
-  const skippedCount = all.reduce((sum, { count }) => sum + count, 0) - Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const skipped = unpaying.filter(
+    ({ reason }) => others === undefined || (reason !== "outgoing" && reason !== "collective"),
+  );
+  const skippedCount =
+    all.reduce((sum, { count }) => sum + count, 0) -
+    Object.values(counts).reduce((sum, count) => sum + count, 0);
   const rows = all.map(({ kind, count, sums }) => [
     kind === "incoming" ? "Money in" : SKIP_REASONS[kind],
     count,

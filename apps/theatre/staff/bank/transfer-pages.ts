@@ -33,7 +33,12 @@ export const assignButton = (transferId: string, label = "Assign"): Html =>
   html`<form action="${BANK_PATH}/${transferId}"><button>${label}</button></form>`;
 
 export const sendBankPage = (reply: FastifyReply, body: Content): FastifyReply =>
-  sendPage(reply, "Bank", html`<nav><a href="/staff/money">Money</a> <a href="${BANK_PATH}">Bank</a></nav>${body}`);
+  sendPage(
+    reply,
+    "Bank",
+    html`<nav><a href="/staff/money">Money</a> <a href="${BANK_PATH}">Bank</a></nav>
+      ${body}`,
+  );
 
 export const dismissalForm = (transferId: string, amount: string): Html =>
   html`<form method="post" action="${BANK_PATH}/${transferId}/dismissal">

@@ -38,7 +38,11 @@ export async function handleUpload(
   const caller = { principalId: request.principal!.principalId, roles: Role.Operator };
   const statement: BookedStatement = (await hasLedger(office))
     ? await thread.run(UPLOADER, "uploadStatement", task, caller)
-    : await uploadBeforeJournal(office, await thread.run(UPLOADER, "reportStatement", task, caller), task.isPreview);
+    : await uploadBeforeJournal(
+        office,
+        await thread.run(UPLOADER, "reportStatement", task, caller),
+        task.isPreview,
+      );
   const { problem, transfers, others, skipped, totals } = statement;
   const isPreview = task.isPreview || problem !== undefined;
   const isProgram = request.headers.accept === "application/json";
@@ -77,4 +81,3 @@ async function storedLayouts(office: Office): Promise<Layouts | undefined> {
     stored.layouts.map(({ layoutId, mapping }) => [layoutId, correctionsIn(new URLSearchParams(mapping))]),
   );
 }
-

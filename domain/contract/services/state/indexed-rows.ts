@@ -13,7 +13,9 @@ export class IndexedRows<Key extends number | string, Row extends object> {
     indexes: Indexes,
     private readonly onChange?: (row: Row, sign: 1 | -1) => void,
   ) {
-    this.indexes = new Map(Object.entries(indexes).map(([name, fields]) => [name, new RowIndex(name, fields)]));
+    this.indexes = new Map(
+      Object.entries(indexes).map(([name, fields]) => [name, new RowIndex(name, fields)]),
+    );
   }
 
   get size(): number {

@@ -63,7 +63,10 @@ export class Draft {
   /** Lists those of the days around, the nearest first. */
   near(day: string, amount: number): DraftEntry[] {
     if (!this.nearDays.has(day)) {
-      const days = Array.from({ length: NEAR_DAYS }, (_, at) => [addDays(day, -at - 1), addDays(day, at + 1)]);
+      const days = Array.from({ length: NEAR_DAYS }, (_, at) => [
+        addDays(day, -at - 1),
+        addDays(day, at + 1),
+      ]);
       this.nearDays.set(day, days.flat());
     }
     return this.nearDays.get(day)!.flatMap((each) => this.on(each, amount));

@@ -32,7 +32,9 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
     const isAnonymous = !row.has(Trait.Subject) && !entry.has(Trait.Subject);
     return isAnonymous && (row.isProved || entry.isProved) ? "same" : "doubtful";
   }
-  return !row.isProved && BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind)) ? "doubtful" : "same";
+  return !row.isProved && BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind))
+    ? "doubtful"
+    : "same";
 }
 
 /**
@@ -54,7 +56,8 @@ const isOtherPayment = (row: Traits, entry: Traits): boolean =>
 
 /** The transfers of a batch share the booking's reference, and differ in their own. */
 const hasOtherReference = (row: Traits, entry: Traits): boolean =>
-  [...BANK_REFERENCES, Trait.BatchContent].some((kind) => row.differsInFormat(entry, kind)) && !row.shares(entry, Trait.TransactionReference);
+  [...BANK_REFERENCES, Trait.BatchContent].some((kind) => row.differsInFormat(entry, kind)) &&
+  !row.shares(entry, Trait.TransactionReference);
 
 /** Tells from their balances how the statements of both lie within the day; undefined unless both have balances. */
 export function placeOf(row: Traits, entry: Traits): "overlapping" | "consecutive" | "apart" | undefined {

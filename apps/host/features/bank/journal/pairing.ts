@@ -12,7 +12,10 @@ import { Trait, type Traits } from "./traits.ts";
 
 type KeysOf = (traits: Traits) => readonly string[];
 const ANY = "";
-const by = (kind: Trait): KeysOf => (traits) => traits.values(kind);
+const by =
+  (kind: Trait): KeysOf =>
+  (traits) =>
+    traits.values(kind);
 const byReference: KeysOf = (traits) => traits.bankReferences;
 const EVIDENCE: readonly KeysOf[] = [
   by(Trait.TransactionReference),
@@ -46,12 +49,14 @@ export class Pairing {
     for (const { group, near } of groups) this.pairBy(byReference, group, near);
     this.pairUnseen(sightings);
     for (const { group, onDay } of groups) {
-      for (const [sighting, entry] of this.search("same", group.filter(isUnpaired), onDay)) this.pair(sighting, entry);
+      for (const [sighting, entry] of this.search("same", group.filter(isUnpaired), onDay))
+        this.pair(sighting, entry);
     }
     for (const { group, onDay, near } of groups) {
       const unsure = group.filter(isUnsure);
       const possible = [...onDay, ...near].filter(({ state }) => state !== "duplicate");
-      for (const [sighting, twin] of this.search("doubtful", unsure, possible)) this.twins.set(sighting, twin);
+      for (const [sighting, twin] of this.search("doubtful", unsure, possible))
+        this.twins.set(sighting, twin);
     }
   }
 
@@ -59,7 +64,11 @@ export class Pairing {
     if (entries.length === 0 || !group.some(isUnpaired)) return;
     const index = this.indexOf(entries, keysOf);
     for (const sighting of group.filter(isUnpaired)) {
-      const entry = this.firstOf(index, keysOf(sighting.traits), (each) => this.likeness(sighting, each) === "same");
+      const entry = this.firstOf(
+        index,
+        keysOf(sighting.traits),
+        (each) => this.likeness(sighting, each) === "same",
+      );
       if (entry !== undefined) this.pair(sighting, entry);
     }
   }
@@ -71,12 +80,18 @@ export class Pairing {
     entries: readonly DraftEntry[],
   ): Generator<[Sighting, DraftEntry]> {
     if (entries.length === 0 || group.length === 0) return;
-    const subjectsOf: KeysOf = (traits) => (traits.has(Trait.Subject) ? traits.values(Trait.Subject) : ["none"]);
+    const subjectsOf: KeysOf = (traits) =>
+      traits.has(Trait.Subject) ? traits.values(Trait.Subject) : ["none"];
     const index = this.indexOf(entries, (traits) => [...subjectsOf(traits), ...traits.bankReferences, ANY]);
     for (const sighting of group) {
       const { traits } = sighting;
-      const keys = [...traits.bankReferences, ...(traits.has(Trait.Subject) ? [...subjectsOf(traits), "none"] : [ANY])];
-      const entry = this.firstOf(index, keys, (each) => ["same", least].includes(this.likeness(sighting, each)));
+      const keys = [
+        ...traits.bankReferences,
+        ...(traits.has(Trait.Subject) ? [...subjectsOf(traits), "none"] : [ANY]),
+      ];
+      const entry = this.firstOf(index, keys, (each) =>
+        ["same", least].includes(this.likeness(sighting, each)),
+      );
       if (entry !== undefined) yield [sighting, entry];
     }
   }
@@ -128,7 +143,8 @@ export class Pairing {
     const index = new Map<string, Set<DraftEntry>>();
     const free = entries.filter((each) => !this.paired.has(each));
     for (const entry of [...free.filter(isCounted), ...free.filter((each) => !isCounted(each))]) {
-      for (const key of keysOf(entry.traits)) index.set(key, (index.get(key) ?? new Set<DraftEntry>()).add(entry));
+      for (const key of keysOf(entry.traits))
+        index.set(key, (index.get(key) ?? new Set<DraftEntry>()).add(entry));
     }
     return index;
   }

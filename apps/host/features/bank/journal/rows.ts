@@ -73,7 +73,9 @@ function continues(page: RowList, { format, rows, opening }: RowList): boolean {
   const [[earlier], [later]] = [page.rows, rows];
   if (earlier === undefined || later === undefined || opening === undefined) return false;
   const isSameFile = page.format === format && fileOf(earlier.line) === fileOf(later.line);
-  return isSameFile && page.closing?.amount === opening.amount && rows.some(({ day }) => day <= page.closing!.day);
+  return (
+    isSameFile && page.closing?.amount === opening.amount && rows.some(({ day }) => day <= page.closing!.day)
+  );
 }
 
 /**
@@ -88,7 +90,10 @@ export function filesNamedBy(line: StatementLine, fileIdIn: (text: string) => nu
   const fileId = [...given, line.text].map(fileIdIn).find((id) => id !== undefined);
   const isCut = given.some((id) => id.length === MT940_REFERENCE_LENGTH && fileIdIn(`${id}-1`) !== undefined);
   const isAny = isCut || (fileId === undefined && line.kind === "collective");
-  return [...(fileId === undefined ? [] : [fileId]), ...(isAny ? [0] : [])].map((id) => ({ target: "file", targetId: `${id}` }));
+  return [...(fileId === undefined ? [] : [fileId]), ...(isAny ? [0] : [])].map((id) => ({
+    target: "file",
+    targetId: `${id}`,
+  }));
 }
 
 /** True unless a statement names another account. An IBAN contains the national number, as in `37040044/532013000EUR`. */

@@ -14,7 +14,10 @@ export interface Itemisation {
  *
  * @param listed entries of the present statement, which lists either a sum or its parts
  */
-export function itemisationsOf(entries: readonly DraftEntry[], listed: ReadonlySet<DraftEntry>): Itemisation[] {
+export function itemisationsOf(
+  entries: readonly DraftEntry[],
+  listed: ReadonlySet<DraftEntry>,
+): Itemisation[] {
   const live = entries.filter(({ state }) => state !== "duplicate");
   const maySum = live.filter(({ traits }) => !traits.has(Trait.Subject) || traits.has(Trait.Collective));
   const sums = groupBy(maySum, ({ isPosted, amount, openAmount }) => (isPosted ? amount : openAmount));
@@ -55,7 +58,11 @@ function mayHavePosted({ payoutId, amount }: DraftEntry, parts: readonly DraftEn
 }
 
 /** @returns 0 if the equal amount may be chance */
-function evidenceFor({ traits, amount }: DraftEntry, parts: readonly DraftEntry[], isMarked: boolean): number {
+function evidenceFor(
+  { traits, amount }: DraftEntry,
+  parts: readonly DraftEntry[],
+  isMarked: boolean,
+): number {
   if (parts.some((part) => traits.sharesBankReference(part.traits))) return 3;
   if (isMarked && parts[0]!.traits.batchTotal !== amount) return 0;
   if (parts.some((part) => traits.sharesFormat(part.traits))) return 0;

@@ -60,11 +60,7 @@ export class Traits {
     return new Traits(text === "" ? [] : text.split(" "));
   }
 
-  static of(
-    { line, named }: Row,
-    format: StatementFormat,
-    place: Place,
-  ): Traits {
+  static of({ line, named }: Row, format: StatementFormat, place: Place): Traits {
     const { references, payer, iban, text, purpose } = line;
     const word = (kind: Trait, value: string | undefined): string[] =>
       value === undefined ? [] : [kind + SOURCES[format] + value];
@@ -75,9 +71,13 @@ export class Traits {
       ...hashed(Trait.Words, `${payer} ${purpose || text}`, 4),
       ...hashed(Trait.EntryReference, references.entry, 8),
       ...hashed(Trait.TransactionReference, references.transaction, 8),
-      ...(references.others ?? []).slice(0, OF_KIND_MAX).flatMap((each) => hashed(Trait.OtherReference, each, 8)),
+      ...(references.others ?? [])
+        .slice(0, OF_KIND_MAX)
+        .flatMap((each) => hashed(Trait.OtherReference, each, 8)),
       ...hashed(Trait.EndToEnd, references.endToEnd, 6),
-      ...subjects.flatMap(({ target, targetId }) => word(Trait.Subject, `${target === "payout" ? "-" : ""}${targetId}`)),
+      ...subjects.flatMap(({ target, targetId }) =>
+        word(Trait.Subject, `${target === "payout" ? "-" : ""}${targetId}`),
+      ),
       ...hashed(Trait.Account, iban, 3),
       ...hashed(Trait.Party, lettersOf(payer).slice(0, PARTY_LETTERS), 3),
       ...word(Trait.Batch, place.batch),
@@ -155,7 +155,8 @@ export class Traits {
 
   /** The same within the camt formats, whose references should agree. */
   differsInCamt(other: Traits, kind: Trait): boolean {
-    const inCamt = ({ words }: Traits): Traits => new Traits(words.filter((word) => CAMT_SOURCES.has(word[1]!)));
+    const inCamt = ({ words }: Traits): Traits =>
+      new Traits(words.filter((word) => CAMT_SOURCES.has(word[1]!)));
     return inCamt(this).differs(inCamt(other), kind);
   }
 

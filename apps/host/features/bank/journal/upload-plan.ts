@@ -45,7 +45,9 @@ export class UploadPlan {
     const closesFrom = firstClosedDay(list, days[0]);
     const isNotice = list.format === "camt.054";
     const covers = (day: string): boolean =>
-      closesFrom === "" ? !isNotice && days[0]! < day && day < days.at(-1)! : closesFrom <= day && day <= list.closing!.day;
+      closesFrom === ""
+        ? !isNotice && days[0]! < day && day < days.at(-1)!
+        : closesFrom <= day && day <= list.closing!.day;
     const { paired, twins } = new Pairing(this.draft, sightings, covers);
     const pairedIds = new Set(Array.from(paired, ({ entryId }) => entryId));
     for (const sighting of sightings) {
@@ -59,7 +61,8 @@ export class UploadPlan {
       this.entryOf.set(sighting.row, sighting.entry!);
     }
     const listed = new Set(sightings.map(({ entry }) => entry!));
-    for (const day of days) for (const each of itemisationsOf(this.draft.allOn(day), listed)) this.itemise(each);
+    for (const day of days)
+      for (const each of itemisationsOf(this.draft.allOn(day), listed)) this.itemise(each);
     this.addBalance(list, sightings, closesFrom);
   }
 
@@ -137,7 +140,9 @@ export class UploadPlan {
     if (closing === undefined) return;
     const { day, isInterim } = closing;
     const own = sightings.filter((each) => each.day === day);
-    const listedIds = new Set(own.flatMap(({ row }) => [this.entryOf.get(row)!.entryId, this.entryOf.get(row)!.sumId]));
+    const listedIds = new Set(
+      own.flatMap(({ row }) => [this.entryOf.get(row)!.entryId, this.entryOf.get(row)!.sumId]),
+    );
     listedIds.delete(NO_ID);
     const others = this.draft
       .allOn(day)
@@ -149,7 +154,8 @@ export class UploadPlan {
       later.delete(balance);
       balance = next;
     }
-    if (isInterim) balance += sumOf(others.filter(({ traits, sumId }) => !traits.isProved && sumId === NO_ID));
+    if (isInterim)
+      balance += sumOf(others.filter(({ traits, sumId }) => !traits.isProved && sumId === NO_ID));
     this.balances.push({ day, balance, closesFrom, isInterim });
     if (closesFrom !== "") this.draft.closed.push({ fromDay: closesFrom, toDay: day });
   }
@@ -185,6 +191,7 @@ function sightingsOf({ format, rows, closing }: RowList, uploadId: number): Sigh
 /** Banks date an opening balance on the statement's first day, or on the day before. @returns "" if it closes no day */
 function firstClosedDay({ opening, closing }: RowList, firstRowDay: string | undefined): string {
   if (opening === undefined || closing === undefined || opening.isInterim || closing.isInterim) return "";
-  const hasOpeningDay = opening.day >= closing.day || (firstRowDay !== undefined && firstRowDay <= opening.day);
+  const hasOpeningDay =
+    opening.day >= closing.day || (firstRowDay !== undefined && firstRowDay <= opening.day);
   return hasOpeningDay ? opening.day : addDays(opening.day, 1);
 }

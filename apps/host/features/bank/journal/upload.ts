@@ -44,7 +44,11 @@ async function tryUpload<Status extends EntryStatus>(
   { assetId, lists, isPreview }: JournalUpload,
   outcomes: Map<Row, Outcome<Status>>,
 ): Promise<boolean> {
-  const days = [...new Set(lists.flatMap(({ rows, closing }) => [...rows, ...(closing ? [closing] : [])]).map(({ day }) => day))].sort();
+  const days = [
+    ...new Set(
+      lists.flatMap(({ rows, closing }) => [...rows, ...(closing ? [closing] : [])]).map(({ day }) => day),
+    ),
+  ].sort();
   if (days.length === 0) return true;
   const period = { fromDay: addDays(days[0]!, -NEAR_DAYS), toDay: addDays(days.at(-1)!, NEAR_DAYS) };
   const known = await readJournal(port, assetId, [{ fromDay: OPENING_DAY, toDay: OPENING_DAY }, period]);
@@ -132,7 +136,8 @@ async function record<Status extends EntryStatus>(
   return port.recordEntry({ ...command, ...row?.texts });
 }
 
-export const isWaiting = ({ state }: Pick<EntryStatus, "state">): boolean => state === "open" || state === "held";
+export const isWaiting = ({ state }: Pick<EntryStatus, "state">): boolean =>
+  state === "open" || state === "held";
 
 /** Maps items with a bounded number of requests under way. After a failure, none is left. */
 export async function inBatches<Item, Result>(
