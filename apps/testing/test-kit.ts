@@ -33,6 +33,8 @@ export interface ScenarioOptions {
   readonly versions?: Readonly<Record<string, number>>;
   /** True to treat an exception in an extension or a service in one file as a node does. By default it fails the test. */
   readonly survivesExceptions?: boolean;
+  /** Steps between the snapshots of the variant `snapshots`, for a long scenario; 1 by default. */
+  readonly snapshotSteps?: number;
   /** Seed; by default derived from the scenario's steps, or SCENARIO_SEED. */
   readonly seed?: number;
 }
@@ -71,6 +73,7 @@ export function testKit<P extends Protocol>(
       version,
       versions = {},
       survivesExceptions = false,
+      snapshotSteps = 1,
       ...rest
     } = { ...defaults, ...options };
     const begun = {
@@ -86,7 +89,7 @@ export function testKit<P extends Protocol>(
         throw new ScenarioError("a scenario waits for nothing: its body is not async");
       }
       const { played, state } = scenario;
-      runVariants({ tested: begun, vocabulary, played, state }, variants, seed ?? rest.seed);
+      runVariants({ tested: begun, vocabulary, played, state, snapshotSteps }, variants, seed ?? rest.seed);
     } catch (error) {
       if (error instanceof ScenarioError) error.stack = withoutKit(error.stack);
       throw error;

@@ -340,6 +340,26 @@ describe("whether a version may be activated", () => {
     expect(activation.refusal(1, 2)?.message).toMatch(/^gifts needs a newer shop/);
   });
 
+  test("an extension rises only to the version whose needs are met", () => {
+    const optional = { needsIn: (version: number) => ({ shop: version + 2 }) };
+    const fingerprints = [4, 2].map((version, at) => ({ schemaId: at + 1, fingerprint: "", version }));
+    const activation = new Activation({
+      nodeId: 1,
+      build: { versionMax: 4, fingerprints },
+      voters: () => [1],
+      isChanging: () => false,
+      activeVersion: () => 1,
+      services: () =>
+        [
+          { version: 3, service: { name: "shop", schemaId: 1 } },
+          { version: 0, service: { name: "gifts", schemaId: 2, optional } },
+        ] as never,
+    });
+    expect([3, 4].map((goal) => activation.steps(goal).map(({ version }) => version))).toEqual([[1], [4, 2]]);
+    expect(activation.refusal(1, 2)).toBeUndefined();
+    expect(activation.refusal(2, 2)?.message).toMatch(/activate shop 4 first/);
+  });
+
   test("when the members are changing, or a member came back with another build", () => {
     const changing = asked({ isChanging: true });
     changing.onBuildAnnounced(2, other(4));

@@ -1,3 +1,4 @@
+import type { ServedService } from "@lockstep/cluster/state-machine/services/service-table";
 import { type History, LAST_STEP } from "@lockstep/cluster/history/history";
 import type { Batch } from "@lockstep/cluster/log/batches/batch";
 import {
@@ -78,13 +79,23 @@ export function newMachine(tested: Tested, vocabulary: Vocabulary, skips?: Skips
   }
   // Sets the versions as if the log had activated them at its start.
   machine.version = EACH_ITS_OWN;
-  for (const { service, supported } of machine.services.all) {
+  for (const served of machine.services.all) {
+    const { service } = served;
     machine.services.setVersion(
       service.schemaId,
-      tested.activeVersions?.[service.name] ?? Math.min(supported.version, activeVersion),
+      tested.activeVersions?.[service.name] ?? highestUpTo(activeVersion, served),
     );
   }
   return machine;
+}
+
+/** An extension stays below those of its later versions that need more of its product. */
+function highestUpTo(versionMax: number, { service, supported }: ServedService): number {
+  const needOf = (version: number): number =>
+    Math.max(0, ...Object.values(service.optional?.needsIn?.(version) ?? {}));
+  let version = Math.min(supported.version, versionMax);
+  while (version > 1 && needOf(version) > Math.max(versionMax, needOf(1))) version--;
+  return version;
 }
 
 /**
@@ -242,8 +253,10 @@ export class MachineRun {
   ): StepOutputs {
     const { all, served } = this.machine.services;
     const asked = name === undefined ? served : all.filter(({ service }) => service.name === name);
-    const commands = asked.flatMap(({ service, supported, version: from }) => {
-      const highest = version === REMOVED ? REMOVED : supported.version;
+    const commands = asked.flatMap((one) => {
+      const { service, version: from } = one;
+      const highest =
+        version === REMOVED ? REMOVED : highestUpTo(name === undefined ? version : Infinity, one);
       const step = { schemaId: service.schemaId, from, version: Math.min(version, highest) };
       return step.version > from ? [{ message: encodeVersionStep(step) }] : [];
     });

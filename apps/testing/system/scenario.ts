@@ -5,6 +5,8 @@ import type { World } from "./world.ts";
 export interface SystemScenario {
   /** Value of `--scenario`. */
   readonly name: string;
+  /** True if it starts no node, and so runs only by its name and for its mutants. */
+  readonly isInProcess?: boolean;
   /** Runs as a simulated process, so timers, sockets and `fetch` are virtual. It reports with `world.check`. */
   play(world: World): Promise<void>;
 }

@@ -57,7 +57,9 @@ export async function loadSimulation(applicationUrl: string | undefined): Promis
   return {
     scenarios: [...swarmScenarios(shippedApplication, all.filter(isActor)), ...all],
     // The others cannot share a cluster: they change its limits, send any command, or need several.
-    rotation: all.flatMap((scenario) => (isActor(scenario) ? [] : [SWARM, scenario.name])),
+    rotation: all.flatMap((scenario) =>
+      isActor(scenario) || scenario.isInProcess === true ? [] : [SWARM, scenario.name],
+    ),
     mutants: parts.flatMap(({ mutants }) => mutants),
   };
 }

@@ -11,10 +11,11 @@ import { areEqual, compareStep, type ScenarioRecord } from "./variant.ts";
  * snapshots. The copy by `copyState` must give the same snapshot.
  */
 export function snapshots(record: ScenarioRecord): void {
-  const { tested, vocabulary, played } = record;
+  const { tested, vocabulary, played, snapshotSteps = 1 } = record;
   const run = new MachineRun(tested, vocabulary);
   played.forEach(({ step }, at) => {
     compareStep(record, at, run.play(step));
+    if ((played.length - 1 - at) % snapshotSteps !== 0) return;
     const where = `after step ${at + 1}, ${stepInWords(step)},`;
     const saved = sectionsOf(run.machine);
     const loaded = newMachine(tested, vocabulary);

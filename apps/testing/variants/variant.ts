@@ -12,6 +12,7 @@ export interface ScenarioRecord {
   readonly played: readonly Played[];
   /** State of the services at its end. */
   readonly state: string;
+  readonly snapshotSteps?: number;
 }
 
 /** @throws ScenarioError if any output differs, to the byte */

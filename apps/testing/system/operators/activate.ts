@@ -58,11 +58,7 @@ function beginLogsAt(versionMax: number, { outside }: World): void {
   Object.defineProperty(prototype, "initialSteps", {
     get(this: Activation) {
       const steps = real.get!.call(this) as Activation["initialSteps"];
-      const activeOf = (schemaId: number): number =>
-        this.counted.find((each) => each.schemaId === schemaId)?.active ?? 0;
-      return steps
-        .filter(({ schemaId }) => activeOf(schemaId) < versionMax)
-        .map((step) => ({ ...step, version: Math.min(step.version, versionMax) }));
+      return steps.length === 0 ? [] : this.steps(versionMax);
     },
   });
   outside.resources.add(() => Object.defineProperty(prototype, "initialSteps", real));
