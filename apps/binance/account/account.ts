@@ -5,6 +5,7 @@ import type { BinanceRequest } from "../requests/binance-request.ts";
 import { orderLimitsOf } from "../requests/usage.ts";
 import { isListed } from "../markets/symbols.ts";
 import { allBalances } from "@lockstep/gateway/client/units/all-rows";
+import { customerOf, rightsOf } from "./wallet.ts";
 
 /** Formats a market's fees with all the members that Binance has for its kinds of fees. */
 export function commissionOf({ terms }: Market): Record<string, object> {
@@ -35,10 +36,11 @@ export async function account(request: BinanceRequest): Promise<object> {
   const { exchange, parameters, caller } = request;
   const accountId = await request.accountId();
   const omitsZeros = parameters.choice("omitZeroBalances", { TRUE: true, FALSE: false }) ?? false;
-  const [{ assets, all }, balances, { suspended }] = await Promise.all([
+  const [{ assets, all }, balances, { suspended }, customer] = await Promise.all([
     exchange.markets(),
     allBalances((page) => exchange.query(caller, "accounts.balances", { accountId, ...page })),
     exchange.query(caller, "accounts.account", { accountId }),
+    customerOf(request),
   ]);
   // Fees belong to markets, so an account shows the highest of them.
   const listed = all.filter(isListed);
@@ -54,8 +56,7 @@ export async function account(request: BinanceRequest): Promise<object> {
     sellerCommission: 0,
     commissionRates: ratesOf(makerPpm, takerPpm),
     canTrade,
-    canWithdraw: false, // Only operators move money in and out.
-    canDeposit: false,
+    ...rightsOf(customer),
     brokered: false,
     requireSelfTradePrevention: false,
     preventSor: false,

@@ -1,6 +1,7 @@
 // Deposits and withdrawals, from the feature `customers`. Each asset has one network, which has the asset's name.
 import { setTimeout as delay } from "node:timers/promises";
 import type { Replied } from "@lockstep/customers/api";
+import { startWithdrawal } from "@lockstep/customers/routes/payees";
 import { INACTIVE, type Method, Requests, unless, vouchedFor } from "@lockstep/customers/routes/requests";
 import { Role } from "@lockstep/domain/contract/context";
 import { isSessionId } from "@lockstep/gateway/access/browser-sessions";
@@ -12,6 +13,7 @@ import type { BinanceRequest } from "../requests/binance-request.ts";
 
 type Deposit = Replied<"customers.customer-deposits">["deposits"][number];
 type Withdrawal = Replied<"customers.customer-withdrawals">["withdrawals"][number];
+type Customer = Replied<"customers.customer">;
 type Coin = Asset & Partial<Method>;
 /** Status of a coin's transaction, and of a fiat order. */
 type Statuses<Of extends { status: string }> = Readonly<Record<Of["status"], readonly [number, string]>>;
@@ -41,20 +43,21 @@ export async function coins(request: BinanceRequest): Promise<object[]> {
   const all = request.caller.limits?.may("read") === false ? [] : await coinsOf(request);
   if (all.length === 0 || (await own.ask("accounts.my-accounts", {})).accounts.length === 0) return [];
   const accountId = await request.accountId();
-  const customer = await unless(["NOT_ENROLLED"], own.ask("customers.customer", { accountId }));
+  const customer = await customerOf(request);
+  const { canDeposit, canWithdraw } = rightsOf(customer);
+  const { withdrawals } = await own.ask("accounts.withdrawals", { accountId });
   const balances = await allBalances((page) => own.ask("accounts.balances", { accountId, ...page }));
   return all.map((asset) => {
     const { assetId, code: coin, iban, feeAmount = 0, minimumAmount = 0 } = asset;
     const { free = 0, held = 0 } = balances.find((each) => each.assetId === assetId) ?? {};
     const { depositAmount, withdrawalAmount = Number.MAX_SAFE_INTEGER } =
       customer?.limits.find((each) => each.assetId === assetId) ?? {};
-    const depositEnable = iban !== undefined && customer?.mayDeposit === true && depositAmount !== 0;
-    const withdrawEnable =
-      iban !== undefined &&
-      customer?.mayWithdraw === true &&
-      withdrawalAmount > 0 &&
-      !customer.isSuspended &&
-      customer.debts.length === 0;
+    const depositEnable = iban !== undefined && canDeposit && depositAmount !== 0;
+    const withdrawEnable = iban !== undefined && canWithdraw && withdrawalAmount > 0;
+    const withdrawing = withdrawals
+      .filter((each) => each.assetId === assetId && WITHDRAWAL_STATUSES[each.status][1] === "Processing")
+      .reduce((sum, { amount }) => sum + amount, 0);
+    const zero = writeAmount(asset, 0);
     const network = {
       network: coin,
       coin,
@@ -66,6 +69,14 @@ export async function coins(request: BinanceRequest): Promise<object[]> {
       withdrawMin: writeAmount(asset, Math.max(minimumAmount, feeAmount + 1)),
       withdrawMax: writeAmount(asset, withdrawalAmount),
       withdrawIntegerMultiple: writeAmount(asset, 1),
+      addressRegex: iban ? "^[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}$" : "^[!-~]{1,200}$",
+      memoRegex: "",
+      depositDesc: depositEnable ? "" : "Deposits are not open to this account.",
+      withdrawDesc: withdrawEnable ? "" : "Withdrawals are not open to this account.",
+      specialTips: iban ? "A transfer must have the tag as its reference." : "",
+      sameAddress: Boolean(iban),
+      minConfirm: 1,
+      unLockConfirm: 0,
     };
     return {
       coin,
@@ -75,11 +86,29 @@ export async function coins(request: BinanceRequest): Promise<object[]> {
       depositAllEnable: depositEnable,
       withdrawAllEnable: withdrawEnable,
       free: writeAmount(asset, free),
-      locked: writeAmount(asset, held),
+      locked: writeAmount(asset, Math.max(0, held - withdrawing)),
+      withdrawing: writeAmount(asset, withdrawing),
+      freeze: zero,
+      ipoable: zero,
+      ipoing: zero,
+      storage: zero,
       networkList: [network],
     };
   });
 }
+
+/** @returns undefined unless the request's account is a customer's */
+export async function customerOf(request: BinanceRequest): Promise<Customer | undefined> {
+  if (request.exchange.cluster.catalog.protocol("customers") === undefined) return undefined;
+  const accountId = await request.accountId();
+  return unless([...INACTIVE, "NOT_ENROLLED"], requestsOf(request).ask("customers.customer", { accountId }));
+}
+
+/** As at Binance, these are the account's rights, whatever the key may do. */
+export const rightsOf = (customer: Customer | undefined): { canDeposit: boolean; canWithdraw: boolean } => ({
+  canDeposit: customer?.mayDeposit === true,
+  canWithdraw: customer?.mayWithdraw === true && !customer.isSuspended && customer.debts.length === 0,
+});
 
 /** For a bank account, the address is its IBAN, and the tag is the reference that the transfer must have. */
 export async function depositAddress(request: BinanceRequest): Promise<object> {
@@ -116,11 +145,12 @@ export async function withdraw(request: BinanceRequest): Promise<object> {
   const [address, clientId = ""] = [parameters.required("address"), parameters.text("withdrawOrderId")];
   const amount = amountOf(asset, parameters.required("amount"));
   parameters.choice("walletType", { "0": "spot" });
+  parameters.choice("transactionFeeFlag", { TRUE: true, FALSE: false }); // Only for transfers within Binance.
   parameters.text("name"); // A label in Binance's address book.
   parameters.end(); // A dropped addressTag would lose the money.
   const fields = { accountId, assetId: asset.assetId, amount, address, clientId };
-  const { withdrawalId } = await new Requests(exchange.cluster, vouchedFor(caller)).send(
-    "customers.start-withdrawal",
+  const { withdrawalId } = await startWithdrawal(
+    new Requests(exchange.cluster, vouchedFor(caller)),
     fields,
     request.idempotencyKey(),
   );
@@ -128,12 +158,22 @@ export async function withdraw(request: BinanceRequest): Promise<object> {
 }
 
 export async function depositHistory(request: BinanceRequest): Promise<object[]> {
-  const rows = (await depositsOf(request, "startTime")).map(({ asset, timeMs, ...deposit }) => ({
+  const [deposits, accountId] = [await depositsOf(request, "startTime"), await request.accountId()];
+  const targets = new Map<number, Replied<"customers.deposit-instructions"> | undefined>();
+  for (const assetId of new Set(deposits.map((each) => each.assetId))) {
+    const asked = requestsOf(request).ask("customers.deposit-instructions", { accountId, assetId });
+    targets.set(assetId, await unless(["LEVEL_TOO_LOW", "CUSTOMER_BLOCKED"], asked));
+  }
+  const rows = deposits.map(({ asset, timeMs, ...deposit }) => ({
     id: deposit.depositId,
     amount: writeAmount(asset, deposit.amount),
     coin: asset.code,
     network: asset.code,
     status: DEPOSIT_STATUSES[deposit.status][0],
+    address: targets.get(asset.assetId)?.address ?? "",
+    addressTag: targets.get(asset.assetId)?.reference.replaceAll(" ", "") ?? "",
+    confirmTimes: deposit.status === "pending" ? "0/1" : "1/1",
+    unlockConfirm: 0,
     txId: deposit.reference,
     insertTime: timeMs,
     ...(deposit.creditedAtUs !== undefined && { completeTime: Math.floor(deposit.creditedAtUs / 1_000) }),
@@ -158,8 +198,9 @@ export async function withdrawalHistory(request: BinanceRequest): Promise<object
     applyTime: written(withdrawal.requestedAtUs),
     ...(status === "completed"
       ? { txId: note, completeTime: written(withdrawal.changedAtUs) }
-      : { info: note }),
-    ...(withdrawal.clientId !== "" && { withdrawOrderId: withdrawal.clientId }),
+      : { txId: "", info: note }),
+    withdrawOrderId: withdrawal.clientId,
+    confirmNo: status === "completed" ? 1 : 0,
     transferType: 0,
     walletType: 0,
   }));
