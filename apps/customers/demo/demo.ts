@@ -39,9 +39,11 @@ export async function fill(data: DemoData): Promise<void> {
     ],
     ["SetFundingMethod", { ...shared, ...bank, assetId: data.usd, feeAmount: 1_00, minimumAmount: 10_00 }],
     ["SetFundingMethod", { ...shared, assetId: btc, feeAmount: 10_000, minimumAmount: 100_000 }],
-    ["SetFundingMethod", { assetId: data.usd, hasPayoutProvider: true }],
   ];
   for (const [name, fields] of commands) await send(data.channel, name, fields);
+  // A cluster that begins without debts has version 1 of the extension, which lacks this field.
+  if ((await data.accounts.allDebts({})).template === "Rejected") return;
+  await send(data.channel, "SetFundingMethod", { assetId: data.usd, hasPayoutProvider: true });
 }
 
 /** Does nothing in a cluster that begins with an earlier version, and so without the extension. */

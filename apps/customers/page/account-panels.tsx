@@ -40,10 +40,12 @@ const WITHDRAWAL_STATUSES: Readonly<Record<Withdrawal["status"], string>> = {
 export function Debts({ debts }: Pick<Customer, "debts">): JSX.Element {
   return (
     <>
-      {debts.map(({ differenceId, amount, assetId, reference }) => (
-        <p key={differenceId} class="complaint">
-          Deposit {reference} was reversed, and {formatAmount(amount, assetId)} of it is owed. The account is
-          blocked until that is paid in.
+      {debts.map(({ debtId, differenceId, amount, assetId, reference }) => (
+        <p key={debtId ?? differenceId} class="complaint">
+          {differenceId === ""
+            ? `${formatAmount(amount, assetId)} is owed: ${reference}.`
+            : `Deposit ${reference} was reversed, and ${formatAmount(amount, assetId)} of it is owed.`}{" "}
+          The account is blocked until that is paid in.
         </p>
       ))}
     </>

@@ -92,7 +92,7 @@ export function Failure({ error }: { readonly error: Error | undefined }): JSX.E
   const isInactive = (error as { readonly code?: string }).code === "UNKNOWN_SCHEMA";
   return (
     <p class="warning">
-      {isInactive ? "An operator must first run: lockstep upgrade activate customers 1" : error.message}
+      {isInactive ? "An operator must first run: lockstep upgrade activate customers 2" : error.message}
     </p>
   );
 }

@@ -6,6 +6,7 @@ const load = () => import("./customers-part.ts");
 addFeature({
   name: "customers",
   title: "Funds",
+  customerRoles: ["trader", "marketMaker"],
   screens: [
     {
       name: "wallet",

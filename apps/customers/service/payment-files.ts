@@ -65,13 +65,16 @@ export const paymentFileQueries = {
         createdAtUs,
         count: u32("unconfirmed withdrawals"),
         amount: money("their sum"),
+        exportedCount: u32("all its withdrawals"),
       }),
     },
     handle({ assetId }, context) {
       const waiting = exportable(context, assetId);
       const files = context.state.batches.range({}, { reverse: true }).flatMap(([batchId, batch]) => {
         const rows = unpaid(context, assetId, batchId);
-        return rows.length === 0 ? [] : [{ batchId, ...batch, count: rows.length, amount: sumOf(rows) }];
+        return rows.length === 0
+          ? []
+          : [{ batchId, ...batch, exportedCount: batch.count, count: rows.length, amount: sumOf(rows) }];
       });
       return {
         assetId,

@@ -129,10 +129,10 @@ export const withdrawalCommands = {
 
 export const withdrawalQueries = {
   UnsentWithdrawals: query({
-    doc: "Lists the customers' withdrawals that await their approval or their payment file, with their payees.",
+    doc: "Lists the customers' withdrawals that are approved and await their payment file, with their payees.",
     fields: {
       afterId: optional(id("last withdrawal of the previous page")),
-      withdrawalId: optional(id("lists only this one")),
+      withdrawalId: optional(id("lists only this one, which may also await its approval")),
     },
     reply: {
       withdrawals: group(PAGE_ROWS, "withdrawals, oldest first", {
@@ -146,7 +146,7 @@ export const withdrawalQueries = {
       const { withdrawals, customers } = context.state;
       const open =
         onlyId === undefined
-          ? withdrawals.find("byAge", { status: { lte: Paying } })
+          ? withdrawals.find("byAge", { status: Paying })
           : withdrawals.range({ gte: onlyId, lte: onlyId });
       return {
         withdrawals: open

@@ -24,6 +24,14 @@ import {
 } from "../kit.tsx";
 
 const PAGE = { pageSize: 20 };
+const BLOCKS: Readonly<Partial<Record<string, string>>> = {
+  operator: "Halted by an operator",
+  unowned: "Halted",
+  debt: "In debt",
+  "customers level": "Level may not trade",
+  "customers suspended": "Suspended",
+  "customers closed": "Closed",
+};
 
 export const AccountLink = ({ accountId }: OfAccount): JSX.Element => (
   <a href={`#back-office/${accountId}`}>Account {accountId}</a>
@@ -56,7 +64,7 @@ function Found({ text }: { readonly text: string }): JSX.Element {
           Name: ({ accountId, name, mail }) => (
             <>
               <a class="long" href={`#back-office/${accountId}`}>
-                {name}
+                {name || "Erased customer"}
               </a>
               <div class="dim long">{mail}</div>
             </>
@@ -89,7 +97,13 @@ export function CustomerDetails(account: OfAccount): JSX.Element {
 }
 
 function Standing(customer: Customer): JSX.Element {
-  const { accountId, principalId, name, mail, levelName, isSuspended, debts } = customer;
+  const { accountId, principalId, name, mail, levelName, isClosed, debts } = customer;
+  const blocks = useQuery("accounts.account-blocks", { accountId }).data?.blocks ?? [];
+  const names = blocks.map(({ extension = "", reason }) => `${extension} ${reason}`.trim());
+  const isHalted = names.includes("operator") || names.includes("unowned");
+  // Version 1 lacks this query, blocks of its own and the closing of accounts.
+  const isVersion1 = useQuery("customers.unsent-withdrawals", { withdrawalId: "0" }).error !== undefined;
+  const isSuspended = isVersion1 ? customer.isSuspended : names.includes("customers suspended");
   const levels = useQuery("customers.verification-levels", {}).data?.levels ?? [];
   const [level, setLevel] = useState(customer.level);
   const [levelNote, note] = [useText(), useText()];
@@ -97,10 +111,34 @@ function Standing(customer: Customer): JSX.Element {
     [isSuspended ? "End suspension" : "Suspend"]: () =>
       command("customers.suspend-customer", { accountId, isSuspended: !isSuspended, note: note.value }),
     ...(debts.length > 0 && { "Collect debts": () => command("customers.collect-debts", { accountId }) }),
+    ...(isHalted && {
+      "End halt": () => command("accounts.suspend-account", { accountId, suspended: false }),
+    }),
+    ...Object.fromEntries(
+      debts.flatMap(({ debtId, amount, assetId }) =>
+        debtId === undefined
+          ? []
+          : [
+              [
+                `Write off ${formatAmount(amount, assetId)}`,
+                () => command("accounts.write-off-debt", { debtId, note: note.value }),
+              ],
+            ],
+      ),
+    ),
+    ...(name !== "" &&
+      !isVersion1 && {
+        [isClosed ? "Reopen account" : "Close account"]: () =>
+          command("customers.close-customer", { accountId, isClosed: !isClosed, note: note.value }),
+      }),
+    ...(isClosed &&
+      name !== "" && { "Erase customer": () => command("customers.erase-customer", { accountId }) }),
   };
-  const status = isSuspended ? "Suspended" : debts.length > 0 ? "Blocked" : "Active";
+  const status =
+    names.map((each) => BLOCKS[each] ?? `Blocked by ${each}`).join(", ") ||
+    (isSuspended ? "Suspended" : debts.length > 0 ? "Blocked" : "Active");
   return (
-    <Panel title={name}>
+    <Panel title={name || "Erased customer"}>
       <Facts
         values={{
           Email: mail || "none",

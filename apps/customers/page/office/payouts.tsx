@@ -2,6 +2,7 @@ import { http } from "@lockstep/web/page/session/http.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import type { Replied } from "../../api.ts";
 import {
   Button,
   codeOf,
@@ -11,6 +12,7 @@ import {
   formatAmount,
   formatTime,
   get,
+  LAST_ROW,
   Panel,
   Table,
   TextField,
@@ -21,6 +23,7 @@ import {
 import { AccountLink, PrincipalName } from "./customer.tsx";
 
 type Waiting = Reply<"accounts.waiting-withdrawals">["withdrawals"][number];
+type Unsent = Replied<"customers.unsent-withdrawals">["withdrawals"][number];
 interface File {
   readonly assetId: number;
   readonly batchId: string;
@@ -41,6 +44,7 @@ export function Payouts(): JSX.Element {
         ))}
         {pages(waiting?.at(99)?.withdrawalId)}
       </Panel>
+      <Approved />
       {banks?.map(({ assetId }) => (
         <PaymentFiles key={assetId} assetId={assetId} />
       ))}
@@ -51,6 +55,7 @@ export function Payouts(): JSX.Element {
 function Decision(withdrawal: Waiting): JSX.Element {
   const { withdrawalId, accountId, assetId, amount, destination, requestedBy, requestedAtUs } = withdrawal;
   const note = useText();
+  const own = useQuery("customers.unsent-withdrawals", { withdrawalId }).data?.withdrawals.at(0);
   const isUnknown = withdrawal.status === "unknown";
   const resolve = (status: "completed" | "failed") => async (): Promise<void> => {
     await abandonPayout(withdrawalId);
@@ -70,11 +75,13 @@ function Decision(withdrawal: Waiting): JSX.Element {
       <Facts
         values={{
           From: <AccountLink accountId={accountId} />,
+          ...(own && { Customer: own.name, Payee: own.holder }),
           To: destination,
           "Requested by": <PrincipalName principalId={requestedBy} />,
           Time: formatTime(requestedAtUs),
         }}
       />
+      {own && <Obstacle {...own} />}
       {isUnknown && <p class="warning">The provider may have paid it. Ask them before you decide.</p>}
       <Form isIrreversible actions={actions}>
         <TextField
@@ -84,6 +91,50 @@ function Decision(withdrawal: Waiting): JSX.Element {
         />
       </Form>
     </div>
+  );
+}
+
+function Obstacle({ obstacle }: Unsent): JSX.Element | null {
+  if (obstacle === "") return null;
+  return <p class="warning">It cannot be paid now: {obstacle.toLowerCase().replaceAll("_", " ")}.</p>;
+}
+
+function Approved(): JSX.Element | null {
+  const [afterId, pages] = usePages<string>();
+  const rows = useQuery("customers.unsent-withdrawals", { afterId }).data?.withdrawals;
+  if (rows === undefined) return null;
+  return (
+    <Panel title="Approved, and not exported yet">
+      <Table
+        rows={rows}
+        keyOf={(row) => row.withdrawalId}
+        empty="None."
+        columns={{
+          From: ({ accountId, name }) => (
+            <>
+              <div class="long">{name}</div>
+              <AccountLink accountId={accountId} />
+            </>
+          ),
+          To: (row) => (
+            <>
+              <div class="long">
+                {row.holder} {row.address}
+              </div>
+              <Obstacle {...row} />
+            </>
+          ),
+          Amount: ({ amount, assetId }) => formatAmount(amount, assetId),
+          Action: ({ accountId, withdrawalId }) => (
+            <Form
+              isIrreversible
+              actions={{ Stop: () => command("customers.stop-withdrawal", { accountId, withdrawalId }) }}
+            />
+          ),
+        }}
+      />
+      {pages(rows.at(LAST_ROW)?.withdrawalId)}
+    </Panel>
   );
 }
 
@@ -112,11 +163,9 @@ function PaymentFiles({ assetId }: { readonly assetId: number }): JSX.Element {
     download({ assetId, ...(await command("customers.export-withdrawals", { assetId })) });
   return (
     <Panel title={`Payment files in ${codeOf(assetId)}`}>
-      <Facts
-        values={{ "Approved and not exported": waitingCount, Sum: formatAmount(waitingAmount, assetId) }}
-      />
+      <Facts values={{ "For the next file": waitingCount, Sum: formatAmount(waitingAmount, assetId) }} />
       <Form actions={{ "Export pain.001": exportAll }} />
-      {files?.map(({ batchId, createdAtUs, count, amount }) => (
+      {files?.map(({ batchId, createdAtUs, count, exportedCount, amount }) => (
         <div key={batchId} class="item">
           <h3>File {batchId} waits for a statement</h3>
           <Facts
@@ -126,7 +175,10 @@ function PaymentFiles({ assetId }: { readonly assetId: number }): JSX.Element {
               Sum: formatAmount(amount, assetId),
             }}
           />
-          <Form actions={{ "Download again": () => download({ assetId, batchId }) }}>
+          {/* A file that the bank has answered still has all its transfers, and must not go there again. */}
+          <Form
+            actions={count < exportedCount ? {} : { "Download again": () => download({ assetId, batchId }) }}
+          >
             <Button onClick={() => open(openId === batchId ? "" : batchId)}>Transfers</Button>
           </Form>
           {openId === batchId && <Transfers assetId={assetId} batchId={batchId} />}
@@ -152,17 +204,25 @@ function Transfers({ assetId, batchId }: File): JSX.Element {
           </span>
         ),
         Amount: (row) => formatAmount(row.amount, assetId),
-        Action: (row) => (
-          <Form isIrreversible actions={{ "The bank refused it": refuse(row.withdrawalId) }} />
-        ),
+        Action: (row) =>
+          (row.status ?? "paying") !== "paying" ? (
+            row.status
+          ) : (
+            <Form isIrreversible actions={{ "The bank refused it": refuse(row.withdrawalId) }} />
+          ),
       }}
     />
   );
 }
 
 async function download(file: File): Promise<void> {
-  const { name, xml } = await get("customers.payment-file", file);
+  const { name, xml, leftOut } = await get("customers.payment-file", file);
   const href = URL.createObjectURL(new Blob([xml], { type: "application/xml" }));
   Object.assign(document.createElement("a"), { href, download: name }).click();
   URL.revokeObjectURL(href);
+  if (leftOut.length === 0) return;
+  const problems = leftOut.map(({ withdrawalId, problem }) => `No. ${withdrawalId}: ${problem}`).join(" ");
+  throw new Error(
+    `The file was saved without these transfers. Unless an earlier download had them, mark them as refused under Transfers. ${problems}`,
+  );
 }

@@ -10,6 +10,7 @@ import {
   type Method,
   optionalAmount,
   Panel,
+  post,
   TextField,
   typedAmount,
   useAssetChoice,
@@ -60,6 +61,11 @@ export function Settings(): JSX.Element {
           />
         )}
       </Panel>
+      {methods
+        .filter((method) => isOfAsset(method) && method.iban !== "")
+        .map((method) => (
+          <PostalAddress key={method.assetId} {...method} />
+        ))}
       <Panel title="Verification levels">
         <Choice
           label="Level"
@@ -125,6 +131,30 @@ function MethodForm({
   );
 }
 
+function PostalAddress({ assetId, ...saved }: Method): JSX.Element {
+  const [street, postcode] = [useText(saved.street), useText(saved.postcode)];
+  const [town, country] = [useText(saved.town), useText(saved.country)];
+  const address = {
+    street: street.value,
+    postcode: postcode.value,
+    town: town.value,
+    country: country.value,
+  };
+  return (
+    <Panel title="Your postal address">
+      <p class="dim">
+        SEPA transfers to or from a bank outside the EEA, such as in Switzerland or the UK, must name it.
+      </p>
+      <Form actions={{ "Save address": () => post("customers.set-postal-address", { assetId, ...address }) }}>
+        <TextField label="Street and number" {...street} />
+        <TextField label="Postcode" {...postcode} />
+        <TextField label="Town" {...town} />
+        <TextField label="Country" placeholder="such as DE" {...country} />
+      </Form>
+    </Panel>
+  );
+}
+
 function LevelForm({
   saved,
   methods,
@@ -160,6 +190,12 @@ function LevelForm({
   return (
     <Form actions={{ "Save level": save }}>
       <TextField label="Name" value={level.name} onInput={(name) => setLevel({ ...level, name })} />
+      <TextField
+        label="How to get verified"
+        placeholder="text or link for customers"
+        value={level.instructions}
+        onInput={(instructions) => setLevel({ ...level, instructions })}
+      />
       {methods.flatMap(({ assetId }) => [
         <AmountField
           key={assetId}

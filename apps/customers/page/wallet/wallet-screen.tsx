@@ -37,13 +37,15 @@ function Wallet({ accountId }: { readonly accountId: number }): JSX.Element {
   const { data: customer, error } = useQuery("customers.customer", { accountId });
   const [method, choice] = useAssetChoice(useQuery("customers.funding-methods", {}).data?.methods);
   if (customer === undefined) return <Failure error={error} />;
-  const wallet = method && { customer, method };
+  const hasFunding = customer.mayDeposit || customer.mayWithdraw || customer.debts.length > 0;
+  const wallet = hasFunding && method && { customer, method };
   const mayWithdraw = customer.mayWithdraw && !customer.isSuspended && customer.debts.length === 0;
   return (
     <>
+      <Verification {...customer} />
       <Standing {...customer} />
       <Balances accountId={accountId} />
-      {choice}
+      {wallet && choice}
       {wallet && (
         <Fragment key={method.assetId}>
           <Deposit {...wallet} />
@@ -60,20 +62,45 @@ function Wallet({ accountId }: { readonly accountId: number }): JSX.Element {
   );
 }
 
-function Standing(customer: Customer): JSX.Element {
-  const { accountId, name, mail, levelName, mayDeposit, mayTrade, mayWithdraw, isSuspended } = customer;
-  const closed = Object.entries({ deposit: mayDeposit, trade: mayTrade, withdraw: mayWithdraw }).flatMap(
+function Verification(customer: Customer): JSX.Element | null {
+  const { accountId, mayDeposit, mayTrade, mayWithdraw, isClosed, instructions = "" } = customer;
+  const barred = Object.entries({ deposit: mayDeposit, trade: mayTrade, withdraw: mayWithdraw }).flatMap(
     ([verb, may]) => (may ? [] : verb),
   );
+  if (isClosed || (barred.length === 0 && instructions === "")) return null;
+  const steps =
+    instructions ||
+    "Contact the exchange with your account number, {account}. Its staff tell you which documents they need.";
+  const parts = steps.replaceAll("{account}", String(accountId)).split(/(https:\/\/\S*[^\s.,;)])/);
   return (
-    <Panel title="Your account">
-      <Facts values={{ Name: name, Email: mail || "none", "Account number": accountId, Level: levelName }} />
-      {closed.length > 0 && (
+    <Panel title="Get verified">
+      {barred.length > 0 && (
         <p class="warning">
-          To {new Intl.ListFormat("en-GB", { type: "disjunction" }).format(closed)}, ask the exchange to
+          To {new Intl.ListFormat("en-GB", { type: "disjunction" }).format(barred)}, ask the exchange to
           verify you.
         </p>
       )}
+      <p>
+        {parts.map((part, at) =>
+          at % 2 === 0 ? (
+            part
+          ) : (
+            <a key={at} class="long" href={part} target="_blank" rel="noreferrer">
+              {part}
+            </a>
+          ),
+        )}
+      </p>
+    </Panel>
+  );
+}
+
+function Standing(customer: Customer): JSX.Element {
+  const { accountId, name, mail, levelName, isClosed, isSuspended } = customer;
+  return (
+    <Panel title="Your account">
+      <Facts values={{ Name: name, Email: mail || "none", "Account number": accountId, Level: levelName }} />
+      {isClosed && <p class="complaint">Your account is closed.</p>}
       {isSuspended && <p class="complaint">Your account is suspended. Contact the exchange.</p>}
       <Debts debts={customer.debts} />
       {mail === "" && <FirstAddress />}

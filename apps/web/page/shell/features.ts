@@ -13,6 +13,8 @@ export interface Screen {
   readonly roles?: readonly string[];
   /** True if the staff of another feature see it, too. */
   readonly isForStaff?: boolean;
+  /** True if it shows how the system works, which customers do not see. */
+  readonly isInternal?: boolean;
   /** Roles for which the page opens on this screen, and not on the first one that they can use. */
   readonly homeOf?: readonly string[];
   /** True if the page opens on it after a sign-up. */
@@ -49,6 +51,8 @@ export interface PageFeature {
    * Roles of the feature's staff. They see neither the cluster nor other features, unless they are operators.
    */
   readonly staffRoles?: readonly string[];
+  /** Users who sign in with only these roles are customers. */
+  readonly customerRoles?: readonly string[];
   /** Labels for roles and rights of keys, by their names on the wire, where the shell's screen for keys shows them. */
   readonly accessLabels?: Labels;
   /** Channels, keyed by account, whose events move the account's money. */

@@ -7,7 +7,7 @@ import { clientState } from "../session/session.ts";
 import { brand, features, type PageFeature, type Screen } from "./features.ts";
 import { SettingsMenu } from "./settings-menu.tsx";
 import { ConnectionNotice, StatusLine } from "./status-line.tsx";
-import { firstScreen, workplace } from "./visible-features.ts";
+import { firstScreen, isCustomer, seesCluster, workplace } from "./visible-features.ts";
 import "./shell.css";
 
 const SignIn = later(import("./sign-in.tsx").then((form) => form.SignIn));
@@ -21,9 +21,9 @@ const applicationName = document.title;
 const allScreens: Signal<readonly Screen[]> = signal([]);
 /** Screens of the shell and of the features that the user sees. */
 const screens: ReadonlySignal<readonly Screen[]> = computed(() =>
-  allScreens.value.filter(
-    (screen) => screen.isForStaff === true || (workplace.value?.screens.includes(screen) ?? true),
-  ),
+  allScreens.value
+    .filter((screen) => screen.isInternal !== true || !isCustomer.value)
+    .filter((screen) => screen.isForStaff === true || (workplace.value?.screens.includes(screen) ?? true)),
 );
 /** Name of the screen in the address. */
 const wantedName: Signal<string> = signal("");
@@ -145,7 +145,7 @@ export function Shell(): JSX.Element {
           {brand.value?.name ?? applicationName}
         </b>
         <Navigation />
-        {workplace.value === undefined ? <StatusLine /> : <div class="status-line" />}
+        {seesCluster.value ? <StatusLine /> : <div class="status-line" />}
         <SettingsMenu />
       </header>
       <ConnectionNotice />

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { Sparkline } from "../controls/sparkline.tsx";
 import { clusterPosition, isEqual, isWithoutMajority, leaderId, nodes } from "../session/nodes.ts";
 import { client, clientState, roundTrips } from "../session/session.ts";
-import { workplace } from "./visible-features.ts";
+import { seesCluster } from "./visible-features.ts";
 
 /** State of the cluster, shown on every screen. */
 export function StatusLine(): JSX.Element {
@@ -48,7 +48,7 @@ function noticeText(): string | undefined {
   if (clientState.value === "connecting" && client.value?.url === undefined && hasBeenOnline) {
     return "Disconnected. Showing the last known state while reconnecting.";
   }
-  if (isWithoutMajority.value && workplace.value !== undefined) {
+  if (isWithoutMajority.value && !seesCluster.value) {
     return "The service is down. Nothing you send takes effect until it is back.";
   }
   return isWithoutMajority.value

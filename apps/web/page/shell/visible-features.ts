@@ -1,5 +1,7 @@
 import { computed, type ReadonlySignal } from "@preact/signals";
+import { person, signInMethods } from "../session/person.ts";
 import { isOperator, roles } from "../session/reference-data.ts";
+import { clientState } from "../session/session.ts";
 import { features, type PageFeature } from "./features.ts";
 
 const { dataset } = document.documentElement;
@@ -24,6 +26,19 @@ export const workplace: ReadonlySignal<PageFeature | undefined> = computed(() =>
     return isFirst ? (areStaff?.includes(true) ?? true) : areStaff?.[0] === true && !areStaff.includes(false);
   });
 });
+
+/** True for a customer, and for a visitor who may become one. */
+export const isCustomer: ReadonlySignal<boolean> = computed(() => {
+  const own = person.value?.roles;
+  if (own === undefined) return clientState.value === "refused" && signInMethods.value?.signUp === true;
+  return features.some(
+    ({ customerRoles }) => customerRoles && own.every((role) => customerRoles.includes(role)),
+  );
+});
+
+export const seesCluster: ReadonlySignal<boolean> = computed(
+  () => workplace.value === undefined && !isCustomer.value,
+);
 
 export const visibleFeatures: ReadonlySignal<readonly PageFeature[]> = computed(() =>
   workplace.value === undefined ? features : [workplace.value],

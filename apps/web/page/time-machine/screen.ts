@@ -5,5 +5,6 @@ export const timeMachineScreen: Screen = {
   name: "time-machine",
   title: "Time machine",
   order: 40,
+  isInternal: true,
   load: () => import("./time-machine-screen.tsx").then((module) => module.loadTimeMachine()),
 };

@@ -1,3 +1,4 @@
+import { hasScreen } from "@lockstep/web/page/shell/shell.tsx";
 import type { exchange } from "../../../client/index.ts";
 import type { JSX } from "preact";
 import { momentText } from "@lockstep/web/page/units/time.ts";
@@ -71,7 +72,7 @@ export function FillRows({ fills }: { readonly fills: readonly Fill[] }): JSX.El
           return (
             <tr key={`${orderId} ${tradeId}`}>
               <td class="dim">
-                {position === undefined ? (
+                {position === undefined || !hasScreen("time-machine") ? (
                   momentText(timeUs)
                 ) : (
                   <a href={`#time-machine/${position}`} title="Open in the time machine">
