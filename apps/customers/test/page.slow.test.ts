@@ -182,11 +182,20 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     for (const [label, value] of Object.entries(method)) await staff.getByLabel(label).fill(value);
     await press(staff, "Open deposits and withdrawals");
     await staff.getByText("withdrawals: done").waitFor();
+    await staff.getByRole("combobox", { name: "Level" }).selectOption({ label: "0 Unverified" });
+    await staff
+      .getByLabel("How to get verified")
+      .fill("Have your passport ready, and start at https://verify.example/{account}.");
+    await press(staff, "Save level");
+    await staff.getByText("Save level: done").waitFor();
 
     await press(ann, "Create an account");
     await ann.getByLabel("Your name").fill("Ann");
     await signIn(ann, "ann@example.org");
     await ann.getByText("ask the exchange to verify you").waitFor();
+    await ann.getByRole("link", { name: "https://verify.example/2", exact: true }).waitFor();
+    expect(await ann.locator("body").innerText()).not.toMatch(/cluster|leader|node|time machine/i);
+    if (arePicturesWanted) await ann.screenshot({ path: join(docs, "new-customer.png") });
     await tab(staff, "Customers");
     await tab(staff, "Ann");
     await staff.getByRole("combobox", { name: "Level" }).selectOption({ label: "Verified" });
@@ -219,8 +228,10 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     await ann.getByText("Awaiting approval").waitFor();
 
     await tab(staff, "Withdrawals");
+    await fact(panel(staff, "To decide"), "Payee").getByText("Ann").waitFor();
     await pressTwice(panel(staff, "To decide"), "Approve");
     await staff.getByText("No withdrawal awaits approval").waitFor();
+    await panel(staff, "Approved, and not exported yet").getByRole("button", { name: "Stop" }).waitFor();
     const [download] = await Promise.all([staff.waitForEvent("download"), press(staff, "Export pain.001")]);
     const [payout] = bank.pay(readFileSync(await download.path(), "utf8"));
     await upload(staff);
@@ -242,7 +253,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     await panel(staff, "Movements").getByText("deposit reversed").first().waitFor();
   });
 
-  test("a visitor signs up by passkey, adds an email address, and confirms an API key with the passkey", async () => {
+  test("a visitor signs up by passkey, adds an email address, confirms an API key with the passkey, and is erased", async () => {
     const ben = await open();
     const devTools = await ben.context().newCDPSession(ben);
     await devTools.send("WebAuthn.enable");
@@ -266,5 +277,14 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     await press(ben, "Create key");
     await press(ben, "Use a passkey");
     expect(await fact(panel(ben, "API keys"), "Secret").innerText()).toMatch(/^[\da-f]{64}$/);
+
+    const staff = await open();
+    await signIn(staff, "staff@example.org");
+    await tab(staff, "Back office");
+    await tab(staff, "Ben");
+    await pressTwice(panel(staff, "Ben"), "Close account");
+    await ben.getByText("Your account is closed.").waitFor();
+    await pressTwice(panel(staff, "Ben"), "Erase customer");
+    await fact(panel(staff, "Erased customer"), "Email").getByText("none").waitFor();
   });
 });

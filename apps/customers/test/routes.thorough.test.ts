@@ -4,7 +4,7 @@ import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/progr
 import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 import { until } from "@lockstep/test-kit/until";
 import { trading } from "@lockstep/trading/feature";
-import { access, accounts, type ApplicationNode, defineApplication } from "lockstep";
+import { access, accounts, type ApplicationNode, defineApplication, Role } from "lockstep";
 import { Webhook } from "standardwebhooks";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { startNodeInProcess } from "../../host/test/node-in-process.ts";
@@ -177,6 +177,84 @@ test("a provider's key reports deposits to its addresses, and changes no setting
   });
   expect(await browser.query("accounts.balance", wallet)).toMatchObject({ free: 5 });
   expect(await codeOf(custodian.command("customers.set-funding-method", { assetId: EUR }))).toBe("FORBIDDEN");
+});
+
+test("emails follow a changed address, and an erased customer's session and key end", async () => {
+  const { browser, accountId, destination, newKey } = await signUp("kim");
+  const { principalId } = await browser.query("customers.customer", { accountId });
+  const bot = await newKey("read");
+  await operator.command("access.link-identity", { principalId, kind: "mail", identity: "kim@example.net" });
+  await operator.command("access.unlink-identity", { kind: "mail", identity: "kim@example.org" });
+  const { key, secret } = await mailbox.signIn(node.url, "kim@example.net");
+  const [again, before] = [connect(key, secret), mailbox.emails.length];
+  await again.command("customers.save-destination", { ...destination, holder: "Kim" });
+  for (const status of ["credited", "reversed"]) {
+    await operator.command("customers.report-deposit", {
+      accountId,
+      assetId: BTC,
+      amount: 150,
+      reference: "kim",
+      status,
+    });
+  }
+  await operator.command("customers.close-customer", { accountId });
+  await until(() => mailbox.emails.length === before + 3, "three emails");
+  expect(new Set(mailbox.emails.slice(before).map(({ to }) => to))).toEqual(new Set(["kim@example.net"]));
+  expect(mailbox.emails.findLast(({ subject }) => subject === "Deposit reversed")!.text).toContain(
+    "1.50 BTC",
+  );
+  await operator.command("customers.erase-customer", { accountId });
+  for (const client of [again, bot])
+    expect(await codeOf(client.query("customers.customer", { accountId }))).toBe("UNKNOWN_KEY");
+});
+
+test("a payee is checked by SEPA's rules, saved or not, and its file never changes", async () => {
+  const rights = { mayDeposit: true, mayTrade: true, mayWithdraw: true, isTrusted: true, limits: [] };
+  await operator.command("customers.define-level", { level: 2, name: "Firm", ...rights });
+  const { browser, accountId } = await signUp("lou", 2);
+  const [wallet, turkish, swiss] = [
+    { accountId, assetId: EUR },
+    "TR330006100519786457841326",
+    "CH9300762011623852957",
+  ];
+  const save = (address: string, holder: string) =>
+    browser.command("customers.save-destination", { ...wallet, address, holder });
+  const withdraw = (address: string) =>
+    browser.command("customers.withdraw", { ...wallet, address, amount: 100 });
+  const move = (street: string, country = "de") =>
+    operator.command("customers.set-postal-address", {
+      assetId: EUR,
+      street,
+      postcode: "1",
+      town: "Köln",
+      country,
+    });
+  await operator.command("accounts.deposit", { ...wallet, amount: 300 });
+  await expect(save(turkish, "Lou")).rejects.toThrow(/do not reach/);
+  await expect(withdraw(turkish)).rejects.toThrow(/do not reach/);
+  await expect(save(swiss, "Lou")).rejects.toThrow(/postal address/);
+  await expect(move("Ring 1", "Germany")).rejects.toThrow(/two letters/);
+  expect(await codeOf(save(CUSTOMER_IBAN, "李"))).toBe("HOLDER_NOT_IN_LATIN");
+  expect(await save(CUSTOMER_IBAN, "Иван")).toMatchObject({ holder: "Ivan" });
+  await move("Ring 1");
+  const { withdrawalId } = await withdraw(swiss);
+  // As a gateway of release 5 did, without the check.
+  const unchecked = { ...wallet, address: turkish, amount: 100 };
+  await node.gateway.app.cluster.send(
+    { principalId: 1, roles: Role.Operator | Role.Gateway },
+    "customers.start-withdrawal",
+    unchecked,
+  );
+  const { batchId } = await operator.command("customers.export-withdrawals", { assetId: EUR });
+  const file = await operator.query("customers.payment-file", { assetId: EUR, batchId });
+  expect([/Ring 1[^]*CH93/.test(file.xml), file.xml.includes(turkish), file.leftOut.length]).toEqual([
+    true,
+    false,
+    1,
+  ]);
+  await move("Wall 2");
+  await operator.command("accounts.resolve-withdrawal", { withdrawalId, status: "completed" });
+  expect((await operator.query("customers.payment-file", { assetId: EUR, batchId })).xml).toBe(file.xml);
 });
 
 test("the verification provider's newest signed decision sets the level", async () => {

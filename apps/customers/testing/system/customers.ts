@@ -12,6 +12,7 @@ import type { Replied } from "../../api.ts";
 import { customers } from "../../feature.ts";
 import { BankAccount, type Booking, CUSTOMER_IBAN, FORMATS, sumOf, VENUE_IBAN } from "../bank-account.ts";
 import { Mailbox } from "../visitor.ts";
+import { haltForAMoment } from "./halts.ts";
 
 export const BOOKS = "our books equal the provider's";
 const FEE_CENTS = 100;
@@ -54,6 +55,7 @@ export const customersScenario: Actor = defineActor({
         () => business.work(ofStaff),
         () => business.disturb(ofBank),
         () => business.visit(ofVisitor),
+        haltForAMoment.bind(undefined, cluster, business.customers, world.newRandom()),
       ],
     });
     await business.finish();
