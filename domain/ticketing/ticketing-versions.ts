@@ -158,6 +158,10 @@ export const DOOR_PRESENCE = 5;
  * arrives later, and from a hold or ticket of the office.
  */
 export const STRICT_LIMITS = 6;
+/** Prepaid money pays first at the counter, for reservations and for invoices too, and a failed card payment frees it. */
+export const SHARED_CHECKOUT = 6;
+/** A new hold of the venue's account takes no seats from its reservations, which belong to other guests. */
+export const KEPT_RESERVATIONS = 6;
 /** A seating plan with a spreadsheet's totals, header or quotes is rejected. */
 export const SPREADSHEET_LINES = 6;
 /** A rejected change of a show or its sale has no effect, such as an offer to the waiting list. */

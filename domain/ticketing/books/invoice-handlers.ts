@@ -27,6 +27,8 @@ export class InvoiceHandlers {
       Office,
       | "holds"
       | "payments"
+      | "checkouts"
+      | "hooks"
       | "events"
       | "holdLifecycle"
       | "paymentRequests"
@@ -42,7 +44,7 @@ export class InvoiceHandlers {
 
   onWriteInvoice(command: Decoder<"WriteInvoice">, context: Context): void {
     const { holdId, others, payBy, recipient } = command.toObject();
-    const { holds, holdLifecycle, paymentRequests, payments, events } = this.office;
+    const { holds, hooks, checkouts, holdLifecycle, paymentRequests, payments, events } = this.office;
     if (recipient.trim() === "") return context.reject(RejectionCode.NameEmpty);
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
@@ -50,12 +52,18 @@ export class InvoiceHandlers {
     const payees = holdIds.map((id) => holds.showAt(holds.find(id)).terms.payeeAccountId);
     const other = payees.findIndex((payee) => payee !== payees[0]);
     if (other > 0) return context.reject(RejectionCode.NotPaidTogether, holdIds[other]);
+    const split = checkouts.splitInvoice(holdIds, context);
+    if (split instanceof Refusal) return reject(split, context);
     for (const id of holdIds) {
       const hold = holdLifecycle.reserveHold(id, payBy, context);
-      if (hold instanceof Refusal) return reject(hold, context);
+      if (hold instanceof Refusal) {
+        if (split) hooks.drop();
+        return reject(hold, context);
+      }
       events.hold(hold.slot, context);
       this.office.reservationNotices.planReminder(hold.slot, context);
     }
+    if (split) hooks.keep(context);
     const invoiceNumber = payments.invoiceNumbers.next(payees[0]);
     const invoice = paymentRequests.add({
       ...asked,
@@ -67,8 +75,15 @@ export class InvoiceHandlers {
       orderId: this.office.placement.checkOut(holdIds, nameIn(recipient), context),
       recipient,
     });
-    this.details.reply(context).set(this.describe(invoice));
+    const isCovered = split !== undefined && split.addedAmount > 0 && split.dueAmount === 0;
+    if (split !== undefined && split.dueAmount > 0) checkouts.prepay(invoice.orderId, split, context);
+    const issued = {
+      ...this.describe(invoice),
+      ...(isCovered && { dueAmount: 0, status: PaymentStatus.Bought }),
+    };
+    this.details.reply(context).set(issued);
     this.publish(invoice, context);
+    if (isCovered) return checkouts.coverInvoice(invoice, split, context);
     if (context.version >= UNPAID_ORDER_EMAILS) {
       this.office.emailHandlers.seatsHeld(holds.find(holdId), context);
     }

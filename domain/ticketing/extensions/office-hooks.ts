@@ -70,6 +70,10 @@ export class OfficeHooks {
     return this.beforeHold.isUsed || this.ticketPrice.isUsed || this.fields.isUsed;
   }
 
+  get prepays(): boolean {
+    return this.prepaidAccount.isUsed;
+  }
+
   get setsPrices(): boolean {
     return this.ticketPrice.isUsed;
   }

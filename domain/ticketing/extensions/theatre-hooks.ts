@@ -14,7 +14,7 @@ export interface TheatreHooks {
   /** Returns the price of a ticket without the booking fee. The hold keeps it until the hold itself changes. */
   ticketPrice(ticket: PricedTicket): number | Refusal;
   /**
-   * Returns an account of the extension that pays as much of a checkout as it has; the payment service is asked for the rest.
+   * Returns an account of the extension that pays as much of a checkout as it has; another method pays the rest.
    * Refunds go back to it.
    */
   prepaidAccount(checkout: Checkout): number | Refusal;
@@ -99,7 +99,7 @@ export interface Checkout {
   readonly showIds: readonly number[];
   /** Answers of its first hold. */
   readonly customFields: CustomValues;
-  /** True if an earlier attempt to pay has left prepaid money with the order. */
+  /** True if the order has prepaid money already. */
   readonly isPartlyPrepaid: boolean;
   /** Result of an earlier extension; 0 for none. */
   readonly prepaidAccountId: number;

@@ -40,6 +40,7 @@ export class HoldHandlers {
       | "refunds"
       | "hooks"
       | "placement"
+      | "checkouts"
       | "reservationNotices"
     >,
   ) {}
@@ -128,13 +129,24 @@ export class HoldHandlers {
 
   onReserveHold(command: Decoder<"ReserveHold">, context: Context): void {
     const { holdId } = command;
-    const { holdLifecycle, holds, events, emailHandlers } = this.office;
+    const { holdLifecycle, holds, hooks, events, checkouts, emailHandlers } = this.office;
+    const split = checkouts.splitReservation(holdId, context);
+    if (split instanceof Refusal) return reject(split, context);
     const hold = holdLifecycle.reserveHold(holdId, command.hasPayBy ? command.payBy : 0, context);
-    if (hold instanceof Refusal) return reject(hold, context);
+    if (hold instanceof Refusal) {
+      if (split) hooks.drop();
+      return reject(hold, context);
+    }
+    if (split) hooks.keep(context);
     this.holdExtended.reply(context).set({ holdId, deadline: holds.deadline[hold.slot] });
     events.hold(hold.slot, context);
     this.office.reservationNotices.planReminder(hold.slot, context);
-    if (!this.office.placement.reserve(hold.slot, context)) emailHandlers.seatsHeld(hold.slot, context);
+    const isEmailedLater = this.office.placement.reserve(hold.slot, context);
+    if (split !== undefined && split.addedAmount > 0) {
+      checkouts.prepay(holds.noteOf(hold.slot).orderId, split, context);
+      if (split.dueAmount === 0) return;
+    }
+    if (!isEmailedLater) emailHandlers.seatsHeld(hold.slot, context);
   }
 
   onReleaseHold(command: Decoder<"ReleaseHold">, context: Context): void {

@@ -3,7 +3,8 @@ import { reassignPriceTypes } from "../prices/price-types.ts";
 import { holdAmount } from "../prices/seat-price.ts";
 import type { Show } from "../halls/show.ts";
 import { SeatState } from "../ticketing-messages.ts";
-import { PATIENCE, PAYMENTS_FIRST } from "../ticketing-versions.ts";
+import { reserved } from "./hold-deadlines.ts";
+import { KEPT_RESERVATIONS, PATIENCE, PAYMENTS_FIRST } from "../ticketing-versions.ts";
 import type { PaymentBook } from "../payments/payment-book.ts";
 
 /** An earlier hold of the same account, from which a new hold takes seats. */
@@ -32,6 +33,8 @@ export function freeOwnSeats(
     if (holds.accountId[slot] !== accountId) continue;
     const isBeingPaid = payments.underWayFor(holds.id[slot]) !== undefined;
     if (isBeingPaid && version >= PAYMENTS_FIRST) continue;
+    const isForGuest = accountId === show.terms.payeeAccountId && holds.extended[slot] === reserved;
+    if (isForGuest && version >= KEPT_RESERVATIONS) continue;
     const held = holds.placesOf(slot).seats;
     sources.push({ slot, seats: held });
     free(holds, show, slot, held);

@@ -3,12 +3,11 @@ import type { Context } from "../../contract/context.ts";
 import { isExtensionPrincipal } from "../../contract/services/extensions/extension-numbers.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Office } from "../office/office.ts";
-import { checkPurchase } from "../payments/held-together.ts";
-import { isPrepaid, payingAccountOf, prepaidReference, sumOf } from "../payments/ticket-charges.ts";
+import { isPrepaid, payingAccountOf, prepaidReference } from "../payments/ticket-charges.ts";
 import { type Decoder, encoders, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { Deposit } from "./deposits.ts";
 import type { Received } from "./order-ledger.ts";
-import { Refusal, refuse, reject } from "../office/refusal.ts";
+import { Refusal, refuse } from "../office/refusal.ts";
 import type { Checkout } from "../extensions/theatre-hooks.ts";
 
 /**
@@ -19,9 +18,7 @@ import type { Checkout } from "../extensions/theatre-hooks.ts";
  * - Prepaid money only ever goes back to that account, and without a clerk: an abandoned checkout costs nothing.
  */
 export class Prepayments {
-  constructor(
-    private readonly office: Pick<Office, "accounts" | "deposits" | "ledger" | "holds" | "hooks" | "checks">,
-  ) {}
+  constructor(private readonly office: Pick<Office, "accounts" | "deposits" | "ledger" | "hooks">) {}
 
   /** Checks that the account can prepay the amount. */
   check(accountId: number, assetId: number, amount: number): Refusal | undefined {
@@ -47,29 +44,6 @@ export class Prepayments {
         this.office.accounts.settle(payingAccountOf(paid), EXTERNAL_ACCOUNT, paid.assetId, paid.amount) === 0,
       );
     }
-  }
-
-  /** Foretells what `RequestPayment` would find prepaid. */
-  onPrepayment(query: Decoder<"Prepayment">, context: Context): void {
-    const { accounts, deposits, holds, hooks } = this.office;
-    const holdIds = query.toObject().holds.map(({ holdId }) => holdId);
-    const refusal = checkPurchase(this.office, holdIds, context);
-    if (refusal) return reject(refusal, context);
-    const slots = holdIds.map((holdId) => holds.find(holdId));
-    const { assetId } = holds.showAt(slots[0]).terms;
-    const amount = slots.reduce((sum, slot) => sum + holds.amount[slot], 0);
-    const accountId = this.findAccount(
-      { accountId: holds.accountId[slots[0]], assetId, amount },
-      slots,
-      context,
-    );
-    hooks.drop();
-    if (accountId instanceof Refusal) return reject(accountId, context);
-    const earlier = deposits
-      .of(holds.noteOf(slots[0]).orderId)
-      .filter((paid) => isPrepaid(paid) && (accountId === 0 || payingAccountOf(paid) === accountId));
-    const balance = sumOf(earlier) + (accountId === 0 ? 0 : accounts.freeOf(accountId, assetId));
-    new encoders.PrepaymentDetails().reply(context).set({ balance });
   }
 
   /** Asks extensions which account prepays a checkout. The caller keeps or drops their changes. @returns 0 for none */

@@ -15,7 +15,13 @@ import {
   utf8,
 } from "../../contract/fields.ts";
 import type { FixedText } from "../../contract/contract.ts";
-import { ALL_ALPHABETS, CUSTOM_FIELDS, ORDER_LEDGER, ORDERS } from "../ticketing-versions.ts";
+import {
+  ALL_ALPHABETS,
+  CUSTOM_FIELDS,
+  ORDER_LEDGER,
+  ORDERS,
+  SHARED_CHECKOUT,
+} from "../ticketing-versions.ts";
 import { customFields } from "../../contract/services/extensions/custom-field-messages.ts";
 
 /** Builds a field for the name of a row or a seat on a ticket. */
@@ -143,4 +149,11 @@ export const refundParts = since(
     way: enumOf("PaymentWay", "payment method"),
     amount: u53("amount refunded", "minor units"),
   }),
+);
+
+export const minimumAmount = since(
+  SHARED_CHECKOUT,
+  optional(
+    u53("smallest charge of the payment service; prepaid money leaves no smaller rest", "minor units"),
+  ),
 );

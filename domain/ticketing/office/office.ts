@@ -24,6 +24,7 @@ import { EmailHandlers } from "../emails/email-handlers.ts";
 import { EmailingEvents } from "../emails/emailing-events.ts";
 import { Permissions } from "./permissions.ts";
 import { PaymentHandlers } from "../payments/payment-handlers.ts";
+import { Checkouts } from "../payments/checkouts.ts";
 import { PaymentChecks } from "../payments/payment-checks.ts";
 import { EmailClaims } from "../legacy/email-claims.ts";
 import { PaymentPolling } from "../legacy/payment-polling.ts";
@@ -110,6 +111,7 @@ export class Office extends BoxOffice {
   readonly invoiceHandlers: InvoiceHandlers = new InvoiceHandlers(this);
   readonly afterSaleHandlers: AfterSaleHandlers = new AfterSaleHandlers(this);
   readonly paymentHandlers: PaymentHandlers = new PaymentHandlers(this);
+  readonly checkouts: Checkouts = new Checkouts(this);
   readonly paymentChecks: PaymentChecks = new PaymentChecks(this);
   readonly orderHandlers: OrderHandlers = new OrderHandlers(this);
   readonly reservationNotices: ReservationNotices = new ReservationNotices(this);

@@ -1,6 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { encoders, OrderStep } from "../ticketing-messages.ts";
-import { ORDERS } from "../ticketing-versions.ts";
+import { isOffice } from "../ticketing-roles.ts";
+import { ORDERS, SHARED_CHECKOUT } from "../ticketing-versions.ts";
 import type { Buyer, Order } from "./order-book.ts";
 import { isEncrypted, storedBytesMax } from "../../contract/values/personal.ts";
 import { buyer } from "./orders-part.ts";
@@ -71,19 +72,27 @@ export class OrderPlacement {
    */
   checkOut(holdIds: readonly number[], name: string, context: Context): number {
     if (context.version < ORDERS) return 0;
-    const { holds, tickets, contacts } = this.office;
+    const { holds, contacts } = this.office;
     const slots = holdIds.map((holdId) => holds.find(holdId));
     const [accountId, showId] = [holds.accountId[slots[0]], holds.showId[slots[0]]];
-    const unpaidId = slots
-      .map((slot) => holds.noteOf(slot).orderId)
-      .find((orderId) => orderId !== 0 && tickets.nextOf("orderId", orderId, 0) === 0);
+    const unpaidId = this.unpaidOrderOf(slots);
     const orderId = unpaidId ?? this.open(accountId, showId, context);
     const order = this.stored(orderId, accountId, [showId]);
-    const contact = contacts.byAccount.get(accountId);
+    // Staff have asked for no contact, and may have corrected the order's.
+    const isByStaff = context.version >= SHARED_CHECKOUT && isOffice(context);
+    const contact = isByStaff ? undefined : contacts.byAccount.get(accountId);
     if (name !== "") this.rename(order, name, context);
     else if (unpaidId !== undefined && contact !== undefined) this.setBuyer(order, contact, context);
     for (const slot of slots) this.assign(slot, orderId);
     return orderId;
+  }
+
+  /** Returns the order that `checkOut` continues; undefined if it opens one. */
+  unpaidOrderOf(slots: readonly number[]): number | undefined {
+    const { holds, tickets } = this.office;
+    return slots
+      .map((slot) => holds.noteOf(slot).orderId)
+      .find((orderId) => orderId !== 0 && tickets.nextOf("orderId", orderId, 0) === 0);
   }
 
   /**

@@ -19,13 +19,20 @@ import {
   accountId,
   deadline,
   holdId,
+  minimumAmount,
   price,
   seatText,
   sectionNumber,
   showId,
 } from "../messages/ticketing-fields.ts";
 import { office } from "../ticketing-roles.ts";
-import { ORDER_LEDGER, ORDERS, PAYMENT_LEDGER, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
+import {
+  ORDER_LEDGER,
+  ORDERS,
+  PAYMENT_LEDGER,
+  SHARED_CHECKOUT,
+  UNPAID_ORDER_EMAILS,
+} from "../ticketing-versions.ts";
 import { emailAddress, guestName, holder, iban } from "../messages/personal-fields.ts";
 
 export const orderId = id("order id");
@@ -159,9 +166,9 @@ export const ordersPart = addedIn(ORDERS, {
     Prepayment: {
       id: 807,
       since: ORDER_LEDGER,
-      doc: "Returns the prepaid money, such as that of a gift card, that a payment of these holds would use first.",
+      doc: "Returns the prepaid money, such as that of a gift card, that a payment of these holds would use first, and the rest.",
       reply: "PrepaymentDetails",
-      fields: { holds: group(50, "pending holds of the caller", { holdId }) },
+      fields: { holds: group(50, "pending holds of the caller", { holdId }), minimumAmount },
     },
     BuyerOrders: {
       id: 404,
@@ -268,7 +275,14 @@ export const ordersPart = addedIn(ORDERS, {
       id: 808,
       since: ORDER_LEDGER,
       doc: "Prepaid money.",
-      fields: { balance: u53("may exceed the price", "minor units") },
+      fields: {
+        balance: u53("may exceed the price", "minor units"),
+        prepaidAmount: since(SHARED_CHECKOUT, optional(u53("part of the price that it pays", "minor units"))),
+        dueAmount: since(
+          SHARED_CHECKOUT,
+          optional(u53("rest of the price, after it and the order's deposits", "minor units")),
+        ),
+      },
     },
     BuyerOrderList: {
       id: 408,

@@ -28,3 +28,15 @@ export function checkPurchase(
   });
   return missing < 0 ? undefined : refuse(RejectionCode.BoughtTogether, subscriptions[missing]);
 }
+
+/** Checks that the holds are of one account and in one currency. */
+export function checkOnePayer(
+  { holds }: Pick<Office, "holds">,
+  slots: readonly number[],
+): Refusal | undefined {
+  const [accountId, { assetId }] = [holds.accountId[slots[0]], holds.showAt(slots[0]).terms];
+  const other = slots.find(
+    (slot) => holds.accountId[slot] !== accountId || holds.showAt(slot).terms.assetId !== assetId,
+  );
+  return other === undefined ? undefined : refuse(RejectionCode.NotPaidTogether, holds.id[other]);
+}

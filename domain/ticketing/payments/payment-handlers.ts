@@ -11,15 +11,19 @@ import {
   RejectionCode,
   SalePhase,
 } from "../ticketing-messages.ts";
-import { checkPurchase } from "./held-together.ts";
+import { checkOnePayer, checkPurchase } from "./held-together.ts";
 import { isCaptured, isCardPayment, isOpen, isSettledBy, type Payment } from "./payment-book.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 import { nameIn } from "../orders/order-placement.ts";
-import { CHECKED_REFUNDS, PAYMENT_LEDGER } from "../ticketing-versions.ts";
+import { CHECKED_REFUNDS, PAYMENT_LEDGER, SHARED_CHECKOUT } from "../ticketing-versions.ts";
 import { nameGuest } from "../legacy/before-orders.ts";
+import { replacePrepayment } from "../legacy/replaced-prepayment.ts";
+import type { Split } from "./checkouts.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, reject } from "../office/refusal.ts";
+import { Refusal, refuse, reject } from "../office/refusal.ts";
 import type { Purchase } from "../tickets/till.ts";
+
+type Sale = Pick<Purchase, "amount" | "ticketCount" | "orderId">;
 
 const listMax = 500;
 /**
@@ -60,6 +64,7 @@ export class PaymentHandlers {
       | "accounts"
       | "deposits"
       | "prepayments"
+      | "checkouts"
       | "dueRefunds"
     >,
   ) {}
@@ -80,24 +85,24 @@ export class PaymentHandlers {
   }
 
   onSellHold(command: Decoder<"SellHold">, context: Context): void {
-    const { holdId, isByCard = false, guestName, others } = command.toObject();
+    const { holdId, isByCard = false, dueAmount, guestName, others } = command.toObject();
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
-    const { holds } = this.office;
-    const refusal = checkPurchase(this.office, holdIds, context);
-    if (refusal) return reject(refusal, context);
-    const sold = this.sellAtWindow(holdIds, isByCard, guestName, context);
+    const { holds, checkouts } = this.office;
+    const split =
+      checkPurchase(this.office, holdIds, context) ?? checkouts.splitSale(holdIds, dueAmount, context);
+    if (split instanceof Refusal) return reject(split, context);
+    const sold =
+      split === undefined
+        ? this.sellAtWindow(holdIds, isByCard, guestName, context)
+        : this.sellRest(split, isByCard, guestName, context);
+    if (sold instanceof Refusal) return reject(sold, context);
     const firstTicketId = holds.firstTicketId[holds.find(holdId)];
     const orderId = sold.orderId || undefined;
     new encoders.HoldBought().reply(context).set({ holdId, firstTicketId, ...sold, orderId });
   }
 
   /** Sells holds that `checkPurchase` has accepted, for cash or at the terminal. */
-  sellAtWindow(
-    holdIds: readonly number[],
-    isByCard: boolean,
-    guestName: string,
-    context: Context,
-  ): Pick<Purchase, "amount" | "ticketCount" | "orderId"> {
+  sellAtWindow(holdIds: readonly number[], isByCard: boolean, guestName: string, context: Context): Sale {
     const { holds, placement } = this.office;
     placement.join(holdIds, guestName, context);
     let amount = 0;
@@ -114,51 +119,58 @@ export class PaymentHandlers {
     return { amount, ticketCount, orderId };
   }
 
+  /** Sells holds of which cash or the terminal pays only a part. */
+  private sellRest(split: Split, isByCard: boolean, guestName: string, context: Context): Sale | Refusal {
+    const { checkouts, holds, hooks, ledger, payments, placement } = this.office;
+    const { slots, dueAmount: amount } = split;
+    const holdIds = slots.map((slot) => holds.id[slot]);
+    const open = [
+      ...new Set(holdIds.flatMap((id) => payments.open.get(payments.underWayFor(id) ?? 0) ?? [])),
+    ];
+    const binding = open.find((each) => !isCardPayment(each) || each.status === PaymentStatus.Authorised);
+    const refusal = binding
+      ? refuse(RejectionCode.PaymentUnderWay, binding.paymentId)
+      : checkOnePayer(this.office, slots);
+    if (refusal) {
+      hooks.drop();
+      return refusal;
+    }
+    hooks.keep(context);
+    for (const payment of open) this.abandon(payment, context);
+    const orderId = placement.checkOut(holdIds, guestName, context);
+    checkouts.prepay(orderId, split, context);
+    const way = isByCard ? RefundWay.Terminal : RefundWay.Cash;
+    if (amount > 0) ledger.payHolds(orderId, slots, { way, amount, transferId: 0 }, context);
+    return { amount, orderId, ticketCount: slots.reduce((sum, slot) => sum + holds.count[slot], 0) };
+  }
+
   /** Ends an open card payment. Money that still arrives for it is refunded once its seats are sold. */
   abandon(payment: Payment, context: Context): void {
     this.office.paymentRequests.publish(this.fail(payment, "", context), context);
   }
 
   onRequestPayment(command: Decoder<"RequestPayment">, context: Context): void {
-    const { holdId, cardToken = "", others } = command.toObject();
-    const { holds, hooks, ledger, payments, prepayments, paymentRequests } = this.office;
+    const { holdId, cardToken = "", minimumAmount, others } = command.toObject();
+    const { holds, hooks, payments, checkouts, paymentRequests } = this.office;
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
     if (asked instanceof Refusal) return reject(asked, context);
-    const slots = holdIds.map((id) => holds.find(id));
-    const prepaidId = prepayments.findAccount(asked, slots, context);
-    if (prepaidId instanceof Refusal) {
-      hooks.drop();
-      return reject(prepaidId, context);
-    }
+    const split = checkouts.split(holdIds, context, minimumAmount);
+    if (split instanceof Refusal) return reject(split, context);
+    const { slots } = split;
     hooks.keep(context);
     const deadline = Math.min(...slots.map((slot) => holds.deadline[slot]));
     const orderId = this.office.placement.checkOut(holdIds, "", context);
-    const isPaid = prepaidId !== 0 && this.prepay(orderId, slots, prepaidId, asked.assetId, context);
-    const amount = isPaid ? 0 : ledger.dueFor(orderId, slots) || asked.amount;
+    let amount = split.dueAmount;
+    if (context.version >= SHARED_CHECKOUT) checkouts.prepay(orderId, split, context);
+    else amount = replacePrepayment(this.office, orderId, split, context);
     const payment = paymentRequests.add({ ...asked, amount, cardToken, orderId });
     new encoders.PaymentRequested()
       .reply(context)
       .set({ paymentId: payment.paymentId, holdId, amount, deadline, orderId: orderId || undefined });
-    if (!isPaid) return paymentRequests.announce(payment, context);
+    if (amount > 0) return paymentRequests.announce(payment, context);
     const bought = { status: PaymentStatus.Bought, firstTicketId: holds.firstTicketId[slots[0]] };
     paymentRequests.publish(payments.change(payment, bought), context);
-  }
-
-  /** Pays as much of a checkout as an account has, in place of what an earlier attempt has prepaid. @returns true if that is all */
-  private prepay(
-    orderId: number,
-    slots: readonly number[],
-    accountId: number,
-    assetId: number,
-    context: Context,
-  ): boolean {
-    const { accounts, deposits, ledger, prepayments } = this.office;
-    prepayments.giveBack(deposits.of(orderId), context);
-    const due = ledger.dueFor(orderId, slots);
-    const amount = Math.min(due, accounts.freeOf(accountId, assetId));
-    ledger.payHolds(orderId, slots, prepayments.receive(accountId, assetId, amount), context);
-    return amount === due;
   }
 
   onReportPayment(command: Decoder<"ReportPayment">, context: Context): void {
@@ -176,6 +188,7 @@ export class PaymentHandlers {
       this.office.records.payments.delete(paymentId);
     } else if (isOpen(payment) && outcome === PaymentOutcome.Failed) {
       settled = this.fail(payment, reference, context);
+      this.office.checkouts.undo(payment, context);
     } else if (payment.status === PaymentStatus.Requested) {
       settled = this.authorise(payment, reference, context);
     }

@@ -2,7 +2,7 @@ import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { encoders, OrderStep, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { ORDERS } from "../ticketing-versions.ts";
-import { checkPurchase } from "./held-together.ts";
+import { checkOnePayer, checkPurchase } from "./held-together.ts";
 import { noPlaces, type PaidPlaces, type Payment } from "./payment-book.ts";
 import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
 import type { Office } from "../office/office.ts";
@@ -33,14 +33,12 @@ export class PaymentRequests {
     const slots = holdIds.map((id) => holds.find(id));
     const accountId = holds.accountId[slots[0]];
     const { assetId } = holds.showAt(slots[0]).terms;
-    const other = slots.find((slot) => {
-      return holds.accountId[slot] !== accountId || holds.showAt(slot).terms.assetId !== assetId;
-    });
+    const mixed = checkOnePayer(this.office, slots);
+    if (mixed) return mixed;
     const underWay = holdIds.map((id) => payments.underWayFor(id)).find((id) => id !== undefined);
     const places = slots.map((slot) => this.placesOf(slot, context));
     const amount = places.reduce((sum, place) => sum + place.amount, 0);
     const isPayable = amount > 0 && amount <= AMOUNT_MAX;
-    if (other !== undefined) return refuse(RejectionCode.NotPaidTogether, holds.id[other]);
     if (underWay !== undefined) return refuse(RejectionCode.PaymentUnderWay, underWay);
     if (!isPayable) return refuse(RejectionCode.AmountOutOfRange, Math.min(amount, AMOUNT_MAX));
     return { accountId, assetId, amount, places };

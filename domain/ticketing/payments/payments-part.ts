@@ -13,7 +13,7 @@ import {
 } from "../../contract/fields.ts";
 import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
-import { accountId, holdId, ofOrder, showId } from "../messages/ticketing-fields.ts";
+import { accountId, holdId, minimumAmount, ofOrder, showId } from "../messages/ticketing-fields.ts";
 import { buyers, office } from "../ticketing-roles.ts";
 import {
   CHECKED_REFUNDS,
@@ -21,6 +21,7 @@ import {
   PAYMENT_CHECKS,
   REFUND_EFFECTS,
   REFUND_METHODS,
+  SHARED_CHECKOUT,
 } from "../ticketing-versions.ts";
 import { guestName } from "../messages/personal-fields.ts";
 
@@ -89,13 +90,17 @@ export const paymentsPart = addedIn(2, {
     },
     SellHold: {
       id: 181,
-      doc: "Sells a hold at the box office, to a guest without an account, who pays in cash or at the card terminal.",
+      doc: "Sells a hold at the box office, to a guest without an account, who pays in cash or at the card terminal. Prepaid money, such as that of a gift card, pays first.",
       roles: office,
       reply: "HoldBought",
       fields: {
         holdId,
         isByCard: optional(
           bool("true if the guest has paid at the box office's card terminal; absent for cash"),
+        ),
+        dueAmount: since(
+          SHARED_CHECKOUT,
+          optional(u53("amount taken, which must be the rest that Prepayment returns", "minor units")),
         ),
         others,
         guestName: guestName("name of the guest; may be empty"),
@@ -106,7 +111,7 @@ export const paymentsPart = addedIn(2, {
       doc: "Starts the payment of one or more holds through the payment service, which reports the outcome with ReportPayment.",
       roles: buyers,
       reply: "PaymentRequested",
-      fields: { holdId, cardToken: optional(cardToken), others },
+      fields: { holdId, cardToken: optional(cardToken), minimumAmount, others },
     },
     ReportPayment: {
       id: 183,
