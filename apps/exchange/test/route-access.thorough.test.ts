@@ -46,7 +46,7 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
     everyone,
     `POST /shows/:showId/hold /shows/:showId/code /shows/:showId/queue /shows/:showId/exchange /shows/:showId/buy-offer
       /shows/:showId/join-list /shows/:showId/leave-list /series/:seriesId /cart/release/:id /cart/extend/:id
-      /cart/drop/:id /refunds/:orderId
+      /cart/drop/:id /refunds/:orderId /orders/:id/pay
       /cart/guests /cart/pay /payments/:id/give-up /tickets/send /tickets/:showId/return /tickets/:showId/offer
       /tickets/:showId/withdraw /tickets/:showId/exchange /tickets/:showId/gift /gifts/* /sign-out /cart/answers`,
   ],

@@ -54,6 +54,8 @@ export interface PaymentProvider {
 
 /** A payment service with pages of its own, where guests enter their cards. */
 export interface HostedPayments extends PaymentProvider {
+  /** Returns the smallest charge in minor units; absent if there is none. @param currency ISO code, such as `EUR` */
+  minimumIn?(currency: string): number;
   /** Returns the address of the page on which the guest pays; undefined if the payment is over. */
   pageOf(paymentId: string): Promise<string | undefined>;
   /** Closes the page of a payment, which then fails, unless the guest has paid. */

@@ -5,7 +5,7 @@ import type { Html } from "@lockstep/host/features/pages/html";
 import { draftOf, dropDraft, keepDraft } from "./cart-draft.ts";
 import type { Guest } from "./guests.ts";
 import { notice } from "./layout.ts";
-import { unlessInactive } from "./office.ts";
+import { estimatedSplit, type PriceSplit, priceSplitOf } from "../client/price-split.ts";
 import { cartPage, type HeldPerformance, type HeldPlace } from "./pages/cart.ts";
 import { complaintOf, type Contact, contactIn, isComplete, NO_CONTACT } from "./pages/contact.ts";
 import { type Performance, kindsIn, priceOf } from "./programme.ts";
@@ -41,12 +41,13 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       typed === undefined
         ? await storedAnswers(await guests.find(request), held, questions)
         : answersIn(typed, questions);
-    const { balance, complaint } = await prepaymentOf(request, held);
+    const { split, complaint } = await splitOf(request, held);
     const details = {
       contact,
       typed: typed && contactIn(typed),
       said: text ?? (complaint === undefined ? saidIn(site, request) : notice(complaint)),
-      prepaidBalance: balance,
+      prepaidBalance: split.balance,
+      split,
       questions,
       answers,
       takesMoney: site.takesMoney,
@@ -55,24 +56,25 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     return site.send(request, reply, { ...page, isVolatile: request.method !== "POST" });
   }
 
-  /** Asks what a gift card would pay. Any other reason against the payment shows when it is requested. */
-  async function prepaymentOf(
+  const minimumFor = (held: readonly HeldPerformance[]): number | undefined =>
+    site.payments?.minimumIn?.(held[0]!.performance.asset.code);
+
+  /** Asks what a gift card and deposits would pay. Any other reason against the payment shows when it is requested. */
+  async function splitOf(
     request: FastifyRequest,
     held: readonly HeldPerformance[],
-  ): Promise<{ readonly balance: number; readonly complaint?: string | undefined }> {
-    const guest = held.length > 0 && site.questions.hasExtensions ? await guests.find(request) : undefined;
-    const holds = held.map(({ hold: { holdId } }) => ({ holdId }));
+  ): Promise<{ readonly split: PriceSplit; readonly complaint?: string | undefined }> {
+    const holds = held.map(({ hold }) => hold);
+    const mayBeSplit = holds.some(({ orderId }) => site.questions.hasExtensions || orderId !== undefined);
+    const guest = mayBeSplit ? await guests.find(request) : undefined;
+    if (guest === undefined) return { split: estimatedSplit(holds) };
     try {
-      return (
-        (guest && (await unlessInactive(guest.office.query("ticketing.prepayment", { holds })))) ?? {
-          balance: 0,
-        }
-      );
+      return { split: await priceSplitOf(guest.office, holds, minimumFor(held)) };
     } catch (error) {
       if (!(error instanceof RejectedError)) throw error;
       const isOfAnswer = error.code.startsWith("BAD_"); // A required question is still open.
       return {
-        balance: 0,
+        split: estimatedSplit(holds),
         complaint: isOfAnswer ? undefined : site.questions.explain(error.code, site.visit(request).language),
       };
     }
@@ -194,7 +196,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
         return sendCart(request, reply, held, contact, notice(language.say(key, { amount })));
       };
       if (total !== Number(form.get("total"))) return await askAgain("priceChanged", total);
-      const prepaid = Math.min(total, (await prepaymentOf(request, held)).balance);
+      const { prepaidAmount: prepaid, isBinding } = (await splitOf(request, held)).split;
       if (prepaid > 0 && prepaid !== Number(form.get("prepaid"))) {
         return await askAgain("prepaidChanged", prepaid);
       }
@@ -204,7 +206,11 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
         await office.command("ticketing.buy-holds", { holds: [first!, ...others] });
         return await reply.redirect("/tickets?said=thanks", 303);
       }
-      const { paymentId, amount } = await office.command("ticketing.request-payment", { ...first!, others });
+      const { paymentId, amount } = await office.command("ticketing.request-payment", {
+        ...first!,
+        others,
+        minimumAmount: isBinding ? minimumFor(held) : undefined,
+      });
       for (const { hold, performance } of site.takesMoney || amount === 0 ? [] : held) {
         const payBy = site.nowUs + Math.max(PAY_AT_BOX_OFFICE_US, performance.show.payLaterUs ?? 0);
         await site.staff.command("ticketing.reserve-hold", { holdId: hold.holdId, payBy: Math.round(payBy) });

@@ -12,6 +12,8 @@ export interface Reservation {
   readonly request: string;
   /** Undefined without an invoice. */
   readonly transfer: TransferDetails | undefined;
+  /** True if the guest can pay what is due through the payment service. */
+  readonly takesCard?: boolean;
   readonly holds: readonly ReservedHold[];
 }
 
@@ -40,6 +42,17 @@ export async function reservationsIn(
       time: language.moment(Math.min(...holds.map(({ deadline }) => deadline)), timeZone),
       reference: isInvoiced ? referenceOf(order.paymentId!) : "",
     });
+    if (!isInvoiced && site.takesMoney && order.dueAmount > 0) {
+      return [
+        {
+          order,
+          request: `${request} ${language.say("orPayOnline")}`,
+          holds,
+          transfer: undefined,
+          takesCard: true,
+        },
+      ];
+    }
     if (!isInvoiced) return [{ order, request, holds, transfer: undefined }];
     const details = transferDetails(site.venue, language, {
       paymentId: order.paymentId!,

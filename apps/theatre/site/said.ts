@@ -7,6 +7,8 @@ import type { Site } from "./site.ts";
 const SAID = {
   timedOut: false,
   paymentFailed: false,
+  belowMinimum: false,
+  reservationNotPaid: false,
   paymentLate: false,
   ticketsNotPaid: false,
   ticketsPaidLate: false,

@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { connectionOf } from "@lockstep/gateway/http/connection-of";
+import { holdBestPlaces } from "../client/seat-choice.ts";
 import { unlessUnknown } from "./office.ts";
 import type { Guest } from "./guests.ts";
 import { notice } from "./layout.ts";
@@ -106,19 +107,12 @@ function hold(
   if (seats.length > 0 || !form.has("count")) {
     return office.command("ticketing.hold-seats", { ...party, seats: seats.map((seat) => ({ seat })) });
   }
-  const seatCount = Number(form.get("count"));
-  const section = sections.find(({ number }) => String(number) === form.get("section"));
-  if (section?.category !== undefined) {
-    return office.command("ticketing.hold-places", { ...party, seatCount, sectionNumber: section.number });
-  }
-  return office.command("ticketing.hold-best-available", {
-    ...party,
-    seatCount,
-    ...(section !== undefined && { sectionNumber: section.number }),
-    wheelchairCount: Number(form.get("wheelchairs")),
-    attributesAllowed: ["restrictedView"],
-    together: "section",
-  });
+  return holdBestPlaces(
+    office,
+    { ...party, seatCount: Number(form.get("count")), wheelchairCount: Number(form.get("wheelchairs")) },
+    sections.map(({ number, category }) => ({ number, isArea: category !== undefined })),
+    Number(form.get("section")),
+  );
 }
 
 async function showOf(site: Site, request: ShowRequest, performance: Performance): Promise<ShowPage> {

@@ -10,6 +10,7 @@ import { act, isBusy } from "./open-order.ts";
 import { money, PAYMENT_METHODS, ticketsText } from "./order-texts.ts";
 import { showTitle } from "./show-titles.ts";
 import { useSignal } from "@preact/signals";
+import { RedeemForm } from "../gift-cards/redeem-form.tsx";
 import { moneyLink } from "../money/money-link.ts";
 
 interface AmountDueProps {
@@ -117,6 +118,7 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
           />
         )}
       </div>
+      {holds.length > 0 && <RedeemForm key={orderId} orderId={orderId} />}
     </section>
   );
 }

@@ -1,13 +1,11 @@
 import type { ticketing } from "../../client/index.ts";
-import { utf8Length } from "@lockstep/domain/contract/values/text";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { act, isBusy } from "./open-order.ts";
-
-const NAME_BYTES_MAX = 100;
+import { complaintsAbout } from "./buyer.ts";
 
 /** Form that corrects the buyer of an order, and sends the tickets again. Give it a key that changes with the buyer. */
 export function BuyerForm({ order }: { readonly order: ticketing.OrderDetails }): JSX.Element {
@@ -15,11 +13,10 @@ export function BuyerForm({ order }: { readonly order: ticketing.OrderDetails })
   const [typedName, typedMail, isChecked] = [useSignal(order.name), useSignal(order.mail), useSignal(false)];
   const [name, mail] = [typedName.value.trim(), typedMail.value.trim()];
   const isChanged = name !== order.name || mail !== order.mail;
-  const isAddress = mail === "" || /^[^\s@,;<>]+@(?:[^\s@,;<>.]+\.)+[^\s@,;<>.]{2,}$/.test(mail);
-  const isTooLong = utf8Length(name) > NAME_BYTES_MAX;
+  const complaints = complaintsAbout({ name, mail });
   const save = (): void => {
     isChecked.value = true;
-    if (!isChanged || !isAddress || isTooLong) return;
+    if (!isChanged || (complaints.name ?? complaints.mail) !== undefined) return;
     void act(async (from) => {
       await from.command("ticketing.change-order", { orderId, name, mail });
       return mail === order.mail || mail === ""
@@ -34,14 +31,10 @@ export function BuyerForm({ order }: { readonly order: ticketing.OrderDetails })
     });
   return (
     <form class="buyer-form" aria-label="Buyer" onSubmit={submitted(save)}>
-      <TextField
-        label="Name"
-        complaint={isTooLong ? "This name is too long." : undefined}
-        {...typedInto(typedName)}
-      />
+      <TextField label="Name" complaint={complaints.name} {...typedInto(typedName)} />
       <TextField
         label="Email"
-        complaint={isChecked.value && !isAddress ? "Enter an address such as ann@example.org." : undefined}
+        complaint={isChecked.value ? complaints.mail : undefined}
         {...typedInto(typedMail)}
       />
       <div class="button-row">

@@ -5,6 +5,7 @@ import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { formatTime } from "@lockstep/web/page/units/time.ts";
 import { AmountDue } from "./amount-due.tsx";
+import { SoldCards } from "../gift-cards/sold-cards.tsx";
 import { BuyerForm } from "./buyer-form.tsx";
 import { answer, complain, type OpenOrder } from "./open-order.ts";
 import { entryText, money, PAYMENT_METHODS, shownEntries } from "./order-texts.ts";
@@ -65,6 +66,9 @@ export function OrderPage({ order }: { readonly order: OpenOrder }): JSX.Element
           <p>
             <a href={moneyLink(`/invoices/${live.invoicePaymentId}`)}>Invoice and credit notes</a>
           </p>
+        )}
+        {live !== undefined && (
+          <SoldCards key={`${orderId} ${live.tickets.length} ${live.mail}`} orderId={orderId} />
         )}
         {hasTickets && <OrderTickets key={orderId} order={order} assetId={assetId} />}
         {order.payments.length > 0 && <OrderPayments order={order} />}

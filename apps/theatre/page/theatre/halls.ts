@@ -4,6 +4,9 @@ import { hallOf } from "../box-office/hall/hall.ts";
 
 export type HallEntry = ticketing.HallList["halls"][number];
 
+/** Name of the hall whose places are gift cards. */
+export const GIFT_CARD_HALL = "Gift cards";
+
 /** Halls for new shows, the newest last. A hall that was changed is there once, as it is now. */
 export const halls: Signal<readonly HallEntry[]> = signal([]);
 

@@ -13,7 +13,7 @@ import { isOnline } from "@lockstep/web/page/session/session.ts";
 import { act } from "../tickets/office.ts";
 import { hallDateText } from "../hall-date.ts";
 import { readHallTime } from "../hall-time.ts";
-import { categoriesOf, halls } from "./halls.ts";
+import { categoriesOf, GIFT_CARD_HALL, halls } from "./halls.ts";
 import { hasMoreTerms, MoreTermsFields, readMoreTerms } from "./more-terms.tsx";
 import { announceShow, currencyNamed } from "./new-show.ts";
 import { NORMAL_ROW, percentText, type PriceRow, readPercent, readPrices, rowsOf } from "./price-rows.ts";
@@ -33,7 +33,10 @@ const currencies = Intl.supportedValuesOf("currency");
 
 /** Form that announces a show in one of the theatre's halls. */
 export function NewShowForm({ onAnnounced }: { readonly onAnnounced: () => void }): JSX.Element {
-  const hall = halls.value.find(({ chartId }) => chartId === chosenChartId.value) ?? halls.value.at(-1);
+  const hall =
+    halls.value.find(({ chartId }) => chartId === chosenChartId.value) ??
+    halls.value.findLast((each) => each.name !== GIFT_CARD_HALL) ??
+    halls.value.at(-1);
   const [isUnusual] = useState(hasMoreTerms);
   const like = showFeed.value?.show;
   useEffect(() => {

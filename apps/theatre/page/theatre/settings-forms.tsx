@@ -7,12 +7,15 @@ import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { Tick } from "@lockstep/web/page/controls/tick.tsx";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { useHasGiftCards } from "../gift-cards/gift-cards.ts";
+import { GiftCardSetup } from "../gift-cards/setup-form.tsx";
 import { act, complain } from "../tickets/office.ts";
 import { changeSite, useSiteContent } from "./site/site-content.ts";
 
-/** The venue's bank account and return policy. */
+/** The venue's bank account, return policy and gift cards. */
 export function SettingsForms(): JSX.Element {
   const content = useSiteContent("");
+  const hasGiftCards = useHasGiftCards();
   return (
     <>
       <BankAccountForm />
@@ -21,6 +24,7 @@ export function SettingsForms(): JSX.Element {
       ) : (
         <p>{content}</p>
       )}
+      {hasGiftCards && <GiftCardSetup />}
     </>
   );
 }

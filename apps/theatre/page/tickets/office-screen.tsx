@@ -4,7 +4,10 @@ import { ShowChoice, useSelectedShow } from "../box-office/show-choice.tsx";
 import { selectedShowId } from "../box-office/show-feed.ts";
 import { roles } from "@lockstep/web/page/session/reference-data.ts";
 import { isOnline } from "@lockstep/web/page/session/session.ts";
-import { answer, loadTickets, restoreOffer, soldTickets, tickets } from "./office.ts";
+import { CounterCards } from "../gift-cards/counter-cards.tsx";
+import { useHasGiftCards } from "../gift-cards/gift-cards.ts";
+import { SoldCards } from "../gift-cards/sold-cards.tsx";
+import { answer, lastOrderId, loadTickets, restoreOffer, soldTickets, tickets } from "./office.ts";
 import { OfficeTickets, printable } from "./office-tickets.tsx";
 import { SaleForm } from "./sale-form.tsx";
 import { Takings } from "./takings.tsx";
@@ -20,6 +23,8 @@ export function OfficeScreen(): JSX.Element {
   const showId = selectedShowId.value;
   useEffect(() => void loadTickets(showId), [showId, isOnline.value]);
   const canSell = roles.value?.some((role) => role === "operator" || role === "clerk") ?? true;
+  const hasGiftCards = useHasGiftCards();
+  const orderId = lastOrderId.value;
   return (
     <main class="tickets-screen">
       <Today />
@@ -30,6 +35,7 @@ export function OfficeScreen(): JSX.Element {
         <p role="status" class={`result ${answer.value?.isRefusal === true ? "complaint" : "buy"}`}>
           {answer.value?.text}
         </p>
+        {orderId !== undefined && <SoldCards key={orderId} orderId={orderId} />}
         {soldTickets.value.length > 0 && (
           <button
             type="button"
@@ -39,6 +45,8 @@ export function OfficeScreen(): JSX.Element {
             Print {soldTickets.value.length === 1 ? "the ticket" : `the ${soldTickets.value.length} tickets`}
           </button>
         )}
+        {orderId !== undefined && <a href={`#orders/${orderId}`}>Open order {orderId}</a>}
+        {canSell && hasGiftCards && <CounterCards />}
         {feed !== undefined && <Takings feed={feed} />}
         {canSell && <a href="#money">Invoices, refunds and cash</a>}
       </section>

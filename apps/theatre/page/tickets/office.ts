@@ -2,7 +2,11 @@ import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { type LockstepClient, LockstepError, type ticketing } from "../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
 
-import type { Section } from "../box-office/hall/hall.ts";
+import type { PriceSplit } from "../../client/price-split.ts";
+import { holdBestPlaces } from "../../client/seat-choice.ts";
+import { hallDateText } from "../hall-date.ts";
+import type { Buyer } from "../orders/buyer.ts";
+import { ticketsText } from "../orders/order-texts.ts";
 import type { Guests } from "../box-office/purchase/held-places.tsx";
 import { moneyText } from "../box-office/purchase/money.ts";
 import type { ShowFeed } from "../box-office/show-feed.ts";
@@ -15,12 +19,14 @@ export type OfficeTicket = ticketing.ShowTicketList["tickets"][number] & {
   readonly answers: string;
 };
 
+/** In place of a section's number: the whole hall. */
+export const ANYWHERE = 0;
+
 /** Request of a guest at the window. */
 export interface GuestWish {
   readonly seatCount: number;
   readonly wheelchairCount: number;
-  /** Undefined for the best places in the whole hall. */
-  readonly section: Section | undefined;
+  readonly sectionNumber: number;
   /** `F 12, F 13`; empty unless the guest names the seats. */
   readonly seatNames: string;
 }
@@ -55,6 +61,8 @@ function keepOffer(hold: Hold | undefined): void {
 
 /** Tickets of the last sale, to be printed for the guest. */
 export const soldTickets: Signal<readonly OfficeTicket[]> = signal([]);
+/** Order of the last sale or reservation. */
+export const lastOrderId: Signal<string | undefined> = signal();
 /** Result of the last sale or refund. */
 export const answer: Signal<Answer | undefined> = signal();
 
@@ -63,24 +71,18 @@ export function complain({ message }: Error): void {
 }
 
 /** Holds places for the account that the show pays, because cash belongs to the venue. */
-export async function findPlaces({ show }: ShowFeed, wish: GuestWish): Promise<string> {
+export async function findPlaces(
+  { show, hall }: Pick<ShowFeed, "show" | "hall">,
+  wish: GuestWish,
+): Promise<string> {
   const from = client.peek()!;
-  const { section, seatNames, seatCount, wheelchairCount } = wish;
+  const { sectionNumber, seatNames, seatCount, wheelchairCount } = wish;
   const own = { showId: show.showId, accountId: show.payeeAccountId };
-  const sectionNumber = section?.number;
+  const sections = hall.sections.map(({ number, capacity }) => ({ number, isArea: capacity > 0 }));
   const { holdId } =
     seatNames !== ""
       ? await from.command("ticketing.hold-seats", { ...own, seatNames })
-      : section !== undefined && section.capacity > 0
-        ? await from.command("ticketing.hold-places", { ...own, seatCount, sectionNumber: section.number })
-        : await from.command("ticketing.hold-best-available", {
-            ...own,
-            seatCount,
-            wheelchairCount,
-            attributesAllowed: [],
-            together: "section",
-            ...(sectionNumber === undefined ? {} : { sectionNumber }),
-          });
+      : await holdBestPlaces(from, { ...own, seatCount, wheelchairCount }, sections, sectionNumber);
   keepOffer(await from.query("ticketing.hold", { holdId }));
   return "";
 }
@@ -100,21 +102,67 @@ export async function reloadOffer({ holdId }: Hold): Promise<string> {
 export async function sell(
   feed: ShowFeed,
   hold: Hold,
-  guestName: string,
+  { prepaidAmount, dueAmount, isBinding }: PriceSplit,
+  buyer: Buyer,
   isByCard: boolean,
 ): Promise<string> {
   const { holdId, showId, seats, seatCount, amount } = hold;
-  const { firstTicketId } = await client
+  const { firstTicketId, orderId } = await client
     .peek()!
-    .command("ticketing.sell-hold", { holdId, guestName, isByCard });
+    .command("ticketing.sell-hold", {
+      holdId,
+      guestName: buyer.name,
+      isByCard,
+      ...(isBinding && { dueAmount }),
+    })
+    .catch(async (error: LockstepError) => {
+      if (error.code === "PRICE_CHANGED") await reloadOffer(hold); // The gift card was used meanwhile.
+      throw error;
+    });
   keepOffer(undefined);
+  const trouble = orderId === undefined || buyer.mail === "" ? "" : await tellBuyer(orderId, buyer);
+  lastOrderId.value = orderId;
   await loadTickets(showId);
   const first = BigInt(firstTicketId);
   soldTickets.value = ticketsNow().filter(({ ticketId }) => {
     return BigInt(ticketId) >= first && BigInt(ticketId) < first + BigInt(seatCount);
   });
-  const places = seats.length === 0 ? [`${seatCount} tickets`] : seats.map(({ seat }) => feed.nameOf(seat));
-  return `Sold for ${moneyText(feed, amount)}: ${places.join(", ")}.`;
+  const places = seats.length === 0 ? [ticketsText(seatCount)] : seats.map(({ seat }) => feed.nameOf(seat));
+  const share = prepaidAmount === 0 ? "" : ` The gift card has paid ${moneyText(feed, prepaidAmount)}.`;
+  return `Sold for ${moneyText(feed, amount)}: ${places.join(", ")}.${share}${trouble}`;
+}
+
+/** Reserves the places for a guest who pays later, such as one on the telephone. @returns the message for the guest */
+export async function reserve(
+  feed: ShowFeed,
+  { holdId }: Hold,
+  buyer: Buyer,
+  payBy: number | undefined,
+): Promise<string> {
+  if (buyer.name === "") throw new Error("Enter the guest’s name, so that the reservation can be found.");
+  if (payBy === undefined) throw new Error("Enter the time by which the guest pays.");
+  const from = client.peek()!;
+  const { deadline } = await from.command("ticketing.reserve-hold", { holdId, payBy });
+  const { orderId } = await from.query("ticketing.hold", { holdId });
+  keepOffer(undefined);
+  const reserved = `Reserved until ${hallDateText(deadline, feed.hall.timeZone)}`;
+  if (orderId === undefined) return `${reserved}, as hold ${holdId}.`; // Before version 4.
+  const trouble = await tellBuyer(orderId, buyer);
+  lastOrderId.value = orderId;
+  const { dueAmount } = await from.query("ticketing.order", { orderId });
+  return `${reserved}, as order ${orderId}. ${moneyText(feed, dueAmount)} is due.${trouble}`;
+}
+
+/** Names the buyer of a new order, and emails it. @returns a sentence if that fails, because the order stands all the same */
+async function tellBuyer(orderId: string, buyer: Buyer): Promise<string> {
+  const from = client.peek()!;
+  try {
+    await from.command("ticketing.change-order", { orderId, ...buyer });
+    if (buyer.mail !== "") await from.command("ticketing.resend-order", { orderId });
+    return "";
+  } catch (error) {
+    return ` Check the buyer on the order’s page: ${(error as Error).message}`;
+  }
 }
 
 /** Frees the window for the next guest. The seats stay held. */
@@ -162,6 +210,7 @@ async function ticketsOf(from: LockstepClient, showId: number): Promise<OfficeTi
 
 export function act(work: () => Promise<string>): Promise<void> {
   soldTickets.value = [];
+  lastOrderId.value = undefined;
   return answered(answer, async () => {
     try {
       return await work();

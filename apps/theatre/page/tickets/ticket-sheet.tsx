@@ -70,9 +70,14 @@ export async function printTickets(tickets: readonly PrintableTicket[]): Promise
       };
     }),
   );
+  await printSheet(printed.map(Ticket));
+}
+
+/** Prints sections in place of the screen. */
+export async function printSheet(sections: JSX.Element[]): Promise<void> {
   const sheet = document.createElement("div");
   sheet.className = "ticket-sheet";
-  render(printed.map(Ticket), sheet);
+  render(sections, sheet);
   document.body.append(sheet);
   // Some browsers print in the background, so the sheet must stay until they have finished.
   addEventListener("afterprint", () => sheet.remove(), { once: true });

@@ -6,6 +6,7 @@ import type { PollOptions } from "../../polling.ts";
 import type { Office } from "../../site/office.ts";
 import type { Charge, ChargeOutcome, FailedRefund, HostedPayments, Refund } from "../payment-provider.ts";
 import { CheckoutWatch } from "./checkout-watch.ts";
+import { minimumChargeIn } from "./minimum-charge.ts";
 import { MissedEvents } from "./missed-events.ts";
 import { isOver, readOrder } from "./order.ts";
 import { remember } from "./recent.ts";
@@ -80,6 +81,10 @@ export class StripeProvider implements HostedPayments {
 
   onFailedRefund(listener: (refund: FailedRefund) => Promise<boolean>): void {
     this.#refundListener = listener;
+  }
+
+  minimumIn(currency: string): number {
+    return minimumChargeIn(currency);
   }
 
   async pageOf(paymentId: string): Promise<string | undefined> {

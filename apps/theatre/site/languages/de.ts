@@ -114,6 +114,10 @@ export const de: Texts = {
   payAtTheatre: "Bitte zahlen Sie {amount} bis {time} an der Kasse. So lange halten wir Ihre Plätze frei.",
   paymentsPaused:
     "Kartenzahlungen sind ausgesetzt, während wir diese Website wiederherstellen. Diese Seite aktualisiert sich automatisch.",
+  payByCard: "Mit Karte bezahlen",
+  orPayOnline: "Sie können auch online mit Karte bezahlen.",
+  belowMinimum: "Dieser Betrag ist zu klein für eine Kartenzahlung. Bitte wenden Sie sich an die Kasse.",
+  reservationNotPaid: "Die Kartenzahlung ist nicht erfolgt. Ihre Plätze bleiben reserviert.",
   paymentFailed:
     "Die Zahlung ist fehlgeschlagen, es wurde nichts abgebucht. Ihre Plätze sind noch reserviert: Bitte versuchen Sie es erneut.",
   paymentLate:

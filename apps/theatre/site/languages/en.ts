@@ -113,6 +113,10 @@ export const en = {
     "We are waiting for your payment of {amount}. Your seats remain held, and this page updates automatically.",
   payAtTheatre: "Please pay {amount} at the box office by {time}. We hold your seats until then.",
   paymentsPaused: "Card payments are paused while we restore this site. This page updates automatically.",
+  payByCard: "Pay by card",
+  orPayOnline: "You can also pay by card online.",
+  belowMinimum: "This amount is too small for a card payment. Please contact the box office.",
+  reservationNotPaid: "The card payment did not go through. Your seats are still reserved.",
   paymentFailed:
     "Your payment did not go through, and you have not been charged. Your seats are still held: please try again.",
   paymentLate: "Your payment arrived after your seats had been released. You will receive a full refund.",

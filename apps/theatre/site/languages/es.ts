@@ -114,6 +114,10 @@ export const es: Texts = {
   payAtTheatre: "Pague {amount} en taquilla antes del {time}. Le guardamos sus asientos hasta entonces.",
   paymentsPaused:
     "Los pagos con tarjeta están suspendidos mientras restauramos el sitio. Esta página se actualiza automáticamente.",
+  payByCard: "Pagar con tarjeta",
+  orPayOnline: "También puede pagar con tarjeta en línea.",
+  belowMinimum: "Este importe es demasiado bajo para pagar con tarjeta. Póngase en contacto con la taquilla.",
+  reservationNotPaid: "El pago con tarjeta no se ha realizado. Sus asientos siguen reservados.",
   paymentFailed:
     "El pago no se ha completado y no se le ha cobrado nada. Sus localidades siguen reservadas: inténtelo de nuevo.",
   paymentLate:

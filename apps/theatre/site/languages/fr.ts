@@ -114,6 +114,10 @@ export const fr: Texts = {
   payAtTheatre: "Merci de régler {amount} au guichet avant le {time}. Nous gardons vos places jusque-là.",
   paymentsPaused:
     "Les paiements par carte sont suspendus pendant la restauration du site. Cette page s’actualise automatiquement.",
+  payByCard: "Payer par carte",
+  orPayOnline: "Vous pouvez aussi payer par carte en ligne.",
+  belowMinimum: "Ce montant est trop faible pour un paiement par carte. Merci de contacter le guichet.",
+  reservationNotPaid: "Le paiement par carte n’a pas abouti. Vos places restent réservées.",
   paymentFailed:
     "Le paiement n’a pas abouti et rien n’a été débité. Vos places sont encore réservées : veuillez réessayer.",
   paymentLate:

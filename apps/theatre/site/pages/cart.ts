@@ -1,4 +1,5 @@
 import type { ticketing } from "../../client/index.ts";
+import { estimatedSplit, type PriceSplit } from "../../client/price-split.ts";
 import { type Content, html, type Html } from "@lockstep/host/features/pages/html";
 import { returnableUntil, returnFee } from "../after-sale/returns.ts";
 import { type Page, paragraphs, type Visit } from "../layout.ts";
@@ -34,6 +35,7 @@ interface CartDetails {
   readonly takesMoney: boolean;
   /** Balance of a gift card, or of another account that pays first. */
   readonly prepaidBalance?: number;
+  readonly split?: PriceSplit;
 }
 
 /** Enter in a field presses a form's first button, which must not be one that gives up seats. */
@@ -43,7 +45,7 @@ const DEFAULT_BUTTON = html`<button class="spoken" tabindex="-1" aria-hidden="tr
 export function cartPage(
   visit: Visit,
   held: readonly HeldPerformance[],
-  { contact, typed, said, questions, answers, takesMoney, prepaidBalance = 0 }: CartDetails,
+  { contact, typed, said, questions, answers, takesMoney, prepaidBalance = 0, split }: CartDetails,
 ): Page {
   const { language } = visit;
   const title = language.say("yourSeats");
@@ -54,8 +56,14 @@ export function cartPage(
   }
   const total = held.reduce((sum, { hold }) => sum + hold.amount, 0);
   const money = (sum: number): string => language.money(sum, held[0]!.performance.asset);
-  const prepaid = Math.min(total, prepaidBalance);
-  const amount = money(total - prepaid);
+  const { prepaidAmount: prepaid, dueAmount } =
+    split ??
+    estimatedSplit(
+      held.map(({ hold }) => hold),
+      prepaidBalance,
+    );
+  const deposited = total - prepaid - dueAmount;
+  const amount = money(dueAmount);
   return {
     title,
     body: html`
@@ -91,13 +99,14 @@ export function cartPage(
                 <p class="sum">
                   <span>${language.say("prepaid", { amount: money(prepaidBalance) })}</span>
                   −${money(prepaid)}
-                </p>
-                <p class="total"><span>${language.say("leftToPay")}</span> <b>${amount}</b></p>`
+                </p>`
             }
+            ${deposited > 0 && html`<p class="sum"><span>${language.say("billPaid")}</span> −${money(deposited)}</p>`}
+            ${dueAmount < total && html`<p class="total"><span>${language.say("leftToPay")}</span> <b>${amount}</b></p>`}
           </div>
           ${termsOf(visit, held, total)}
           <button>
-            ${total === prepaid ? language.say("take") : language.say(takesMoney ? "pay" : "reserve", { amount })}
+            ${dueAmount === 0 ? language.say("take") : language.say(takesMoney ? "pay" : "reserve", { amount })}
           </button>
         </div>
       </form>

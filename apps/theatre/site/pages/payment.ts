@@ -13,6 +13,8 @@ interface PaymentService {
   readonly takesMoney: boolean;
   /** True if the cluster is a paused restore, which opens no page. */
   readonly isPaused?: boolean;
+  /** True if the payment service does not answer. */
+  readonly isUnreachable?: boolean;
 }
 
 /** Leads to the payment service, or shows the progress of a payment and loads itself again until the outcome is known. */
@@ -20,14 +22,22 @@ export function paymentPage(
   { language, venue }: Visit,
   { paymentId, amount }: ticketing.PaymentDetails,
   performance: Performance,
-  { url, isBack, takesMoney, isPaused = false }: PaymentService,
+  { url, isBack, takesMoney, isPaused = false, isUnreachable = false }: PaymentService,
 ): Page {
   const title = language.say("paying");
   const money = language.money(amount, performance.asset);
   if (url === undefined) {
     const key = isPaused ? "paymentsPaused" : takesMoney ? "payingText" : "noCardPayments";
     const text = language.say(key, { amount: money });
-    return { title, refreshS: takesMoney ? 2 : undefined, body: html`<p role="status">${text}</p>` };
+    const back = html`<form method="post" action="/payments/${paymentId}/give-up">
+      <button class="quiet">${language.say("backToSeats")}</button>
+    </form>`;
+    return {
+      title,
+      refreshS: takesMoney ? 2 : undefined,
+      body: html`<p role="status">${text}</p>
+        ${isUnreachable && back}`,
+    };
   }
   // Payment services refuse to be shown in a frame of another site.
   const isFramed = venue.frames.length > 0;

@@ -76,7 +76,7 @@ export function ticketsPage(
 
 function reservationPart(visit: Visit, reservation: Reservation): Html {
   const { language } = visit;
-  const { order, request, transfer } = reservation;
+  const { order, request, transfer, takesCard = false } = reservation;
   const { orderId, paymentId, invoiceNumber } = order;
   return html`<section class="evening">
     <h2>${language.say("reserved")} · ${language.say("order", { number: orderId })}</h2>
@@ -84,7 +84,8 @@ function reservationPart(visit: Visit, reservation: Reservation): Html {
     <p><b>${request}</b></p>
     ${transfer && html`<p>${transfer.text.split("\n").map((line) => html`${line}<br />`)}</p>`}
     ${transfer?.code !== undefined && paymentCode(transfer.code, language.say("scanToPay"))}
-    ${paymentId !== undefined && invoiceNumber === undefined && html`<p><a href="/payments/${paymentId}">${language.say("cancelReservation")}</a></p>`}
+    ${takesCard && html`<form method="post" action="/orders/${orderId}/pay"><button>${language.say("payByCard")}</button></form>`}
+    ${!takesCard && paymentId !== undefined && invoiceNumber === undefined && html`<p><a href="/payments/${paymentId}">${language.say("cancelReservation")}</a></p>`}
   </section>`;
 }
 

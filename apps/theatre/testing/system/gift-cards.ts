@@ -2,6 +2,7 @@ import { access, accounts, email } from "@lockstep/host/features";
 import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { attempt, checkConservation } from "@lockstep/test-kit/system/checkers/money";
 import { openMail } from "@lockstep/test-kit/system/mail";
+import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { giftCards } from "../../extensions/gift-cards.ts";
 import { theatre } from "../../feature.ts";
 import type { Office } from "../../site/office.ts";
@@ -9,10 +10,13 @@ import { announceSeason, openVenue } from "../season.ts";
 
 const [SHOW, CARDS_SHOW] = [301, 309];
 const [CARD_VALUE, SEAT_PRICE] = [5_000, 3_000];
+const CHECKOUTS = ["sell-hold", "request-payment", "reserve-hold", "write-invoice"] as const;
+/** More than the 10.00 that a card leaves of two seats. */
+const MINIMUM_CHARGE = 1_500;
 
 /**
- * Guests buy a card in cash, read its code in their email, and spend it. They pay the rest in cash or give up, and return
- * tickets. The cash in the drawer then equals the valid tickets and the open cards.
+ * Guests buy a card in cash, read its code in their email, and spend it. They pay the rest at the counter, on the site,
+ * for a reservation or for an invoice, or give up, and return tickets. The money taken then equals the valid tickets and the open cards.
  */
 export const giftCardsScenario: Actor = defineActor({
   name: "gift-cards",
@@ -32,6 +36,11 @@ export const giftCardsScenario: Actor = defineActor({
     });
     await operator.command("gift-cards.sell-cards-as", { showId: CARDS_SHOW });
     const books = { guestCount: 0, cash: 0, seatCount: 0 };
+
+    async function orderOf(holdId: string): Promise<string> {
+      const { orderId, firstTicketId: ticketId } = await operator.query("ticketing.hold", { holdId });
+      return orderId ?? (await operator.query("ticketing.ticket", { ticketId })).orderId;
+    }
 
     async function visit(): Promise<void> {
       const [random, number] = [world.newRandom(), ++books.guestCount];
@@ -69,23 +78,39 @@ export const giftCardsScenario: Actor = defineActor({
           holdId,
           customFields: { giftCardCode: codeInInbox() },
         });
-        const asked = await attempt<{ amount: number; orderId: string }>(
+        const [checkout, way] = [random.pick(CHECKOUTS), random.pick(["cash", "terminal"])];
+        const payBy = Date.now() * 1_000 + DAY_US;
+        const terms = {
+          "sell-hold": { isByCard: way === "terminal" },
+          "request-payment": { minimumAmount: MINIMUM_CHARGE },
+          "reserve-hold": { payBy },
+          "write-invoice": { payBy, recipient: "Guest" },
+        }[checkout];
+        const begun = await attempt<{ amount: number; orderId?: string }>(
           world,
           operator,
-          "ticketing.request-payment",
-          { holdId },
+          `ticketing.${checkout}`,
+          { holdId, ...terms },
         );
-        if (asked === undefined || (asked.amount > 0 && random.chance(0.4))) {
-          return operator.command("ticketing.release-hold", { holdId });
-        }
-        const { orderId, amount } = asked;
-        if (amount > 0) await operator.command("ticketing.pay-order", { orderId, way: "cash", amount });
+        if (begun === undefined) return operator.command("ticketing.release-hold", { holdId });
+        const orderId = begun.orderId ?? (await orderOf(holdId));
+        const { dueAmount } = await operator.query("ticketing.order", { orderId });
+        const isPayable = checkout !== "request-payment" || dueAmount === 0 || dueAmount >= MINIMUM_CHARGE;
+        world.check(
+          "our books equal the provider's",
+          isPayable,
+          () => `order ${orderId} asks a card for ${dueAmount}`,
+        );
+        if (dueAmount > 0 && random.chance(0.4))
+          return operator.command("ticketing.cancel-order", { orderId });
+        if (dueAmount > 0) await operator.command("ticketing.pay-order", { orderId, way, amount: dueAmount });
+        const amount = checkout === "sell-hold" ? begun.amount : dueAmount;
         books.cash += amount;
         books.seatCount += seatCount;
         for (const { ticketId } of (await operator.query("ticketing.order", { orderId })).tickets) {
           if (random.chance(0.6)) continue;
           const { parts } = await operator.command("ticketing.refund-tickets", { ticketId, ticketCount: 1 });
-          for (const part of parts) if (part.way === "cash") books.cash -= part.amount;
+          for (const part of parts) if (part.way !== "prepaid") books.cash -= part.amount;
           books.seatCount--;
           world.count("tickets refunded");
         }

@@ -4,6 +4,7 @@ import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { NORMAL_PRICE } from "./price-types.ts";
+import { ticketsText } from "../../orders/order-texts.ts";
 import { moneyText } from "./money.ts";
 import type { ShowFeed } from "../show-feed.ts";
 import { PlainChoice } from "@lockstep/web/page/controls/choice.tsx";
@@ -75,12 +76,13 @@ function placesOf(
   if (area === undefined) {
     return seats.map(({ seat, price }) => {
       feed.look(client.peek()!, seat);
-      return { name: feed.nameOf(seat), category: feed.seatAt(seat)?.seat?.category ?? 0, price };
+      const { category = 0, hasRestrictedView = false } = feed.seatAt(seat)?.seat ?? {};
+      return { name: feed.nameOf(seat) + (hasRestrictedView ? " (restricted view)" : ""), category, price };
     });
   }
   const { name, category } = area;
   if (feed.priceTypesOf(category).length < 2) {
-    return [{ name: `${name}, ${seatCount} tickets`, category, price: amount }];
+    return [{ name: `${name}, ${ticketsText(seatCount)}`, category, price: amount }];
   }
   return Array.from({ length: seatCount }, (_, nth) => ({ name: `${name}, ticket ${nth + 1}`, category }));
 }

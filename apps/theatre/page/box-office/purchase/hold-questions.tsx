@@ -1,6 +1,7 @@
 import { useEffect, useMemo } from "preact/hooks";
 import type { JSX } from "preact";
 import { useSignal } from "@preact/signals";
+import { submitted } from "@lockstep/web/page/controls/bound.ts";
 import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { CustomFieldInputs, CustomFieldsDraft } from "@lockstep/web/page/controls/custom-fields.tsx";
 import { client } from "@lockstep/web/page/session/session.ts";
@@ -50,14 +51,16 @@ interface QuestionInputsProps {
   readonly onStore: () => void;
 }
 
+/** A form of its own, so that the Enter of a hand scanner saves a code and never sells. */
 export function QuestionInputs({
   questions: { draft, isChanged },
   onStore,
-}: QuestionInputsProps): JSX.Element {
+}: QuestionInputsProps): JSX.Element | null {
+  if (draft.fields.value.length === 0) return null;
   return (
-    <>
+    <form class="form-column" onSubmit={submitted(onStore)}>
       <CustomFieldInputs draft={draft} />
-      {isChanged && <ActionButton onClick={onStore}>Save and update the price</ActionButton>}
-    </>
+      {isChanged && <ActionButton type="submit">Save and update the price</ActionButton>}
+    </form>
   );
 }

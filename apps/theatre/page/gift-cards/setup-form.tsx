@@ -1,0 +1,100 @@
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
+import { assets } from "@lockstep/web/page/session/reference-data.ts";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { type Asset, readAmount, type ticketing } from "../../client/index.ts";
+import { showFeed } from "../box-office/show-feed.ts";
+import { money } from "../orders/order-texts.ts";
+import { GIFT_CARD_HALL, halls, loadHalls } from "../theatre/halls.ts";
+import { ROWS_MAX } from "../theatre/price-rows.ts";
+import { act } from "../tickets/office.ts";
+import { giftCards, useCardShows } from "./gift-cards.ts";
+
+const HALL = { name: GIFT_CARD_HALL, plan: "Gift card, 50000 places" };
+
+/** Puts gift cards on sale, in the currency and for the account of the selected show. */
+export function GiftCardSetup(): JSX.Element | null {
+  const [values, revision] = [useSignal("25; 50; 100"), useSignal(0)];
+  const cardShows = useCardShows(revision.value);
+  if (cardShows === undefined) return null;
+  const like = showFeed.value?.show;
+  const asset = assets.value.get(like?.assetId ?? 0);
+  if (like === undefined || asset === undefined)
+    return <p class="dim">To sell gift cards, first announce a show.</p>;
+  const present = cardShows.find(({ assetId }) => assetId === like.assetId);
+  const save = (): void =>
+    void act(async () => {
+      await announceCards(like, readValues(values.peek(), asset));
+      revision.value++;
+      return "Gift cards are on sale, at the counter and on the site.";
+    });
+  return (
+    <form class="form-column" aria-label="Gift cards" onSubmit={submitted(save)}>
+      <h2>Gift cards</h2>
+      {present === undefined ? (
+        <>
+          <TextField label="Values" unit={asset.code} {...typedInto(values)} />
+          <ActionButton type="submit" disabled={!isOnline.value}>
+            Start selling gift cards
+          </ActionButton>
+        </>
+      ) : (
+        <p>
+          They are on sale as the show “{present.name}”. Change its prices or close its sale under “Show”.
+        </p>
+      )}
+    </form>
+  );
+}
+
+/** @returns minor units, in ascending order */
+function readValues(text: string, asset: Asset): number[] {
+  const values = text
+    .split(/;|,\s/)
+    .filter((each) => each.trim() !== "")
+    .map((each) => {
+      try {
+        return readTyped(each.trim(), (decimal) => readAmount(asset, decimal));
+      } catch (cause) {
+        throw new Error(`“${each.trim()}” ${(cause as Error).message}. Separate values with semicolons.`, {
+          cause,
+        });
+      }
+    });
+  if (values.length === 0 || values.length > ROWS_MAX || values.includes(0)) {
+    throw new Error(`Enter 1 to ${ROWS_MAX} values above zero, such as 25; 50; 100.`);
+  }
+  return [...new Set(values)].toSorted((one, other) => one - other);
+}
+
+async function announceCards(
+  { assetId, payeeAccountId }: ticketing.ShowDetails,
+  values: readonly number[],
+): Promise<void> {
+  const from = client.peek()!;
+  await loadHalls(from);
+  const chartId = 1 + Math.max(0, ...halls.peek().map((hall) => hall.chartId));
+  await from.command("ticketing.build-chart", { chartId, ...HALL });
+  await loadHalls(from);
+  const { showId } = await from.query("ticketing.next-show-id", {});
+  const prices = values.map((price, nth) => ({
+    category: 1,
+    price,
+    priceType: nth + 1,
+    priceName: money(price, assetId),
+  }));
+  await from.command("ticketing.create-show", {
+    showId,
+    chartId,
+    assetId,
+    payeeAccountId,
+    name: "Gift card",
+    accountSeatsMax: 200,
+    prices,
+  });
+  await giftCards().command("gift-cards.sell-cards-as", { showId });
+}

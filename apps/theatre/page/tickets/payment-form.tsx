@@ -1,0 +1,166 @@
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
+import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import { clusterNowUs, useClusterNow } from "@lockstep/web/page/session/cluster-clock.ts";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { countdownText } from "@lockstep/web/page/units/time.ts";
+import { type PriceSplit, priceSplitOf } from "../../client/price-split.ts";
+import { HeldPlaces } from "../box-office/purchase/held-places.tsx";
+import { QuestionInputs, useHoldQuestions } from "../box-office/purchase/hold-questions.tsx";
+import { moneyText } from "../box-office/purchase/money.ts";
+import { type ShowFeed, zoneOf } from "../box-office/show-feed.ts";
+import { chosenHallTime, hallTimeValue } from "../hall-time.ts";
+import { moneyLink } from "../money/money-link.ts";
+import { type Buyer, complaintsAbout } from "../orders/buyer.ts";
+import { act, chooseGuests, handOver, type Hold, release, reloadOffer, reserve, sell } from "./office.ts";
+
+const RESERVED_US = 3 * DAY_US;
+const BEFORE_VERSION_6 =
+  "To pay with this gift card, clear its code, reserve the seats, and redeem it on the order’s page.";
+
+interface PaymentProps {
+  readonly feed: ShowFeed;
+  readonly hold: Hold;
+}
+
+/** Second step of a sale: the guest pays for held places, or has them reserved or invoiced. Give it the hold's id as its key. */
+export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
+  const leftUs = hold.deadline - useClusterNow();
+  const [name, mail] = [useSignal(""), useSignal("")];
+  const questions = useHoldQuestions(hold.holdId);
+  const { split, complaint } = useSplit(hold);
+  const isBarred = !isOnline.value || leftUs <= 0 || questions.isChanged || split === undefined;
+  const dueAmount = split?.dueAmount ?? hold.amount;
+  const finish = (work: (buyer: Buyer) => Promise<string>): void =>
+    void act(async () => {
+      const buyer = { name: name.peek().trim(), mail: mail.peek().trim() };
+      const complaints = complaintsAbout(buyer);
+      if (complaints.name ?? complaints.mail) throw new Error(complaints.name ?? complaints.mail);
+      return work(buyer);
+    });
+  const take = (isByCard: boolean): void => finish((buyer) => sell(feed, hold, split!, buyer, isByCard));
+  const storeAnswers = (): void => void act(() => questions.store().then(() => reloadOffer(hold)));
+  return (
+    <div class="form-column" role="form" aria-label="Payment">
+      <div class="offered-places">
+        <HeldPlaces feed={feed} hold={hold} onChoose={(guests) => act(() => chooseGuests(hold, guests))} />
+      </div>
+      <p class="field">
+        <span>Held for the guest</span>
+        <b class="warning countdown">{countdownText(leftUs)}</b>
+      </p>
+      <QuestionInputs questions={questions} onStore={storeAnswers} />
+      {complaint !== undefined && (
+        <p role="alert" class="complaint">
+          {complaint}
+        </p>
+      )}
+      {split !== undefined && split.prepaidAmount > 0 && (
+        <GiftCardShare feed={feed} hold={hold} split={split} />
+      )}
+      <form class="form-column" onSubmit={submitted(() => take(false))}>
+        <TextField label="Guest" placeholder="name (optional)" {...typedInto(name)} />
+        <TextField label="Email" placeholder="optional" {...typedInto(mail)} />
+        <ActionButton type="submit" class="buying" disabled={isBarred}>
+          Take {moneyText(feed, dueAmount)} in cash
+        </ActionButton>
+        <ActionButton class="quiet" disabled={isBarred} onClick={() => take(true)}>
+          Paid at card terminal
+        </ActionButton>
+      </form>
+      {dueAmount > 0 && (
+        <ReservationForm
+          feed={feed}
+          isBarred={isBarred}
+          onReserve={(until) =>
+            finish((buyer) => reserve(feed, hold, buyer, chosenHallTime(until, zoneOf(feed))))
+          }
+        />
+      )}
+      <ActionButton class="quiet" onClick={() => void act(() => release(hold))}>
+        Release seats
+      </ActionButton>
+      {!isBarred && (
+        <a href={moneyLink(`?hold=${hold.holdId}`)} onClick={handOver}>
+          Create an invoice for these seats
+        </a>
+      )}
+    </div>
+  );
+}
+
+interface Quote {
+  readonly split?: PriceSplit;
+  /** Reason why the hold cannot be paid as it is. */
+  readonly complaint?: string;
+}
+
+/** Asks for the split each time the hold is loaded. It is empty meanwhile, so no button takes an outdated amount. */
+function useSplit(hold: Hold): Quote {
+  const known = useSignal<Quote & { readonly hold?: Hold }>({});
+  useEffect(() => {
+    if (!isOnline.value) return undefined;
+    let isCurrent = true;
+    void priceSplitOf(client.peek()!, [hold])
+      .then(
+        (split): Quote =>
+          split.isBinding || split.prepaidAmount === 0 ? { split } : { complaint: BEFORE_VERSION_6 },
+        ({ message }: Error): Quote => ({ complaint: message }),
+      )
+      .then((quote) => isCurrent && (known.value = { ...quote, hold }));
+    return () => void (isCurrent = false);
+  }, [hold, isOnline.value]);
+  return known.value.hold === hold ? known.value : {};
+}
+
+function GiftCardShare({ feed, hold, split }: PaymentProps & { readonly split: PriceSplit }): JSX.Element {
+  const { balance, prepaidAmount, dueAmount } = split;
+  return (
+    <table class="price-split">
+      <tbody>
+        <tr>
+          <td>Total</td>
+          <td>{moneyText(feed, hold.amount)}</td>
+        </tr>
+        <tr>
+          <td>
+            Gift card <span class="dim">({moneyText(feed, balance - prepaidAmount)} stays on it)</span>
+          </td>
+          <td>−{moneyText(feed, prepaidAmount)}</td>
+        </tr>
+        <tr>
+          <td>Left to pay</td>
+          <td>{moneyText(feed, dueAmount)}</td>
+        </tr>
+      </tbody>
+    </table>
+  );
+}
+
+interface ReservationProps {
+  readonly feed: ShowFeed;
+  readonly isBarred: boolean;
+  /** @param until value of the date field */
+  readonly onReserve: (until: string) => void;
+}
+
+function ReservationForm({ feed, isBarred, onReserve }: ReservationProps): JSX.Element {
+  const suggestedUs = Math.min(clusterNowUs() + RESERVED_US, feed.show.startsAt ?? Infinity);
+  const until = useSignal(hallTimeValue(suggestedUs, zoneOf(feed)));
+  return (
+    <form
+      class="form-column fold"
+      aria-label="Reservation"
+      onSubmit={submitted(() => onReserve(until.peek()))}
+    >
+      <TextField label="Pay by" type="datetime-local" {...typedInto(until)} />
+      <ActionButton type="submit" class="quiet" disabled={isBarred}>
+        Reserve, to pay later
+      </ActionButton>
+    </form>
+  );
+}
