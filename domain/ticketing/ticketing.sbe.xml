@@ -779,18 +779,20 @@
       <field name="holdId" id="1" description="the hold" type="id"/>
     </group>
   </sbe:message>
-  <sbe:message name="SellHold" id="181" description="Sells a hold at the box office, to a guest without an account, who pays in cash or at the card terminal." sinceVersion="2" blockLength="9">
+  <sbe:message name="SellHold" id="181" description="Sells a hold at the box office, to a guest without an account, who pays in cash or at the card terminal. Prepaid money, such as that of a gift card, pays first." sinceVersion="2" blockLength="17">
     <field name="holdId" id="1" description="the hold" type="id"/>
     <field name="isByCard" id="2" description="true if the guest has paid at the box office's card terminal; absent for cash" type="bool" presence="optional"/>
-    <group name="others" id="3" description="more holds that the same payment buys, such as for other performances" dimensionType="groupSizeMax49" blockLength="8">
+    <field name="dueAmount" id="3" description="amount taken, which must be the rest that Prepayment returns (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
+    <group name="others" id="4" description="more holds that the same payment buys, such as for other performances" dimensionType="groupSizeMax49" blockLength="8">
       <field name="holdId" id="1" description="the hold" type="id"/>
     </group>
-    <data name="guestName" id="4" description="name of the guest; may be empty" type="utf8Max188"/>
+    <data name="guestName" id="5" description="name of the guest; may be empty" type="utf8Max188"/>
   </sbe:message>
-  <sbe:message name="RequestPayment" id="182" description="Starts the payment of one or more holds through the payment service, which reports the outcome with ReportPayment." sinceVersion="2" blockLength="48">
+  <sbe:message name="RequestPayment" id="182" description="Starts the payment of one or more holds through the payment service, which reports the outcome with ReportPayment." sinceVersion="2" blockLength="56">
     <field name="holdId" id="1" description="the hold" type="id"/>
     <field name="cardToken" id="2" description="token of the customer's card at the payment service; empty without a card" type="ascii40Optional" presence="optional"/>
-    <group name="others" id="3" description="more holds that the same payment buys, such as for other performances" dimensionType="groupSizeMax49" blockLength="8">
+    <field name="minimumAmount" id="3" description="smallest charge of the payment service; prepaid money leaves no smaller rest (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
+    <group name="others" id="4" description="more holds that the same payment buys, such as for other performances" dimensionType="groupSizeMax49" blockLength="8">
       <field name="holdId" id="1" description="the hold" type="id"/>
     </group>
   </sbe:message>
@@ -1227,8 +1229,9 @@
     <field name="orderId" id="1" description="order id" type="id"/>
     <field name="afterTicketId" id="2" description="lists tickets after this one; absent for the first page" type="idOptional" presence="optional"/>
   </sbe:message>
-  <sbe:message name="Prepayment" id="807" description="Returns the prepaid money, such as that of a gift card, that a payment of these holds would use first." sinceVersion="5" blockLength="0">
-    <group name="holds" id="1" description="pending holds of the caller" dimensionType="groupSizeMax50" blockLength="8">
+  <sbe:message name="Prepayment" id="807" description="Returns the prepaid money, such as that of a gift card, that a payment of these holds would use first, and the rest." sinceVersion="5" blockLength="8">
+    <field name="minimumAmount" id="1" description="smallest charge of the payment service; prepaid money leaves no smaller rest (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
+    <group name="holds" id="2" description="pending holds of the caller" dimensionType="groupSizeMax50" blockLength="8">
       <field name="holdId" id="1" description="the hold" type="id"/>
     </group>
   </sbe:message>
@@ -2165,8 +2168,10 @@
     <data name="iban" id="18" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
     <data name="holder" id="19" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
   </sbe:message>
-  <sbe:message name="PrepaymentDetails" id="808" description="Prepaid money." sinceVersion="5" blockLength="8">
+  <sbe:message name="PrepaymentDetails" id="808" description="Prepaid money." sinceVersion="5" blockLength="24">
     <field name="balance" id="1" description="may exceed the price (minor units)" type="u53"/>
+    <field name="prepaidAmount" id="2" description="part of the price that it pays (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
+    <field name="dueAmount" id="3" description="rest of the price, after it and the order's deposits (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
   </sbe:message>
   <sbe:message name="BuyerOrderList" id="408" description="Orders with one email address." sinceVersion="4" blockLength="0">
     <group name="orders" id="1" description="the orders" dimensionType="groupSizeMax1000" blockLength="8">
