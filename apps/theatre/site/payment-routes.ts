@@ -55,8 +55,9 @@ export function paymentRoutes(app: FastifyInstance, site: Site): void {
       // The box office may have taken a part since an earlier attempt.
       const open =
         openId === undefined ? undefined : await site.staff.query("ticketing.payment", { paymentId: openId });
-      if (isBinding && open?.status === "requested" && open.amount !== dueAmount)
+      if (isBinding && open?.status === "requested" && open.amount !== dueAmount) {
         await close(request, open.paymentId);
+      }
       const { paymentId } = await site.staff.command("ticketing.request-payment", {
         ...first!,
         others,
@@ -117,8 +118,9 @@ export function paymentRoutes(app: FastifyInstance, site: Site): void {
       if (held.some((hold) => hold.status === "posted")) return reply.redirect("/tickets?said=thanks", 303);
       const deadlines = held.filter((hold) => hold.status === "pending").map(({ deadline }) => deadline);
       if (deadlines.length === 0) return reply.redirect("/cart?said=timedOut", 303);
-      if (status === "failed")
+      if (status === "failed") {
         return reply.redirect(failed(origin === "/cart" ? "paymentFailed" : "reservationNotPaid"), 303);
+      }
       const due = held.reduce((sum, hold) => sum + (hold.status === "pending" ? hold.amount : 0), 0);
 
       const visit = site.visit(request);
@@ -154,8 +156,9 @@ export function paymentRoutes(app: FastifyInstance, site: Site): void {
     const guest = await payerOf(request);
     const payment = await guest?.office.query("ticketing.payment", { paymentId });
     if (payment?.status === "requested") await close(request, paymentId);
-    if (payment?.isForTickets === true || (site.takesMoney && guest?.isByLink === true))
+    if (payment?.isForTickets === true || (site.takesMoney && guest?.isByLink === true)) {
       return reply.redirect("/tickets", 303);
+    }
     if (payment?.status !== "requested" || site.takesMoney) return reply.redirect("/cart", 303);
     for (const { holdId } of payment.holds) {
       const { status } = await guest!.office.query("ticketing.hold", { holdId });

@@ -91,10 +91,12 @@ describe.each([
       ask(clerk, "Prepayment", { holds }).expect("PrepaymentDetails", { prepaidAmount, dueAmount: amount });
       CHECKOUTS[name](each);
       expect(balanceOf(each)).toBe(50_00 - prepaidAmount);
-      if (amount > 0 && name === "card")
+      if (amount > 0 && name === "card") {
         given(operator, "ReportPayment", { ...reported(PaymentOutcome.Captured), amount });
-      if (amount > 0 && (name === "reservation" || name === "invoice"))
+      }
+      if (amount > 0 && (name === "reservation" || name === "invoice")) {
         given(clerk, "PayOrder", { orderId, way, amount });
+      }
       ask(clerk, "Order", { orderId }).expect("OrderDetails", {
         dueAmount: 0,
         owedAmount: 0,

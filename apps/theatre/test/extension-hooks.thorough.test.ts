@@ -38,7 +38,7 @@ const probe = defineExtension(theatre, {
     theatre.extensible!.hooks.map((hook) => [
       hook,
       // oxlint-disable-next-line typescript/no-explicit-any -- One function for all hooks.
-      ({ reason }: { reason: string }, { state, publish, reject }: any): unknown => {
+      ({ reason = "checkout" }: { reason?: string }, { state, publish, reject }: any): unknown => {
         state.calls++;
         publish("Called", { call: `${hook} ${reason}` });
         if (state.armed === `${hook} throws`) throw new Error("broken");
@@ -125,6 +125,13 @@ const captured: Request = [
   { paymentId: 1, outcome: PaymentOutcome.Captured, reference: "r" },
 ];
 const dearer = { showId: 7, tickets: ticketsOf(1, 2), seats: seatsOf(20, 21) };
+const prepaying = ["prepaidAccount checkout"];
+const reservation = { holdId: 1, payBy: 0 };
+const invoice = { ...reservation, recipient: "School" };
+function heldUntilLater(scenario: Scenario): void {
+  held(scenario);
+  reservation.payBy = invoice.payBy = scenario.now + 600_000_000;
+}
 const refunding = ["beforeRefund return", "afterRefund return"];
 
 const ways: readonly (readonly [
@@ -188,7 +195,10 @@ const ways: readonly (readonly [
     [ann, "BuyHolds", { holds: [{ holdId: 1 }] }],
     ["afterSale purchase"],
   ],
-  ["a sale at the window", held, [operator, "SellHold", { holdId: 1 }], ["afterSale purchase"]],
+  ["a sale at the window", held, [operator, "SellHold", { holdId: 1 }], [...prepaying, "afterSale purchase"]],
+  ["a request to pay", held, [ann, "RequestPayment", { holdId: 1 }], prepaying],
+  ["a reservation", heldUntilLater, [operator, "ReserveHold", reservation], prepaying],
+  ["an invoice", heldUntilLater, [operator, "WriteInvoice", invoice], prepaying],
   [
     "a payment that a clerk records",
     paying,

@@ -13,7 +13,10 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     HOLD,
     "HoldSeats HoldBestAvailable HoldPlaces HoldSeries ExchangeHold ChoosePriceTypes SetCustomFields",
   ),
-  ...each(["afterSale"], "BuyHold BuyHolds SellHold PayOrder"),
+  ...each(["afterSale"], "BuyHold BuyHolds PayOrder"),
+  ...each(["prepaidAccount", "afterSale"], "SellHold"),
+  // If the account pays everything, `afterSale` follows.
+  ...each(["prepaidAccount"], "RequestPayment ReserveHold WriteInvoice"),
   ...each([...HOLD, "afterSale"], "ExchangeTickets"),
   ...each(["beforeHold", "afterSale"], "BuyOffer ReportPayment RecordTransfer AssignTransfer"),
   ...each(REFUND, "RefundTickets ReturnTickets"),
@@ -22,11 +25,11 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
   ...each(
     [],
     `CreateChart AddSection AddSeats SealChart BuildChart SetTimeZone CreateShow ChangeSale ExtendHold
-    ReleaseHold ReserveHold ChangeShow ChangePrices ChangeCapacity AssignSeats RepeatShow SettleShow
+    ReleaseHold ChangeShow ChangePrices ChangeCapacity AssignSeats RepeatShow SettleShow
     SettleOrganiser CheckIn CheckOut StoreContact ForgetCustomer ForgetGuest EncryptPlainData WriteToGuests
-    SendTicketsAgain TakeMails ChooseLanguage ReportMail TransferTickets OfferTicket RequestPayment
+    SendTicketsAgain TakeMails ChooseLanguage ReportMail TransferTickets OfferTicket
     DismissTransfer StoreBankLayout ReportReversal BeginRefund ChangeOrder ResendOrder OrdersGoOn ReservationStands
-    ReportRefund WriteInvoice CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
+    ReportRefund CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
     SetSiteText UploadSitePicture ResetSiteItem CorrectTax
     ReversePayment CreateRefundFile DiscardRefundFile

@@ -284,9 +284,9 @@ export class PaymentHandlers {
     // A payment from before version 4 has no order yet.
     const orderId = payment.orderId || placement.checkOut(holdIds, nameIn(payment.recipient), context);
     const isTransfer = !isCardPayment(payment) && context.version >= PAYMENT_LEDGER;
-    if (deposited > 0 || isTransfer)
+    if (deposited > 0 || isTransfer) {
       this.office.ledger.payRestByCard({ ...payment, orderId }, slots, reference, context);
-    else {
+    } else {
       for (const slot of slots) {
         placement.assign(slot, orderId);
         this.sell(slot, paymentId, false, context);

@@ -23,8 +23,9 @@ export function GiftCardSetup(): JSX.Element | null {
   if (cardShows === undefined) return null;
   const like = showFeed.value?.show;
   const asset = assets.value.get(like?.assetId ?? 0);
-  if (like === undefined || asset === undefined)
+  if (like === undefined || asset === undefined) {
     return <p class="dim">To sell gift cards, first announce a show.</p>;
+  }
   const present = cardShows.find(({ assetId }) => assetId === like.assetId);
   const save = (): void =>
     void act(async () => {

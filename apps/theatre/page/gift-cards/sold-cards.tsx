@@ -27,8 +27,9 @@ export function SoldCards({ orderId }: { readonly orderId: string }): JSX.Elemen
     const load = async (): Promise<string> => {
       if (!isShown) return "";
       sold.value = await cardsOf(orderId);
-      if (sold.peek().cards.some(({ code }) => code === ""))
+      if (sold.peek().cards.some(({ code }) => code === "")) {
         setTimeout(() => void answered(answer, load), AGAIN_MS);
+      }
       return "";
     };
     void answered(answer, load);

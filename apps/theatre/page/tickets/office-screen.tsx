@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { ShowChoice, useSelectedShow } from "../box-office/show-choice.tsx";
 import { selectedShowId } from "../box-office/show-feed.ts";
 import { roles } from "@lockstep/web/page/session/reference-data.ts";
@@ -25,6 +25,11 @@ export function OfficeScreen(): JSX.Element {
   const canSell = roles.value?.some((role) => role === "operator" || role === "clerk") ?? true;
   const hasGiftCards = useHasGiftCards();
   const orderId = lastOrderId.value;
+  const result = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    // The payment form may be longer than the screen.
+    if (answer.value?.isRefusal === true) result.current?.scrollIntoView({ block: "nearest" });
+  }, [answer.value]);
   return (
     <main class="tickets-screen">
       <Today />
@@ -32,7 +37,11 @@ export function OfficeScreen(): JSX.Element {
         <h1>Office</h1>
         <ShowChoice />
         {feed !== undefined && canSell && <SaleForm feed={feed} />}
-        <p role="status" class={`result ${answer.value?.isRefusal === true ? "complaint" : "buy"}`}>
+        <p
+          ref={result}
+          role="status"
+          class={`result ${answer.value?.isRefusal === true ? "complaint" : "buy"}`}
+        >
           {answer.value?.text}
         </p>
         {orderId !== undefined && <SoldCards key={orderId} orderId={orderId} />}

@@ -85,6 +85,9 @@ describe.skipIf(!hasBrowser)("the counter in production", () => {
     await reads("Separate values with semicolons");
     await enter("Values", "50; 12,50");
     await reads("They are on sale as the show “Gift card”");
+    expect(await office.query("ticketing.show", { showId: 2 })).toMatchObject({
+      prices: [{ price: 12_50 }, { price: 50_00 }],
+    });
     await page.close();
   });
 

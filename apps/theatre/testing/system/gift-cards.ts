@@ -101,8 +101,9 @@ export const giftCardsScenario: Actor = defineActor({
           isPayable,
           () => `order ${orderId} asks a card for ${dueAmount}`,
         );
-        if (dueAmount > 0 && random.chance(0.4))
+        if (dueAmount > 0 && random.chance(0.4)) {
           return operator.command("ticketing.cancel-order", { orderId });
+        }
         if (dueAmount > 0) await operator.command("ticketing.pay-order", { orderId, way, amount: dueAmount });
         const amount = checkout === "sell-hold" ? begun.amount : dueAmount;
         books.cash += amount;
