@@ -1,4 +1,5 @@
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { letterheadEffect } from "./books/letterhead-effect.ts";
 import { ProofOfWork } from "./documents/proof-of-work.ts";
 import { proofRoutes } from "./documents/proof-routes.ts";
 import { ticketMetrics } from "./documents/ticket-metrics.ts";
@@ -13,6 +14,7 @@ import { plainDataMigration } from "./legacy/plain-data-migration.ts";
 export const plugins: readonly GatewayPlugin[] = [
   payments,
   plainDataMigration,
+  letterheadEffect,
   ticketRoutes,
   proofRoutes((secret) => new ProofOfWork(secret)),
   ticketMetrics,

@@ -24,6 +24,7 @@ import { customFieldsPart } from "./extensions/custom-fields-part.ts";
 import { ordersPart } from "./orders/orders-part.ts";
 import { settingsPart } from "./site/settings-part.ts";
 import { ledgerPart } from "./ledger/ledger-part.ts";
+import { documentsPart } from "./documents/documents-part.ts";
 
 /** Contract of the box office: charts, shows, holds, payments and tickets. */
 export const ticketingContract = defineContract({
@@ -45,6 +46,7 @@ export const ticketingContract = defineContract({
     afterSalePart,
     paymentsPart,
     booksPart,
+    documentsPart,
     bankPart,
     fairnessPart,
     vouchersPart,

@@ -18,6 +18,7 @@ import { office } from "./ticketing-roles.ts";
 import { customFields } from "../contract/services/extensions/custom-field-messages.ts";
 import { orderHistoryPart } from "./orders/order-history-part.ts";
 import { guestName } from "./messages/personal-fields.ts";
+import { documentHistoryPart } from "./documents/documents-part.ts";
 
 /** The box office, and organisers for shows of their own. */
 const sellers = office | Role.Organiser;
@@ -71,6 +72,7 @@ export const ticketingHistoryContract = defineContract({
     },
     ...receiptsPart.queries,
     ...orderHistoryPart.queries,
+    ...documentHistoryPart.queries,
   },
   replies: {
     TicketPage: {
@@ -120,6 +122,7 @@ export const ticketingHistoryContract = defineContract({
     },
     ...receiptsPart.replies,
     ...orderHistoryPart.replies,
+    ...documentHistoryPart.replies,
   },
   rejections: {
     ...accountsRejections,
@@ -127,6 +130,7 @@ export const ticketingHistoryContract = defineContract({
     ...clockRejections,
     UnknownShow: { code: 110, doc: "[Show {value}|The show] does not exist." },
     UnknownOrder: { code: 111, doc: "[Order {value}|The order] does not exist." },
+    UnknownDocument: { code: 113, doc: "The account has no such invoice or credit note." },
     SearchTooShort: { code: 112, doc: "Type at least [{value}|two] letters of the name." },
   },
 });

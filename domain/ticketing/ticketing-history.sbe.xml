@@ -23,13 +23,14 @@
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="id" primitiveType="uint64" maxValue="9007199254740991" semanticType="id"/>
+    <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
+    <type name="u53" primitiveType="uint64" maxValue="9007199254740991"/>
     <composite name="groupSizeMax1000">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
     </composite>
     <type name="text8" primitiveType="char" length="8" characterEncoding="UTF-8" sinceVersion="3"/>
     <type name="u8Optional" primitiveType="uint8" presence="optional"/>
-    <type name="u53" primitiveType="uint64" maxValue="9007199254740991"/>
     <composite name="utf8Max188">
       <type name="length" primitiveType="uint32" maxValue="188"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
@@ -48,7 +49,6 @@
       <type name="length" primitiveType="uint32" maxValue="100"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
-    <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
     <composite name="groupSizeMax200">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="200"/>
@@ -67,6 +67,27 @@
       <type name="numInGroup" primitiveType="uint16" maxValue="500"/>
     </composite>
     <type name="ascii16Optional" primitiveType="char" length="16" presence="optional" characterEncoding="US-ASCII"/>
+    <type name="ascii20" primitiveType="char" length="20" characterEncoding="US-ASCII"/>
+    <composite name="groupSizeMax50">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="50"/>
+    </composite>
+    <composite name="utf8Max800">
+      <type name="length" primitiveType="uint32" maxValue="800"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="utf8Max34">
+      <type name="length" primitiveType="uint32" maxValue="34"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="utf8Max140">
+      <type name="length" primitiveType="uint32" maxValue="140"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="utf8Max60000">
+      <type name="length" primitiveType="uint32" maxValue="60000"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <enum name="TicketStatus" encodingType="uint8">
       <validValue name="Valid" description="admits one person">1</validValue>
@@ -119,6 +140,7 @@
       <validValue name="BadTimeZone" description="The time zone is unknown. Use an IANA name, such as Europe/Berlin.">102</validValue>
       <validValue name="UnknownShow" description="Show {value} does not exist.">110</validValue>
       <validValue name="UnknownOrder" description="Order {value} does not exist.">111</validValue>
+      <validValue name="UnknownDocument" description="The account has no such invoice or credit note.">113</validValue>
       <validValue name="SearchTooShort" description="Type at least {value} letters of the name.">112</validValue>
     </enum>
   </types>
@@ -187,6 +209,22 @@
   <sbe:message name="FindGuests" id="13" description="Finds the valid tickets of a show by parts of the buyer's name, the whole email address, or the number of the order or a ticket, for the door." sinceVersion="4" blockLength="4">
     <field name="showId" id="1" description="the show" type="u32"/>
     <data name="text" id="2" description="parts of the name, with at least two letters; or an address, or a number" type="utf8Max300"/>
+  </sbe:message>
+  <sbe:message name="IssuedDocuments" id="14" description="Lists the invoices and credit notes of an account, oldest first." sinceVersion="6" blockLength="54">
+    <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
+    <field name="pageSize" id="2" description="maximum number of rows in the page, 1 to 1,000; 100 by default" type="u16Optional" presence="optional"/>
+    <field name="cursor" id="3" description="`cursor` of the previous page; absent for the first page" type="ascii32Optional" presence="optional"/>
+    <field name="fromUs" id="4" description="beginning of the time range, inclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="toUs" id="5" description="end of the time range, exclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="InvoiceDocuments" id="15" description="Lists an invoice, or all invoices of an order, each followed by its credit notes." sinceVersion="6" blockLength="16">
+    <field name="paymentId" id="1" description="the payment of the invoice" type="idOptional" presence="optional"/>
+    <field name="orderId" id="2" description="the order" type="idOptional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="Document" id="16" description="Returns an invoice or credit note as it was issued." sinceVersion="6" blockLength="20">
+    <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
+    <field name="paymentId" id="2" description="the payment of the invoice" type="id"/>
+    <field name="noteNumber" id="3" description="number of the credit note among those of the invoice; 0 for the invoice" type="u53"/>
   </sbe:message>
   <sbe:message name="TicketPage" id="40" description="Tickets with their buyers." blockLength="40">
     <field name="cursor" id="1" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
@@ -373,6 +411,47 @@
     </group>
     <data name="name" id="13" description="name of the buyer; may be empty" type="utf8Max188"/>
     <data name="mail" id="14" description="email address of the buyer; may be empty" type="utf8Max394"/>
+  </sbe:message>
+  <sbe:message name="DocumentPage" id="51" description="Invoices and credit notes." sinceVersion="6" blockLength="40">
+    <field name="cursor" id="1" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
+    <field name="completeSinceUs" id="2" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <group name="documents" id="3" description="the documents" dimensionType="groupSizeMax1000" blockLength="20">
+      <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
+      <field name="paymentId" id="2" description="the payment of the invoice" type="id"/>
+      <field name="noteNumber" id="3" description="number of the credit note among those of the invoice; 0 for the invoice" type="u53"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="DocumentDetails" id="52" description="An invoice or credit note." sinceVersion="6" blockLength="86">
+    <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
+    <field name="paymentId" id="2" description="the payment of the invoice" type="id"/>
+    <field name="noteNumber" id="3" description="number of the credit note among those of the invoice; 0 for the invoice" type="u53"/>
+    <field name="invoiceNumber" id="4" description="number of the invoice" type="u53"/>
+    <field name="orderId" id="5" description="the order" type="idOptional" presence="optional"/>
+    <field name="issuedAt" id="6" description="date of the document (microseconds since 1970)" type="u53"/>
+    <field name="isCancellation" id="7" description="true for a credit note that cancels an unpaid invoice" type="bool"/>
+    <field name="assetId" id="8" description="asset of the amounts" type="u32"/>
+    <field name="dueAmount" id="9" description="amount that it asks for (minor units)" type="u53"/>
+    <field name="payBy" id="10" description="time until which it holds the seats; 0 for none (microseconds since 1970)" type="u53"/>
+    <field name="isAddressSet" id="11" description="true if `venueAddress` replaces that of the letterhead" type="bool"/>
+    <field name="language" id="12" description="language of the buyer; empty for the venue's" type="ascii20"/>
+    <group name="lines" id="13" description="its lines" dimensionType="groupSizeMax50" blockLength="45">
+      <field name="showId" id="1" description="the show" type="u32"/>
+      <field name="amount" id="2" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
+      <field name="placeCount" id="3" description="number of tickets" type="u32"/>
+      <field name="feeAmount" id="4" description="booking fees in the amount, which have no tax (minor units)" type="u53"/>
+      <field name="taxPpm" id="5" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
+      <field name="taxAmount" id="6" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
+      <field name="isCredit" id="7" description="true if the amount is credited, not charged" type="bool"/>
+      <field name="startsAt" id="8" description="time at which the show begins (microseconds since 1970)" type="u53Optional" presence="optional"/>
+      <data name="name" id="9" description="name of the show" type="utf8Max100"/>
+      <data name="timeZone" id="10" description="time zone of the hall; empty for the venue's" type="utf8Max100"/>
+    </group>
+    <data name="recipient" id="14" description="name and address of the school or group" type="utf8Max643"/>
+    <data name="venueName" id="15" description="name that staff have set; empty for that of the letterhead" type="utf8Max800"/>
+    <data name="venueAddress" id="16" description="address that staff have set" type="utf8Max800"/>
+    <data name="iban" id="17" description="IBAN of the venue's account; empty without one" type="utf8Max34"/>
+    <data name="holder" id="18" description="name of its holder" type="utf8Max140"/>
+    <data name="letterhead" id="19" description="the venue's details, currency and wording as JSON; empty until they are logged" type="utf8Max60000"/>
   </sbe:message>
   <sbe:message name="Rejected" id="65535" description="The service rejected the request. Nothing has changed." blockLength="16">
     <field name="code" id="1" description="reason, one of RejectionCode" type="u16"/>

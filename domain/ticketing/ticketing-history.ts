@@ -26,6 +26,7 @@ import {
 import { decoders } from "./ticketing-messages.ts";
 import { OrderRows } from "./orders/order-rows.ts";
 import { OrderSearch } from "./orders/order-search.ts";
+import { DocumentRows } from "./documents/document-rows.ts";
 
 /** Tables of the tickets with their buyers, and of the revenue of shows. */
 export const ticketingHistory: Projection = {
@@ -40,6 +41,8 @@ export const ticketingHistory: Projection = {
     Receipts: { query: "accounts.Account", field: "accountId" },
     CustomerReceipts: { query: "accounts.Account", field: "accountId" },
     WrittenInvoices: { query: "accounts.Account", field: "accountId" },
+    IssuedDocuments: { query: "accounts.Account", field: "accountId" },
+    Document: { query: "accounts.Account", field: "accountId" },
     ReceiptSums: { query: "accounts.Account", field: "accountId" },
   },
   open(history: History): OpenProjection {
@@ -47,8 +50,11 @@ export const ticketingHistory: Projection = {
     const shows = new KnownIds(history, "known-shows");
     const receipts = new ReceiptRows(history);
     const orders = new OrderRows(history, tickets);
+    const documents = new DocumentRows(history, receipts);
     return {
-      service: ticketingHistoryService(new TicketingHistory(history, tickets, shows, receipts, orders)),
+      service: ticketingHistoryService(
+        new TicketingHistory(history, tickets, shows, receipts, orders, documents),
+      ),
       handlers: [
         on(ticketingContract, decoders.SaleChanged, ({ showId }) => shows.add(showId)),
         on(ticketingContract, decoders.HoldChanged, (event) => tickets.holdChanged(event)),
@@ -65,6 +71,8 @@ export const ticketingHistory: Projection = {
         on(ticketingContract, decoders.OrderChanged, (event, at) => orders.changed(event, at)),
         on(ticketingContract, decoders.OrderNoted, (event, at) => orders.noted(event, at)),
         on(ticketingContract, decoders.InvoiceChanged, (event, at) => receipts.invoiceChanged(event, at)),
+        on(ticketingContract, decoders.DocumentIssued, (event) => documents.issued(event)),
+        on(ticketingContract, decoders.LetterheadRead, (event) => documents.letterheadRead(event)),
         on(ticketingContract, decoders.RecipientEncrypted, (event) => receipts.recipientEncrypted(event)),
         on(ticketingContract, decoders.ShowPutAway, (event, at) => {
           receipts.putAway(event);
@@ -77,7 +85,7 @@ export const ticketingHistory: Projection = {
 };
 
 class TicketingHistory extends ProjectionHandlers {
-  readonly handledBy: readonly [ReceiptQueries, OrderSearch];
+  readonly handledBy: readonly [ReceiptQueries, OrderSearch, DocumentRows];
 
   constructor(
     private readonly history: History,
@@ -85,11 +93,13 @@ class TicketingHistory extends ProjectionHandlers {
     private readonly shows: KnownIds,
     receipts: ReceiptRows,
     private readonly orders: OrderRows,
+    documents: DocumentRows,
   ) {
     super();
     this.handledBy = [
       new ReceiptQueries(history, receipts),
       new OrderSearch(history, orders, tickets, receipts),
+      documents,
     ];
   }
 

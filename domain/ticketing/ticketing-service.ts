@@ -27,6 +27,7 @@ import { refundAccountsPart } from "./ledger/refund-accounts.ts";
 import { settingsParts } from "./site/venue-settings.ts";
 import { ledgerParts } from "./ledger/ledger-book.ts";
 import { refundFilesPart } from "./ledger/refund-files.ts";
+import { letterheadsPart } from "./documents/document-issuer.ts";
 
 const wholeState = new StoredState<TicketingState>([
   ticketingState,
@@ -40,6 +41,7 @@ const wholeState = new StoredState<TicketingState>([
   depositsPart,
   refundAccountsPart,
   ...settingsParts,
+  letterheadsPart,
   ...ledgerParts,
   refundFilesPart,
   ...journalParts,

@@ -168,6 +168,8 @@ export const SPREADSHEET_LINES = 6;
 export const REJECTED_SHOW_CHANGES = 6;
 /** An order has one list of payments, from which its deposits, debts and refunds follow. Clerks reverse payments. */
 export const PAYMENT_LEDGER = 6;
+/** The history keeps each invoice and credit note as it was issued. */
+export const ISSUED_DOCUMENTS = 6;
 /** Commands take shows and refunds in the order of their ids. That of their maps depends on whether a snapshot has filled them. */
 export const ORDER_OF_IDS = 6;
 /** Every entry of a statement, in both directions, goes through the bank journal. */

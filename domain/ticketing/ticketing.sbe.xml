@@ -136,9 +136,9 @@
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
-    <composite name="groupSizeMax500">
+    <composite name="groupSizeMax150">
       <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="500"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="150"/>
     </composite>
     <composite name="utf8Max34">
       <type name="length" primitiveType="uint32" maxValue="34"/>
@@ -178,6 +178,10 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="999"/>
     </composite>
+    <composite name="groupSizeMax500">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="500"/>
+    </composite>
     <composite name="groupSizeMax1">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="1"/>
@@ -210,6 +214,10 @@
     <composite name="groupSizeMax30">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="30"/>
+    </composite>
+    <composite name="utf8Max800">
+      <type name="length" primitiveType="uint32" maxValue="800"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="ascii16Optional" primitiveType="char" length="16" presence="optional" characterEncoding="US-ASCII"/>
     <enum name="SectionKind" encodingType="uint8">
@@ -827,10 +835,11 @@
   <sbe:message name="CancelInvoice" id="321" description="Cancels an unpaid invoice. Its number stays in the books, and its seats stay held." sinceVersion="3" blockLength="8">
     <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
   </sbe:message>
-  <sbe:message name="PayRefund" id="322" description="Records that the box office has paid a refund itself: for an invoice, a deposit, or one that the payment service could not pay." sinceVersion="3" blockLength="17">
+  <sbe:message name="PayRefund" id="322" description="Records that the box office has paid a refund itself: for an invoice, a deposit, or one that the payment service could not pay." sinceVersion="3" blockLength="18">
     <field name="refundId" id="1" description="the refund" type="id"/>
     <field name="isByTransfer" id="2" description="true if the box office has transferred the money; false for cash. Refunds of invoices are transferred" type="bool"/>
     <field name="amount" id="3" description="amount paid; the command is rejected if another one is owed (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
+    <field name="isInCash" id="4" description="true if a refund by transfer was paid in cash instead" type="bool" presence="optional" sinceVersion="6"/>
   </sbe:message>
   <sbe:message name="FileRefund" id="804" description="Notes that a refund is in a file of bank transfers, so that no other file has it. It stays listed until PayRefund." sinceVersion="5" blockLength="24">
     <field name="refundId" id="1" description="the refund" type="id"/>
@@ -1008,7 +1017,7 @@
     <field name="ledgerId" id="2" description="the payment, as OrderPayments lists it" type="id"/>
   </sbe:message>
   <sbe:message name="CreateRefundFile" id="1951" description="Puts refunds of one asset into a new file of bank transfers, all or none. The file never changes." sinceVersion="6" blockLength="0">
-    <group name="refunds" id="1" description="the refunds as OwedMoney lists them, with each holder as the bank gets it" dimensionType="groupSizeMax500" blockLength="16">
+    <group name="refunds" id="1" description="the refunds as OwedMoney lists them, with each holder as the bank gets it" dimensionType="groupSizeMax150" blockLength="16">
       <field name="refundId" id="1" description="the refund" type="id"/>
       <field name="amount" id="2" description="amount of the refund (minor units)" type="u53"/>
       <data name="iban" id="3" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100"/>
@@ -2459,6 +2468,42 @@
     <field name="clerkPrincipalId" id="13" description="the clerk at the box office" type="u32Optional" presence="optional"/>
     <field name="orderId" id="14" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
     <field name="isDeposit" id="15" description="true for money that has bought no tickets, and has no tax; the sale or a refund reverses it" type="bool" presence="optional" sinceVersion="5"/>
+  </sbe:message>
+  <sbe:message name="DocumentIssued" id="1962" description="The content of an invoice or credit note." sinceVersion="6" blockLength="94">
+    <field name="letterheadId" id="1" description="the letterhead" type="id"/>
+    <field name="accountId" id="2" description="the account that takes the money for tickets" type="u32"/>
+    <field name="paymentId" id="3" description="the payment of the invoice" type="id"/>
+    <field name="noteNumber" id="4" description="number of the credit note among those of the invoice; 0 for the invoice" type="u53"/>
+    <field name="invoiceNumber" id="5" description="number of the invoice" type="u53"/>
+    <field name="orderId" id="6" description="the order" type="idOptional" presence="optional"/>
+    <field name="issuedAt" id="7" description="date of the document (microseconds since 1970)" type="u53"/>
+    <field name="isCancellation" id="8" description="true for a credit note that cancels an unpaid invoice" type="bool"/>
+    <field name="assetId" id="9" description="asset of the amounts" type="u32"/>
+    <field name="dueAmount" id="10" description="amount that it asks for (minor units)" type="u53"/>
+    <field name="payBy" id="11" description="time until which it holds the seats; 0 for none (microseconds since 1970)" type="u53"/>
+    <field name="isAddressSet" id="12" description="true if `venueAddress` replaces that of the letterhead" type="bool"/>
+    <field name="language" id="13" description="language of the buyer; empty for the venue's" type="ascii20"/>
+    <group name="lines" id="14" description="its lines" dimensionType="groupSizeMax50" blockLength="45">
+      <field name="showId" id="1" description="the show" type="u32"/>
+      <field name="amount" id="2" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
+      <field name="placeCount" id="3" description="number of tickets" type="u32"/>
+      <field name="feeAmount" id="4" description="booking fees in the amount, which have no tax (minor units)" type="u53"/>
+      <field name="taxPpm" id="5" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
+      <field name="taxAmount" id="6" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
+      <field name="isCredit" id="7" description="true if the amount is credited, not charged" type="bool"/>
+      <field name="startsAt" id="8" description="time at which the show begins (microseconds since 1970)" type="u53Optional" presence="optional"/>
+      <data name="name" id="9" description="name of the show" type="utf8Max100"/>
+      <data name="timeZone" id="10" description="time zone of the hall; empty for the venue's" type="utf8Max100"/>
+    </group>
+    <data name="recipient" id="15" description="name and address of the school or group" type="utf8Max643"/>
+    <data name="venueName" id="16" description="name that staff have set; empty for that of the letterhead" type="utf8Max800"/>
+    <data name="venueAddress" id="17" description="address that staff have set" type="utf8Max800"/>
+    <data name="iban" id="18" description="IBAN of the venue's account; empty without one" type="utf8Max34"/>
+    <data name="holder" id="19" description="name of its holder" type="utf8Max140"/>
+  </sbe:message>
+  <sbe:message name="LetterheadRead" id="1963" description="The letterhead of documents that were just issued." sinceVersion="6" blockLength="8">
+    <field name="letterheadId" id="1" description="the letterhead" type="id"/>
+    <data name="letterhead" id="2" description="the venue's details, currency and wording as JSON; empty until they are logged" type="utf8Max60000"/>
   </sbe:message>
   <sbe:message name="QueueMoved" id="214" description="The places were drawn, or the queue admitted more customers: all with places up to the count." sinceVersion="2" blockLength="12">
     <field name="showId" id="1" description="the show" type="u32"/>

@@ -22,7 +22,8 @@ const COUNTED = {
   ticketId: ["firstTicketId"],
   issue: [],
   paymentId: ["invoicePaymentId"],
-  refundId: ["fileId"],
+  refundId: ["fileId", "payoutId"],
+  ledgerId: [],
   invoiceNumber: [],
   noteNumber: [],
   receiptNumber: [],
@@ -31,6 +32,7 @@ const COUNTED = {
 /** Ids that callers choose, at random, by hand or as a fingerprint, and those of the few things that operators set up again. */
 const NOT_COUNTED =
   "clientId clientOrderId  connectionId groupId keyId sessionId principalId ownerPrincipalId clerkPrincipalId chartId " +
+  "letterheadId " +
   "sectionNumber showId showSectionId seriesId marketId assetId baseAssetId quoteAssetId transferId layoutId";
 
 type Ids = Record<keyof typeof COUNTED, readonly unknown[]>;
@@ -139,6 +141,7 @@ async function giveOutIds(client: LockstepClient, before: Before): Promise<Ids> 
     () => client.query("ticketing.receipts", { accountId: payeeAccountId }),
     HISTORY_OPENS,
   );
+  const { payments } = await client.query("ticketing.order-payments", { orderId: tickets.at(-1)!.orderId! });
   const { trades } = await client.query("exchange.trades", { marketId: 2 });
   expect(trades.map(({ tradeId }) => tradeId)).toContain(orders[2]!.fills[0]!.tradeId);
   expect((await client.query("exchange.market", { marketId: 2 })).tradeCount).toBe(trades.length);
@@ -154,6 +157,7 @@ async function giveOutIds(client: LockstepClient, before: Before): Promise<Ids> 
     issue: [issue],
     paymentId: [paymentId],
     refundId: refunds.map(({ refundId }) => refundId),
+    ledgerId: payments.map(({ ledgerId }) => ledgerId),
     invoiceNumber: [invoiceNumber],
     noteNumber: lines.map(({ noteNumber }) => noteNumber),
     receiptNumber: [Math.max(...receipts.map(({ receiptNumber }) => receiptNumber))],

@@ -89,7 +89,7 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
   [needs(["operator"], "operate"), "GET /v1/cluster/effects"],
   [needs(["operator"], "operate"), "POST /v1/cluster/effects/retry /v1/cluster/effects/abandon"],
   [needs(["operator", "organiser"], "read"), "GET /staff/site"],
-  [needs([...OFFICE, "organiser"], "read"), "GET /staff/money /staff/money/month"],
+  [needs([...OFFICE, "organiser"], "read"), "GET /staff/money /staff/money/month /staff/money/documents"],
   [
     needs(OFFICE, "read"),
     "GET /staff/money/invoices/:id /staff/money/receipts/:id /staff/money/bank /staff/money/bank/:id",

@@ -11,6 +11,8 @@ export interface BillRow {
 export interface Bill {
   readonly language: string;
   readonly title: string;
+  /** True for the present state of an invoice, which is no part of the document. */
+  readonly isNotice?: boolean;
   /** Paragraphs above the table. */
   readonly head: readonly string[];
   readonly columns: BillRow;
@@ -20,7 +22,16 @@ export interface Bill {
   readonly payment?: { readonly code: string; readonly caption: string } | undefined;
 }
 
-export function billPage({ language, title, head, columns, rows, foot, payment }: Bill): Html {
+export function billPage({
+  language,
+  title,
+  isNotice = false,
+  head,
+  columns,
+  rows,
+  foot,
+  payment,
+}: Bill): Html {
   const paragraphs = (texts: readonly string[]): Html[] =>
     texts.map((text) => html`<p class="lines">${text}</p>`);
   const rowOf = ({ text, amount, isTotal = false }: BillRow): Html =>
@@ -33,6 +44,13 @@ export function billPage({ language, title, head, columns, rows, foot, payment }
           <td>${text}</td>
           <td>${amount}</td>
         </tr>`;
+  if (isNotice) {
+    const lines = [...rows.map(({ text, amount }) => `${text} ${amount}`), ...foot];
+    return html`<section role="status" lang="${language}">
+      ${lines.map((text) => html`<p class="lines"><b>${text}</b></p>`)}
+      ${payment && paymentCode(payment.code, payment.caption)}
+    </section>`;
+  }
   return html`<article class="bill" lang="${language}">
     <h2>${title}</h2>
     ${paragraphs(head)}

@@ -21,7 +21,11 @@ export function transferDetails(
     paymentId,
     amount,
     asset,
-  }: { readonly paymentId: string; readonly amount: number; readonly asset: Asset },
+  }: {
+    readonly paymentId: string;
+    readonly amount: number;
+    readonly asset: Pick<Asset, "code" | "decimals">;
+  },
 ): TransferDetails | undefined {
   if (bankAccount === undefined) return undefined;
   const reference = referenceOf(paymentId);

@@ -28,7 +28,8 @@ function drawBill(document: PDFKit.PDFDocument, { colour, logo }: Letterhead, bi
     .moveDown()
     .fontSize(10);
   for (const text of bill.head) paragraph(text);
-  for (const { text, amount, isTotal = false } of [{ ...bill.columns, isTotal: true }, ...bill.rows]) {
+  const rows = bill.isNotice === true ? bill.rows : [{ ...bill.columns, isTotal: true }, ...bill.rows];
+  for (const { text, amount, isTotal = false } of rows) {
     makeRoom(50);
     const { y } = document;
     document.font(isTotal ? "bold" : "regular").text(amount, MARGIN, y, { width: WIDTH, align: "right" });

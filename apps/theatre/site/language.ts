@@ -60,9 +60,14 @@ export class Language {
 
   /** Returns a text with its values: `{count}` stands for the value `count`, which also chooses between forms. */
   say(key: keyof Texts, values: Readonly<Record<string, string | number>> = {}): string {
-    const forms = (this.#texts[key] ?? ENGLISH[key]).split(" | ");
+    const forms = this.template(key).split(" | ");
     const form = this.#formFor(Number(values["count"] ?? 1), forms);
     return form.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(values[name] ?? ""));
+  }
+
+  /** Returns a text with its forms and placeholders. */
+  template(key: keyof Texts): string {
+    return this.#texts[key] ?? ENGLISH[key];
   }
 
   /** Two forms are singular and plural; more follow the plural categories of the language, and the last serves the rest. */

@@ -40,7 +40,7 @@ export async function hasLedger(office: Office): Promise<boolean> {
   return (await unlessInactive(office.query("ticketing.order-payments", { orderId: "0" }))) !== undefined;
 }
 
-function unlessRejected<Reply>(asked: Promise<Reply>, ...codes: string[]): Promise<Reply | undefined> {
+export function unlessRejected<Reply>(asked: Promise<Reply>, ...codes: string[]): Promise<Reply | undefined> {
   return asked.catch((error: unknown) => {
     if (codes.includes((error as { readonly code?: string }).code ?? "")) return undefined;
     throw error;

@@ -211,5 +211,6 @@ export function booksForm(
     ${account}
     <label>Month <input type="month" name="month" value="${day.slice(0, 7)}" required /></label>
     <button>Download CSV</button>
+    <button class="quiet" formaction="/staff/money/documents">Print invoices and credit notes</button>
   </form>`;
 }

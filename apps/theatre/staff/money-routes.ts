@@ -7,8 +7,7 @@ import { allPages } from "../books/all-pages.ts";
 import { Bills, type Issuer } from "../books/bills.ts";
 import { LiveVenue, storedSettings } from "../site/live-venue.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
-import { Language } from "../site/language.ts";
-import { hasLedger, type Office, officeFor } from "../site/office.ts";
+import { hasLedger, type Office, officeFor, unlessRejected } from "../site/office.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "./staff-forms.ts";
 import { VenueClock } from "./venue-clock.ts";
 import { bookkeeperOf, BOX_OFFICE, mayRead } from "./money-access.ts";
@@ -18,24 +17,19 @@ import { monthFile } from "./month-file.ts";
 import { explainErrors, sendPage, staffPages } from "@lockstep/host/features/pages/staff-pages";
 import { refundRoutes } from "./refund-routes.ts";
 import { showNames } from "../books/show-names.ts";
+import { languageOf, UNNAMED_ISSUER } from "../books/letterhead.ts";
+import { type Document, documentsIn, documentsOf } from "../books/documents.ts";
+import { billPage } from "../books/bill-page.ts";
+import { archivedInvoices } from "../legacy/archived-invoices.ts";
 
 const ERASED =
   "The guest's data has been erased. An unassigned bank transfer keeps its payer's name until you assign or dismiss it.";
 const STILL_OWED =
   "Nothing was erased, because this guest is still owed a refund. Pay it first: an erasure removes the name and the bank account.";
 
-/** Issuer of a node without a site. It asks for the time zone late, since the first use of `Intl` would delay the start. */
-const UNNAMED_ISSUER: Issuer = {
-  name: "",
-  invoiceTerms: "",
-  get timeZone() {
-    return Intl.DateTimeFormat().resolvedOptions().timeZone;
-  },
-};
-
 interface MoneyRoute {
   readonly Querystring: Partial<
-    Readonly<Record<"day" | "hold" | "account" | "month" | "time" | "number", string>>
+    Readonly<Record<"day" | "hold" | "order" | "account" | "month" | "time" | "number", string>>
   >;
   readonly Params: { readonly id: string };
   readonly Body: FormData;
@@ -67,17 +61,16 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   const officeOf = ({ principal }: FastifyRequest): Office => officeFor(app.cluster, principal!);
   const isOffice = ({ principal }: FastifyRequest): boolean =>
     ((principal!.limits ?? principal!).roles & BOX_OFFICE.roles) !== 0;
+  /** An organiser has the books of its own accounts only. */
+  const booksOf = (request: FastifyRequest): Office =>
+    isOffice(request) ? bookkeeperOf(request) : officeOf(request);
   const bills = async (request: FastifyRequest): Promise<Bills> =>
-    new Bills(
-      officeOf(request),
-      await issuer(),
-      venue?.languages.get(venue.language) ?? new Language("en", {}),
-    );
+    new Bills(booksOf(request), await issuer(), languageOf(venue ?? UNNAMED_ISSUER));
   const today = (): string => clock.text(Date.now() * 1_000).slice(0, 10);
   const sendBill = (reply: FastifyReply, bill: Html): FastifyReply =>
     sendPage(
       reply,
-      liveVenue?.current.name ?? "Box office",
+      "Box office",
       html`<nav><a href="/staff/money">Money</a></nav>
         ${bill}`,
     );
@@ -170,8 +163,37 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   });
 
   app.get<MoneyRoute>("/staff/money/invoices/:id", page, async (request, reply) => {
-    const invoice = await officeOf(request).query("ticketing.invoice", { paymentId: request.params.id });
-    return sendBill(reply, await (await bills(request)).invoice(invoice));
+    const [paymentId, printer] = [request.params.id, await bills(request)];
+    const invoice = await unlessRejected(
+      officeOf(request).query("ticketing.invoice", { paymentId }),
+      "UNKNOWN_PAYMENT",
+    );
+    const printed = await (invoice === undefined
+      ? printer.ofPastInvoice(paymentId)
+      : printer.ofInvoice(invoice));
+    if (printed.length === 0) throw new Problem("NOT_FOUND", "The books have no such invoice.");
+    return sendBill(reply, html`${printed.map(billPage)}`);
+  });
+
+  async function documentsFor(request: FastifyRequest<MoneyRoute>): Promise<Document[]> {
+    const [office, { order: orderId }] = [booksOf(request), request.query];
+    if (orderId !== undefined) return documentsOf(office, { orderId });
+    const { accountId, month } = monthIn(request.query);
+    const period = { accountId, ...clock.month(month) };
+    const issued = await documentsIn(office, period);
+    return [...(await archivedInvoices(office, period, issued)), ...issued].sort(
+      (a, b) => a.issuedAt - b.issuedAt,
+    );
+  }
+
+  app.get<MoneyRoute>("/staff/money/documents", books, async (request, reply) => {
+    const printed = await (await bills(request)).ofDocuments(await documentsFor(request));
+    return sendBill(
+      reply,
+      printed.length === 0
+        ? html`<p>No invoices or credit notes were found.</p>`
+        : html`${printed.map(billPage)}`,
+    );
   });
 
   app.get<MoneyRoute>("/staff/money/receipts/:id", page, async (request, reply) => {
@@ -189,16 +211,8 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   });
 
   app.get<MoneyRoute>("/staff/money/month", books, async (request, reply) => {
-    const { account = "", month = "" } = request.query;
-    if (!/^\d+$/.test(account) || !/^\d{4}-(0[1-9]|1[0-2])$/.test(month)) {
-      throw new Problem("OUT_OF_RANGE", "Name an account and a month, such as ?account=3&month=2027-03.");
-    }
-    const table = await monthFile(
-      isOffice(request) ? bookkeeperOf(request) : officeOf(request),
-      Number(account),
-      month,
-      clock,
-    );
+    const { accountId, month } = monthIn(request.query);
+    const table = await monthFile(booksOf(request), accountId, month, clock);
     return reply
       .type("text/csv; charset=utf-8")
       .header("content-disposition", `attachment; filename="tickets-${month}.csv"`)
@@ -211,4 +225,15 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
 function dayIn(text: string): string {
   if (/^\d{4}-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text))) return text;
   throw new Problem("OUT_OF_RANGE", "Enter a date such as 2027-03-02.");
+}
+
+/** @throws Problem OUT_OF_RANGE */
+function monthIn({ account = "", month = "" }: MoneyRoute["Querystring"]): {
+  readonly accountId: number;
+  readonly month: string;
+} {
+  if (!/^\d+$/.test(account) || !/^\d{4}-(0[1-9]|1[0-2])$/.test(month)) {
+    throw new Problem("OUT_OF_RANGE", "Name an account and a month, such as ?account=3&month=2027-03.");
+  }
+  return { accountId: Number(account), month };
 }

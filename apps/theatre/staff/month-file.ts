@@ -5,6 +5,7 @@ import { allPages } from "../books/all-pages.ts";
 import { showNames } from "../books/show-names.ts";
 import type { Office } from "../site/office.ts";
 import type { VenueClock } from "./venue-clock.ts";
+import { documentsIn, numberOf } from "../books/documents.ts";
 
 /** Names of the ways of money in lists for people. */
 export const PAYMENT_METHODS: Readonly<Record<ticketingHistory.PaymentWay, string>> = {
@@ -25,7 +26,7 @@ const COLUMNS =
   );
 
 /**
- * Writes the books of a month as a table: a row for each receipt, the totals by tax rate and way, and the invoices.
+ * Writes the books of a month as a table: a row for each receipt, the totals by tax rate and way, the invoices and the credit notes.
  *
  * @param office requests of an owner of the account, or of an operator
  * @param accountId the account that takes the money for tickets
@@ -47,6 +48,7 @@ export async function monthFile(
   );
   const receipts = receiptPages.flatMap((page) => page.receipts);
   const lines = invoicePages.flatMap((page) => page.lines);
+  const notes = (await documentsIn(office, period)).filter(({ noteNumber }) => noteNumber !== 0);
   const { sums } = await office.query("ticketing.receipt-sums", period);
   const shows = await showNames(
     office,
@@ -67,6 +69,19 @@ export async function monthFile(
   }): object => {
     const { name, startsAt, timeZone } = shows.get(showId)!;
     return { date: clock.text(issuedAtUs), show: name, showDate: startsAt && clock.text(startsAt, timeZone) };
+  };
+  /** Makes a row for the tickets of a line, and one for their booking fees. */
+  const rowsOf = (
+    head: object,
+    assetId: number,
+    line: Readonly<Record<"amount" | "feeAmount" | "taxPpm" | "taxAmount", number>>,
+    isCredit: boolean,
+  ): Record<string, unknown>[] => {
+    const { amount, feeAmount, taxPpm, taxAmount } = line;
+    const sign = isCredit ? -1 : 1;
+    const price = money(assetId, taxPpm, { amount: sign * (amount - feeAmount), tax: sign * taxAmount });
+    const fee = money(assetId, 0, { amount: sign * feeAmount, tax: 0 });
+    return (feeAmount === 0 ? [price] : [price, fee]).map((amounts) => ({ ...head, ...amounts }));
   };
   return csvTable(COLUMNS, [
     ...receipts.map((row) => ({
@@ -93,22 +108,32 @@ export async function monthFile(
       }),
     ),
     ...lines.flatMap((line) => {
-      const { invoiceNumber: number, isCancelled, assetId, amount, feeAmount, taxPpm, taxAmount } = line;
-      const sign = isCancelled ? -1 : 1;
-      const recipient = line.recipient.replaceAll("\n", ", ");
-      const invoice = {
-        kind: isCancelled ? "cancelled invoice" : "invoice",
-        number,
-        ...about(line),
-        recipient,
+      const { invoiceNumber: number, isCancelled, assetId } = line;
+      const kind = isCancelled ? "cancelled invoice" : "invoice";
+      return rowsOf(
+        { kind, number, ...about(line), recipient: oneLine(line.recipient) },
+        assetId,
+        line,
+        isCancelled,
+      );
+    }),
+    ...notes.flatMap((note) => {
+      const head = {
+        kind: "credit note",
+        number: numberOf(note),
+        date: clock.text(note.issuedAt),
+        recipient: oneLine(note.recipient),
       };
-      const price = money(assetId, taxPpm, { amount: sign * (amount - feeAmount), tax: sign * taxAmount });
-      const fee = money(assetId, 0, { amount: sign * feeAmount, tax: 0 });
-      return (feeAmount === 0 ? [price] : [price, fee]).map((amounts) => ({ ...invoice, ...amounts }));
+      if (note.isCancellation) return [head]; // The rows of the cancelled invoice have its amounts.
+      return note.lines.flatMap((line) => {
+        const showDate = line.startsAt && clock.text(line.startsAt, line.timeZone || undefined);
+        return rowsOf({ ...head, show: line.name, showDate }, note.assetId, line, line.isCredit);
+      });
     }),
   ]);
 }
 
+const oneLine = (text: string): string => text.replaceAll("\n", ", ");
 const rateText = (ppm: number): string => `${ppm / 10_000} %`;
 
 /** Writes minor units with their decimals: `-45.00`. */

@@ -34,8 +34,9 @@ export function refundFileText(file: RefundFile, from: Party): string {
   try {
     return pain001({ id: messageIdOf(fileId), from, createdAt: new Date(createdAt / 1_000), transfers });
   } catch (error) {
-    if (error instanceof PaymentFileError)
+    if (error instanceof PaymentFileError) {
       throw new Problem("INVALID_PARAMETER", `${error.message} ${remedy}`);
+    }
     throw error;
   }
 }

@@ -10,7 +10,6 @@ import type { Party } from "@lockstep/host/features/bank/payee";
 import { partyOf } from "../site/live-venue.ts";
 import { refundFileText } from "./refund-file.ts";
 import { fileOf, fileOneByOne } from "../legacy/refund-files.ts";
-import { fileRefundsMax } from "@lockstep/domain/ticketing/ledger/ledger-part";
 
 interface RefundRoute {
   readonly Params: { readonly id: string };
@@ -34,6 +33,7 @@ export function refundRoutes(app: FastifyInstance, venueAccount: () => Promise<P
     const refund = {
       refundId: request.params.id,
       isByTransfer: way === "transfer",
+      ...(way === "cash-instead" && { isInCash: true }),
       ...(takesAmount && amount !== "" && { amount: Number(amount) }),
     };
     await officeOf(request).command("ticketing.pay-refund", refund, once(request));
@@ -76,9 +76,7 @@ export function refundRoutes(app: FastifyInstance, venueAccount: () => Promise<P
     if (!(await hasLedger(books))) await fileOneByOne(officeOf(request), due);
     else if (due.length > 0) {
       const { postalAddress, ...account } = await debtor();
-      const refunds = due
-        .slice(0, fileRefundsMax)
-        .map(({ refundId, amount, iban, holder }) => ({ refundId, amount, iban, holder }));
+      const refunds = due.map(({ refundId, amount, iban, holder }) => ({ refundId, amount, iban, holder }));
       await officeOf(request).command("ticketing.create-refund-file", {
         refunds,
         ...account,

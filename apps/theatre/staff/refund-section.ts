@@ -71,8 +71,9 @@ function warningOf(refund: Refund, { assets, bankAccount }: RefundFacts): Conten
     </p>`;
   }
   if ((way !== "transfer" && !isRefused) || iban === "" || fileId !== undefined) return false;
-  if (isAccountRefused === true)
+  if (isAccountRefused === true) {
     return html`<p><b>The bank returned a refund to this account.</b> Ask the payer for another one.</p>`;
+  }
   const payee = checkRefundAccount(
     payeeOf(refund),
     bankAccount,
@@ -103,9 +104,16 @@ function accountOf(
     </details>`;
 }
 
-function recordForm({ refundId, amount, way, isRefused, fileId }: Refund, amountText: string): Content {
+function recordForm(
+  { refundId, amount, way, isRefused, isAccountRefused, fileId }: Refund,
+  amountText: string,
+): Content {
   if (way === "card" && !isRefused) return false;
   const buttons = [
+    way === "transfer" &&
+      isAccountRefused === true &&
+      fileId === undefined &&
+      html`<button name="way" value="cash-instead">Paid in cash</button> `,
     way !== "transfer" &&
       fileId === undefined &&
       html`<button>${way === "terminal" ? "Refunded at the terminal" : "Paid in cash"}</button> `,

@@ -32,7 +32,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     ReportRefund CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
     SetSiteText UploadSitePicture ResetSiteItem CorrectTax
-    ReversePayment CreateRefundFile DiscardRefundFile
+    ReversePayment CreateRefundFile DiscardRefundFile DocumentsGoOn
     SetRefundAccount SetBankAccount SetReturnPolicy NamePriceBands PaymentReminder FileRefund CancelOrder PrepaidGoesBack
     ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn MailsGoOn PaymentsGoOn PaymentCheckDue`,
   ),

@@ -277,8 +277,8 @@ test("an invoice and its receipts show the same tax, which leaves out the bookin
     "25 tickets for Faust $250.25 Booking fee $37.50 Total $287.75 Net amount, 7% $234.00 Tax, 7% $16.25 Net amount, 0% $37.50 Please transfer",
   );
   await client.command("ticketing.report-payment", { paymentId, outcome: "captured", reference: "entry" });
-  expect(await textAt(`/staff/money/invoices/${paymentId}`)).toContain(
-    "$16.25 Net amount, 0% $37.50 This invoice is paid.",
+  expect(await textAt(`/staff/money/invoices/${paymentId}`)).toMatch(
+    /This invoice is paid\. .*\$16\.25 Net amount, 0% \$37\.50/,
   );
   const link = new RegExp(`/staff/money/receipts/${payeeAccountId}\\?time=\\d+&number=1`);
   const url = await vi.waitFor(async () => link.exec((await open("/staff/money")).body)![0], PATIENCE);

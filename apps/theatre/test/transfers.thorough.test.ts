@@ -127,7 +127,7 @@ test("a request to pay names the account and the rest, and has the invoice with 
   expect((await (await follow(email)).open(`/invoices/${orderId}`)).body).toMatch(/^%PDF/);
   expect((await new SiteVisitor(node).open(`/invoices/${orderId}`)).statusCode).toBe(303);
   expect(wordsOf(await staff(`/invoices/${paymentId}`))).toMatch(
-    /Net amount, 7 ?% €56.08 Tax, 7 ?% €3.92 Net amount, 0 ?% €3.00 Already paid €20.00 Amount due €43.00/,
+    /Already paid €20.00 Amount due €43.00 .* Net amount, 7 ?% €56.08 Tax, 7 ?% €3.92 Net amount, 0 ?% €3.00/,
   );
 });
 

@@ -117,6 +117,10 @@ export const booksPart = addedIn(BOOKS, {
           ORDER_LEDGER,
           optional(u53("amount paid; the command is rejected if another one is owed", "minor units")),
         ),
+        isInCash: since(
+          PAYMENT_LEDGER,
+          optional(bool("true if a refund by transfer was paid in cash instead")),
+        ),
       },
     },
     FileRefund: {

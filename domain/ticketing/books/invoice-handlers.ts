@@ -8,7 +8,14 @@ import {
   type Payment,
 } from "../payments/payment-book.ts";
 import { holdFee, holdTax } from "../prices/seat-price.ts";
-import { type Decoder, encoders, HoldStatus, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
+import {
+  type Decoder,
+  encoders,
+  HoldStatus,
+  type Message,
+  PaymentStatus,
+  RejectionCode,
+} from "../ticketing-messages.ts";
 import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
 import { ORDER_LEDGER, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
@@ -39,6 +46,7 @@ export class InvoiceHandlers {
       | "emailHandlers"
       | "depositLedger"
       | "ledgerBook"
+      | "documents"
     >,
   ) {}
 
@@ -83,6 +91,7 @@ export class InvoiceHandlers {
     };
     this.details.reply(context).set(issued);
     this.publish(invoice, context);
+    this.office.documents.invoice(invoice, issued, context);
     if (isCovered) return checkouts.coverInvoice(invoice, split, context);
     if (context.version >= UNPAID_ORDER_EMAILS) {
       this.office.emailHandlers.seatsHeld(holds.find(holdId), context);
@@ -116,7 +125,9 @@ export class InvoiceHandlers {
   /** @param status `Refunded` if its money came too late for the seats */
   cancel(invoice: Payment, context: Context, status: PaymentStatus = PaymentStatus.Failed): void {
     const { payments, depositLedger } = this.office;
-    this.publish(payments.change(invoice, this.cancelled(invoice, status, context)), context);
+    const cancelled = payments.change(invoice, this.cancelled(invoice, status, context));
+    this.publish(cancelled, context);
+    this.office.documents.creditNotes(cancelled, invoice.credits.length, context);
     depositLedger.settleTransfers(invoice, context);
   }
 
@@ -131,7 +142,8 @@ export class InvoiceHandlers {
     for (const [orderId, note] of notes) {
       const invoice = payments.get(orders.get(orderId)?.paymentId ?? 0);
       if (invoice?.status !== PaymentStatus.Bought || invoice.invoiceNumber === 0) continue;
-      payments.change(invoice, { credits: this.withCreditNote(invoice, note, context) });
+      const credited = payments.change(invoice, { credits: this.withCreditNote(invoice, note, context) });
+      this.office.documents.creditNotes(credited, invoice.credits.length, context);
     }
   }
 
@@ -181,7 +193,7 @@ export class InvoiceHandlers {
     new encoders.InvoiceChanged().publish(context).set({ ...this.describe(invoice), isCancelled });
   }
 
-  private describe(invoice: Payment) {
+  describe(invoice: Payment): Message<"InvoiceDetails"> & Record<"payeeAccountId" | "dueAmount", number> {
     const { places, ...terms } = invoice;
     const payBy = Math.min(...places.map(({ holdId }) => this.deadlineOf(holdId)));
     const dueAmount = this.office.ledger.dueOn(invoice);

@@ -1,6 +1,14 @@
 import type { Context } from "../../contract/context.ts";
 import { Takings } from "../shows/takings.ts";
-import { type Decoder, encoders, type Message, ReversalStatus, SalePhase } from "../ticketing-messages.ts";
+import {
+  type Decoder,
+  encoders,
+  type Message,
+  PaymentWay,
+  RejectionCode,
+  ReversalStatus,
+  SalePhase,
+} from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
 import { Refusal, reject } from "../office/refusal.ts";
@@ -54,11 +62,13 @@ export class OwedMoneyHandlers {
   onPayRefund(command: Decoder<"PayRefund">, context: Context): void {
     const { payouts, storedRefunds } = this.office;
     if (context.version < PAYMENT_LEDGER) return storedRefunds.pay(command, context);
-    const { refundId, isByTransfer, amount } = command.toObject();
+    const { refundId, isByTransfer, isInCash = false, amount } = command.toObject();
     const entry = payouts.payable(refundId, amount);
     if (entry instanceof Refusal) return reject(entry, context);
+    if (isInCash && entry.refund.fileId !== 0) return context.reject(RejectionCode.RefundNotOwed, refundId);
     this.noted.reply(context).refundId = refundId;
-    payouts.pay(entry, isByTransfer, context);
+    const planned = isByTransfer ? PaymentWay.Transfer : entry.refund.method;
+    payouts.pay(entry, isInCash || planned === PaymentWay.Card ? PaymentWay.Cash : planned, context);
   }
 
   onFileRefund(command: Decoder<"FileRefund">, context: Context): void {

@@ -198,7 +198,7 @@ export class ReceiptQueries {
 }
 
 /** Reads a page of a table whose keys begin with payee and time. @returns undefined if the query is rejected */
-function readPeriod<Row extends object>(
+export function readPeriod<Row extends object>(
   table: Table<Row>,
   query: PageQuery & { readonly accountId: number },
   context: Context,

@@ -30,8 +30,9 @@ export function archivePayments(
       ledgerBook.change(payment, { changedAt: context.now });
       continue;
     }
-    if (changedAt !== 0 && context.now < changedAt + (isOwing || isUnseen ? unsettledUs : settledUs))
+    if (changedAt !== 0 && context.now < changedAt + (isOwing || isUnseen ? unsettledUs : settledUs)) {
       continue;
+    }
     // What no statement has shown leaves the balance together with the lists of differences.
     const unseen = (isUnconfirmed(payment) ? payment.amount : 0) - unseenRefundsOf(payment);
     ledgerBook.archive(payment, transferredWith(payment) - unseen);

@@ -209,8 +209,9 @@ export class LedgerBook {
   private index(payment: LedgerPayment, sign: 1 | -1): void {
     const { ledgerId, assetId, surplusId, refunds } = payment;
     count(this.transferred, assetId, sign * transferredWith(payment));
-    for (const { iban } of [payment, ...refunds])
+    for (const { iban } of [payment, ...refunds]) {
       if (iban !== "") count(this.accountUses, personOf(iban), sign);
+    }
     for (const id of [surplusId, ...refunds.flatMap(({ refundId, payoutId }) => [refundId, payoutId])]) {
       if (sign < 0) this.idOfRefund.delete(id);
       else if (id !== 0) this.idOfRefund.set(id, ledgerId);

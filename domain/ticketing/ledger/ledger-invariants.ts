@@ -11,16 +11,18 @@ export function ledgerViolations({
   for (const [ticketId, shares] of ledgerBook.shares) {
     const [{ status, price, keptAmount }, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
     const kept = status[at] === TicketStatus.Valid ? price[at] : keptAmount[at];
-    if (totalOf(shares) !== kept)
+    if (totalOf(shares) !== kept) {
       found.push(`ticket ${ticketId} has shares of ${totalOf(shares)}, not ${kept}`);
+    }
   }
   for (const payment of ledgerBook.byId.values()) {
     const { ledgerId, method, surplusId, refunds } = payment;
     const balance = ledgerBook.balanceOf(payment);
     const mayOwe = isReversed(payment) && refunds.every(({ state }) => state !== RefundState.Owed);
     if (balance < 0 && !mayOwe) found.push(`payment ${ledgerId} is overdrawn by ${-balance}`);
-    if (balance > 0 && (surplusId === 0 || method === PaymentWay.Card))
+    if (balance > 0 && (surplusId === 0 || method === PaymentWay.Card)) {
       found.push(`nobody can pay back ${balance} of payment ${ledgerId}`);
+    }
   }
   return found;
 }

@@ -18,6 +18,8 @@ import { office } from "../ticketing-roles.ts";
 import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
 
 export const fileRefundsMax = 500;
+/** Most refunds in a new file: with their encrypted accounts, they must fit into one command. */
+export const newFileRefundsMax = 150;
 export const listedPaymentsMax = 500;
 
 const fileId = id("the file of bank transfers");
@@ -62,7 +64,7 @@ export const ledgerPart = addedIn(PAYMENT_LEDGER, {
       reply: "RefundFileNoted",
       fields: {
         refunds: group(
-          fileRefundsMax,
+          newFileRefundsMax,
           "the refunds as OwedMoney lists them, with each holder as the bank gets it",
           { refundId, amount, iban, holder },
         ),

@@ -100,15 +100,14 @@ export class Payouts {
     this.change(entry, { state: Filed, fileId, ...accountIn(account) }, context);
   }
 
-  /** Records that a clerk has paid a refund. Money that came by transfer, or is in a file, goes by transfer. */
-  pay(entry: RefundEntry, isByTransfer: boolean, context: Context): void {
+  /** Records that a clerk has paid a refund. One that is in a file goes by transfer. */
+  pay(entry: RefundEntry, method: PaymentWay, context: Context): void {
     const { ledgerBook } = this.office;
     const { payment, refund } = entry;
-    if (isByTransfer || refund.method === PaymentWay.Transfer || refund.state === Filed) {
+    if (method === PaymentWay.Transfer || refund.state === Filed) {
       this.change(entry, { state: Paid, isRecorded: true }, context);
       return this.announce("money-back", entry, context);
     }
-    const method = refund.isDeposit ? refund.method : PaymentWay.Cash;
     this.issueReceipts(entry, method, context);
     ledgerBook.increase(payment, "repaidAmount", refund.amount);
     this.change(entry, { amount: 0 }, context);
@@ -128,8 +127,9 @@ export class Payouts {
 
   unconfirm(payoutId: number, context: Context): Refusal | undefined {
     const entry = this.find(payoutId);
-    if (entry === undefined || entry.refund.entryId === 0)
+    if (entry === undefined || entry.refund.entryId === 0) {
       return refuse(RejectionCode.UnknownPayment, payoutId);
+    }
     const state = entry.refund.state === Returned ? Returned : progressOf({ ...entry.refund, entryId: 0 });
     this.change(entry, { entryId: 0, state }, context);
     return undefined;
@@ -214,8 +214,9 @@ export class Payouts {
     if (refund.isDeposit) return receipts.deposit(deposit, true, context, method);
     if (method === refund.method) return;
     const show = shows.get(refund.showId || payment.showId);
-    if (show !== undefined)
+    if (show !== undefined) {
       return receipts.paymentMethodChanged(show, payment, refund.amount, refund.method, method, context);
+    }
     receipts.deposit(deposit, false, context, refund.method);
     receipts.deposit(deposit, true, context, method);
   }

@@ -58,8 +58,9 @@ export class RefundFileHandlers {
     for (const { refundId, amount, ...account } of refunds) {
       const entry = this.fileable(refundId, amount);
       if (entry instanceof Refusal) return entry;
-      if (account.iban === "" || !isSameAccount(account, entry.payment))
+      if (account.iban === "" || !isSameAccount(account, entry.payment)) {
         return refuse(RejectionCode.RefundNeedsAccount, refundId);
+      }
       entries.set(entry.refund.payoutId, { ...entry, account });
     }
     const assetIds = new Set(Array.from(entries.values(), ({ payment }) => payment.assetId));

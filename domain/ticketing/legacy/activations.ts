@@ -5,6 +5,7 @@ import {
   BANK_JOURNAL,
   CHECKS_PER_PAYMENT,
   EMAIL_EFFECTS,
+  ISSUED_DOCUMENTS,
   ORDER_LEDGER,
   ORDERS,
   PAYMENT_CHECKS,
@@ -42,6 +43,7 @@ export function takeOverOpenWork(office: Office, context: Context): void {
       .filter((slot) => office.reservationNotices.orderOf(slot, context) !== 0);
     for (const slot of unpaid.slice(-remindersMax)) office.reservationNotices.planReminder(slot, context);
   }
+  if (version === ISSUED_DOCUMENTS) office.documentMigration.migrate(context);
   if (version === CHECKS_PER_PAYMENT) {
     const open = [...payments.open.values()].filter(isCardPayment);
     for (const { paymentId } of open) office.paymentChecks.start(paymentId, context);

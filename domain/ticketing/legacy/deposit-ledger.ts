@@ -24,8 +24,9 @@ export class DepositLedger {
     deposits.set(orderId, deposits.filedOf(orderId));
     for (const deposit of earlier) receipts.deposit(deposit, true, context);
     for (const { transferId, amount } of funds) formerTransfers.use(transferId, amount, context);
-    for (const surplus of ledger.sell(slots, funds, last, context))
+    for (const surplus of ledger.sell(slots, funds, last, context)) {
       this.deposit({ ...surplus, transferId: 0 }, context);
+    }
   }
 
   deposit(paid: Deposit, context: Context): void {

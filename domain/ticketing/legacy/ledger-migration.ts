@@ -79,8 +79,9 @@ function enterDeposit({ ledgerBook, charges, transfers }: Office, deposit: Depos
           receivedAt: unknownTime,
         });
   if (fileId === 0) ledgerBook.change(payment, { surplusId: refundId });
-  else
+  else {
     ledgerBook.setRefund(payment, owedRefund({ refundId, amount, method, showId, fileId, isDeposit: true }));
+  }
 }
 
 /** Deposits had no time, and 0 would mark a payment that came with a sale. */

@@ -25,6 +25,7 @@ import { LedgerBook } from "../ledger/ledger-book.ts";
 import type { RefundFile } from "../ledger/refund-files.ts";
 import { DueRefunds } from "../ledger/due-refunds.ts";
 import { StoredDeposits } from "../legacy/stored-deposits.ts";
+import type { LetterheadRequest } from "../documents/document-issuer.ts";
 
 /** State of shows, holds and tickets: the tables that snapshots store, without the handlers that work on them. */
 export class BoxOffice {
@@ -51,6 +52,7 @@ export class BoxOffice {
   readonly series: Map<number, Series> = new Map();
   readonly site: SiteContent = new SiteContent();
   readonly settings: VenueSettings = new VenueSettings();
+  readonly letterheadRequests: Map<number, LetterheadRequest> = new Map();
   readonly proofs: Proofs = new Proofs();
   readonly contacts: Contacts;
   readonly keyLinks: KeyLinks = new KeyLinks();

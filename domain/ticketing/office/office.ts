@@ -7,6 +7,8 @@ import { FormerTransfers } from "../legacy/former-transfers.ts";
 import { TransferHandlers } from "../bank/transfer-handlers.ts";
 import { InvoiceHandlers } from "../books/invoice-handlers.ts";
 import { OwedMoneyHandlers } from "../books/owed-money-handlers.ts";
+import { DocumentIssuer } from "../documents/document-issuer.ts";
+import { DocumentMigration } from "../legacy/document-migration.ts";
 import { ReceiptBook } from "../books/receipt-book.ts";
 import { ContactHandlers } from "../customers/contact-handlers.ts";
 import { DoorHandlers } from "../door/door-handlers.ts";
@@ -109,6 +111,7 @@ export class Office extends BoxOffice {
   readonly settlement: Settlement = new Settlement(this);
   readonly showArchive: ShowArchive = new ShowArchive(this);
   readonly invoiceHandlers: InvoiceHandlers = new InvoiceHandlers(this);
+  readonly documents: DocumentIssuer = new DocumentIssuer(this);
   readonly afterSaleHandlers: AfterSaleHandlers = new AfterSaleHandlers(this);
   readonly paymentHandlers: PaymentHandlers = new PaymentHandlers(this);
   readonly checkouts: Checkouts = new Checkouts(this);
@@ -143,6 +146,7 @@ export class Office extends BoxOffice {
   readonly storedRefunds: StoredRefunds = new StoredRefunds(this);
   readonly emailClaims: EmailClaims = new EmailClaims(this);
   readonly orderMigration: OrderMigration = new OrderMigration(this);
+  readonly documentMigration: DocumentMigration = new DocumentMigration(this);
   readonly plainDataHandlers: PlainDataHandlers = new PlainDataHandlers(this);
   readonly paymentPolling: PaymentPolling = new PaymentPolling(this);
   readonly assignments: LedgerAssignments = new LedgerAssignments(this);

@@ -19,8 +19,9 @@ export function numberAfterRestore(office: BoxOffice, context: Context): void {
   payments.lastRefundId = Math.max(payments.lastRefundId, lastId);
   emails.lastId = Math.max(emails.lastId, lastId);
   if (context.version >= ORDERS) orders.lastId = Math.max(orders.lastId, lastId);
-  if (context.version >= PAYMENT_LEDGER)
+  if (context.version >= PAYMENT_LEDGER) {
     office.ledgerBook.lastId = Math.max(office.ledgerBook.lastId, lastId);
+  }
   continueSeries(office, timeMs);
 }
 

@@ -333,17 +333,24 @@ export class PaymentBook {
   /**
    * Forgets payments whose shows have all left memory. Money that still arrives for a pending one is
    * refunded.
+   *
+   * @param isKept true for one that is needed all the same
    */
-  forgetWithout(shows: ReadonlyMap<number, unknown>): void {
+  forgetWithout(
+    shows: ReadonlyMap<number, unknown>,
+    isKept: (payment: Payment) => boolean = () => false,
+  ): void {
     for (const [showId, paymentIds] of this.settledOfShow) {
       if (shows.has(showId)) continue;
-      this.settledOfShow.delete(showId);
       for (const paymentId of paymentIds) {
-        const isNeeded = this.get(paymentId)?.places.some((place) => shows.has(place.showId)) === true;
-        if (isNeeded) continue;
+        const payment = this.get(paymentId);
+        if (payment !== undefined && isKept(payment)) continue;
+        paymentIds.delete(paymentId);
+        if (payment?.places.some((place) => shows.has(place.showId)) === true) continue;
         this.settled.delete(paymentId);
         this.reversals.byPayment.delete(paymentId);
       }
+      if (paymentIds.size === 0) this.settledOfShow.delete(showId);
     }
   }
 

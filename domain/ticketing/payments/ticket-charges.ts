@@ -169,8 +169,9 @@ export class TicketCharges {
   /** @param version may be left out for a ticket that is in the ledger already */
   set(ticketId: number, charges: readonly Charge[], version: number = 0): void {
     const { ledgerBook, shows, tickets } = this.office;
-    if (version < PAYMENT_LEDGER && !ledgerBook.shares.has(ticketId))
+    if (version < PAYMENT_LEDGER && !ledgerBook.shares.has(ticketId)) {
       return void this.byTicket.set(ticketId, charges);
+    }
     const booking = bookingOf(shows.get(tickets.showOf(ticketId))!);
     ledgerBook.setShares(
       ticketId,

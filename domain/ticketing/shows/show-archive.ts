@@ -3,7 +3,7 @@ import { forgetGuest } from "../legacy/before-orders.ts";
 import { leaveSeries } from "../series/series-handlers.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, SalePhase, TicketStatus } from "../ticketing-messages.ts";
-import { ARCHIVED_SHOWS, REFUND_METHODS } from "../ticketing-versions.ts";
+import { ARCHIVED_SHOWS, ISSUED_DOCUMENTS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 import { archivePayments } from "../ledger/ledger-archive.ts";
 
@@ -101,8 +101,9 @@ export class ShowArchive {
     const isCancelled = phase === SalePhase.Cancelled;
     if (this.office.deposits.all().some(({ showId }) => showId === terms.id)) return true;
     const { ledgerBook, dueRefunds } = this.office;
-    if (ledgerBook.open().some((each) => each.showId === terms.id && ledgerBook.balanceOf(each) < 0))
+    if (ledgerBook.open().some((each) => each.showId === terms.id && ledgerBook.balanceOf(each) < 0)) {
       return true;
+    }
     return (
       payments.owesFor(terms.id, dueRefunds.all()) || (isCancelled && tickets.ofShow(terms.id).some(isValid))
     );
@@ -129,7 +130,11 @@ export class ShowArchive {
     }
     catalogue.putAway(showId);
     leaveSeries(series, showId);
-    payments.forgetWithout(catalogue.shows);
+    // Tickets that were exchanged for a later show still need their invoice, for its credit notes.
+    payments.forgetWithout(catalogue.shows, ({ orderId }) => {
+      const { showIds = [] } = this.office.orders.get(orderId) ?? {};
+      return context.version >= ISSUED_DOCUMENTS && showIds.some((id) => catalogue.shows.has(id));
+    });
     const { expected } = this.office.transfers;
     for (const paymentId of expected.keys()) if (!payments.isInvoice(paymentId)) expected.delete(paymentId);
     this.office.settings.bands.delete(showId);

@@ -31,6 +31,8 @@ export interface PayeeList extends JsonOf<Contract, "PayeeList"> {}
 export interface PastShowDetails extends JsonOf<Contract, "PastShowDetails"> {}
 export interface FindOrders extends JsonOf<Contract, "FindOrders"> {}
 export interface OrderRecord extends JsonOf<Contract, "OrderRecord"> {}
+export interface DocumentPage extends JsonOf<Contract, "DocumentPage"> {}
+export interface DocumentDetails extends JsonOf<Contract, "DocumentDetails"> {}
 export interface OrderPage extends JsonOf<Contract, "OrderPage"> {}
 export interface OrderRecordDetails extends JsonOf<Contract, "OrderRecordDetails"> {}
 export interface FindGuests extends JsonOf<Contract, "FindGuests"> {}

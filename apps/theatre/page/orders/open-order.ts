@@ -83,10 +83,11 @@ async function load(from: LockstepClient, orderId: string): Promise<void> {
     const showIds = record?.timeline.flatMap(({ showId }) => showId ?? []) ?? [];
     await loadPastTitles(from, showIds);
     const isKnown = live !== undefined || record !== undefined;
-    if (nth === lastLoad)
+    if (nth === lastLoad) {
       opened.value = isKnown
         ? { orderId, live, record, payments: ledger?.payments ?? [] }
         : "There is no such order.";
+    }
   } catch (error) {
     if (nth === lastLoad) opened.value = (error as Error).message;
   }

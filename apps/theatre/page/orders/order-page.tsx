@@ -70,6 +70,11 @@ export function OrderPage({ order }: { readonly order: OpenOrder }): JSX.Element
         {live !== undefined && (
           <SoldCards key={`${orderId} ${live.tickets.length} ${live.mail}`} orderId={orderId} />
         )}
+        {live === undefined && record!.timeline.some(({ step }) => step === "invoiced") && (
+          <p>
+            <a href={moneyLink(`/documents?order=${orderId}`)}>Invoices and credit notes</a>
+          </p>
+        )}
         {hasTickets && <OrderTickets key={orderId} order={order} assetId={assetId} />}
         {order.payments.length > 0 && <OrderPayments order={order} />}
         {record !== undefined && record.receipts.length > 0 && <Receipts record={record} />}

@@ -1,0 +1,31 @@
+import { Role } from "@lockstep/domain/contract/context";
+import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
+import { assetWithId } from "@lockstep/gateway/client/units/all-rows";
+import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { defineEffects } from "@lockstep/host/features/effects/effect-functions";
+import type {} from "@lockstep/host/node/node-plugin"; // app.effects
+import { LiveVenue } from "../site/live-venue.ts";
+import { officeFor } from "../site/office.ts";
+import { languageOf, letterheadOf, letterheadText, UNNAMED_ISSUER } from "./letterhead.ts";
+
+/** Logs the letterhead of new documents. It reads only the folder: a document has the edits of staff from its own moment. */
+export const letterheadEffect: GatewayPlugin = async ({
+  cluster,
+  effects,
+  nodeOptions: { site },
+  publicUrl,
+}) => {
+  const office = officeFor(cluster, { principalId: 0, roles: Role.Operator });
+  const folder = site === undefined ? UNNAMED_ISSUER : LiveVenue.of(cluster, site, publicUrl).folder;
+  effects.provide(
+    defineEffects(ticketingContract, {
+      ReadLetterhead: {
+        attemptsMax: 90,
+        async run({ assetId, language }) {
+          const asset = await assetWithId(office, assetId);
+          return { letterhead: letterheadText(letterheadOf(folder, languageOf(folder, language), asset)) };
+        },
+      },
+    }),
+  );
+};

@@ -1,0 +1,158 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Activation } from "@lockstep/cluster/members/activation";
+import { Role } from "@lockstep/domain/contract/context";
+import type { ApplicationNode } from "@lockstep/host/application-node";
+import type { NodeOptions } from "@lockstep/host/node/options/options";
+import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
+import { lockstep, makeDirectory } from "@lockstep/test-kit/processes/program";
+import { afterEach, expect, test, vi } from "vitest";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { application } from "../application.ts";
+import { documentsOf } from "../books/documents.ts";
+import { type Office, officeFor } from "../site/office.ts";
+import { announceSeason, openVenue } from "../testing/season.ts";
+
+const PATIENCE = { timeout: 50_000, interval: 50 };
+const DAY_MS = 86_400_000;
+
+let node: ApplicationNode;
+let office: Office;
+afterEach(async () => {
+  await node.stop();
+  vi.restoreAllMocks();
+});
+
+async function start(options: Partial<NodeOptions>): Promise<void> {
+  node = await startNodeInProcess(application, { demo: false, ...options });
+  office = officeFor(node.gateway.app.cluster, { principalId: 1, roles: Role.Operator });
+  if (options.history !== false) await historyCaughtUp(node.url);
+}
+
+function folder(settings: object, terms: string): string {
+  const site = makeDirectory();
+  writeFileSync(join(site, "site.json"), JSON.stringify(settings));
+  writeFileSync(join(site, "invoice.txt"), terms);
+  return site;
+}
+
+const open = async (path: string): Promise<string> =>
+  (
+    await node.gateway.app.inject({
+      url: `/staff/money${path}`,
+      headers: { "x-lockstep-key": DEVELOPMENT_KEY },
+    })
+  ).body;
+const printed = async (path: string): Promise<string[]> =>
+  (await open(path)).match(/<article[^]*?<\/article>/g) ?? [];
+
+async function invoice(
+  accountId: number,
+  recipient: string,
+): Promise<{ paymentId: string; orderId?: string; amount: number }> {
+  const { holdId } = await office.command("ticketing.hold-best-available", {
+    showId: 1,
+    accountId,
+    seatCount: 2,
+    together: "row",
+  });
+  return office.command("ticketing.write-invoice", {
+    holdId,
+    payBy: (Date.now() + DAY_MS) * 1_000,
+    recipient,
+  });
+}
+
+async function payAndReturn({ orderId = "", amount }: Awaited<ReturnType<typeof invoice>>): Promise<void> {
+  await office.command("ticketing.pay-order", { orderId, way: "cash", amount });
+  const { tickets } = await office.query("ticketing.order", { orderId });
+  await office.command("ticketing.return-tickets", { tickets: [{ ticketId: tickets[0]!.ticketId }] });
+}
+
+test("ten years on, after a restore and with other settings, each document prints as it was issued", async () => {
+  const [data, site] = [
+    makeDirectory(),
+    folder({ name: "Old Town Theatre", timeZone: "UTC" }, "Tax number 17"),
+  ];
+  const steps = Object.getOwnPropertyDescriptor(Activation.prototype, "initialSteps")!;
+  const inVersion5 = vi.spyOn(Activation.prototype, "initialSteps", "get").mockImplementation(function (
+    this: Activation,
+  ) {
+    return (steps.get!.call(this) as Activation["initialSteps"])
+      .map((step) => ({ ...step, version: Math.min(5, step.version) }))
+      .filter(({ from, version }) => from < version);
+  });
+  await start({ data, site });
+  const venue = await openVenue(office);
+  inVersion5.mockRestore();
+  const { payeeAccountId } = venue;
+  await announceSeason(office, venue, { showCount: 1 });
+  await office.command("ticketing.set-bank-account", { iban: "DE89370400440532013000", holder: "Old Town" });
+  await payAndReturn(await invoice(payeeAccountId, "Early School"));
+  const carried = await printed("/invoices/1");
+  const books = `?account=${payeeAccountId}&month=${new Date().toISOString().slice(0, 7)}`;
+  expect([carried.length, await documentsOf(office, { paymentId: "1" })]).toEqual([2, []]);
+  expect(await printed(`/documents${books}`)).toEqual([expect.stringContaining("Early School")]);
+  await node.stop();
+
+  await start({ data, site, activate: "auto" });
+  await expect.poll(() => documentsOf(office, { paymentId: "1" }), PATIENCE).toHaveLength(2);
+  const paid = await invoice(payeeAccountId, "Riverside School");
+  const [unpaid] = await printed("/invoices/2");
+  await payAndReturn(paid);
+  await office.command("ticketing.cancel-order", {
+    orderId: (await invoice(payeeAccountId, "Erased Choir")).orderId!,
+  });
+  const issued = await printed(`/documents${books}`);
+  expect(issued).toHaveLength(6);
+  expect(issued.slice(0, 3)).toEqual([...carried, unpaid]);
+  expect(unpaid).toMatch(/Old Town Theatre[^]*Play 1[^]*DE89[^]*Tax number 17/);
+
+  await office.command("ticketing.set-bank-account", { iban: "DE02120300000000202051", holder: "New Stage" });
+  await office.command("ticketing.set-site-text", { topic: "address", text: "New Street 1" });
+  await office.command("ticketing.change-show", { showId: 1, startsAt: (Date.now() + 99 * DAY_MS) * 1_000 });
+  await office.command("ticketing.forget-guest", { name: "Erased Choir" });
+  await expect
+    .poll(async () => (await documentsOf(office, { paymentId: "3" }))[1]!.letterhead, PATIENCE)
+    .not.toBe("");
+  await expect.poll(() => open("/invoices/3"), PATIENCE).not.toContain("Erased Choir");
+  await node.stop();
+
+  const [backup, restored] = [makeDirectory(), join(makeDirectory(), "data")];
+  await lockstep("backup", "--data", data, "--into", backup);
+  const { stdout, stderr } = await lockstep("--app", "theatre", "restore", backup, "--into", restored);
+  expect(stdout, stderr).toContain("--cluster");
+  const { now } = Date;
+  vi.spyOn(Date, "now").mockImplementation(() => now() + 3_653 * DAY_MS);
+  const later = folder({ name: "New Stage", timeZone: "Pacific/Auckland", language: "de" }, "Tax number 99");
+  await start({ data: restored, site: later, cluster: Number(/--cluster (\d+)/.exec(stdout)![1]) });
+  await vi.waitFor(
+    () =>
+      expect(office.query("ticketing.invoice", { paymentId: "2" })).rejects.toMatchObject({
+        code: "UNKNOWN_PAYMENT",
+      }),
+    PATIENCE,
+  );
+
+  const expected = issued.map((each) => each.replace("Erased Choir", ""));
+  expect(await printed(`/documents${books}`)).toEqual(expected);
+  expect((await Promise.all([1, 2, 3].map((id) => printed(`/invoices/${id}`)))).flat()).toEqual(expected);
+  expect(await printed(`/documents?order=${paid.orderId!}`)).toEqual(expected.slice(2, 4));
+  expect(await open("/invoices/2")).toContain("This invoice is paid.");
+  expect((await open(`/month${books}`)).match(/^credit note,.*/gm)).toEqual(
+    [/1-C1,.*Play 1.*-30\.00/, /2-C1,.*-30\.00.*Riverside School/, /3-C1,[^.]*$/].map(
+      (row) => expect.stringMatching(row) as unknown,
+    ),
+  );
+});
+
+test("a node without history prints the documents that are in memory", async () => {
+  await start({ history: false });
+  const venue = await openVenue(office);
+  await announceSeason(office, venue, { showCount: 1 });
+  await payAndReturn(await invoice(venue.payeeAccountId, "School"));
+  expect(await printed("/invoices/1")).toEqual([
+    expect.stringContaining("Invoice 1"),
+    expect.stringContaining("1-C1"),
+  ]);
+});
