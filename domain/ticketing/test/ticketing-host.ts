@@ -7,6 +7,7 @@ import { type TicketingLimits, ticketingLimits } from "../ticketing-limits.ts";
 import { decoders, HoldStatus, ticketingCodecs, ticketingService } from "../ticketing-messages.ts";
 import { Ticketing } from "../ticketing-service.ts";
 import { type Outcome, Scenario } from "../../contract/test/scenario.ts";
+import { loadState, recordState } from "../../contract/test/state-record.ts";
 
 /** A message as a plain object with its name. A rejection has the name of its code, and its value. */
 export interface Message {
@@ -39,13 +40,13 @@ const ticketingProtocol = protocol(ticketingContract, ticketingCodecs);
 export class BoxOfficeHost {
   now = 1_000_000;
   readonly ledger: Ledger;
-  readonly ticketing: Ticketing;
+  ticketing: Ticketing;
   private readonly scenario: Scenario;
 
   constructor(
     limits: Partial<TicketingLimits> = {},
     ledger: Ledger = customers(),
-    Service: typeof Ticketing = Ticketing,
+    private readonly Service: typeof Ticketing = Ticketing,
   ) {
     this.ledger = ledger;
     this.ticketing = new Service(ledger, {
@@ -62,6 +63,13 @@ export class BoxOfficeHost {
   activate(version: number): this {
     this.scenario.activate(version);
     return this;
+  }
+
+  /** Goes on with a service that has loaded the snapshot of this one. */
+  restart(version: number): void {
+    const fresh = new this.Service(this.ledger, this.ticketing.office.limits);
+    this.ticketing = loadState(fresh, recordState(this.ticketing, version), version);
+    this.scenario.replace(ticketingService(this.ticketing));
   }
 
   /** Applies a command or answers a query, given by name or as bytes. Due timers fire first. */

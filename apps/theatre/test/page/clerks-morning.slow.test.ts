@@ -131,6 +131,15 @@ describe.skipIf(!hasBrowser)("a clerk's morning", () => {
     await expect.poll(() => emailsTo("zoe@example.org").at(-1)?.subject).toContain("Your tickets for Tosca");
   });
 
+  test("reverses a payment that has bought tickets, and records it again", async () => {
+    await confirm("Reverse payment", "Take out of the books: 110.00 EUR?");
+    await part("Timeline").getByText("Payment of 110.00 EUR reversed (cash)").waitFor();
+    await part("Amount due").getByText("its tickets are still valid").waitFor();
+    expect(await violations(page)).toEqual([]);
+    await confirm("Record cash payment", "Received 110.00 EUR?");
+    await reads("Nothing is due.");
+  });
+
   test("assigns a transfer with a wrong reference, which pays the school's order", async () => {
     await find("riverside", "Riverside School");
     await page.getByRole("link", { name: "Assign a transfer from a statement" }).click();

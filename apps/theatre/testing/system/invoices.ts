@@ -8,6 +8,7 @@ import type { Office } from "../../site/office.ts";
 import { announceSeason, openVenue } from "../season.ts";
 import { School, unlessRejected } from "./school.ts";
 import { openSite } from "./site.ts";
+import { CarelessClerk } from "./slips.ts";
 
 const SHOW_IDS = [201, 202, 203];
 
@@ -19,16 +20,21 @@ const SHOW_IDS = [201, 202, 203];
 export const invoicesScenario: Actor = defineActor({
   name: "invoices",
   features: application.features!,
-  mustSee: ["payments by transfer"],
+  mustSee: ["payments by transfer", "payments reversed"],
   async act(stage) {
     const { mail, args } = await stage.shared(openMail);
     const cluster = await stage.start({ args: [...args, ...stage.shared(openSite)] });
     const { world } = cluster;
     const office = cluster.operator as unknown as Office;
     const [firstShowId] = SHOW_IDS;
-    await announceSeason(office, await openVenue(office, "CHF", firstShowId), {
+    const venue = await openVenue(office, "CHF", firstShowId);
+    await announceSeason(office, venue, {
       firstShowId,
-      showCount: SHOW_IDS.length,
+      showCount: SHOW_IDS.length + 1,
+    });
+    const clerk = new CarelessClerk(world, office, {
+      showId: SHOW_IDS.at(-1)! + 1,
+      accountId: venue.payeeAccountId,
     });
     const schools: School[] = [];
     async function visit(): Promise<void> {
@@ -42,10 +48,14 @@ export const invoicesScenario: Actor = defineActor({
         office.command("ticketing.cancel-show", { showId: random.pick(SHOW_IDS.slice(1)) }),
       );
     };
-    await stage.trouble({ users: [visit, visit, serve], faults: { "shows of schools cancelled": cancel } });
+    await stage.trouble({
+      users: [visit, visit, serve, () => clerk.work()],
+      faults: { "shows of schools cancelled": cancel },
+    });
     await world.sleep(5_000);
     await payBack(office, schools);
     for (const school of schools) await check(world, office, mail, school);
+    await clerk.check(cluster.deployment.hasFiles === true);
   },
 });
 
