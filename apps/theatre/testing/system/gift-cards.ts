@@ -3,6 +3,7 @@ import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { attempt, checkConservation } from "@lockstep/test-kit/system/checkers/money";
 import { openMail } from "@lockstep/test-kit/system/mail";
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
+import { priceSplitOf } from "../../client/price-split.ts";
 import { giftCards } from "../../extensions/gift-cards.ts";
 import { theatre } from "../../feature.ts";
 import type { Office } from "../../site/office.ts";
@@ -74,6 +75,9 @@ export const giftCardsScenario: Actor = defineActor({
         await world.sleep(random.exponential(300));
         const seatCount = random.between(1, 2);
         const holdId = await hold(SHOW, seatCount);
+        const held = [{ holdId, amount: seatCount * SEAT_PRICE }];
+        const { isBinding } = await priceSplitOf(operator as unknown as Office, held, MINIMUM_CHARGE);
+        const minimumAmount = isBinding ? MINIMUM_CHARGE : undefined;
         await operator.command("ticketing.set-custom-fields", {
           holdId,
           customFields: { giftCardCode: codeInInbox() },
@@ -82,7 +86,7 @@ export const giftCardsScenario: Actor = defineActor({
         const payBy = Date.now() * 1_000 + DAY_US;
         const terms = {
           "sell-hold": { isByCard: way === "terminal" },
-          "request-payment": { minimumAmount: MINIMUM_CHARGE },
+          "request-payment": { minimumAmount },
           "reserve-hold": { payBy },
           "write-invoice": { payBy, recipient: "Guest" },
         }[checkout];
@@ -95,7 +99,8 @@ export const giftCardsScenario: Actor = defineActor({
         if (begun === undefined) return operator.command("ticketing.release-hold", { holdId });
         const orderId = begun.orderId ?? (await orderOf(holdId));
         const { dueAmount } = await operator.query("ticketing.order", { orderId });
-        const isPayable = checkout !== "request-payment" || dueAmount === 0 || dueAmount >= MINIMUM_CHARGE;
+        const isPayable =
+          checkout !== "request-payment" || dueAmount === 0 || dueAmount >= (minimumAmount ?? 0);
         world.check(
           "our books equal the provider's",
           isPayable,
