@@ -187,8 +187,9 @@ export const customerQueries = {
         );
         for (const [accountId, row] of slice) {
           const known = searchForm(`${row.name} ${mails.get(row.principalId) ?? ""}`);
-          if (accountId === namedId || words.every((word) => known.includes(word)))
+          if (accountId === namedId || words.every((word) => known.includes(word))) {
             found.push({ accountId, ...row });
+          }
         }
         if (slice.length < ADDRESSES_MAX) break;
         lt = slice.at(-1)![0];

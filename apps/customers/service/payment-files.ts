@@ -109,8 +109,9 @@ export const paymentFileQueries = {
         context.version < FIXED_FILES
           ? unpaid(context, assetId, batchId)
           : batch && withdrawalsOfFile(context, batchId);
-      if (batch === undefined || rows?.at(0)?.[1].assetId !== assetId)
+      if (batch === undefined || rows?.at(0)?.[1].assetId !== assetId) {
         return context.reject("UnknownPaymentFile");
+      }
       return { ...batch, assetId, transfers: rows.map(([withdrawalId, row]) => ({ withdrawalId, ...row })) };
     },
   }),

@@ -26,8 +26,9 @@ export function recordFunding(
     changedBy === self ||
     withdrawalId !== undefined ||
     !state.customers.has(accountId)
-  )
+  ) {
     return;
+  }
   const { code, decimals } = assetOf(context, assetId)!;
   const action = change > 0 ? "Credited the account directly" : "Debited the account directly";
   publish("Acted", {
@@ -42,8 +43,9 @@ export function recordTransfer(
   { accountId, toAccountId }: Transfer,
   { state, version, principalId, publish }: Pick<Changing, "state" | "version" | "principalId" | "publish">,
 ): void {
-  if (version < NOTICES || (state.customers.get(accountId)?.principalId ?? principalId) === principalId)
+  if (version < NOTICES || (state.customers.get(accountId)?.principalId ?? principalId) === principalId) {
     return;
+  }
   publish("Acted", {
     accountId,
     principalId,

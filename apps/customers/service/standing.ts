@@ -59,6 +59,7 @@ export function afterBlock(changed: ChangedBlock, context: Changing): void {
   if (extension === NAME && reason === "closed") return notify(context, accountId, "closed");
   const isJoining = reason === "level" && customer.joinedAtUs === context.now;
   // A debt may have been paid within the same command.
-  if (!wasSuspended && !isJoining && blocksOf(context, accountId).length > 0)
+  if (!wasSuspended && !isJoining && blocksOf(context, accountId).length > 0) {
     notify(context, accountId, "blocked");
+  }
 }

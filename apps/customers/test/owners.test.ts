@@ -61,7 +61,7 @@ function withAnn(steps: Scenario) {
         .toReversed(),
     report: () => answer(staff, "Reconciliation", { assetId: EUR, offset: 0 }),
     topics: () => effects("NotifyCustomer").map(({ fields }) => fields.topic),
-    changeMail(from: string, identity: string) {
+    changeMail: (from: string, identity: string) => {
       given(staff, "LinkIdentity", {
         principalId: ann.principalId,
         kind: IdentityKind.Mail,
@@ -296,8 +296,9 @@ describe("a customer", () => {
   test("is told of a withdrawal, a return, a recall and a block", () =>
     play(({ given, after, venue, ann, approved, topics }) => {
       const withdrawal = approved(100);
-      for (const status of [WithdrawalStatus.Completed, WithdrawalStatus.Returned])
+      for (const status of [WithdrawalStatus.Completed, WithdrawalStatus.Returned]) {
         given(staff, "ResolveWithdrawal", { ...withdrawal, status, note });
+      }
       venue.book(ann, -1_000);
       after("1s");
       expect(topics()).toEqual(["requested", "returned", "blocked", "recalled"]);

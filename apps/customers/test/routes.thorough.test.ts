@@ -204,8 +204,9 @@ test("emails follow a changed address, and an erased customer's session and key 
     "1.50 BTC",
   );
   await operator.command("customers.erase-customer", { accountId });
-  for (const client of [again, bot])
+  for (const client of [again, bot]) {
     expect(await codeOf(client.query("customers.customer", { accountId }))).toBe("UNKNOWN_KEY");
+  }
 });
 
 test("a payee is checked by SEPA's rules, saved or not, and its file never changes", async () => {

@@ -184,11 +184,12 @@ export class Debts {
     const isOpen = change !== "writtenOff" && debt.paidAmount < debt.amount;
     if (isOpen) this.set(debt);
     else this.delete(debt);
-    if (change === "writtenOff")
+    if (change === "writtenOff") {
       new encoders.DebtWrittenOff().publish(context).set({ principalId, ...told(debt), note });
-    else new encoders.DebtChanged().publish(context).set(told(debt));
-    if (this.afterDebt.isUsed)
+    } else new encoders.DebtChanged().publish(context).set(told(debt));
+    if (this.afterDebt.isUsed) {
       this.afterDebt.tell({ ...debt, change, isOpen, note, changedBy: principalId }, context);
+    }
     this.blocks.change(debt.accountId, DEBT_BLOCK, this.idsByAccount.has(debt.accountId), context);
   }
 

@@ -63,11 +63,11 @@ function Wallet({ accountId }: { readonly accountId: number }): JSX.Element {
 }
 
 function Verification(customer: Customer): JSX.Element | null {
-  const { accountId, mayDeposit, mayTrade, mayWithdraw, isClosed, instructions = "" } = customer;
+  const { accountId, mayDeposit, mayTrade, mayWithdraw, isClosed, instructions } = customer;
   const barred = Object.entries({ deposit: mayDeposit, trade: mayTrade, withdraw: mayWithdraw }).flatMap(
     ([verb, may]) => (may ? [] : verb),
   );
-  if (isClosed || (barred.length === 0 && instructions === "")) return null;
+  if (isClosed || (barred.length === 0 && !instructions)) return null;
   const steps =
     instructions ||
     "Contact the exchange with your account number, {account}. Its staff tell you which documents they need.";

@@ -28,11 +28,13 @@ export function handOver(context: Changing, accountId: number): void {
   if (mail === "" && !isSuspended && !isLocked) return;
   Object.assign(customer, { mail: "", isSuspended: false, isLocked: false });
   if (isSuspended) commit("accounts.set-block", { accountId, reason: "suspended", isSet: true });
-  if (!levelOf(context, accountId).mayTrade)
+  if (!levelOf(context, accountId).mayTrade) {
     commit("accounts.set-block", { accountId, reason: "level", isSet: true });
+  }
   if (isLocked) commit("accounts.suspend-account", { accountId, suspended: false });
-  if (mail !== "" && isOnlyAddress(context, principalId))
+  if (mail !== "" && isOnlyAddress(context, principalId)) {
     commit("access.set-notice-address", { principalId, mail });
+  }
 }
 
 /** True if staff must have entered the stored address. Any other may have been unlinked since. */

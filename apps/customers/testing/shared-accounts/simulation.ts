@@ -96,8 +96,9 @@ class Run {
           steps.answer(staff, "Reconciliation", { assetId: EUR, offset: 0 }).differenceAmount +
           this.ledgerTotal();
         const before = owed();
-        if (people.some((person) => venue.debtsOf(person).length > 0))
+        if (people.some((person) => venue.debtsOf(person).length > 0)) {
           this.judge.count("activations with debts");
+        }
         this.note(steps.activate(version, left.splice(random.below(left.length), 1)[0]));
         this.judge.check(
           DEBTS,
@@ -257,8 +258,9 @@ class Run {
       ({ accountId }) => answer(staff, "Withdrawals", { accountId }).withdrawals,
     );
     const { transfers } = answer(staff, "PaymentFileTransfers", { assetId: EUR, batchId });
-    for (const { withdrawalId } of transfers)
+    for (const { withdrawalId } of transfers) {
       this.checkPayout(all.find((each) => each.withdrawalId === withdrawalId)!);
+    }
     for (const { withdrawalId, amount } of transfers) {
       given(staff, "ResolveWithdrawal", { withdrawalId, status: WithdrawalStatus.Completed, note: "" });
       this.atBank -= amount;
