@@ -57,3 +57,8 @@ export interface PrincipalChanged extends JsonOf<Contract, "PrincipalChanged"> {
 export interface ApiKeyChanged extends JsonOf<Contract, "ApiKeyChanged"> {}
 export interface IdentityChanged extends JsonOf<Contract, "IdentityChanged"> {}
 export interface BrowserSessionEnded extends JsonOf<Contract, "BrowserSessionEnded"> {}
+
+export interface ErasePrincipal extends JsonOf<Contract, "ErasePrincipal"> {}
+export interface SetNoticeAddress extends JsonOf<Contract, "SetNoticeAddress"> {}
+export interface NoticeAddresses extends JsonOf<Contract, "NoticeAddresses"> {}
+export interface NoticeAddressList extends JsonOf<Contract, "NoticeAddressList"> {}

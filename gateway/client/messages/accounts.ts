@@ -65,3 +65,18 @@ export interface BalanceChanged extends JsonOf<Contract, "BalanceChanged"> {}
 export interface PaidOut extends JsonOf<Contract, "PaidOut"> {}
 export interface WithdrawalChanged extends JsonOf<Contract, "WithdrawalChanged"> {}
 export interface AssetRemoved extends JsonOf<Contract, "AssetRemoved"> {}
+
+export interface CheckWithdrawal extends JsonOf<Contract, "CheckWithdrawal"> {}
+export interface EraseDestinations extends JsonOf<Contract, "EraseDestinations"> {}
+export interface SetBlock extends JsonOf<Contract, "SetBlock"> {}
+export interface AccountBlocks extends JsonOf<Contract, "AccountBlocks"> {}
+export interface AccountBlockList extends JsonOf<Contract, "AccountBlockList"> {}
+export interface ChargeAccount extends JsonOf<Contract, "ChargeAccount"> {}
+export interface PayDebts extends JsonOf<Contract, "PayDebts"> {}
+export interface WriteOffDebt extends JsonOf<Contract, "WriteOffDebt"> {}
+export interface Debts extends JsonOf<Contract, "Debts"> {}
+export interface AllDebts extends JsonOf<Contract, "AllDebts"> {}
+export interface DebtState extends JsonOf<Contract, "DebtState"> {}
+export interface DebtList extends JsonOf<Contract, "DebtList"> {}
+export interface DebtChanged extends JsonOf<Contract, "DebtChanged"> {}
+export interface DebtWrittenOff extends JsonOf<Contract, "DebtWrittenOff"> {}
