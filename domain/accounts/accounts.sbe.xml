@@ -94,7 +94,7 @@
       <validValue name="NotHeld" description="Only {value:amount} is held.">130</validValue>
       <validValue name="NotIssuer" description="Only the extension that has created an asset can issue and redeem it.">131</validValue>
       <validValue name="TooManyHolds" description="An account has at most 1,000 holds.">132</validValue>
-      <validValue name="NotBlockOwner" description="Only its extension can change this block. Operators use suspend-account for their own.">140</validValue>
+      <validValue name="ForeignBlock" description="Only its extension can change this block. Operators use suspend-account for their own.">140</validValue>
       <validValue name="TooManyBlockReasons" description="The limit of {value} different reasons for blocks is reached.">141</validValue>
       <validValue name="UnknownDebt" description="The debt does not exist, or has ended.">150</validValue>
       <validValue name="WriteOffNeedsReason" description="Enter the reason for the write-off.">151</validValue>

@@ -110,7 +110,7 @@ describe("a block", () => {
     play(({ given, when, remove, own }) => {
       const lift = { ...own, extension: "customers", reason: "suspended", isSet: false };
       given(staff, "SuspendCustomer", { ...own, isSuspended: true, note });
-      when(staff, "SetBlock", lift).expectRejection("NotBlockOwner");
+      when(staff, "SetBlock", lift).expectRejection("ForeignBlock");
       remove("customers");
       when(staff, "SetBlock", lift).expect("AccountSuspension", { suspended: false });
     }));

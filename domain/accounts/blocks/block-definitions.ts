@@ -47,7 +47,7 @@ export const blocks = {
     },
   },
   rejections: {
-    NotBlockOwner: {
+    ForeignBlock: {
       code: 140,
       doc: "Only its extension can change this block. Operators use suspend-account for their own.",
     },

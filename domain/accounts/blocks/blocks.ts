@@ -30,7 +30,7 @@ export class Blocks {
     const { accountId, isSet, reason, extension = actor?.name ?? "" } = command.toObject();
     const isCleanUp = actor === undefined && !isSet && extension !== "" && !extensions.isActive(extension);
     if (!ledger.hasAccount(accountId)) return context.reject(RejectionCode.UnknownAccount, accountId);
-    if (extension !== actor?.name && !isCleanUp) return context.reject(RejectionCode.NotBlockOwner);
+    if (extension !== actor?.name && !isCleanUp) return context.reject(RejectionCode.ForeignBlock);
     if (isSet && !ledger.blocks.hasRoomFor({ extension, reason })) {
       return context.reject(RejectionCode.TooManyBlockReasons, BLOCK_KINDS_MAX);
     }
