@@ -120,7 +120,7 @@ export class OrderHandlers {
       return ledger.payHolds(orderId, slots, received, context);
     }
     if (way === PaymentWay.Transfer && context.version < PAYMENT_LEDGER)
-      transfers.expect(payment.paymentId, amount);
+      {transfers.expect(payment.paymentId, amount);}
     ledger.payInvoice(payment, received, `recorded ${payment.paymentId}`, context);
   }
 
