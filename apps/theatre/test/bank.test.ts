@@ -169,7 +169,8 @@ describe("a week with the bank", () => {
     return venue;
   }
 
-  test.each([...bankSeeds(5), 13])("ends with the bank's balance in the books: seed %i", async (seed) => {
+  // The last ones have failed before.
+  test.each([...bankSeeds(5), 13, 73, 127, 174, 219, 268, 288])("ends with the bank's balance in the books: seed %i", async (seed) => {
     await expect(play(seed)).resolves.toBeDefined();
   });
 

@@ -19,6 +19,7 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
   if (place === "consecutive") return hasReference ? "doubtful" : "other";
   if (hasReference) return "same";
   if (row.differs(entry, Trait.Account) && row.differs(entry, Trait.Party)) return "other";
+  if (isSumBeside(row, entry) || isSumBeside(entry, row)) return "doubtful";
   if (place === "overlapping") return "same";
 
   const hasSubject = row.shares(entry, Trait.Subject);
@@ -48,11 +49,16 @@ export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: b
   // Some banks count their references from 1 each day.
   if (row.sharesFormat(entry)) return hasReference && !areProved ? "doubtful" : "other";
   if (hasReference) return "same";
-  return isContradicted || (!areProved && row.shares(entry, Trait.EndToEnd)) ? "doubtful" : "other";
+  const isAlike = [Trait.Subject, Trait.Words, ...DETAILS].some((kind) => row.shares(entry, kind));
+  return (isContradicted && isAlike) || (!areProved && row.shares(entry, Trait.EndToEnd)) ? "doubtful" : "other";
 }
 
 const isOtherPayment = (row: Traits, entry: Traits): boolean =>
   DETAILS.some((kind) => row.differsInFormat(entry, kind)) || row.differs(entry, Trait.Subject);
+
+/** A sum is a single transfer only if its file had no other. */
+const isSumBeside = (sum: Traits, single: Traits): boolean =>
+  sum.has(Trait.Collective) && !single.has(Trait.Collective) && (single.has(Trait.Subject) || single.has(Trait.Party));
 
 /** The transfers of a batch share the booking's reference, and differ in their own. */
 const hasOtherReference = (row: Traits, entry: Traits): boolean =>

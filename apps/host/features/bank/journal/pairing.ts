@@ -24,6 +24,9 @@ const EVIDENCE: readonly KeysOf[] = [
   by(Trait.Words),
   by(Trait.Account),
   by(Trait.Subject),
+  by(Trait.Party),
+  by(Trait.Collective),
+  (traits) => (traits.has(Trait.Subject) ? [] : [ANY]),
 ];
 /** Most entries with one trait that a row is compared with in vain, so that equal amounts take linear time. */
 const COMPARED_MAX = 100;
@@ -126,11 +129,12 @@ export class Pairing {
     return likenessAcrossDays(traits, entry.traits, isOmitted || isLacking(entry) || isLacking(sighting));
   }
 
-  /** A part of a batch is not an equal transfer that a statement lists beside the sum of that batch. */
+  /** A part of a batch is no sum, nor an equal transfer that a statement lists beside the sum of that batch. */
   private areInOtherBookings({ day, traits }: Sighting, entry: DraftEntry): boolean {
     const [ofRow, ofEntry] = [traits.batchTotal, entry.traits.batchTotal];
     if (ofRow === ofEntry || traits.shares(entry.traits, Trait.TransactionReference)) return false;
     if (ofRow !== 0 && ofEntry !== 0) return true;
+    if ((ofRow === 0 ? traits : entry.traits).has(Trait.Collective)) return true;
     const sums =
       ofRow === 0
         ? (this.alike.get(`${entry.day} ${ofEntry}`) ?? [])

@@ -1,7 +1,7 @@
 // A bank may show a batch as one sum in one file, and as its transfers in another. Its money must count once.
 import { sumOf } from "@lockstep/domain/bank/journal-state";
 import { type DraftEntry, NO_ID } from "./draft.ts";
-import { groupBy } from "./rows.ts";
+import { addTo, groupBy } from "./rows.ts";
 import { Trait } from "./traits.ts";
 
 export interface Itemisation {
@@ -19,7 +19,7 @@ export function itemisationsOf(
   listed: ReadonlySet<DraftEntry>,
 ): Itemisation[] {
   const live = entries.filter(({ state }) => state !== "duplicate");
-  const maySum = live.filter(({ traits }) => !traits.has(Trait.Subject) || traits.has(Trait.Collective));
+  const maySum = live.filter(({ traits }) => traits.has(Trait.Collective) || !(traits.has(Trait.Subject) || traits.has(Trait.Batch)));
   const sums = groupBy(maySum, ({ isPosted, amount, openAmount }) => (isPosted ? amount : openAmount));
   const loose = live.filter(({ sumId }) => sumId === NO_ID);
   const sides = [true, false].map((isListed) => loose.filter((each) => listed.has(each) === isListed));
@@ -39,9 +39,9 @@ export function itemisationsOf(
     for (const each of [sum, ...parts]) used.add(each);
     found.push({ sum, parts });
   };
-  for (const [batch, parts] of groupBy(loose, ({ traits }) => traits.values(Trait.Batch)[0])) {
-    if (batch !== undefined) look(parts, true);
-  }
+  const batches = new Map<string, DraftEntry[]>();
+  for (const part of loose) for (const batch of new Set(part.traits.values(Trait.Batch))) addTo(batches, batch, part);
+  for (const parts of batches.values()) look(parts, true);
   // Unmarked parts: all that only this statement lists, all that it does not list, or all that no balance has proved.
   const added = sides[0]!.filter(({ change }) => change === "added");
   for (const group of [added, ...sides, loose.filter(({ traits }) => !traits.isProved)]) {
@@ -65,7 +65,10 @@ function evidenceFor(
 ): number {
   if (parts.some((part) => traits.sharesBankReference(part.traits))) return 3;
   if (isMarked && parts[0]!.traits.batchTotal !== amount) return 0;
-  if (parts.some((part) => traits.sharesFormat(part.traits))) return 0;
+  // A format has either the sum or its parts. One part of a batch may have been taken for an equal transfer beside it.
+  const besideSum = parts.filter((part) => traits.sharesFormat(part.traits));
+  if (besideSum.length >= (isMarked ? parts.length : 1)) return 0;
   if (traits.has(Trait.Collective)) return 2;
+  if (traits.has(Trait.Account)) return 0;
   return isMarked || traits.isProved || parts.every((part) => part.traits.isProved) ? 1 : 0;
 }

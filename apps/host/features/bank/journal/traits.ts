@@ -163,9 +163,8 @@ export class Traits {
   /** Adds what another file says. @returns the same object if nothing is new */
   with(other: Traits): Traits {
     let room = TRAITS_BYTES_MAX - this.toString().length;
-    // Each file numbers its batches anew, and each export of a running day has another span.
-    const isFull = (kind: string): boolean =>
-      kind === Trait.Batch ? this.has(kind) : kind === Trait.Span && this.values(kind).length >= OF_KIND_MAX;
+    // Each export of a running day has another span.
+    const isFull = (kind: string): boolean => kind === Trait.Span && this.values(kind).length >= OF_KIND_MAX;
     const added = other.words.filter(
       (word) => !this.words.includes(word) && !isFull(word[0]!) && (room -= word.length + 1) >= 0,
     );

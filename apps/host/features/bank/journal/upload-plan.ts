@@ -40,7 +40,7 @@ export class UploadPlan {
   }
 
   private add(list: RowList): void {
-    const sightings = sightingsOf(list, this.uploadId);
+    const sightings = sightingsOf(list);
     const days = [...new Set(sightings.map(({ day }) => day))].sort();
     const closesFrom = firstClosedDay(list, days[0]);
     const isNotice = list.format === "camt.054";
@@ -161,7 +161,7 @@ export class UploadPlan {
   }
 }
 
-function sightingsOf({ format, rows, closing }: RowList, uploadId: number): Sighting[] {
+function sightingsOf({ format, rows, closing }: RowList): Sighting[] {
   // A value date may lie after the balance that includes it.
   const dayOf = ({ day }: Row): string => (closing !== undefined && closing.day < day ? closing.day : day);
   const spans = new Map<string, string>();
@@ -174,18 +174,27 @@ function sightingsOf({ format, rows, closing }: RowList, uploadId: number): Sigh
       after = before;
     }
   }
-  const batches = new Map<number | undefined, Omit<Place, "span">>();
-  for (const [booking, parts] of groupBy(rows, ({ line }) => line.batch?.booking)) {
-    if (booking === undefined || parts.length === 1) continue;
-    const batch = `${sumOf(parts)}:${fingerprint(uploadId, booking).toString(36).slice(-6)}`;
-    const isWhole = parts.every(({ line }) => line.kind !== "collective");
-    const content = parts.map(({ amount, line }) => `${amount} ${line.text}`).sort();
-    batches.set(booking, { batch, ...(isWhole && { batchContent: `${fingerprint(content)}` }) });
-  }
+  const batches = batchesOf(rows);
   return rows.map((row) => {
     const place = { span: spans.get(dayOf(row)), ...batches.get(row.line.batch?.booking) };
     return { row, day: dayOf(row), traits: Traits.of(row, format, place) };
   });
+}
+
+/** Names each booking of several rows, the same way in each upload of its file. */
+function batchesOf(rows: readonly Row[]): Map<number | undefined, Place> {
+  const batches = new Map<number | undefined, Place>();
+  const counts = new Map<number, number>();
+  for (const [booking, parts] of groupBy(rows, ({ line }) => line.batch?.booking)) {
+    if (booking === undefined || parts.length === 1) continue;
+    const content = fingerprint(parts.map(({ amount, line }) => `${amount} ${line.text}`).sort());
+    const id = fingerprint(content, parts[0]!.day, parts[0]!.line.references);
+    counts.set(id, (counts.get(id) ?? 0) + 1);
+    const batch = `${sumOf(parts)}:${(id + counts.get(id)!).toString(36).slice(-6)}`;
+    const isWhole = parts.every(({ line }) => line.kind !== "collective");
+    batches.set(booking, { batch, batchContent: isWhole ? `${content}` : undefined });
+  }
+  return batches;
 }
 
 /** Banks date an opening balance on the statement's first day, or on the day before. @returns "" if it closes no day */
