@@ -242,6 +242,16 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     await ann.getByText("Completed").waitFor();
     await look(ann, "wallet", [1_850, 1_400]);
 
+    bank.book(20_00, "For my account");
+    await upload(staff);
+    await report.getByRole("button", { name: "Assign" }).click();
+    await report.getByLabel("Customer").fill("ann@");
+    await pressTwice(report, "Credit Ann");
+    const assigned = panel(staff, "All entries").getByRole("row", { name: /For my account/ });
+    await pressTwice(assigned, "Undo");
+    await assigned.getByText(/Undone: Deposit.* by Staff/).waitFor();
+    await report.getByText("Unassigned entry: 20.00 EUR").waitFor();
+
     bank.takeBack(payout!);
     bank.takeBack(deposit);
     await upload(staff);
@@ -249,7 +259,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     await ann.getByText("301.00 EUR of it is owed").waitFor();
     await report.getByText(/Debt from a reversed deposit: .301.00 EUR/).waitFor();
     await look(staff, "back-office", [1_300, 950]);
-    await tab(staff, "Account 2");
+    await report.getByRole("link", { name: "Account 2" }).click();
     await panel(staff, "Movements").getByText("deposit reversed").first().waitFor();
   });
 

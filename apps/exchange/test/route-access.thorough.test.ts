@@ -92,11 +92,13 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
   [needs([...OFFICE, "organiser"], "read"), "GET /staff/money /staff/money/month /staff/money/documents"],
   [
     needs(OFFICE, "read"),
-    "GET /staff/money/invoices/:id /staff/money/receipts/:id /staff/money/bank /staff/money/bank/:id",
+    "GET /staff/money/invoices/:id /staff/money/receipts/:id /staff/money/bank /staff/money/bank/:id /staff/money/bank/entries",
   ],
   [
     needs(OFFICE, "moveMoney"),
-    "POST /staff/money/bank /staff/money/bank/:id /staff/money/bank/:id/dismissal /staff/money/accounts/:id",
+    `POST /staff/money/bank /staff/money/bank/:id /staff/money/bank/:id/dismissal /staff/money/accounts/:id
+    /staff/money/bank/:id/assignment /staff/money/bank/:id/undo /staff/money/bank/:id/duplicate
+    /staff/money/bank/dismissals /staff/money/bank/gaps /staff/money/bank/balances`,
   ],
   [
     needs(OFFICE, "trade"),

@@ -170,9 +170,12 @@ describe("a week with the bank", () => {
   }
 
   // The last ones have failed before.
-  test.each([...bankSeeds(5), 13, 73, 127, 174, 219, 268, 288])("ends with the bank's balance in the books: seed %i", async (seed) => {
-    await expect(play(seed)).resolves.toBeDefined();
-  });
+  test.each([...bankSeeds(5), 13, 73, 127, 174, 219, 268, 288])(
+    "ends with the bank's balance in the books: seed %i",
+    async (seed) => {
+      await expect(play(seed)).resolves.toBeDefined();
+    },
+  );
 
   test("is the same with a restart after each step", async () => {
     const { run } = await play(1);

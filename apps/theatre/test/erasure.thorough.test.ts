@@ -156,7 +156,7 @@ test("an address that a guest mistyped keeps its key if it is another customer's
   expect([await found("zwetsch"), await found("okaf")]).toEqual([[], [ben.name]]);
 });
 
-test("a name from the window or an invoice is erased with its postal address, and a payer when the transfer is settled", async () => {
+test("a name from the window or an invoice is erased with its postal address, and so is the payer of its transfer", async () => {
   const { client, data, hold, past, forget, found } = await theatre();
   const { payeeAccountId } = await client.query("ticketing.show", { showId: 1 });
   const diet = { diet: "none" };
@@ -182,12 +182,12 @@ test("a name from the window or an invoice is erased with its postal address, an
   expect((await client.query("ticketing.open-transfers", {})).transfers).toMatchObject([payer]);
   await client.command("ticketing.assign-transfer", { transferId: "7", paymentId, amount });
   await client.command("ticketing.record-transfer", { ...transfer, ...payer });
-  expect(await past()).not.toContain("Mirabelle");
 
   await forget("quirina  zwetschge");
   expect(await client.query("ticketing.invoice", { paymentId })).toMatchObject({ recipient: "", amount });
   expect(await found("quirina")).toEqual([]);
   expect(await past()).not.toMatch(HER);
+  expect(await past()).not.toContain("Mirabelle");
   expect(filesWith(data, /zwetschge|mirabelle/i)).toEqual([]);
 });
 

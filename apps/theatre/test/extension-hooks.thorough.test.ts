@@ -1,3 +1,5 @@
+import { Target } from "@lockstep/domain/bank/journal-fields";
+import { BLANK_ENTRY } from "@lockstep/domain/bank/journal-state";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { ascii, defineExtension, u53 } from "@lockstep/host/extension";
 import { describe, expect, test } from "vitest";
@@ -89,6 +91,18 @@ const transfer = {
   bookedOn: "",
   payer: "",
   purpose: "",
+};
+const ofInvoice = { target: Target.Payment, targetId: 1 };
+const entry = {
+  ...BLANK_ENTRY,
+  uploadId: 1,
+  revision: 0,
+  entryId: 1,
+  isHeld: false,
+  assetId: 1,
+  day: "2026-01-01",
+  amount: 2_200,
+  named: [ofInvoice],
 };
 /** An unpaid invoice, and transfer 2 that names none. */
 const invoiced =
@@ -228,6 +242,35 @@ const ways: readonly (readonly [
         [operator, "AssignTransfer", { transferId: 2, paymentId: 1, amount: 2_200 }],
         calls,
       ],
+      [`${name} in a statement`, invoiced(isLate), [operator, "RecordBankEntry", entry], calls],
+      [
+        `${name} that a clerk books`,
+        invoiced(isLate),
+        [operator, "AssignBankEntry", { entryId: 2, ...ofInvoice, amount: 2_200 }],
+        calls,
+      ],
+      [
+        `${name} that is no duplicate`,
+        (scenario: Scenario) => {
+          invoiced(isLate)(scenario);
+          scenario.given(operator, "RecordBankEntry", { ...entry, isHeld: true });
+        },
+        [operator, "DecideBankDuplicate", { entryId: 1, isDuplicate: false }],
+        calls,
+      ],
+      [
+        `${name} whose recall is undone`,
+        (scenario: Scenario) => {
+          invoiced(false)(scenario);
+          const half = { transferId: 2, paymentId: 1, amount: 1_100 };
+          scenario.given(operator, "AssignTransfer", half);
+          scenario.given(operator, "RecordBankEntry", { ...entry, amount: -1_100, isReturn: true });
+          scenario.given(operator, "AssignBankEntry", { entryId: 2, ...ofInvoice, amount: 1_100 });
+          if (isLate) scenario.after("1h");
+        },
+        [operator, "UndoBankEntry", { entryId: 1 }],
+        calls,
+      ],
     ] as (typeof ways)[number][];
   }),
   ["an exchange", bought, [ann, "ExchangeTickets", dearer], [...holding("exchange"), "afterSale exchange"]],
@@ -287,7 +330,7 @@ describe.each(ways)("%s", (_way, prepare, request, calls) => {
   test("calls its hooks", () => play("", ({ when }) => expect(callsIn(when(...request))).toEqual(calls)));
 
   const hooks = [...new Set(calls.map((call) => call.split(" ")[0]!))];
-  const hasMoney = request === captured || request[1].endsWith("Transfer"); // A rejection then causes a refund.
+  const hasMoney = request === captured || /Transfer$|Bank/.test(request[1]); // A rejection then causes a refund.
   const asked = hasMoney ? [] : hooks.filter((hook) => !hook.startsWith("after"));
   test.each(asked)("changes nothing if %s rejects or throws", (hook) => {
     for (const [fault, rejection] of [

@@ -19,6 +19,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
   ...each(["prepaidAccount"], "RequestPayment ReserveHold WriteInvoice"),
   ...each([...HOLD, "afterSale"], "ExchangeTickets"),
   ...each(["beforeHold", "afterSale"], "BuyOffer ReportPayment RecordTransfer AssignTransfer"),
+  ...each(["beforeHold", "afterSale"], "RecordBankEntry AssignBankEntry UndoBankEntry DecideBankDuplicate"),
   ...each(REFUND, "RefundTickets ReturnTickets"),
   ...each(["afterRefund"], "CancelShow RefundsGoOn"),
   // These hold no seat, and set no ticket's price.
@@ -32,7 +33,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     ReportRefund CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
     SetSiteText UploadSitePicture ResetSiteItem CorrectTax
-    ReversePayment CreateRefundFile DiscardRefundFile DocumentsGoOn
+    ReversePayment CreateRefundFile DiscardRefundFile DocumentsGoOn RecordBankBalance AcceptBankGap BankTextsExpire
     SetRefundAccount SetBankAccount SetReturnPolicy NamePriceBands PaymentReminder FileRefund CancelOrder PrepaidGoesBack
     ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn MailsGoOn PaymentsGoOn PaymentCheckDue`,
   ),

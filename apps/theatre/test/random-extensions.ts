@@ -1,3 +1,4 @@
+import { waitingEntries } from "@lockstep/domain/bank/journal-queries";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { PaymentWay } from "@lockstep/domain/ticketing/ticketing-messages";
 import type { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
@@ -183,7 +184,7 @@ function settling({ office }: Ticketing, now: number, random: Random): Partial<R
   const invoices = open.filter(({ invoiceNumber }) => invoiceNumber > 0);
   const payable = invoices.length > 0 ? invoices : open;
   const { orderId = 1, paymentId = 1, amount = 1 } = payable.length === 0 ? {} : random.pick(payable);
-  const [transferId = 1] = office.transfers.open.keys();
+  const [transferId = 1] = waitingEntries(office.bank).map(({ entryId }) => entryId);
   const fingerprint = random.between(1, 1_000_000);
   return {
     WriteInvoice: { payBy: now + 3_600_000_000, recipient: "Riverside School" },

@@ -184,6 +184,14 @@ class Business {
       accountId: random.pick(this.customers).accountId,
       level: random.pick([0, 1, 1, 1, 1]),
     });
+    if (random.chance(0.15)) {
+      const { postings }: Replied<"customers.journal-entries"> = await this.#operator.query(
+        "customers.journal-entries",
+        {},
+      );
+      const deposit = postings.find(({ target, amount }) => target === "payment" && amount > 0);
+      if (deposit !== undefined) await this.#try("customers.undo-entry", { entryId: deposit.entryId });
+    }
     if (random.chance(0.6)) await this.#sendFiles();
     const day = random.pick(this.#bank.bookings).day;
     await Promise.all(
@@ -228,8 +236,9 @@ class Business {
     }
     await this.#sendFiles();
     await this.#upload("camt");
-    for (const { differenceId, cause, text } of (await this.#report(this.venue.euro)).differences) {
-      // A reversal whose deposit an equal one has taken, because their statements came out of order.
+    const { differences } = await this.#report(this.venue.euro);
+    for (const { differenceId, cause, text } of differences.toSorted((a, b) => b.bankAmount - a.bankAmount)) {
+      // A deposit that staff have undone, or a reversal that found no deposit.
       const { accountId } = this.customers.find(({ reference }) => reference === text) ?? {};
       if (cause === "unassigned" && accountId !== undefined) {
         await operator.command("customers.assign-entry", { differenceId, accountId });

@@ -22,14 +22,12 @@ export interface EntryFacts {
   readonly twin: ticketing.BankEntryList | undefined;
 }
 
-export const isWaiting = ({ state }: Entry): boolean => state === "open" || state === "held";
-
 /** Lists a page of the journal. */
 export function entriesPage(assets: Assets, list: ticketing.BankEntryList): Html {
   return html`<section>
     <h2>All entries</h2>
     ${entryTable(assets, list)}
-    ${list.nextNumber !== 0 && html`<p><a href="?day=${list.nextDay}&amp;before=${list.nextNumber}">Earlier entries</a></p>`}
+    ${list.nextNumber !== 0 && html`<p><a href="${BANK_PATH}/entries?day=${list.nextDay}&amp;before=${list.nextNumber}">Earlier entries</a></p>`}
   </section>`;
 }
 
@@ -58,7 +56,7 @@ export function entryPage(facts: EntryFacts, invoices: Content): Html {
       <h2>${money(amount)} ${title}</h2>
       <p>${[day, purpose].filter(Boolean).join(": ")}</p>
       <p>${entry.state === "open" ? html`<b>${money(openAmount)}</b> is unassigned.` : stateText(entry)}</p>
-      ${isWaiting(entry) && payer + purpose === "" && html`<p class="dim">To see its name and purpose, upload its statement again.</p>`}
+      ${entry.state === "open" && payer + purpose === "" && html`<p class="dim">To see its name and purpose, upload its statement again.</p>`}
     </section>
     ${duplicateSection(facts)} ${postingSection(facts)}
     ${entry.state === "open" && [invoices, candidateSection(facts), dismissalForm(entryId, money(openAmount))]}

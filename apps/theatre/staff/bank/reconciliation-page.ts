@@ -36,7 +36,7 @@ export function reconciliationSections(
     <section>
       <h2>Differences</h2>
       ${staffTable("Differences", ["Date", "Difference", "Details", "Amount", "Action"], rows, "The books match the bank.")}
-      ${next < differenceCount && html`<p>These are ${offset + 1} to ${next} of ${differenceCount}. <a href="?offset=${next}">Next</a></p>`}
+      ${next < differenceCount && html`<p>These are ${offset + 1} to ${next} of ${differenceCount}. <a href="${BANK_PATH}?offset=${next}">Next</a></p>`}
       ${bulkDismissal(assets, differences)}
       <p><a href="${BANK_PATH}/entries">All entries</a>, also to undo one.</p>
     </section>`;

@@ -39,9 +39,13 @@ const CONFIRMED_FORMS = [
   "/invoices/:id",
   "/forget",
   "/dismissal",
+  "/dismissals",
+  "/undo",
+  "/duplicate",
+  "/gaps",
 ];
 /** The other forms. Purchases and exchanges have a page of their own that names the price. */
-const OTHER_FORMS = `/bank /invoices /hold /code /queue /release/:id /extend/:id /guests /pay /send /sign-out /offer
+const OTHER_FORMS = `/bank /assignment /balances /invoices /hold /code /queue /release/:id /extend/:id /guests /pay /send /sign-out /offer
   /withdraw /exchange /gift /gifts/* /buy-offer /series/:seriesId /join-list /leave-list /answers
   /sepa-files /drop/:id /refunds/:orderId /refund-accounts/:id`;
 
@@ -52,7 +56,7 @@ test("every command of the web UI asks a question first, or is known to need non
 test("every form of the public site and the staff pages is behind a question, or is known to need none", () => {
   const source =
     sourceOf(new URL("../../site/", import.meta.url)) + sourceOf(new URL("../../staff/", import.meta.url));
-  const paths = found(source, /(?:\.post(?:<\w+>)?|\bchange)\(\s*"([^"]+)"/g).map((path) => `/${path}`);
+  const paths = found(source, /(?:\bpost(?:<\w+>)?|\bchange)\(\s*"([^"]+)"/g).map((path) => `/${path}`);
   const known = [...CONFIRMED_FORMS, ...OTHER_FORMS.split(/\s+/)];
   expect(paths.filter((path) => !known.some((end) => path.endsWith(end)))).toEqual([]);
   expect(source.match(/(?<!function )\bconfirmed\(/g)).toHaveLength(CONFIRMED_FORMS.length);

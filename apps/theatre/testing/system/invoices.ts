@@ -56,6 +56,7 @@ export const invoicesScenario: Actor = defineActor({
     await payBack(office, schools);
     for (const school of schools) await check(world, office, mail, school);
     await clerk.check(cluster.deployment.hasFiles === true);
+    await checkBank(world, office, venue.assetId, schools);
   },
 });
 
@@ -69,6 +70,24 @@ async function payBack(office: Office, schools: readonly School[]): Promise<void
     }
     school.paid[way as keyof School["paid"]] -= amount;
   }
+}
+
+/** No statement shows the refunds here, so they are the only differences. */
+async function checkBank(
+  world: World,
+  office: Office,
+  assetId: number,
+  schools: readonly School[],
+): Promise<void> {
+  const { currencies, differences } = await office.query("ticketing.bank-reconciliation", {});
+  const { ledgerAmount = 0 } = currencies.find((each) => each.assetId === assetId) ?? {};
+  const atBank = schools.reduce((sum, { paid }) => sum + paid.transfer, 0);
+  const others = differences.filter((each) => each.assetId === assetId && each.cause !== "unconfirmedRefund");
+  world.check(
+    "our books equal the provider's",
+    ledgerAmount === atBank && others.length === 0,
+    () => `the bank has ${atBank}, and the books ${ledgerAmount} with ${JSON.stringify(others)}`,
+  );
 }
 
 async function check(

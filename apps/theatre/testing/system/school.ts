@@ -1,7 +1,17 @@
+import type { RelayedRequest } from "@lockstep/host/features/bank/relayed-requests";
+import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import type { Random } from "@lockstep/test-kit/drawing/random";
 import type { SystemCluster } from "@lockstep/test-kit/system/system-cluster";
+import { uploadStatement } from "../../payments/bank/statement-upload.ts";
 import type { Office } from "../../site/office.ts";
 import { PRICE } from "./guest.ts";
+
+interface Transfer {
+  readonly paymentId: string;
+  readonly assetId: number;
+  readonly transferId: string;
+  readonly amount: number;
+}
 
 const SEATS = 3;
 const PART = 2_000;
@@ -86,25 +96,53 @@ export class School {
     if (way === "transfer" || taken !== undefined) this.paid[way] += amount;
     this.cluster.world.count(`payments by ${way}`);
     if (way !== "transfer") return;
-    const line = {
-      transferId,
-      contentId: transferId,
-      assetId,
+    const record = this.#random.chance(0.6) ? this.#upload.bind(this) : this.#record.bind(this);
+    await record({ paymentId, assetId, transferId, amount });
+    const waitingId = await record({ paymentId, assetId, transferId, amount }); // Statements overlap.
+    if (waitingId === undefined) return;
+    if (this.#random.chance(0.3)) {
+      await office.command("ticketing.dismiss-transfer", { transferId: waitingId });
+      await office.command("ticketing.undo-bank-entry", { entryId: waitingId });
+    }
+    await office.command("ticketing.assign-transfer", {
+      transferId: waitingId,
+      paymentId,
       amount,
+      assignedAs: "overpayment",
+    });
+  }
+
+  /** Books a transfer as a client of the bank's API does. @returns its id if it waits for a clerk */
+  async #record({ paymentId, ...transfer }: Transfer): Promise<string | undefined> {
+    const { transferId, openAmount } = await this.#office.command("ticketing.record-transfer", {
+      ...transfer,
+      contentId: transfer.transferId,
       invoices: [{ paymentId }],
       iban: `XX${this.number}`,
       holder: "School",
+    });
+    return openAmount > 0 ? transferId : undefined;
+  }
+
+  /** The same from a statement. */
+  async #upload({ paymentId, assetId, transferId, amount }: Transfer): Promise<string | undefined> {
+    const { operator } = this.cluster;
+    const row = `T-000${transferId},2026-01-01,School,${referenceOf(paymentId)},${amount / 100}.00 CHF`;
+    const bytes = Buffer.from(`Transaction ID,Date,Payer,Purpose,Amount\n${row}`);
+    const task = {
+      bytes,
+      layouts: {},
+      isPreview: false,
+      assets: [{ assetId, code: "CHF", decimals: 2 }],
+      nowUs: Date.now() * 1_000,
     };
-    await office.command("ticketing.record-transfer", line);
-    const { openAmount } = await office.command("ticketing.record-transfer", line); // Statements overlap.
-    if (openAmount > 0) {
-      await office.command("ticketing.assign-transfer", {
-        transferId,
-        paymentId,
-        amount,
-        assignedAs: "overpayment",
-      });
-    }
+    const { transfers } = await uploadStatement(task, async (question) => {
+      const { kind, path, fields } = question as RelayedRequest;
+      return {
+        reply: await (kind === "send" ? operator.command(path, fields) : operator.query(path, fields)),
+      };
+    });
+    return transfers[0]!.transferId;
   }
 }
 

@@ -50,7 +50,9 @@ export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: b
   if (row.sharesFormat(entry)) return hasReference && !areProved ? "doubtful" : "other";
   if (hasReference) return "same";
   const isAlike = [Trait.Subject, Trait.Words, ...DETAILS].some((kind) => row.shares(entry, kind));
-  return (isContradicted && isAlike) || (!areProved && row.shares(entry, Trait.EndToEnd)) ? "doubtful" : "other";
+  return (isContradicted && isAlike) || (!areProved && row.shares(entry, Trait.EndToEnd))
+    ? "doubtful"
+    : "other";
 }
 
 const isOtherPayment = (row: Traits, entry: Traits): boolean =>
@@ -58,7 +60,9 @@ const isOtherPayment = (row: Traits, entry: Traits): boolean =>
 
 /** A sum is a single transfer only if its file had no other. */
 const isSumBeside = (sum: Traits, single: Traits): boolean =>
-  sum.has(Trait.Collective) && !single.has(Trait.Collective) && (single.has(Trait.Subject) || single.has(Trait.Party));
+  sum.has(Trait.Collective) &&
+  !single.has(Trait.Collective) &&
+  (single.has(Trait.Subject) || single.has(Trait.Party));
 
 /** The transfers of a batch share the booking's reference, and differ in their own. */
 const hasOtherReference = (row: Traits, entry: Traits): boolean =>

@@ -19,7 +19,9 @@ export function itemisationsOf(
   listed: ReadonlySet<DraftEntry>,
 ): Itemisation[] {
   const live = entries.filter(({ state }) => state !== "duplicate");
-  const maySum = live.filter(({ traits }) => traits.has(Trait.Collective) || !(traits.has(Trait.Subject) || traits.has(Trait.Batch)));
+  const maySum = live.filter(
+    ({ traits }) => traits.has(Trait.Collective) || !(traits.has(Trait.Subject) || traits.has(Trait.Batch)),
+  );
   const sums = groupBy(maySum, ({ isPosted, amount, openAmount }) => (isPosted ? amount : openAmount));
   const loose = live.filter(({ sumId }) => sumId === NO_ID);
   const sides = [true, false].map((isListed) => loose.filter((each) => listed.has(each) === isListed));
@@ -40,7 +42,8 @@ export function itemisationsOf(
     found.push({ sum, parts });
   };
   const batches = new Map<string, DraftEntry[]>();
-  for (const part of loose) for (const batch of new Set(part.traits.values(Trait.Batch))) addTo(batches, batch, part);
+  for (const part of loose)
+    for (const batch of new Set(part.traits.values(Trait.Batch))) addTo(batches, batch, part);
   for (const parts of batches.values()) look(parts, true);
   // Unmarked parts: all that only this statement lists, all that it does not list, or all that no balance has proved.
   const added = sides[0]!.filter(({ change }) => change === "added");

@@ -1,6 +1,6 @@
 /*
  * Traits are what files have said about an entry, beyond its day and amount. Each is stored as a word: a letter for its kind,
- * a digit for the format that gave it, and a value. Values of personal data are hashes too short to identify anybody.
+ * a digit for the format that gave it, and a value. Values of personal data are short hashes, which many people share.
  *
  * The journal keeps these words, so their letters, digits and hashes must not change.
  */
