@@ -206,7 +206,7 @@ describe("a week with the bank", () => {
   }
 
   // The last ones have failed before.
-  test.each([...bankSeeds(5), 12, 29, 75, 304, 368, 378])(
+  test.each([...bankSeeds(5), 12, 29, 75, 304, 368, 374, 378, 501, 521])(
     "ends with the bank's balance in the books: seed %i",
     async (seed) => {
       await expect(play(seed)).resolves.toBeDefined();

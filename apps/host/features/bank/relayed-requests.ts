@@ -1,4 +1,5 @@
 // The thread's end of a `StatementThread`.
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Ask } from "../../node/workers/worker-pool.ts";
 
 export interface RelayedRequest {
@@ -31,4 +32,24 @@ export function relayedRequests<Api extends { readonly commands: unknown; readon
       throw Object.assign(new Error(answer.message), { code: answer.code });
     };
   return { command: relay("send"), query: relay("query") };
+}
+
+/** Calls a task's function. Its requests of one turn cross to the main thread together, and so share a batch of the log. */
+export async function runInBatches(
+  { url, name, task }: { readonly url: string; readonly name: string; readonly task: unknown },
+  ask: Ask,
+): Promise<unknown> {
+  let batch: { readonly requests: unknown[]; readonly answers: Promise<unknown> } | undefined;
+  const send = (): Promise<unknown> => {
+    const { requests } = batch!;
+    batch = undefined;
+    return ask(requests);
+  };
+  const askOne: Ask = async (request) => {
+    const { requests, answers } = (batch ??= { requests: [], answers: nextTurn().then(send) });
+    const at = requests.push(request) - 1;
+    return ((await answers) as unknown[])[at];
+  };
+  const exported = (await import(url)) as Record<string, (given: unknown, own: Ask) => unknown>;
+  return exported[name]!(task, askOne);
 }

@@ -1,8 +1,10 @@
 import type { Caller } from "@lockstep/gateway/cluster-port";
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
 import { patiently } from "@lockstep/gateway/requests/patiently";
-import { WorkerPool } from "../../node/workers/worker-pool.ts";
+import { compiledUrl, WorkerPool } from "../../node/workers/worker-pool.ts";
 import type { RelayedAnswer, RelayedRequest } from "./relayed-requests.ts";
+
+const RUNNER = new URL("relayed-requests.ts", import.meta.url);
 
 /**
  * Reads and books uploaded statements one at a time. It has its own thread, which alone loads the parsers: a large upload
@@ -20,8 +22,7 @@ export class StatementThread {
    */
   async run<Result>(module: URL, name: string, task: unknown, caller: Caller): Promise<Result> {
     const failures = new Map<string, unknown>();
-    const onAsk = async (question: unknown): Promise<RelayedAnswer> => {
-      const { kind, path, fields } = question as RelayedRequest;
+    const relay = async ({ kind, path, fields }: RelayedRequest): Promise<RelayedAnswer> => {
       try {
         return { reply: (await patiently(() => this.cluster[kind](caller, path, fields))).body };
       } catch (error) {
@@ -30,8 +31,9 @@ export class StatementThread {
         return { code, message };
       }
     };
+    const onAsk = (requests: unknown): Promise<RelayedAnswer[]> => Promise.all((requests as RelayedRequest[]).map(relay));
     try {
-      return await this.#pool.run(module, name, task, { onAsk });
+      return await this.#pool.run(RUNNER, "runInBatches", { url: compiledUrl(module), name, task }, { onAsk });
     } catch (error) {
       throw failures.get((error as Error).message) ?? error;
     }

@@ -27,6 +27,7 @@ import { type MatchedTransfer, mismatchOf, type TransferResult } from "./transfe
 
 export { reportStatement } from "@lockstep/host/features/bank/statement-report"; // Until version 6 is active.
 
+type Result = Pick<MatchedTransfer, "result" | "status" | "transferId">;
 type Asset = accounts.AssetList["assets"][number];
 
 export interface StatementTask extends Upload {
@@ -68,7 +69,7 @@ export async function uploadStatement(task: StatementTask, ask: Ask): Promise<Bo
 class OfficeUpload {
   /** The named invoices as they were before the upload; undefined for an unknown one. */
   private readonly invoices = new Map<string, ticketing.InvoiceDetails | undefined>();
-  private readonly matched = new Map<StatementLine, MatchedTransfer>();
+  private readonly matched = new Map<StatementLine, Result>();
   /** What earlier rows have paid. A preview does not find that in the office. */
   private readonly paid = new Set<string>();
   private readonly lines: readonly StatementLine[];
@@ -94,16 +95,12 @@ class OfficeUpload {
     const { iban } = await office.query("ticketing.venue-settings", {});
     for (const upload of this.uploadsOf(iban, await this.usualAsset())) await this.book(upload);
 
-    const resultOf = (line: StatementLine): MatchedTransfer =>
-      this.matched.get(line) ??
-      this.describe(line, { result: this.reasonFor(line, undefined), status: "skipped" });
-    const [transfers, others] = [true, false].map((side) =>
-      lines.filter((line) => isIncoming(line) === side).map(resultOf),
-    );
-    const byStatus = groupBy([...transfers!, ...others!], ({ status }) => status);
+    const resultOf = (line: StatementLine): Result => this.matched.get(line) ?? { result: this.reasonFor(line, undefined), status: "skipped" };
+    const described = (line: StatementLine): MatchedTransfer => this.describe(line, resultOf(line));
+    const byStatus = groupBy(lines, (line) => resultOf(line).status);
     return {
-      transfers: transfers!,
-      others: others!.slice(0, OTHERS_LISTED_MAX),
+      transfers: lines.filter(isIncoming).map(described),
+      others: lines.filter((line) => !isIncoming(line)).slice(0, OTHERS_LISTED_MAX).map(described),
       counts: Object.fromEntries(Array.from(byStatus, ([status, { length }]) => [status, length])),
       otherAccount:
         iban === "" ? undefined : this.statement.accounts?.find((each) => !mayBeOf(iban, each))?.name,
@@ -167,26 +164,26 @@ class OfficeUpload {
     { line, amount, named }: Row,
     outcome: Outcome<ticketing.BankEntryStatus>,
     assetId: number,
-  ): MatchedTransfer {
+  ): Result {
     const { entryId, isNew, state, target, isLate = false } = outcome;
     const { isPreview } = this.task;
     const subjects = named.map((each) => subjectOf(each.target, each.targetId, amount));
     if (isNew && target !== undefined && !(isPreview && subjects.some((each) => this.paid.has(each)))) {
       for (const each of subjects) this.paid.add(each);
-      if (target === "claim") return this.describe(line, { result: "recorded", status: "known" });
+      if (target === "claim") return { result: "recorded", status: "known" };
       const [ofCredit, ofDebit] =
         target === "payout" ? (["returned", "refund"] as const) : (["paid", "recalled"] as const);
-      return this.describe(line, {
+      return {
         result: isLate ? "late" : amount > 0 ? ofCredit : ofDebit,
         status: "booked",
-      });
+      };
     }
-    if (!isWaiting(outcome)) return this.describe(line, { result: "known", status: "known" });
-    return this.describe(line, {
+    if (!isWaiting(outcome)) return { result: "known", status: "known" };
+    return {
       result: state === "held" ? "possibleDuplicate" : this.reasonFor(line, assetId),
       status: isNew ? "waiting" : "known",
       ...(!(isPreview && isNew) && { transferId: entryId }),
-    });
+    };
   }
 
   private reasonFor(line: StatementLine, assetId: number | undefined): TransferResult {
@@ -201,7 +198,7 @@ class OfficeUpload {
 
   private describe(
     line: StatementLine,
-    result: Pick<MatchedTransfer, "result" | "status" | "transferId">,
+    result: Result,
   ): MatchedTransfer {
     const { released: _released, ...shown } = line;
     const [only, other] = invoiceIdsOf(line);

@@ -5,7 +5,7 @@
  * - The rows of a statement are different entries, so each entry is paired once. That alone tells equal transfers apart.
  * - Stronger evidence pairs first, so the order of the rows decides nothing.
  */
-import { type Draft, type DraftEntry, isCounted, type Sighting } from "./draft.ts";
+import { type Draft, type DraftEntry, isCounted, NO_ID, type Sighting } from "./draft.ts";
 import { type Likeness, likenessAcrossDays, likenessOnDay } from "./likeness.ts";
 import { groupBy } from "./rows.ts";
 import { Trait, type Traits } from "./traits.ts";
@@ -18,7 +18,6 @@ const by =
     traits.values(kind);
 const byReference: KeysOf = (traits) => traits.bankReferences;
 const EVIDENCE: readonly KeysOf[] = [
-  by(Trait.TransactionReference),
   byReference,
   by(Trait.EndToEnd),
   by(Trait.Words),
@@ -27,6 +26,12 @@ const EVIDENCE: readonly KeysOf[] = [
   by(Trait.Party),
   by(Trait.Collective),
   (traits) => (traits.has(Trait.Subject) ? [] : [ANY]),
+];
+/** Of two equal transfers, one may be in a batch. Each keeps its place if the file shows both. */
+const PASSES: readonly KeysOf[] = [
+  by(Trait.TransactionReference),
+  ...EVIDENCE.map((keysOf): KeysOf => (traits) => keysOf(traits).map((key) => `${traits.batchTotal} ${key}`)),
+  ...EVIDENCE,
 ];
 /** Most entries with one trait that a row is compared with in vain, so that equal amounts take linear time. */
 const COMPARED_MAX = 100;
@@ -46,9 +51,14 @@ export class Pairing {
     this.alike = groupBy(sightings, ({ day, row }) => `${day} ${row.amount}`);
     const groups = Array.from(this.alike.values(), (group) => {
       const { day, row } = group[0]!;
-      return { group, onDay: draft.on(day, row.amount), near: draft.near(day, row.amount) };
+      // Files of one format date an entry alike, so those of other days matter only with a reference in common.
+      const own = new Set(group.flatMap(({ traits }) => traits.bankReferences));
+      const near = draft
+        .near(day, row.amount)
+        .filter(({ traits }) => !traits.sharesFormat(group[0]!.traits) || traits.bankReferences.some((each) => own.has(each)));
+      return { group, onDay: draft.on(day, row.amount), near };
     });
-    for (const { group, onDay } of groups) for (const keysOf of EVIDENCE) this.pairBy(keysOf, group, onDay);
+    for (const { group, onDay } of groups) for (const keysOf of PASSES) this.pairBy(keysOf, group, onDay);
     for (const { group, near } of groups) this.pairBy(byReference, group, near);
     this.pairUnseen(sightings);
     for (const { group, onDay } of groups) {
@@ -57,7 +67,8 @@ export class Pairing {
     }
     for (const { group, onDay, near } of groups) {
       const unsure = group.filter(isUnsure);
-      const possible = [...onDay, ...near].filter(({ state }) => state !== "duplicate");
+      // An entry that may itself be a copy is represented by its twin.
+      const possible = [...onDay, ...near].filter((each) => isCounted(each) || (each.state === "held" && each.twinId === NO_ID));
       for (const [sighting, twin] of this.search("doubtful", unsure, possible))
         this.twins.set(sighting, twin);
     }

@@ -107,7 +107,7 @@ export class Traits {
   }
 
   get bankReferences(): string[] {
-    return BANK_REFERENCES.flatMap((kind) => this.values(kind));
+    return this.words.filter((word) => BANK_REFERENCES.includes(word[0] as Trait)).map((word) => word.slice(2));
   }
 
   namesPayout(payoutId: string): boolean {
