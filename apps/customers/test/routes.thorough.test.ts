@@ -296,7 +296,7 @@ test("equal transfers are each credited once, from overlapping statements in all
   const { browser, accountId } = await signUp("hal");
   const [wallet, bank] = [{ accountId, assetId: EUR }, new BankAccount()];
   const { reference } = await browser.query("customers.deposit-instructions", wallet);
-  const files = (["csv", "camt", "mt940", "camt", "csv"] as const).map((format) => {
+  const files = (["csv", "camt", "csv", "mt940", "camt"] as const).map((format) => {
     bank.book(100, reference);
     return Buffer.from(bank.statement(format)).toString("base64");
   });

@@ -13,10 +13,12 @@ export interface Itemisation {
  * Finds the sums among a day's entries whose transfers are known. Parts must add up exactly.
  *
  * @param listed entries of the present statement, which lists either a sum or its parts
+ * @param isClosed true if a statement has all of the day. Until then, an entry with a name may have the amount of a batch by chance.
  */
 export function itemisationsOf(
   entries: readonly DraftEntry[],
   listed: ReadonlySet<DraftEntry>,
+  isClosed: boolean,
 ): Itemisation[] {
   const live = entries.filter(({ state }) => state !== "duplicate");
   const maySum = live.filter(
@@ -34,6 +36,7 @@ export function itemisationsOf(
     const [sum] = (sums.get(sumOf(parts)) ?? [])
       .filter((each) => !used.has(each) && !parts.includes(each))
       .filter((each) => !(listed.has(each) && parts.some((part) => listed.has(part))))
+      .filter((each) => isClosed || !each.traits.has(Trait.Party) || evidenceFor(each, parts, isMarked) > 1)
       .filter((each) => !each.isPosted || mayHavePosted(each, parts))
       .filter((each) => evidenceFor(each, parts, isMarked) > 0)
       .sort((one, other) => evidenceFor(other, parts, isMarked) - evidenceFor(one, parts, isMarked));
