@@ -100,5 +100,6 @@ function makeDirectory(directory: string): void {
 /** Name of the application whose logs are in the directory; undefined if the directory is new. */
 export function ownerOf(directory: string): string | undefined {
   const path = join(directory, OWNER_FILE);
-  return existsSync(path) ? readFileSync(path, "utf8").trim() : undefined;
+  // An empty file is one that a node which starts at the same time is still writing.
+  return (existsSync(path) && readFileSync(path, "utf8").trim()) || undefined;
 }
