@@ -121,14 +121,12 @@ export const journalParts: readonly StatePart<TicketingState>[] = [
   partOf(
     storedDays,
     ({ office }) =>
-      office.bank.days
-        .find("byAsset")
-        .map(([, day], rank) => ({
-          ...day,
-          rank,
-          hasBalance: day.balance !== undefined,
-          balance: day.balance ?? 0,
-        })),
+      office.bank.days.find("byAsset").map(([, day], rank) => ({
+        ...day,
+        rank,
+        hasBalance: day.balance !== undefined,
+        balance: day.balance ?? 0,
+      })),
     ({ office }, { rank: _rank, hasBalance, balance, ...day }) =>
       office.bank.days.set(dayKeyOf(day), hasBalance ? { ...day, balance } : day),
     versions,

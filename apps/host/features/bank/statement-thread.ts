@@ -31,9 +31,15 @@ export class StatementThread {
         return { code, message };
       }
     };
-    const onAsk = (requests: unknown): Promise<RelayedAnswer[]> => Promise.all((requests as RelayedRequest[]).map(relay));
+    const onAsk = (requests: unknown): Promise<RelayedAnswer[]> =>
+      Promise.all((requests as RelayedRequest[]).map(relay));
     try {
-      return await this.#pool.run(RUNNER, "runInBatches", { url: compiledUrl(module), name, task }, { onAsk });
+      return await this.#pool.run(
+        RUNNER,
+        "runInBatches",
+        { url: compiledUrl(module), name, task },
+        { onAsk },
+      );
     } catch (error) {
       throw failures.get((error as Error).message) ?? error;
     }

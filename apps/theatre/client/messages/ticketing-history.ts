@@ -37,3 +37,6 @@ export interface OrderPage extends JsonOf<Contract, "OrderPage"> {}
 export interface OrderRecordDetails extends JsonOf<Contract, "OrderRecordDetails"> {}
 export interface FindGuests extends JsonOf<Contract, "FindGuests"> {}
 export interface GuestTicketList extends JsonOf<Contract, "GuestTicketList"> {}
+export interface IssuedDocuments extends JsonOf<Contract, "IssuedDocuments"> {}
+export interface InvoiceDocuments extends JsonOf<Contract, "InvoiceDocuments"> {}
+export interface Document extends JsonOf<Contract, "Document"> {}

@@ -6,6 +6,9 @@ type Contract = typeof ticketingContract;
 /** All requests and channels by path. */
 export interface Api extends ApiOf<Contract> {}
 
+export type EntryState = JsonNamesOf<Contract, "EntryState">;
+export type RefundState = JsonNamesOf<Contract, "RefundState">;
+export type LedgerState = JsonNamesOf<Contract, "LedgerState">;
 export type SectionKind = JsonNamesOf<Contract, "SectionKind">;
 export type SeatState = JsonNamesOf<Contract, "SeatState">;
 export type SalePhase = JsonNamesOf<Contract, "SalePhase">;
@@ -282,3 +285,25 @@ export interface RefundFileDetails extends JsonOf<Contract, "RefundFileDetails">
 export interface BuyerOrderList extends JsonOf<Contract, "BuyerOrderList"> {}
 export interface OrderChanged extends JsonOf<Contract, "OrderChanged"> {}
 export interface OrderNoted extends JsonOf<Contract, "OrderNoted"> {}
+export interface ReversePayment extends JsonOf<Contract, "ReversePayment"> {}
+export interface CreateRefundFile extends JsonOf<Contract, "CreateRefundFile"> {}
+export interface DiscardRefundFile extends JsonOf<Contract, "DiscardRefundFile"> {}
+export interface RecordBankEntry extends JsonOf<Contract, "RecordBankEntry"> {}
+export interface RecordBankBalance extends JsonOf<Contract, "RecordBankBalance"> {}
+export interface AssignBankEntry extends JsonOf<Contract, "AssignBankEntry"> {}
+export interface UndoBankEntry extends JsonOf<Contract, "UndoBankEntry"> {}
+export interface DecideBankDuplicate extends JsonOf<Contract, "DecideBankDuplicate"> {}
+export interface AcceptBankGap extends JsonOf<Contract, "AcceptBankGap"> {}
+export interface OrderPayments extends JsonOf<Contract, "OrderPayments"> {}
+export interface RefundFile extends JsonOf<Contract, "RefundFile"> {}
+export interface KnownBankEntries extends JsonOf<Contract, "KnownBankEntries"> {}
+export interface BankEntries extends JsonOf<Contract, "BankEntries"> {}
+export interface BankMatch extends JsonOf<Contract, "BankMatch"> {}
+export interface BankCandidates extends JsonOf<Contract, "BankCandidates"> {}
+export interface BankReconciliation extends JsonOf<Contract, "BankReconciliation"> {}
+export interface RefundFileNoted extends JsonOf<Contract, "RefundFileNoted"> {}
+export interface BankBalanceNoted extends JsonOf<Contract, "BankBalanceNoted"> {}
+export interface KnownBankEntryList extends JsonOf<Contract, "KnownBankEntryList"> {}
+export interface BankMatchDetails extends JsonOf<Contract, "BankMatchDetails"> {}
+export interface DocumentIssued extends JsonOf<Contract, "DocumentIssued"> {}
+export interface LetterheadRead extends JsonOf<Contract, "LetterheadRead"> {}

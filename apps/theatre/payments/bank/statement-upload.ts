@@ -95,12 +95,16 @@ class OfficeUpload {
     const { iban } = await office.query("ticketing.venue-settings", {});
     for (const upload of this.uploadsOf(iban, await this.usualAsset())) await this.book(upload);
 
-    const resultOf = (line: StatementLine): Result => this.matched.get(line) ?? { result: this.reasonFor(line, undefined), status: "skipped" };
+    const resultOf = (line: StatementLine): Result =>
+      this.matched.get(line) ?? { result: this.reasonFor(line, undefined), status: "skipped" };
     const described = (line: StatementLine): MatchedTransfer => this.describe(line, resultOf(line));
     const byStatus = groupBy(lines, (line) => resultOf(line).status);
     return {
       transfers: lines.filter(isIncoming).map(described),
-      others: lines.filter((line) => !isIncoming(line)).slice(0, OTHERS_LISTED_MAX).map(described),
+      others: lines
+        .filter((line) => !isIncoming(line))
+        .slice(0, OTHERS_LISTED_MAX)
+        .map(described),
       counts: Object.fromEntries(Array.from(byStatus, ([status, { length }]) => [status, length])),
       otherAccount:
         iban === "" ? undefined : this.statement.accounts?.find((each) => !mayBeOf(iban, each))?.name,
@@ -196,10 +200,7 @@ class OfficeUpload {
     );
   }
 
-  private describe(
-    line: StatementLine,
-    result: Result,
-  ): MatchedTransfer {
+  private describe(line: StatementLine, result: Result): MatchedTransfer {
     const { released: _released, ...shown } = line;
     const [only, other] = invoiceIdsOf(line);
     const invoice = other === undefined ? this.invoices.get(only ?? "") : undefined;

@@ -31,7 +31,9 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
   if (row.shares(entry, Trait.EndToEnd)) return "same";
   if (!hasSubject && !row.shares(entry, Trait.Words)) {
     const isAnonymous = !row.has(Trait.Subject) && !entry.has(Trait.Subject);
-    return isAnonymous && (row.isProved || entry.isProved || row.shares(entry, Trait.Party)) ? "same" : "doubtful";
+    return isAnonymous && (row.isProved || entry.isProved || row.shares(entry, Trait.Party))
+      ? "same"
+      : "doubtful";
   }
   return !row.isProved && BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind))
     ? "doubtful"

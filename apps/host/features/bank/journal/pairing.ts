@@ -30,7 +30,11 @@ const EVIDENCE: readonly KeysOf[] = [
 /** Of two equal transfers, one may be in a batch. Each keeps its place if the file shows both. */
 const PASSES: readonly KeysOf[] = [
   by(Trait.TransactionReference),
-  ...EVIDENCE.map((keysOf): KeysOf => (traits) => keysOf(traits).map((key) => `${traits.batchTotal} ${key}`)),
+  ...EVIDENCE.map(
+    (keysOf): KeysOf =>
+      (traits) =>
+        keysOf(traits).map((key) => `${traits.batchTotal} ${key}`),
+  ),
   ...EVIDENCE,
 ];
 /** Most entries with one trait that a row is compared with in vain, so that equal amounts take linear time. */
@@ -55,7 +59,10 @@ export class Pairing {
       const own = new Set(group.flatMap(({ traits }) => traits.bankReferences));
       const near = draft
         .near(day, row.amount)
-        .filter(({ traits }) => !traits.sharesFormat(group[0]!.traits) || traits.bankReferences.some((each) => own.has(each)));
+        .filter(
+          ({ traits }) =>
+            !traits.sharesFormat(group[0]!.traits) || traits.bankReferences.some((each) => own.has(each)),
+        );
       return { group, onDay: draft.on(day, row.amount), near };
     });
     for (const { group, onDay } of groups) for (const keysOf of PASSES) this.pairBy(keysOf, group, onDay);
@@ -68,7 +75,9 @@ export class Pairing {
     for (const { group, onDay, near } of groups) {
       const unsure = group.filter(isUnsure);
       // An entry that may itself be a copy is represented by its twin.
-      const possible = [...onDay, ...near].filter((each) => isCounted(each) || (each.state === "held" && each.twinId === NO_ID));
+      const possible = [...onDay, ...near].filter(
+        (each) => isCounted(each) || (each.state === "held" && each.twinId === NO_ID),
+      );
       for (const [sighting, twin] of this.search("doubtful", unsure, possible))
         this.twins.set(sighting, twin);
     }

@@ -107,7 +107,9 @@ export class Traits {
   }
 
   get bankReferences(): string[] {
-    return this.words.filter((word) => BANK_REFERENCES.includes(word[0] as Trait)).map((word) => word.slice(2));
+    return this.words
+      .filter((word) => BANK_REFERENCES.includes(word[0] as Trait))
+      .map((word) => word.slice(2));
   }
 
   namesPayout(payoutId: string): boolean {

@@ -62,7 +62,12 @@ export class UploadPlan {
     }
     const listed = new Set(sightings.map(({ entry }) => entry!));
     for (const day of days)
-      for (const each of itemisationsOf(this.draft.allOn(day), listed, covers(day) || this.draft.isClosed(day))) this.itemise(each);
+      for (const each of itemisationsOf(
+        this.draft.allOn(day),
+        listed,
+        covers(day) || this.draft.isClosed(day),
+      ))
+        this.itemise(each);
     this.addBalance(list, sightings, closesFrom);
   }
 
