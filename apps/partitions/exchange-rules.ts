@@ -70,6 +70,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       ticketId: ticket,
       paymentId: id,
       refundId: id,
+      fileId: id,
       fromPartition: itself,
     },
     onlyInFirst: ONLY_IN_FIRST,
@@ -159,6 +160,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       // Their lists name the partition. An empty one is rejected.
       "ticketing.return-tickets": inFirst,
       "ticketing.transfer-tickets": inFirst,
+      "ticketing.create-refund-file": inFirst,
       "ticketing.buy-holds": inFirst,
       "ticketing.prepayment": inFirst,
       "ticketing.take-mails": ofOneLog,

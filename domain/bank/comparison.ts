@@ -80,8 +80,9 @@ function gapsOf(balances: readonly DayTotals[], all: readonly Sides[]): number[]
   const latestFirst = all.toSorted((one, other) => Number(one.day < other.day) - Number(one.day > other.day));
   let explained = 0;
   return balances.map(({ day, balance }) => {
-    while (latestFirst.length > 0 && latestFirst.at(-1)!.day <= day)
+    while (latestFirst.length > 0 && latestFirst.at(-1)!.day <= day) {
       explained += latestFirst.pop()!.bankAmount;
+    }
     return balance! - explained;
   });
 }

@@ -116,8 +116,9 @@ export class Journal<Refusal extends object> {
       total <= open &&
       parts.every((part) => part.target === Target.Own || part.amount * entry.amount > 0);
     if (!isWithin) return this.books.refuse("wrongAmount", open);
-    if (postingsInForce(entry).length + parts.length > POSTINGS_MAX)
+    if (postingsInForce(entry).length + parts.length > POSTINGS_MAX) {
       return this.books.refuse("full", POSTINGS_MAX);
+    }
     return this.post(entryId, parts, this.books.principalId);
   }
 
@@ -179,8 +180,9 @@ export class Journal<Refusal extends object> {
   /** Returns the automatic match of an entry. One that staff have touched is theirs. */
   expectedParts(entry: Entry): readonly Part[] | undefined {
     const { state, postings, named, assetId, amount, openAmount } = entry;
-    if (state !== Open || postings.length > 0 || named.length === 0 || openAmount !== amount)
+    if (state !== Open || postings.length > 0 || named.length === 0 || openAmount !== amount) {
       return undefined;
+    }
     const fits = (parts: readonly Part[]): boolean =>
       parts.length <= POSTINGS_MAX && sumOf(parts) === amount && parts.every((part) => part.amount !== 0);
     const files = named.filter(({ target }) => target === Target.File);
@@ -227,8 +229,9 @@ export class Journal<Refusal extends object> {
   /** Moves money from a collective booking to one of its transfers, so that it counts once. */
   private itemise(sumId: number, partId: number): void {
     const [sum, part] = [this.tables.journal.get(sumId), this.tables.journal.get(partId)!];
-    if (sum === undefined || sumId === partId || part.sumId !== 0 || !isCounted(sum) || !isCounted(part))
+    if (sum === undefined || sumId === partId || part.sumId !== 0 || !isCounted(sum) || !isCounted(part)) {
       return;
+    }
     this.change(partId, { sumId });
     this.change(sumId, {
       itemisedAmount: sum.itemisedAmount + part.amount,
@@ -270,8 +273,9 @@ export class Journal<Refusal extends object> {
     const { journal } = this.tables;
     const { entriesMax, keptFromDay } = this.books.limits;
     const isFull = (): boolean => journal.size >= entriesMax;
-    if (!isFull() && journal.find("byDay", { day: { lt: keptFromDay } }, { limit: 1 }).length === 0)
+    if (!isFull() && journal.find("byDay", { day: { lt: keptFromDay } }, { limit: 1 }).length === 0) {
       return true;
+    }
     const explained = [Settled, Decided, Duplicate].flatMap((state) =>
       journal.find("byState", { state }, { limit: 2 }),
     );

@@ -114,8 +114,9 @@ function entriesOf({ lines, skipped: others, accounts = [] }: Statement, task: S
     };
     const { contentId, bankId } = entry;
     const texts = { payer: "", purpose: entry.text };
-    if (!isPending && amount !== 0)
+    if (!isPending && amount !== 0) {
       rowOf.set(entry, { line, day, amount, contentId, bankId, named: namedBy(line, entry), texts });
+    }
     return [entry];
   });
   // Within a day, deposits come before the debits that reverse them, and payouts before their returns.

@@ -96,7 +96,10 @@ class CustomerBooks implements Books<Refusal> {
   undo(entryId: number, entry: Entry, { target, targetId, amount, bookingId }: Posting): Refusal | undefined {
     const { context } = this;
     const transfer = { assetId: entry.assetId, day: entry.day, amount };
-    if (target === Target.Payout) return void unbookPayout(context, transfer, targetId);
+    if (target === Target.Payout) {
+      unbookPayout(context, transfer, targetId);
+      return undefined;
+    }
     if (!context.state.customers.has(targetId)) return context.reject("NotEnrolled", targetId);
     if (amount < 0) bookDeposit(context, { ...transfer, amount: -amount }, targetId);
     else {

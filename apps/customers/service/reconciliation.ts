@@ -63,8 +63,9 @@ export const reconciliationCommands = {
         `${cause === Cause.Debt ? "Wrote off" : "Accepted"} ${differenceId}`,
         note,
       );
-      if (stored === undefined && cause === Cause.Debt)
+      if (stored === undefined && cause === Cause.Debt) {
         return writeOff(context, { accountId, differenceId }, note);
+      }
       if (stored !== undefined) close(context, differenceId);
       else addToTotals(context, cause === Cause.LedgerGap ? { ...difference, day: OPENING_DAY } : difference);
       if (cause === Cause.Debt) settle(context, accountId);

@@ -99,8 +99,9 @@ export const statementCommands = {
     handle(assignment, context) {
       const { differenceId, accountId, withdrawalId, batchId } = assignment;
       const [stored, entryId = 0] = [context.state.differences.get(differenceId), entryIdIn(differenceId)];
-      if (stored === undefined && !context.state.journal.has(entryId))
+      if (stored === undefined && !context.state.journal.has(entryId)) {
         return context.reject("UnknownDifference");
+      }
       if ([accountId, withdrawalId, batchId].filter((id) => id !== undefined).length !== 1) {
         return context.reject("NotAssignable");
       }
@@ -239,8 +240,9 @@ function chargeLoss({ differenceId, accountId, note }: Assignment, context: Writ
   const difference = state.differences.get(differenceId)!;
   const { assetId, day, cause, bankAmount, ledgerAmount } = difference;
   const isLoss = (cause === Cause.Payout || cause === Cause.Return) && bankAmount < ledgerAmount;
-  if (!isLoss || accountId === undefined || (bankAmount === 0 && version < BANK_JOURNAL))
+  if (!isLoss || accountId === undefined || (bankAmount === 0 && version < BANK_JOURNAL)) {
     return reject("NotAssignable");
+  }
   if (!state.customers.has(accountId)) return reject("NotEnrolled", accountId);
   addToTotals(context, { ...difference, bankAmount: ledgerAmount }); // The part on which both sides agree.
   state.differences.delete(differenceId);

@@ -68,8 +68,9 @@ describe("an entry", () => {
       for (const order of [from(ann, 500), from(ann, 500), from(ben, 70, "Hello")]) bank.book(order);
       await upload(bank.statement(format).text);
       venue.activateJournal();
-      for (const each of [format, ...BANK_FORMATS])
+      for (const each of [format, ...BANK_FORMATS]) {
         expect(await upload(bank.statement(each).text)).toEqual(["known", "known", "known"]);
+      }
       await venue.assign(await waiting(), "payment", ben.id);
       expect([await balances(), await listed()]).toEqual([[1_000, 70], []]);
     },

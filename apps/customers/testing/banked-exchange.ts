@@ -89,8 +89,9 @@ export class BankedExchange implements Venue {
 
   assign({ entryId }: ListedEntry, target: string, id: string): Promise<unknown> {
     const differenceId = `entry-${entryId}`;
-    if (target === "own")
+    if (target === "own") {
       return this.staff.command("customers.accept-difference", { assetId, differenceId, note: "Ours" });
+    }
     const to =
       target === "payment"
         ? { accountId: Number(id) }
@@ -102,8 +103,9 @@ export class BankedExchange implements Venue {
 
   async work(random: Random): Promise<string | undefined> {
     const paid = [];
-    for (const payer of this.payers)
+    for (const payer of this.payers) {
       if (random.chance(0.5) && (await this.netOf(payer, "free")) >= 3_000) paid.push(payer);
+    }
     return paid.length > 0 && random.chance(0.6) ? this.payOut(paid, 3_000) : undefined;
   }
 

@@ -10,14 +10,14 @@ afterEach(stopProcesses);
 
 /** Fields of replies and events that a counter fills, with the fields that carry the same ids under other names. */
 const COUNTED = {
-  accountId: ["feeAccountId", "payeeAccountId", "organiserAccountId"],
+  accountId: ["feeAccountId", "payeeAccountId", "organiserAccountId", "toAccountId"],
   orderId: ["bidOrderId", "offerOrderId", "takeProfitOrderId", "stopOrderId", "restingOrderId"],
   /** Orders of the theatre, which are also called `orderId`. */
   otherOrderId: [],
   tradeId: [],
   workedOrderId: [],
   /** All of these come from `nextId`. */
-  withdrawalId: ["depositId", "destinationId", "batchId", "differenceId"],
+  withdrawalId: ["depositId", "destinationId", "batchId", "differenceId", "debtId"],
   holdId: [],
   ticketId: ["firstTicketId"],
   issue: [],
@@ -32,7 +32,8 @@ const COUNTED = {
 /** Ids that callers choose, at random, by hand or as a fingerprint, and those of the few things that operators set up again. */
 const NOT_COUNTED =
   "clientId clientOrderId  connectionId groupId keyId sessionId principalId ownerPrincipalId clerkPrincipalId chartId " +
-  "letterheadId " +
+  "letterheadId entryId twinId sumId contentId bankId " +
+  "targetId bookingId nextNumber " + // Any of the counted ids, and a cursor.
   "sectionNumber showId showSectionId seriesId marketId assetId baseAssetId quoteAssetId transferId layoutId";
 
 type Ids = Record<keyof typeof COUNTED, readonly unknown[]>;

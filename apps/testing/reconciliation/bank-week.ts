@@ -265,8 +265,9 @@ export class BankWeek {
       const net = sumOf(transfersOf(bank.bookings).filter(({ iban }) => iban === payer.iban));
       assert.equal(await venue.netOf(payer), net, `the books have the money of ${payer.name}`);
     }
-    if (bank.bookings.some(({ fileId, transfers }) => fileId !== "" && transfers.length > 1))
+    if (bank.bookings.some(({ fileId, transfers }) => fileId !== "" && transfers.length > 1)) {
       this.seen.add("file as one sum");
+    }
   }
 
   private async journal(): Promise<Pick<EntryPage, "entries" | "postings">> {

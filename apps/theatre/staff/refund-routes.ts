@@ -1,4 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { partitionOfId } from "@lockstep/domain/partitions/partition-numbers";
 import { Problem } from "@lockstep/gateway/problem";
 import { staffPages } from "@lockstep/host/features/pages/staff-pages";
 import { allAssets, assetWithId } from "@lockstep/gateway/client/units/all-rows";
@@ -76,7 +77,11 @@ export function refundRoutes(app: FastifyInstance, venueAccount: () => Promise<P
     if (!(await hasLedger(books))) await fileOneByOne(officeOf(request), due);
     else if (due.length > 0) {
       const { postalAddress, ...account } = await debtor();
-      const refunds = due.map(({ refundId, amount, iban, holder }) => ({ refundId, amount, iban, holder }));
+      // One command makes the file, so each partition has files of its own.
+      const partitionOf = ({ refundId }: Refund): number => partitionOfId(Number(refundId));
+      const refunds = due
+        .filter((each) => partitionOf(each) === partitionOf(due[0]!))
+        .map(({ refundId, amount, iban, holder }) => ({ refundId, amount, iban, holder }));
       await officeOf(request).command("ticketing.create-refund-file", {
         refunds,
         ...account,

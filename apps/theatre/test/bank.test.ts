@@ -23,7 +23,7 @@ async function open(version?: number) {
     other,
     pay: ({ name, iban, reference }: School, cents: number, purpose = reference) =>
       bank.book({ cents, name, iban, purpose }),
-    async upload(text = bank.statement("camt.053").text, isPreview = false) {
+    upload: async (text = bank.statement("camt.053").text, isPreview = false) => {
       const { transfers, others = [] } = await venue.upload(text, venue.run.ask, isPreview);
       return [...transfers, ...others].map(({ result }) => result);
     },

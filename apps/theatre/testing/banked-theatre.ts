@@ -121,7 +121,7 @@ export class BankedTheatre implements Venue {
     const { command, query } = this.staff;
     for (const school of this.payers) {
       const { orderId, iban, name } = school;
-      const { dueAmount = 0, tickets } = await query("ticketing.order", { orderId });
+      const { dueAmount, tickets } = await query("ticketing.order", { orderId });
       const phoned = arrived.find((each) => each.iban === iban);
       if (phoned !== undefined && dueAmount > 0 && random.chance(0.3)) {
         await command("ticketing.pay-order", {
@@ -171,8 +171,9 @@ export class BankedTheatre implements Venue {
     for (const { orderId } of this.payers) {
       for (const { ledgerId, state } of (await this.staff.query("ticketing.order-payments", { orderId }))
         .payments) {
-        if (state === "unconfirmed")
+        if (state === "unconfirmed") {
           await this.staff.command("ticketing.reverse-payment", { orderId, ledgerId: ledgerId! });
+        }
       }
     }
   }

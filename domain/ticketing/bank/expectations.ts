@@ -31,8 +31,9 @@ export class Expectations {
       ...new Set(entry.named.filter(({ target }) => target === kind).map(({ targetId }) => targetId)),
     ];
     const payouts = idsOf(Target.Payout).flatMap((id) => this.office.payouts.get(id) ?? []);
-    if (payouts.length > 0)
+    if (payouts.length > 0) {
       return [payouts.filter((each) => this.awaits(each, entry)).map((each) => partFor(each, entry))];
+    }
     if (entry.amount > 0) return entry.isReturn ? [] : [this.paymentOf(idsOf(Target.Payment), entry)];
     // Anybody can quote a reference in a direct debit, so only the bank's mark makes a recall.
     return entry.isReturn ? this.recallsOf(idsOf(Target.Payment), entry) : [];

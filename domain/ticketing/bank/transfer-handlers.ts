@@ -71,8 +71,9 @@ export class TransferHandlers {
       this.office.bank.journal.get(transferId),
       this.office.expectations.invoiceOf(paymentId),
     ];
-    if (entry === undefined || entry.amount <= 0)
+    if (entry === undefined || entry.amount <= 0) {
       return context.reject(RejectionCode.UnknownTransfer, transferId);
+    }
     if (invoice === undefined) return context.reject(RejectionCode.InvoiceNotOpen, paymentId);
     const books = new OfficeBooks(this.office, context);
     const refusal =
@@ -87,8 +88,9 @@ export class TransferHandlers {
     if (context.version < BANK_JOURNAL) return this.office.formerTransfers.dismissTransfer(command, context);
     const { transferId } = command;
     const entry = this.office.bank.journal.get(transferId);
-    if (entry === undefined || !this.isListed(entry))
+    if (entry === undefined || !this.isListed(entry)) {
       return context.reject(RejectionCode.UnknownTransfer, transferId);
+    }
     const { journal } = new OfficeBooks(this.office, context);
     const own = { target: Target.Own, targetId: 0, amount: entry.openAmount };
     const refusal = own.amount === 0 ? undefined : journal.assign(transferId, [own]);

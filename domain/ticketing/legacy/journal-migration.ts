@@ -50,7 +50,8 @@ export function migrateToJournal(office: Office, context: Context): void {
   // The transfers that the ledger has as confirmed count as being at the bank.
   for (const assetId of new Set(payments.map((payment) => payment.assetId))) {
     const { ledgerAmount } = reconciliation.compare(assetId).ledgerGap;
-    if (ledgerAmount !== 0)
+    if (ledgerAmount !== 0) {
       addToTotals(bank, { assetId, day: OPENING_DAY, bankAmount: ledgerAmount, ledgerAmount });
+    }
   }
 }

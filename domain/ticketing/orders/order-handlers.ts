@@ -119,8 +119,9 @@ export class OrderHandlers {
     if (payment === undefined || payment.invoiceNumber === 0) {
       return ledger.payHolds(orderId, slots, received, context);
     }
-    if (way === PaymentWay.Transfer && context.version < PAYMENT_LEDGER)
-      {transfers.expect(payment.paymentId, amount);}
+    if (way === PaymentWay.Transfer && context.version < PAYMENT_LEDGER) {
+      transfers.expect(payment.paymentId, amount);
+    }
     ledger.payInvoice(payment, received, `recorded ${payment.paymentId}`, context);
   }
 

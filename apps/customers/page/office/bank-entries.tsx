@@ -222,7 +222,8 @@ function Standing({ entryId, state, amount, openAmount, itemisedAmount, postingC
     );
   }
   if (openAmount === amount) return <>Waits for staff</>;
-  if (postingCount === 0)
+  if (postingCount === 0) {
     return <>{itemisedAmount === 0 ? "Booked before the upgrade" : "Sum of other entries"}</>;
+  }
   return <Form isIrreversible actions={{ Undo: () => command("customers.undo-entry", { entryId }) }} />;
 }

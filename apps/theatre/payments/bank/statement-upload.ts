@@ -150,8 +150,9 @@ class OfficeUpload {
     };
     const outcomes = await inBatches([...(await uploadToJournal(port, upload))], async ([row, outcome]) => {
       const { day, amount, named, line } = row;
-      if (!isPreview || !outcome.isNew || outcome.state !== "open" || named.length === 0)
+      if (!isPreview || !outcome.isNew || outcome.state !== "open" || named.length === 0) {
         return { row, outcome };
+      }
       const match = await query("ticketing.bank-match", {
         assetId,
         day,

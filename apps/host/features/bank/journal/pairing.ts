@@ -69,8 +69,9 @@ export class Pairing {
     for (const { group, near } of groups) this.pairBy(byReference, group, near);
     this.pairUnseen(sightings);
     for (const { group, onDay } of groups) {
-      for (const [sighting, entry] of this.search("same", group.filter(isUnpaired), onDay))
+      for (const [sighting, entry] of this.search("same", group.filter(isUnpaired), onDay)) {
         this.pair(sighting, entry);
+      }
     }
     for (const { group, onDay, near } of groups) {
       const unsure = group.filter(isUnsure);
@@ -78,8 +79,9 @@ export class Pairing {
       const possible = [...onDay, ...near].filter(
         (each) => isCounted(each) || (each.state === "held" && each.twinId === NO_ID),
       );
-      for (const [sighting, twin] of this.search("doubtful", unsure, possible))
+      for (const [sighting, twin] of this.search("doubtful", unsure, possible)) {
         this.twins.set(sighting, twin);
+      }
     }
   }
 
@@ -167,8 +169,9 @@ export class Pairing {
     const index = new Map<string, Set<DraftEntry>>();
     const free = entries.filter((each) => !this.paired.has(each));
     for (const entry of [...free.filter(isCounted), ...free.filter((each) => !isCounted(each))]) {
-      for (const key of keysOf(entry.traits))
+      for (const key of keysOf(entry.traits)) {
         index.set(key, (index.get(key) ?? new Set<DraftEntry>()).add(entry));
+      }
     }
     return index;
   }

@@ -45,8 +45,9 @@ export function itemisationsOf(
     found.push({ sum, parts });
   };
   const batches = new Map<string, DraftEntry[]>();
-  for (const part of loose)
+  for (const part of loose) {
     for (const batch of new Set(part.traits.values(Trait.Batch))) addTo(batches, batch, part);
+  }
   for (const parts of batches.values()) look(parts, true);
   // Unmarked parts: all that only this statement lists, all that it does not list, or all that no balance has proved.
   const added = sides[0]!.filter(({ change }) => change === "added");

@@ -61,13 +61,15 @@ export class UploadPlan {
       this.entryOf.set(sighting.row, sighting.entry!);
     }
     const listed = new Set(sightings.map(({ entry }) => entry!));
-    for (const day of days)
+    for (const day of days) {
       for (const each of itemisationsOf(
         this.draft.allOn(day),
         listed,
         covers(day) || this.draft.isClosed(day),
-      ))
+      )) {
         this.itemise(each);
+      }
+    }
     this.addBalance(list, sightings, closesFrom);
   }
 
@@ -159,8 +161,9 @@ export class UploadPlan {
       later.delete(balance);
       balance = next;
     }
-    if (isInterim)
+    if (isInterim) {
       balance += sumOf(others.filter(({ traits, sumId }) => !traits.isProved && sumId === NO_ID));
+    }
     this.balances.push({ day, balance, closesFrom, isInterim });
     if (closesFrom !== "") this.draft.closed.push({ fromDay: closesFrom, toDay: day });
   }
