@@ -89,6 +89,7 @@ const texts = {
 export const reportedFields = {
   assetId,
   isReturn: bool("true if the bank marks it as a return or reversal"),
+  partCount: u32("number of its transfers, if it is a sum and the bank tells; else 0"),
   ...identity,
   named: group(NAMED_MAX, "what its references name", targetFields),
   ...texts,

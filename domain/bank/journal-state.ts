@@ -87,6 +87,7 @@ export const NO_TEXTS = { payer: "", purpose: "", iban: "", holder: "" };
 export const BLANK_ENTRY: Entry = {
   assetId: 0,
   isReturn: false,
+  partCount: 0,
   day: OPENING_DAY,
   bookedOn: "",
   amount: 0,

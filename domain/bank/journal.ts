@@ -10,7 +10,7 @@
  */
 import type { Books, Part } from "./books.ts";
 import { addToTotals, changeDay, dayKeyOf } from "./comparison.ts";
-import { isDay } from "./days.ts";
+import { isDay, OPENING_DAY } from "./days.ts";
 import {
   EntryState,
   type recordBalanceFields,
@@ -146,6 +146,8 @@ export class Journal<Refusal extends object> {
       ...undone.map((each) => ({ ...each, ...stamp, amount: -each.amount })),
     ];
     this.change(entryId, { postings: bounded(postings), openAmount: entry.openAmount + sumOf(undone) });
+    // The debit that really paid them may have come meanwhile.
+    if (undone.some(({ target }) => target === Target.Payout)) this.matchWaiting(entry.amount, OPENING_DAY);
     return undefined;
   }
 
@@ -157,6 +159,11 @@ export class Journal<Refusal extends object> {
     if (isDuplicate && isUsed) return this.books.refuse("stillPosted");
     this.change(entryId, { state: isDuplicate ? Duplicate : Open });
     this.match(entryId);
+    // The copy may have the reference that its twin lacks.
+    const twin = isDuplicate ? this.tables.journal.get(entry.twinId) : undefined;
+    if (twin?.state !== Open || twin.named.length > 0) return undefined;
+    this.change(entry.twinId, { named: entry.named });
+    this.match(entry.twinId);
     return undefined;
   }
 
@@ -177,6 +184,11 @@ export class Journal<Refusal extends object> {
     if (parts !== undefined) this.post(entryId, parts, AUTOMATIC);
   }
 
+  private matchWaiting(openAmount: number, firstDay: string): void {
+    const where = { state: Open, openAmount, day: { gte: firstDay } };
+    for (const [id] of this.tables.journal.find("byState", where, { limit: RETRIED_MAX })) this.match(id);
+  }
+
   /** Returns the automatic match of an entry. One that staff have touched is theirs. */
   expectedParts(entry: Entry): readonly Part[] | undefined {
     const { state, postings, named, assetId, amount, openAmount } = entry;
@@ -187,7 +199,10 @@ export class Journal<Refusal extends object> {
       parts.length <= POSTINGS_MAX && sumOf(parts) === amount && parts.every((part) => part.amount !== 0);
     const files = named.filter(({ target }) => target === Target.File);
     if (files.length === 0) return this.books.expected(entry).find(fits);
-    const fitting = files.map(({ targetId }) => this.books.unconfirmedFiles(assetId, targetId).filter(fits));
+    const hasCount = ({ length }: readonly Part[]): boolean => length === (entry.partCount || length);
+    const fitting = files.map(({ targetId }) =>
+      this.books.unconfirmedFiles(assetId, targetId).filter(fits).filter(hasCount),
+    );
     return fitting.find(({ length }) => length === 1)?.[0];
   }
 
@@ -207,8 +222,7 @@ export class Journal<Refusal extends object> {
     this.change(entryId, { state: Open, postings, openAmount: entry.openAmount - sumOf(posted) });
     if (entry.amount < 0 || principalId !== AUTOMATIC) return undefined;
     // The statement with this payment's recall may have come first. An assignment may be a slip, so nothing follows from it.
-    const recalls = { state: Open, openAmount: -entry.amount, day: { gte: entry.day } };
-    for (const [id] of tables.journal.find("byState", recalls, { limit: RETRIED_MAX })) this.match(id);
+    this.matchWaiting(-entry.amount, entry.day);
     return undefined;
   }
 
@@ -314,6 +328,7 @@ function learnt(known: Entry, reported: Reported): Partial<Entry> {
     day,
     traits,
     isReturn: known.isReturn || reported.isReturn,
+    partCount: reported.partCount || known.partCount,
     payer: known.payer || payer,
     purpose: known.purpose || purpose,
     ...(named.length > 0 && { named }),

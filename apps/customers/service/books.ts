@@ -86,12 +86,18 @@ function entryDifferences({ state }: Readable, assetId: number): Listed[] {
   return waitingEntries(state)
     .filter((each) => each.assetId === assetId)
     .map(({ entryId, entry, ...sides }) => {
-      const { targetId = 0 } = entry.named.find(({ target }) => target === Target.Payment) ?? {};
+      const [accountId = 0] = entry.named.map(({ target, targetId }) =>
+        target === Target.Payout
+          ? state.withdrawals.get(targetId)?.accountId
+          : target === Target.Payment
+            ? targetId
+            : 0,
+      );
       return {
         ...sides,
         differenceId: differenceIdOf(entryId),
         cause: isCounted(entry) ? Cause.Unassigned : Cause.PossibleDuplicate,
-        accountId: state.customers.has(targetId) ? targetId : 0,
+        accountId: state.customers.has(accountId) ? accountId : 0,
         text: entry.purpose,
       };
     });

@@ -115,6 +115,7 @@ export const depositCommands = {
     handle({ depositId, note }, context) {
       const deposit = context.state.deposits.get(depositId);
       if (deposit?.status !== Held) return context.reject("DepositNotHeld");
+      if (isClosed(context, deposit.accountId)) return context.reject("DepositToClosedAccount");
       record(context, deposit.accountId, `Released deposit ${deposit.reference}`, note);
       credit(context, depositId);
       settle(context, deposit.accountId);

@@ -371,6 +371,8 @@ export const rejections = {
     "Assign an unassigned entry to one account, withdrawal or payment file, or a loss on a withdrawal to an account.",
   DepositStillHeld: "Release a held deposit, or send it back with the customer's reference.",
   ReasonNeeded: "Enter a reason.",
+  DepositToClosedAccount:
+    "The account is closed. Send the deposit back with its reference, or reopen the account.",
   EntryDoesNotFit: "The entry does not cover the unconfirmed withdrawals of this file.",
   EntryNotPosted: "This entry has no booking that can be undone.",
   EntryStillPosted: "Money of this entry is booked. Undo that first.",

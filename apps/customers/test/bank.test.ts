@@ -116,6 +116,31 @@ describe("an entry", () => {
     expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
   });
 
+  test.each([1, 2])(
+    "may be the one that a notice dates a day later, until statements show %i",
+    async (count) => {
+      const { venue, bank, ann, from, upload, balances, waiting } = await open();
+      bank.book(from(ann, 500));
+      bank.nextDay();
+      if (count === 2) bank.book(from(ann, 500));
+      bank.nextDay();
+      await upload(`Date,Purpose,Amount\n2026-01-02,${ann.reference},5.00`);
+      expect(await upload(bank.statement("camt.053", "2026-01-01", "2026-01-01").text)).toEqual(["held"]);
+      await upload(bank.statement("camt.053", "2026-01-02", "2026-01-02").text);
+      if (count === 1) await venue.decide((await waiting()).entryId, true);
+      expect([await balances(), (await venue.report()).differences]).toEqual([[500 * count, 0], []]);
+    },
+  );
+
+  test("gets the reference of its duplicate", async () => {
+    const { venue, bank, ann, from, upload, balances, waiting } = await open();
+    bank.book(from(ann, 500));
+    await upload("Date,Purpose,Amount\n2026-01-01,Credit,5.00");
+    expect(await upload(bank.statement("camt.054").text)).toEqual(["held"]);
+    await venue.decide((await waiting()).entryId, true);
+    expect(await balances()).toEqual([500, 0]);
+  });
+
   test("is booked once by uploads that run at the same time", async () => {
     const { bank, ann, from, upload, balances } = await open();
     bank.book(from(ann, 500));
@@ -137,6 +162,25 @@ describe("a sum", () => {
       bank.pay(await venue.payOut([ann, ben], 200));
       for (const format of formats) await upload(bank.statement(format).text);
       expect([await balances(), await listed()]).toEqual([[300, 300], []]);
+    },
+  );
+
+  test.each([
+    ["another id", "SALARY-9", 2, "unassigned"],
+    ["another count", "NOTPROVIDED", 3, "unassigned"],
+    ["no id", "NOTPROVIDED", 2, "payout"],
+  ])(
+    "with a file's amount and %s is matched only if nothing contradicts that",
+    async (_, id, count, booking) => {
+      const { venue, bank, ann, ben, from, upload } = await open({ payouts: "sum" });
+      for (const payer of [ann, ben]) bank.book(from(payer, 500));
+      await upload(bank.statement("camt.053").text);
+      bank.pay(await venue.payOut([ann, ben], 200));
+      const text = bank
+        .statement("camt.053")
+        .text.replaceAll(/withdrawals-\d+/g, id)
+        .replace("<NbOfTxs>2", `<NbOfTxs>${count}`);
+      expect((await upload(text)).at(-1)).toBe(booking);
     },
   );
 

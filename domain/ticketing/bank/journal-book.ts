@@ -63,6 +63,7 @@ const storedEntries = new StoredEntity("bankEntry", {
   bookedOn: text,
   amount: number,
   isReturn: flag,
+  partCount: number,
   state: oneOf<EntryState>(),
   openAmount: number,
   itemisedAmount: number,

@@ -33,7 +33,7 @@ export const listedDifferencesMax = 50;
 export const listedCurrenciesMax = 100;
 export const candidatesMax = 30;
 
-const { assetId, day, amount, isReturn, named, purpose } = reportedFields;
+const { assetId, day, amount, isReturn, partCount, named, purpose } = reportedFields;
 const money = (doc: string) => i53(doc, "minor units");
 const orderId = id("the order; 0 for none");
 const cause = enumOf("BankCause", "kind of the difference");
@@ -119,7 +119,7 @@ export const journalPart = addedIn(BANK_JOURNAL, {
       doc: "Tells what a new entry would be booked as.",
       roles: office,
       reply: "BankMatchDetails",
-      fields: { assetId, day, amount, isReturn, named },
+      fields: { assetId, day, amount, isReturn, partCount, named },
     },
     BankCandidates: {
       id: 1913,

@@ -28,6 +28,7 @@ interface Waiting {
   readonly amount: number;
   readonly isHeld: boolean;
   readonly note: string;
+  readonly text: string;
 }
 
 const FOUND_MAX = 5;
@@ -40,18 +41,18 @@ const assign =
   (): Promise<unknown> =>
     command("customers.assign-entry", { ...to, differenceId, note });
 
-/** Its queries begin when staff open it, because a report may list a hundred. */
+/** The search begins when staff open it, because a report may list a hundred. */
 export function WaitingEntry(entry: Waiting): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   const entryId = entry.differenceId.replace("entry-", "");
+  if (entry.isHeld) return <Held entryId={entryId} />;
   if (!isOpen) {
     return (
       <p>
-        <Button onClick={() => setOpen(true)}>{entry.isHeld ? "Review" : "Assign"}</Button>
+        <Button onClick={() => setOpen(true)}>Assign</Button>
       </p>
     );
   }
-  if (entry.isHeld) return <Held entryId={entryId} />;
   return (
     <>
       <CustomerSearch {...entry} />
@@ -111,6 +112,10 @@ function Candidate({
     Math.abs(amount - Math.abs(entry.amount));
   const withdrawals = (useQuery("customers.customer-withdrawals", { accountId }).data?.withdrawals ?? [])
     .filter(({ assetId, status }) => assetId === entry.assetId && status !== "cancelled")
+    .filter(
+      ({ withdrawalId }) =>
+        Number(withdrawalId) === Number(/WD(\d{10,})/i.exec(entry.text)?.[1] ?? withdrawalId),
+    )
     .toSorted((one, other) => distance(one) - distance(other))
     .slice(0, FOUND_MAX)
     .map(({ withdrawalId, amount, assetId, status }) => [
@@ -206,7 +211,7 @@ function Posting({
       )}
       {principalId !== 0 && (
         <>
-          , by <PrincipalName key={principalId} principalId={principalId} /> on {formatTime(postedAtUs)}
+          , by <PrincipalName key={principalId} principalId={principalId} />, {formatTime(postedAtUs)}
         </>
       )}
     </div>

@@ -28,7 +28,7 @@ const CAUSES: Readonly<Record<Difference["cause"], readonly [title: string, advi
   ],
   possibleDuplicate: [
     "Possible duplicate, not counted",
-    "Look it up in your online banking. A statement of the whole day books it by itself, if it is another transfer.",
+    "If it is another transfer, the statements of its day and its twin's book it. If it still waits then, check it in your online banking, and mark it as a duplicate.",
   ],
   heldDeposit: [
     "Held deposit",
@@ -40,7 +40,7 @@ const CAUSES: Readonly<Record<Difference["cause"], readonly [title: string, advi
   direct: ["Booked directly by an operator", "Check it against the bank or provider."],
   bankGap: [
     "Balance without entries",
-    "Upload the missing statement. On the first one, accept the venue's own opening balance.",
+    "With the first statement, accept the venue's own opening balance. Later, a statement is missing, or an entry counts twice: undo it under All entries.",
   ],
   ledgerGap: [
     "Other money in the ledger",
@@ -155,7 +155,7 @@ function Open({
       <Facts values={facts} />
       <p class="dim">{advice}</p>
       {(isHeld || cause === "unassigned") && (
-        <WaitingEntry {...{ differenceId, assetId, accountId, isHeld, note }} amount={bankAmount} />
+        <WaitingEntry {...{ differenceId, assetId, accountId, isHeld, note, text }} amount={bankAmount} />
       )}
       {!isHeld && (
         <Form isIrreversible actions={actions}>

@@ -6,6 +6,7 @@ import type { JournalPort } from "@lockstep/host/features/bank/journal/journal-p
 import {
   groupBy,
   listsOf,
+  marksOf,
   mayBeOf,
   type Row,
   signedMinorUnits,
@@ -158,7 +159,7 @@ class OfficeUpload {
         day,
         amount,
         named,
-        isReturn: line.isReturn === true,
+        ...marksOf(line),
       });
       return { row, outcome: { ...outcome, ...match } };
     });

@@ -86,7 +86,7 @@ function actionFor(assets: Assets, difference: Difference): Content {
   if (entryId !== "0") return assignButton(entryId, cause === "unassigned" ? "Assign" : "Review");
   if (orderId !== "0") return orderLink(orderId);
   const amount = bankAmount - ledgerAmount;
-  const question = `Book ${moneyText(assets, assetId, amount)} as not for tickets? If a statement is missing, upload it instead.`;
+  const question = `Book ${moneyText(assets, assetId, amount)} as not for tickets? Do so only for the opening balance. Otherwise upload the missing statement, or undo the entry that counts twice.`;
   return html`<form method="post" action="${BANK_PATH}/gaps">
     <input type="hidden" name="asset" value="${assetId}" />
     <input type="hidden" name="amount" value="${amount}" />

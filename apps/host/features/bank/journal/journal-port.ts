@@ -48,6 +48,7 @@ export interface Turn {
 export interface RecordedEntry extends Turn, Identity {
   readonly isHeld: boolean;
   readonly isReturn: boolean;
+  readonly partCount: number;
   readonly named: readonly Named[];
   readonly payer?: string;
   readonly purpose?: string;

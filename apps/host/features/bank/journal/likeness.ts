@@ -43,7 +43,7 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
 /**
  * Compares a row with an entry of a nearby day: a notice or an export may have the value date.
  *
- * @param isContradicted true if a statement of one's day lacks it
+ * @param isContradicted true if the statements leave room for only one of them, or may yet
  */
 export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: boolean): Likeness {
   if (isOtherPayment(row, entry) || hasOtherReference(row, entry)) return "other";
@@ -56,6 +56,11 @@ export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: b
     ? "doubtful"
     : "other";
 }
+
+/** True if no detail or reference speaks against one transfer. */
+export const isUndisputed = (row: Traits, entry: Traits): boolean =>
+  !DETAILS.some((kind) => row.differs(entry, kind)) &&
+  !BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind));
 
 const isOtherPayment = (row: Traits, entry: Traits): boolean =>
   DETAILS.some((kind) => row.differsInFormat(entry, kind)) || row.differs(entry, Trait.Subject);

@@ -6,7 +6,7 @@
  * - Stronger evidence pairs first, so the order of the rows decides nothing.
  */
 import { type Draft, type DraftEntry, isCounted, NO_ID, type Sighting } from "./draft.ts";
-import { type Likeness, likenessAcrossDays, likenessOnDay } from "./likeness.ts";
+import { isUndisputed, type Likeness, likenessAcrossDays, likenessOnDay } from "./likeness.ts";
 import { groupBy } from "./rows.ts";
 import { Trait, type Traits } from "./traits.ts";
 
@@ -148,7 +148,17 @@ export class Pairing {
     const isLacking = (each: Sighting | DraftEntry): boolean =>
       !each.traits.isProved && isSingle(each.traits) && this.draft.isClosed(each.day);
     const isOmitted = this.covers(entry.day) && isSingle(entry.traits);
-    return likenessAcrossDays(traits, entry.traits, isOmitted || isLacking(entry) || isLacking(sighting));
+    const mayHaveValueDate =
+      entry.day > day &&
+      traits.isProved &&
+      !entry.traits.isProved &&
+      isSingle(entry.traits) &&
+      isUndisputed(traits, entry.traits);
+    return likenessAcrossDays(
+      traits,
+      entry.traits,
+      isOmitted || mayHaveValueDate || isLacking(entry) || isLacking(sighting),
+    );
   }
 
   /** A part of a batch is no sum, nor an equal transfer that a statement lists beside the sum of that batch. */

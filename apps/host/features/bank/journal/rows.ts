@@ -89,12 +89,18 @@ export function filesNamedBy(line: StatementLine, fileIdIn: (text: string) => nu
   const given = line.references.paymentFile ?? [];
   const fileId = [...given, line.text].map(fileIdIn).find((id) => id !== undefined);
   const isCut = given.some((id) => id.length === MT940_REFERENCE_LENGTH && fileIdIn(`${id}-1`) !== undefined);
-  const isAny = isCut || (fileId === undefined && line.kind === "collective");
+  const isAny = isCut || (fileId === undefined && given.length === 0 && line.kind === "collective");
   return [...(fileId === undefined ? [] : [fileId]), ...(isAny ? [0] : [])].map((id) => ({
     target: "file",
     targetId: `${id}`,
   }));
 }
+
+/** Returns what the bank says about the kind of an entry. */
+export const marksOf = (line: StatementLine | undefined): { isReturn: boolean; partCount: number } => ({
+  isReturn: line?.isReturn === true,
+  partCount: line?.kind === "collective" && line.batch?.isRest !== true ? (line.batch?.count ?? 0) : 0,
+});
 
 /** True unless a statement names another account. An IBAN contains the national number, as in `37040044/532013000EUR`. */
 export function mayBeOf(iban: string, { name }: StatedAccount): boolean {

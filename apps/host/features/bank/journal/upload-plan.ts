@@ -49,6 +49,7 @@ export class UploadPlan {
         ? !isNotice && days[0]! < day && day < days.at(-1)!
         : closesFrom <= day && day <= list.closing!.day;
     const { paired, twins } = new Pairing(this.draft, sightings, covers);
+    const unproved = [...paired].filter(({ traits }) => !traits.isProved);
     const pairedIds = new Set(Array.from(paired, ({ entryId }) => entryId));
     for (const sighting of sightings) {
       const { entry, traits } = sighting;
@@ -60,6 +61,7 @@ export class UploadPlan {
       }
       this.entryOf.set(sighting.row, sighting.entry!);
     }
+    if (list.closing !== undefined) this.releaseTwinsOf(unproved);
     const listed = new Set(sightings.map(({ entry }) => entry!));
     for (const day of days) {
       for (const each of itemisationsOf(
@@ -108,6 +110,15 @@ export class UploadPlan {
     if (entry.row === undefined || entry.row.named.length < row.named.length) entry.row = row;
     const lacksText = entry.state === "open" && !entry.isDescribed;
     if (entry.traits !== before || lacksText) entry.change ??= "changed";
+  }
+
+  /** Two entries that balances prove on different days are two transfers. */
+  private releaseTwinsOf(proved: readonly DraftEntry[]): void {
+    const days = new Map(Array.from(proved, ({ entryId, day }) => [entryId, day]));
+    for (const entry of this.draft.entries) {
+      const { state, twinId, day, traits } = entry;
+      if (state === "held" && traits.isProved && (days.get(twinId) ?? day) !== day) this.release(entry);
+    }
   }
 
   private release(entry: DraftEntry): void {

@@ -4,7 +4,7 @@ import { OPENING_DAY } from "@lockstep/domain/bank/days";
 import { BankFileError } from "../bank-entry.ts";
 import { type DraftEntry, isCounted, NEAR_DAYS, NO_ID } from "./draft.ts";
 import type { EntryStatus, JournalPort, KnownEntries, KnownEntry, Period, Turn } from "./journal-port.ts";
-import { addDays, type Row, type RowList } from "./rows.ts";
+import { addDays, marksOf, type Row, type RowList } from "./rows.ts";
 import { fingerprint } from "./traits.ts";
 import { UploadPlan } from "./upload-plan.ts";
 
@@ -125,7 +125,7 @@ async function record<Status extends EntryStatus>(
     bankId,
     traits: entry.traits.toString(),
     isHeld: !isCounted(entry),
-    isReturn: row?.line.isReturn === true,
+    ...marksOf(row?.line),
     named,
     ...(isWaiting(entry) && row?.account),
   };
