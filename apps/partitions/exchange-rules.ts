@@ -156,6 +156,8 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "ticketing.receipts": inTurn("ticketing.receipts", "receipts"),
       "ticketing.customer-receipts": inTurn("ticketing.customer-receipts", "receipts"),
       "ticketing.written-invoices": inTurn("ticketing.written-invoices", "lines"),
+      "ticketing.issued-documents": inTurn("ticketing.issued-documents", "documents"),
+      "ticketing.invoice-documents": inAll(rowsOfAll("documents")),
       "ticketing.find-orders": inTurn("ticketing.find-orders", "orders"),
       // Their lists name the partition. An empty one is rejected.
       "ticketing.return-tickets": inFirst,

@@ -157,13 +157,18 @@ export class Journal<Refusal extends object> {
     if (entry === undefined) return this.books.refuse("unknownEntry", entryId);
     const isUsed = entry.openAmount === 0 || entry.openAmount !== entry.amount || entry.sumId !== 0;
     if (isDuplicate && isUsed) return this.books.refuse("stillPosted");
+    const twin = isDuplicate ? this.tables.journal.get(entry.twinId) : undefined;
+    if (twin?.state === Open) {
+      // The copy may have the reference or the payer's account that its twin lacks.
+      const { named, iban, holder } = entry;
+      this.change(entry.twinId, {
+        ...(twin.named.length === 0 && { named }),
+        ...(twin.iban === "" && { iban, holder }),
+      });
+      this.match(entry.twinId);
+    }
     this.change(entryId, { state: isDuplicate ? Duplicate : Open });
     this.match(entryId);
-    // The copy may have the reference that its twin lacks.
-    const twin = isDuplicate ? this.tables.journal.get(entry.twinId) : undefined;
-    if (twin?.state !== Open || twin.named.length > 0) return undefined;
-    this.change(entry.twinId, { named: entry.named });
-    this.match(entry.twinId);
     return undefined;
   }
 

@@ -1033,28 +1033,29 @@
   <sbe:message name="DiscardRefundFile" id="1952" description="Discards a file that the bank will not carry out. Its unpaid refunds can go into a new file." sinceVersion="6" blockLength="8">
     <field name="fileId" id="1" description="the file of bank transfers" type="id"/>
   </sbe:message>
-  <sbe:message name="RecordBankEntry" id="1900" description="Adds a row of a statement to the bank journal. Uploading a statement sends these." sinceVersion="6" blockLength="80">
+  <sbe:message name="RecordBankEntry" id="1900" description="Adds a row of a statement to the bank journal. Uploading a statement sends these." sinceVersion="6" blockLength="84">
     <field name="uploadId" id="1" description="fingerprint of the upload" type="u53"/>
     <field name="revision" id="2" description="counts the changes that uploads have made" type="u53"/>
     <field name="entryId" id="3" description="the entry of the bank journal" type="id"/>
     <field name="isHeld" id="4" description="true if it may be a duplicate, or contradicts a closing balance" type="bool"/>
     <field name="assetId" id="5" description="the asset" type="u32"/>
     <field name="isReturn" id="6" description="true if the bank marks it as a return or reversal" type="bool"/>
-    <field name="day" id="7" description="booking day, such as 2027-01-31" type="ascii10"/>
-    <field name="amount" id="8" description="negative for money out (minor units of the asset)" type="i53"/>
-    <field name="twinId" id="9" description="entry that it may repeat; 0 for none" type="id"/>
-    <field name="sumId" id="10" description="collective booking of which it is a part; 0 for none" type="id"/>
-    <field name="contentId" id="11" description="fingerprint of its content, as a client that books single entries gives it" type="u53"/>
-    <field name="bankId" id="12" description="the same of the bank's reference; 0 without one" type="u53"/>
-    <group name="named" id="13" description="what its references name" dimensionType="groupSizeMax50" blockLength="9">
+    <field name="partCount" id="7" description="number of its transfers, if it is a sum and the bank tells; else 0" type="u32"/>
+    <field name="day" id="8" description="booking day, such as 2027-01-31" type="ascii10"/>
+    <field name="amount" id="9" description="negative for money out (minor units of the asset)" type="i53"/>
+    <field name="twinId" id="10" description="entry that it may repeat; 0 for none" type="id"/>
+    <field name="sumId" id="11" description="collective booking of which it is a part; 0 for none" type="id"/>
+    <field name="contentId" id="12" description="fingerprint of its content, as a client that books single entries gives it" type="u53"/>
+    <field name="bankId" id="13" description="the same of the bank's reference; 0 without one" type="u53"/>
+    <group name="named" id="14" description="what its references name" dimensionType="groupSizeMax50" blockLength="9">
       <field name="target" id="1" description="what the money is for" type="Target"/>
       <field name="targetId" id="2" description="the account or invoice, recorded payment, withdrawal or refund, or payment file" type="id"/>
     </group>
-    <data name="traits" id="14" description="fingerprints of all its references and details, by file format" type="utf8Max700"/>
-    <data name="payer" id="15" description="name of the other party" type="utf8Max242"/>
-    <data name="purpose" id="16" description="text of the transfer" type="utf8Max588"/>
-    <data name="iban" id="17" description="the other party's account, for refunds" type="utf8Max100"/>
-    <data name="holder" id="18" description="holder of that account" type="utf8Max242"/>
+    <data name="traits" id="15" description="fingerprints of all its references and details, by file format" type="utf8Max700"/>
+    <data name="payer" id="16" description="name of the other party" type="utf8Max242"/>
+    <data name="purpose" id="17" description="text of the transfer" type="utf8Max588"/>
+    <data name="iban" id="18" description="the other party's account, for refunds" type="utf8Max100"/>
+    <data name="holder" id="19" description="holder of that account" type="utf8Max242"/>
   </sbe:message>
   <sbe:message name="RecordBankBalance" id="1901" description="Records the closing balance of a statement." sinceVersion="6" blockLength="49">
     <field name="uploadId" id="1" description="fingerprint of the upload" type="u53"/>
@@ -1265,12 +1266,13 @@
     <field name="toDay" id="3" description="last day to list" type="ascii10Optional" presence="optional"/>
     <field name="beforeNumber" id="4" description="leaves out the entries of the last day from this number on" type="u53Optional" presence="optional"/>
   </sbe:message>
-  <sbe:message name="BankMatch" id="1912" description="Tells what a new entry would be booked as." sinceVersion="6" blockLength="23">
+  <sbe:message name="BankMatch" id="1912" description="Tells what a new entry would be booked as." sinceVersion="6" blockLength="27">
     <field name="assetId" id="1" description="the asset" type="u32"/>
     <field name="day" id="2" description="booking day, such as 2027-01-31" type="ascii10"/>
     <field name="amount" id="3" description="negative for money out (minor units of the asset)" type="i53"/>
     <field name="isReturn" id="4" description="true if the bank marks it as a return or reversal" type="bool"/>
-    <group name="named" id="5" description="what its references name" dimensionType="groupSizeMax50" blockLength="9">
+    <field name="partCount" id="5" description="number of its transfers, if it is a sum and the bank tells; else 0" type="u32"/>
+    <group name="named" id="6" description="what its references name" dimensionType="groupSizeMax50" blockLength="9">
       <field name="target" id="1" description="what the money is for" type="Target"/>
       <field name="targetId" id="2" description="the account or invoice, recorded payment, withdrawal or refund, or payment file" type="id"/>
     </group>

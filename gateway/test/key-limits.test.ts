@@ -26,14 +26,14 @@ const TABLE: readonly Row[] = [
   {
     right: "moveMoney",
     roles: TRADERS,
-    requests: { accounts: "transfer request-withdrawal cancel-withdrawal" },
+    requests: { accounts: "transfer request-withdrawal cancel-withdrawal pay-debts" },
   },
   {
     right: "moveMoney",
     roles: ["operator"],
     requests: {
       accounts:
-        "deposit credit-deposit reverse-deposit resolve-withdrawal hold-funds release-funds issue-asset redeem-asset",
+        "deposit credit-deposit reverse-deposit resolve-withdrawal hold-funds release-funds issue-asset redeem-asset charge-account",
     },
   },
   { right: "moveMoney", roles: ["operator", "clerk"], requests: { accounts: "withdraw" } },
@@ -42,25 +42,36 @@ const TABLE: readonly Row[] = [
     roles: ["operator"],
     requests: {
       accounts: `create-asset open-account suspend-account set-withdrawal-limit approve-withdrawal
-        approve-withdrawal-request retire-asset`,
+        approve-withdrawal-request retire-asset set-block write-off-debt erase-destinations`,
       access: "create-principal revoke-api-key revoke-all-api-keys end-browser-sessions",
     },
   },
   {
     right: "all",
     roles: ["operator"],
-    requests: { access: "add-user change-principal create-api-key limit-api-key link-identity" },
+    requests: {
+      access:
+        "add-user change-principal create-api-key limit-api-key link-identity set-notice-address erase-principal",
+    },
   },
   {
     right: "read",
     roles: "all",
     requests: {
-      accounts: "balance balances held-funds assets account my-accounts withdrawal-limits withdrawals",
+      accounts:
+        "balance balances held-funds assets account my-accounts withdrawal-limits withdrawals debts account-blocks",
       access: "fix-reports",
     },
   },
   { right: "read", roles: ["operator", "viewer"], requests: { accounts: "conservation" } },
-  { right: "read", roles: ["operator"], requests: { accounts: "waiting-withdrawals list-holders" } },
+  {
+    right: "read",
+    roles: ["operator"],
+    requests: {
+      accounts: "waiting-withdrawals list-holders all-debts check-withdrawal",
+      access: "notice-addresses",
+    },
+  },
   {
     right: "read",
     roles: ["operator"], // Others read what is about themselves.

@@ -203,9 +203,8 @@ describe("no request has a default route", () => {
       reached.set(path, partitions.filter(({ submits }, at) => submits.length > before[at]!).length);
     }
     expect(reached.get("ticketing.forget-guest")).toBe(2);
-    expect(
-      [...reached].filter(([path, count]) => count === 1 && path !== "ticketing.encrypt-plain-data"),
-    ).toEqual([]);
+    const placed = ["ticketing.encrypt-plain-data", "ticketing.create-refund-file"]; // Their lists name the partition.
+    expect([...reached].filter(([path, count]) => count === 1 && !placed.includes(path))).toEqual([]);
   });
 });
 

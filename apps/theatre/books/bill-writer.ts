@@ -82,7 +82,9 @@ export class BillWriter {
     }
     const lacksAccount = invoice.iban === "" && venue.bankAccount !== undefined;
     if (dueAmount === invoice.dueAmount && payBy === invoice.payBy && !lacksAccount) return undefined;
-    return { ...notice, ...this.#request({ ...invoice, dueAmount, payBy }, venue) };
+    const request = this.#request({ ...invoice, dueAmount, payBy }, venue);
+    // After a reversal, credit notes may have lowered what is due, so the difference is not what was paid.
+    return { ...notice, ...request, rows: debtAmount === undefined ? request.rows : request.rows.slice(1) };
   }
 
   receipt(receipt: Receipt, show: NamedShow): Bill {

@@ -70,7 +70,17 @@ export function refundRoutes(app: FastifyInstance, venueAccount: () => Promise<P
     return account;
   }
 
+  /** @throws Problem EFFECTS_PAUSED */
+  function checkResumed(): void {
+    if (!app.effects.isPaused) return;
+    throw new Problem(
+      "EFFECTS_PAUSED",
+      "This is a restored cluster, whose original may have paid these refunds. Upload the statements, and have an operator resume its effects first.",
+    );
+  }
+
   app.post<RefundRoute>("/staff/money/sepa-files", formFor("trade"), async (request, reply) => {
+    checkResumed();
     const books = bookkeeperOf(request);
     const [owed, assets] = await Promise.all([books.query("ticketing.owed-money", {}), allAssets(books)]);
     const due = transferable(owed.refunds, assets, await venueAccount());
@@ -95,6 +105,7 @@ export function refundRoutes(app: FastifyInstance, venueAccount: () => Promise<P
     "/staff/money/sepa-files/:id",
     pageFor({ ...BOX_OFFICE, right: "read" }),
     async (request, reply) => {
+      checkResumed();
       const [office, fileId] = [officeOf(request), request.params.id];
       const unpaid = await refundsIn(office, fileId);
       const file = await unlessInactive(office.query("ticketing.refund-file", { fileId }));

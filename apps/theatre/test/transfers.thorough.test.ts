@@ -4,6 +4,7 @@ import jsQR from "jsqr";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
+import { NodeEffects } from "@lockstep/host/features/effects/node-effects";
 import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
@@ -170,7 +171,7 @@ test("refunds go to the account of the statement, or to one that the guest enter
     "2027-01-04,Friend,,Gift,5.00",
     "2027-01-04,Landlord,,Rent,-9.00",
   );
-  expect(wordsOf(booked)).toContain("Booked: 1. Waiting for a clerk: 2. Already known: 1. Skipped: 0.");
+  expect(wordsOf(booked)).toContain("Matched: 1. Waiting for a clerk: 2. Already known: 1. Skipped: 0.");
   for (const { showId } of [known, asked]) await client.command("ticketing.cancel-show", { showId });
   expect((await emailTo(known.mail, /^Cancelled/)).text).toContain(
     "€63.00 to your bank account ending in 2051",
@@ -211,6 +212,14 @@ test("refunds go to the account of the statement, or to one that the guest enter
   expect(keyOfAccount()).toBeDefined();
   await staff("/forget", erasure);
   await expect.poll(keyOfAccount).toBeUndefined();
+});
+
+test("a restored cluster makes no SEPA file until its effects are resumed", async () => {
+  const paused = vi.spyOn(NodeEffects.prototype, "isPaused", "get").mockReturnValue(true);
+  const pages = await Promise.all([staff("/sepa-files", {}), staff("/sepa-files/1")]).finally(() =>
+    paused.mockRestore(),
+  );
+  for (const page of pages) expect(page).toContain("whose original may have paid these refunds");
 });
 
 test("the door finds an order by its number or its whole address, and knows who is in", async () => {

@@ -11,6 +11,8 @@ import { matchAmount } from "./transfer-match.ts";
 /** Something that a clerk can assign an entry to. */
 export interface Candidate extends Part {
   readonly orderId: number;
+  /** Holder of the account that paid or is paid, if it is known. */
+  readonly holder?: string;
 }
 
 export const isReceivedTransfer = ({ method, state }: LedgerPayment): boolean =>
@@ -67,11 +69,15 @@ export class Expectations {
     const { assetId, openAmount } = entry;
     const refunds = payouts
       .all()
-      .filter((each) => this.awaits(each, entry))
-      .map((each) => ({ ...partFor(each, entry), orderId: each.orderId }));
+      .filter((each) => this.awaits(each, entry) && each.state !== RefundState.Discarded)
+      .map((each) => ({ ...partFor(each, entry), orderId: each.orderId, holder: each.holder }));
     const received = byTransfer(
       ledgerBook.all().filter((each) => each.assetId === assetId && isReceivedTransfer(each)),
-    ).map((payments) => ({ ...partOf(payments, Math.sign(openAmount)), orderId: payments[0]!.orderId }));
+    ).map((payments) => ({
+      ...partOf(payments, Math.sign(openAmount)),
+      orderId: payments[0]!.orderId,
+      holder: payments[0]!.holder,
+    }));
     const claims = incoming
       .unconfirmed()
       .filter((each) => each.assetId === assetId)

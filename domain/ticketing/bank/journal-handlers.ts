@@ -74,7 +74,7 @@ export class JournalHandlers {
     if (entry === undefined) return context.reject(RejectionCode.UnknownTransfer, entryId);
     const candidates = (isWaiting(entry) ? expectations.candidatesFor(entry) : [])
       .slice(0, candidatesMax)
-      .map((each) => ({ ...each, name: buyerOf(this.office, each.orderId) }));
+      .map((each) => ({ ...each, name: each.holder || buyerOf(this.office, each.orderId) }));
     new encoders.BankCandidateList().reply(context).set({ candidates });
   }
 

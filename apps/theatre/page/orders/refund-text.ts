@@ -30,7 +30,7 @@ export function partsOf({
 export function refundText(parts: RefundParts, assetId: number | undefined): string {
   const sums = new Map<ticketing.PaymentWay, number>();
   for (const { way, amount } of parts) sums.set(way, (sums.get(way) ?? 0) + amount);
-  if (parts.every(({ amount }) => amount === 0)) {
+  if (parts.length > 0 && parts.every(({ amount }) => amount === 0)) {
     return "The tickets are returned. There is nothing to pay back.";
   }
   return Array.from(sums, ([way, amount]) => `Refunded ${money(amount, assetId)} ${INSTRUCTIONS[way]}.`).join(

@@ -74,15 +74,27 @@ async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "atte
     from.query("ticketing.mails", {}),
   ]);
   const due = invoices
-    .filter(({ payBy }) => payBy > 0)
+    .filter(({ payBy, debtAmount }) => payBy > 0 || debtAmount !== undefined)
     .map(({ assetId, amount, dueAmount = amount }) => ({ assetId, amount: dueAmount }));
   const reserved = reservations.map(({ assetId, dueAmount }) => ({ assetId, amount: dueAmount }));
   const bounced = undelivered.find(({ orderId }) => orderId !== undefined);
-  const toAssign = bank?.transfers.filter(({ openAmount }) => openAmount > 0).length ?? 0;
   const counts = [
-    ["Transfers to assign", toAssign, moneyLink("/bank")],
-    ["Differences between books and bank", (comparison?.differenceCount ?? 0) - toAssign, moneyLink("/bank")],
-    ["Overdue invoices", invoices.filter(({ payBy }) => payBy === 0).length, "#money"],
+    [
+      "Transfers to assign",
+      bank?.transfers.filter(({ openAmount }) => openAmount > 0).length ?? 0,
+      moneyLink("/bank"),
+    ],
+    ["Differences between books and bank", comparison?.differenceCount ?? 0, moneyLink("/bank")],
+    [
+      "Overdue invoices",
+      invoices.filter(({ payBy, debtAmount }) => payBy === 0 && debtAmount === undefined).length,
+      "#money",
+    ],
+    [
+      "Invoices with a reversed payment",
+      invoices.filter(({ debtAmount }) => debtAmount !== undefined).length,
+      "#money",
+    ],
     [
       "Refunds for you to pay",
       owed.refunds.filter(({ way, isRefused }) => way !== "card" || isRefused).length,

@@ -24,12 +24,13 @@ export function reconciliationSections(
     titleOf(each),
     [each.name, each.purpose].filter(Boolean).join(": "),
     each.cause === "possibleDuplicate"
-      ? `(${moneyText(assets, each.assetId, each.heldAmount)})`
+      ? html`<span class="dim">${moneyText(assets, each.assetId, each.heldAmount)}</span>`
       : moneyText(assets, each.assetId, each.bankAmount - each.ledgerAmount),
     actionFor(assets, each),
   ]);
   return html`<section>
       <h2>Books and bank</h2>
+      <p class="dim">The books count transfers for tickets, less refunds by transfer.</p>
       ${currencies.length === 0 && html`<p class="dim">No transfers yet.</p>`}
       ${currencies.map((each) => comparison(assets, each))}
     </section>
@@ -38,24 +39,23 @@ export function reconciliationSections(
       ${staffTable("Differences", ["Date", "Difference", "Details", "Amount", "Action"], rows, "The books match the bank.")}
       ${next < differenceCount && html`<p>These are ${offset + 1} to ${next} of ${differenceCount}. <a href="${BANK_PATH}?offset=${next}">Next</a></p>`}
       ${bulkDismissal(assets, differences)}
-      <p><a href="${BANK_PATH}/entries">All entries</a>, also to undo one.</p>
+      <p><a href="${BANK_PATH}/entries">All entries</a>: see or undo what was booked.</p>
     </section>`;
 }
 
 function comparison(assets: Assets, currency: ticketing.BankComparison["currencies"][number]): Html {
   const { assetId, ledgerAmount, acceptedAmount, differenceAmount, bankAmount, balanceDay } = currency;
   const money = (amount: number): string => moneyText(assets, assetId, amount);
-  const rows = [
-    ["In the books: transfers, less refunds", money(ledgerAmount)],
-    ["Not for tickets", money(acceptedAmount)],
-    ["Differences", money(differenceAmount)],
-    [html`<b>At the bank</b>`, html`<b>${money(bankAmount)}</b>`],
+  const head = ["In the books", "Not for tickets", "Differences", "At the bank"];
+  const row = [
+    ...[ledgerAmount, acceptedAmount, differenceAmount].map(money),
+    html`<b>${money(bankAmount)}</b>`,
   ];
-  return html`${staffTable("Books and bank", ["Item", "Amount"], rows)}
+  return html`${staffTable("Books and bank", head, [row])}
     <details>
       <summary>
-        ${balanceDay === "" ? "No statement has given a balance, so a missing one would not show." : `The last balance is of ${balanceDay}.`}
-        Enter one
+        ${balanceDay === "" ? "No statement has given a balance, so a missing one would not show." : `The last balance is from ${balanceDay}.`}
+        Enter a balance
       </summary>
       <form method="post" action="${BANK_PATH}/balances">
         <input type="hidden" name="asset" value="${assetId}" />

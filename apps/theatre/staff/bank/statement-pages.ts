@@ -11,7 +11,7 @@ import { assignButton, BANK_PATH } from "./transfer-pages.ts";
 const RESULTS: Readonly<Record<TransferResult, string>> = {
   paid: "paid",
   known: "already booked",
-  recorded: "already recorded by hand",
+  recorded: "already recorded by hand; any excess that was typed stays under Differences",
   late: "seats no longer available: a refund is due",
   refund: "pays a refund",
   returned: "a refund has come back, and is owed again",
@@ -151,7 +151,7 @@ function totals({ totals: all, skipped: unpaying, counts, others }: BookedStatem
   return html`<section>
     <h2>Totals</h2>
     <p>
-      Booked: ${countOf("booked")}. Waiting for a clerk: ${countOf("waiting")}. Already known:
+      Matched: ${countOf("booked")}. Waiting for a clerk: ${countOf("waiting")}. Already known:
       ${countOf("known")}. Skipped: ${skippedCount + countOf("skipped")}.
     </p>
     ${staffTable("Totals", ["Entries", "Count", "Sum"], rows)}
