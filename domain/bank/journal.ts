@@ -89,16 +89,9 @@ export class Journal<Refusal extends object> {
       return this.books.refuse("full", waitingMax);
     }
     if (!this.makeRoom()) return this.books.refuse("full", entriesMax);
-    this.insert(entryId, entry);
-    if (parts !== undefined) this.post(entryId, parts, AUTOMATIC);
+    const isPosted = parts !== undefined && this.post(entryId, entry, parts, AUTOMATIC) === undefined;
+    if (!isPosted) this.store(entryId, entry);
     return undefined;
-  }
-
-  /** Stores an entry as it is. */
-  insert(entryId: number, entry: Entry): void {
-    const number = headOf(this.tables).lastNumber + 1;
-    this.changeHead({ lastNumber: number });
-    this.store(entryId, undefined, { ...entry, number });
   }
 
   /** Posts money as staff say. That also decides that a held entry is no duplicate. */
@@ -119,7 +112,7 @@ export class Journal<Refusal extends object> {
     if (postingsInForce(entry).length + parts.length > POSTINGS_MAX) {
       return this.books.refuse("full", POSTINGS_MAX);
     }
-    return this.post(entryId, parts, this.books.principalId);
+    return this.post(entryId, entry, parts, this.books.principalId);
   }
 
   /** Takes back postings, as far as the product allows. Their money waits for staff again. */
@@ -158,7 +151,7 @@ export class Journal<Refusal extends object> {
     const isUsed = entry.openAmount === 0 || entry.openAmount !== entry.amount || entry.sumId !== 0;
     if (isDuplicate && isUsed) return this.books.refuse("stillPosted");
     const twin = isDuplicate ? this.tables.journal.get(entry.twinId) : undefined;
-    if (twin?.state === Open) {
+    if (twin?.state === Open && entry.twinId !== entryId) {
       // The copy may have the reference or the payer's account that its twin lacks.
       const { named, iban, holder } = entry;
       this.change(entry.twinId, {
@@ -174,7 +167,7 @@ export class Journal<Refusal extends object> {
 
   dropTexts(entryId: number): void {
     const entry = this.tables.journal.get(entryId);
-    if (entry?.state === Decided) this.store(entryId, entry, { ...entry, state: Settled });
+    if (entry?.state === Decided) this.store(entryId, { ...entry, state: Settled });
   }
 
   /** Erases the texts of the entries that staff have assigned to a person who is being erased. */
@@ -185,8 +178,9 @@ export class Journal<Refusal extends object> {
   }
 
   private match(entryId: number): void {
-    const parts = this.expectedParts(this.tables.journal.get(entryId)!);
-    if (parts !== undefined) this.post(entryId, parts, AUTOMATIC);
+    const entry = this.tables.journal.get(entryId)!;
+    const parts = this.expectedParts(entry);
+    if (parts !== undefined) this.post(entryId, entry, parts, AUTOMATIC);
   }
 
   private matchWaiting(openAmount: number, firstDay: string): void {
@@ -212,9 +206,13 @@ export class Journal<Refusal extends object> {
   }
 
   /** Posts the parts that the product takes. @returns its refusal if it takes none */
-  private post(entryId: number, parts: readonly Part[], principalId: number): Refusal | undefined {
-    const { books, tables } = this;
-    const entry = tables.journal.get(entryId)!;
+  private post(
+    entryId: number,
+    entry: Entry,
+    parts: readonly Part[],
+    principalId: number,
+  ): Refusal | undefined {
+    const { books } = this;
     const posted: Posting[] = [];
     for (const part of parts) {
       const bookingId =
@@ -224,7 +222,7 @@ export class Journal<Refusal extends object> {
       } else if (posted.length === 0) return bookingId;
     }
     const postings = bounded([...entry.postings, ...posted]);
-    this.change(entryId, { state: Open, postings, openAmount: entry.openAmount - sumOf(posted) });
+    this.change(entryId, { state: Open, postings, openAmount: entry.openAmount - sumOf(posted) }, entry);
     if (entry.amount < 0 || principalId !== AUTOMATIC) return undefined;
     // The statement with this payment's recall may have come first. An assignment may be a slip, so nothing follows from it.
     this.matchWaiting(-entry.amount, entry.day);
@@ -251,16 +249,18 @@ export class Journal<Refusal extends object> {
     if (sum === undefined || sumId === partId || part.sumId !== 0 || !isCounted(sum) || !isCounted(part)) {
       return;
     }
+    const [itemisedAmount, openAmount] = [sum.itemisedAmount + part.amount, sum.openAmount - part.amount];
+    if (!Number.isSafeInteger(itemisedAmount) || !Number.isSafeInteger(openAmount)) return;
     this.change(partId, { sumId });
-    this.change(sumId, {
-      itemisedAmount: sum.itemisedAmount + part.amount,
-      openAmount: sum.openAmount - part.amount,
-    });
+    this.change(sumId, { itemisedAmount, openAmount });
   }
 
   /** Changes an entry, and derives the state of one that counts. */
-  private change(entryId: number, changes: Partial<Entry>): void {
-    const before = this.tables.journal.get(entryId)!;
+  private change(
+    entryId: number,
+    changes: Partial<Entry>,
+    before: Entry = this.tables.journal.get(entryId)!,
+  ): void {
     const entry = { ...before, ...changes };
     if (isCounted(entry) && entry.openAmount !== 0) entry.state = Open;
     else if (entry.state === Open) {
@@ -268,11 +268,15 @@ export class Journal<Refusal extends object> {
       entry.state = isByStaff ? Decided : Settled;
       if (isByStaff) this.books.dropTextsAt(entryId, this.books.now + TEXTS_KEPT_US);
     }
-    this.store(entryId, before, entry);
+    this.store(entryId, entry);
   }
 
-  private store(entryId: number, before: Entry | undefined, entry: Entry): void {
+  /** Stores an entry in the state that it has, and numbers a new one. */
+  store(entryId: number, entry: Entry): void {
     const { tables } = this;
+    const before = tables.journal.get(entryId);
+    const number = before?.number ?? headOf(tables).lastNumber + 1;
+    if (before === undefined) this.changeHead({ lastNumber: number });
     const changeOf = (valueOf: (each: Entry) => number): number =>
       valueOf(entry) - (before === undefined ? 0 : valueOf(before));
     const waiting = changeOf((each) => Number(isWaiting(each) && each.amount > 0));
@@ -283,7 +287,7 @@ export class Journal<Refusal extends object> {
     }
     const isOver = entry.state === Settled || entry.state === Duplicate;
     const named = entry.state === Settled ? BLANK_ENTRY.named : entry.named;
-    tables.journal.set(entryId, isOver ? { ...entry, ...NO_TEXTS, named } : entry);
+    tables.journal.set(entryId, { ...entry, number, named, ...(isOver && NO_TEXTS) });
     if (isOver) this.books.erase(entryId, entry);
   }
 

@@ -16,7 +16,7 @@ export function migrateToJournal(office: Office, context: Context): void {
   const partPayments = payments.filter(({ entryId }) => entryId !== 0);
   for (const mark of transfers.marks.values()) {
     if (transfers.open.has(mark.transferId)) continue;
-    books.journal.insert(mark.transferId, {
+    books.journal.store(mark.transferId, {
       ...BLANK_ENTRY,
       ...fingerprintsOf(mark),
       state: EntryState.Settled,
@@ -35,7 +35,7 @@ export function migrateToJournal(office: Office, context: Context): void {
         postedAtUs: context.now,
       }));
     const openAmount = transfer.amount - usedAmount - sumOf(postings);
-    books.journal.insert(transferId, {
+    books.journal.store(transferId, {
       ...BLANK_ENTRY,
       ...transfer,
       ...fingerprintsOf(transfers.marks.get(transferId) ?? { transferId, contentId: transferId }),

@@ -85,7 +85,7 @@ export function moveUnassigned(context: Writing, key: string): void {
     named,
     purpose: withoutTokens(text),
   };
-  journalOf(context).insert(entryId, { ...BLANK_ENTRY, ...entry });
+  journalOf(context).store(entryId, { ...BLANK_ENTRY, ...entry });
   context.state.differences.delete(key);
 }
 
@@ -93,7 +93,7 @@ export function moveUnassigned(context: Writing, key: string): void {
 export function moveFingerprints(context: Writing, key: number): void {
   const { day, contentId, bankId } = context.state.entries.get(key)!;
   if (!context.state.journal.has(key)) {
-    journalOf(context).insert(key, { ...BLANK_ENTRY, day, contentId, bankId, state: EntryState.Settled });
+    journalOf(context).store(key, { ...BLANK_ENTRY, day, contentId, bankId, state: EntryState.Settled });
   }
   context.state.entries.delete(key);
 }

@@ -185,10 +185,14 @@ class Business {
       level: random.pick([0, 1, 1, 1, 1]),
     });
     if (random.chance(0.15)) {
-      const { postings }: Replied<"customers.journal-entries"> = await this.#operator.query(
-        "customers.journal-entries",
-        {},
-      );
+      const {
+        postings,
+      }: Pick<Replied<"customers.journal-entries">, "postings"> = await this.#operator
+        .query("customers.journal-entries", {})
+        .catch((error: { readonly code?: string }) => {
+          if (error.code === "UNSUPPORTED") return { postings: [] }; // Version 2 is not active yet.
+          throw error;
+        });
       const deposit = postings.find(({ target, amount }) => target === "payment" && amount > 0);
       if (deposit !== undefined) await this.#try("customers.undo-entry", { entryId: deposit.entryId });
     }

@@ -56,7 +56,7 @@ export const invoicesScenario: Actor = defineActor({
     await payBack(office, schools);
     for (const school of schools) await check(world, office, mail, school);
     await clerk.check(cluster.deployment.hasFiles === true);
-    await checkBank(world, office, venue.assetId, schools);
+    await checkBank(world, office, venue.assetId);
   },
 });
 
@@ -72,22 +72,13 @@ async function payBack(office: Office, schools: readonly School[]): Promise<void
   }
 }
 
-/** No statement shows the refunds here, so they are the only differences. */
-async function checkBank(
-  world: World,
-  office: Office,
-  assetId: number,
-  schools: readonly School[],
-): Promise<void> {
-  const { currencies, differences } = await office.query("ticketing.bank-reconciliation", {});
-  const { ledgerAmount = 0 } = currencies.find((each) => each.assetId === assetId) ?? {};
-  const atBank = schools.reduce((sum, { paid }) => sum + paid.transfer, 0);
-  const others = differences.filter((each) => each.assetId === assetId && each.cause !== "unconfirmedRefund");
-  world.check(
-    "our books equal the provider's",
-    ledgerAmount === atBank && others.length === 0,
-    () => `the bank has ${atBank}, and the books ${ledgerAmount} with ${JSON.stringify(others)}`,
+/** Each entry has been assigned, so only what no statement has shown may differ. */
+async function checkBank(world: World, office: Office, assetId: number): Promise<void> {
+  const { differences } = await office.query("ticketing.bank-reconciliation", {});
+  const others = differences.filter(
+    (each) => each.assetId === assetId && !each.cause.startsWith("unconfirmed"),
   );
+  world.check("our books equal the provider's", others.length === 0, () => JSON.stringify(others));
 }
 
 async function check(

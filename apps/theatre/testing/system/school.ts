@@ -3,7 +3,7 @@ import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import type { Random } from "@lockstep/test-kit/drawing/random";
 import type { SystemCluster } from "@lockstep/test-kit/system/system-cluster";
 import { uploadStatement } from "../../payments/bank/statement-upload.ts";
-import type { Office } from "../../site/office.ts";
+import { hasLedger, type Office } from "../../site/office.ts";
 import { PRICE } from "./guest.ts";
 
 interface Transfer {
@@ -96,11 +96,12 @@ export class School {
     if (way === "transfer" || taken !== undefined) this.paid[way] += amount;
     this.cluster.world.count(`payments by ${way}`);
     if (way !== "transfer") return;
-    const record = this.#random.chance(0.6) ? this.#upload.bind(this) : this.#record.bind(this);
+    const hasJournal = await hasLedger(office);
+    const record = hasJournal && this.#random.chance(0.6) ? this.#upload.bind(this) : this.#record.bind(this);
     await record({ paymentId, assetId, transferId, amount });
     const waitingId = await record({ paymentId, assetId, transferId, amount }); // Statements overlap.
     if (waitingId === undefined) return;
-    if (this.#random.chance(0.3)) {
+    if (hasJournal && this.#random.chance(0.3)) {
       await office.command("ticketing.dismiss-transfer", { transferId: waitingId });
       await office.command("ticketing.undo-bank-entry", { entryId: waitingId });
     }

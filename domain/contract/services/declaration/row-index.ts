@@ -80,7 +80,7 @@ export class RowIndex {
   }
 
   private entryOf(key: Key, row: Readonly<Row>): Entry {
-    return [...this.fields.map((name) => row[name]), key];
+    return this.fields.map((name) => row[name]).concat(key); // A spread would reserve room for 16 more.
   }
 }
 
