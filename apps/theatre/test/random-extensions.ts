@@ -1,3 +1,5 @@
+import { Target } from "@lockstep/domain/bank/journal-fields";
+import { BLANK_ENTRY, headOf } from "@lockstep/domain/bank/journal-state";
 import { waitingEntries } from "@lockstep/domain/bank/journal-queries";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { PaymentWay } from "@lockstep/domain/ticketing/ticketing-messages";
@@ -60,15 +62,18 @@ const RARE =
   "CancelShow CreateChart AddSection AddSeats SealChart BuildChart CreateShow RepeatShow ChangeSale ChangeShow ChangePrices OpenQueue".split(
     " ",
   );
+const IN_JOURNAL = ["RecordBankEntry", "DecideBankDuplicate", "AssignBankEntry", "UndoBankEntry"];
 const OFTEN = [...hooksOf].flatMap(([name, hooks]) =>
-  hooks.length > 0 && name in ticketingContract.commands && !RARE.includes(name) ? [name] : [],
+  hooks.length > 0 && name in ticketingContract.commands && ![...RARE, ...IN_JOURNAL].includes(name)
+    ? [name]
+    : [],
 );
 /** The office itself notes a scan, releases holds or changes deadlines before these rejections. */
 const NOT_ATOMIC = ["CheckIn", "HoldSeries", "WriteInvoice"];
 
 /** Commands that need what another has just made, and so follow it. Chance alone seldom brings them together. */
 const SEQUELS: Readonly<Partial<Record<string, readonly (readonly string[])[]>>> = {
-  WriteInvoice: [["PayOrder"], ["RecordTransfer", "AssignTransfer"], []],
+  WriteInvoice: [["PayOrder"], ["RecordTransfer", "AssignTransfer"], IN_JOURNAL, []],
   OfferTicket: [["BuyOffer"]],
 };
 
@@ -184,7 +189,8 @@ function settling({ office }: Ticketing, now: number, random: Random): Partial<R
   const invoices = open.filter(({ invoiceNumber }) => invoiceNumber > 0);
   const payable = invoices.length > 0 ? invoices : open;
   const { orderId = 1, paymentId = 1, amount = 1 } = payable.length === 0 ? {} : random.pick(payable);
-  const [transferId = 1] = waitingEntries(office.bank).map(({ entryId }) => entryId);
+  const [transferId = 1] = waitingEntries(office.bank).map((each) => each.entryId);
+  const [entryId = 1] = office.bank.journal.find("byDay", { day: "2026-01-01" }).at(-1) ?? [];
   const fingerprint = random.between(1, 1_000_000);
   return {
     WriteInvoice: { payBy: now + 3_600_000_000, recipient: "Riverside School" },
@@ -196,6 +202,18 @@ function settling({ office }: Ticketing, now: number, random: Random): Partial<R
       amount: random.pick([amount, 100_000]),
     },
     AssignTransfer: { transferId, paymentId, amount },
+    RecordBankEntry: {
+      ...BLANK_ENTRY,
+      ...headOf(office.bank),
+      entryId: fingerprint,
+      assetId: 1,
+      day: "2026-01-01",
+      amount,
+      isHeld: true,
+    },
+    DecideBankDuplicate: { entryId, isDuplicate: false },
+    AssignBankEntry: { entryId, target: Target.Payment, targetId: paymentId, amount },
+    UndoBankEntry: { entryId },
   };
 }
 
