@@ -39,6 +39,7 @@ test.each([
   ["another number", "T-1002,Ann Lee", "paid"],
   ["another payer", ",Bob Stone", "paid"],
   ["a similar payer", ",Ann Lewis", "possibleDuplicate"],
+  ["another payer, but the same number", "T-1001,Lee Ann", "possibleDuplicate"],
   ["nothing new", ",Ann Lee", "known"],
 ])("an equal transfer in the next file is judged by what differs: %s", async (_, second, result) => {
   const { venue, school, upload, waiting } = await open();

@@ -11,7 +11,7 @@ const DETAILS = [Trait.EndToEnd, Trait.Account, Trait.Party];
 
 /** Compares a row with an entry of the same day that no other row of its statement is. */
 export function likenessOnDay(row: Traits, entry: Traits): Likeness {
-  if (isOtherPayment(row, entry)) return "other";
+  if (isOtherPayment(row, entry)) return mayBeRelabelled(row, entry) ? "doubtful" : "other";
   const place = placeOf(row, entry);
   // Between the same balances, there is no room for both.
   if (hasOtherReference(row, entry)) return place === "overlapping" ? "doubtful" : "other";
@@ -65,6 +65,13 @@ export const isUndisputed = (row: Traits, entry: Traits): boolean =>
 const isOtherPayment = (row: Traits, entry: Traits): boolean =>
   DETAILS.some((kind) => row.differsInFormat(entry, kind)) || row.differs(entry, Trait.Subject);
 
+/** Two CSV layouts may have different texts in the payer's column. Only the transfers of a batch should share a reference. */
+const mayBeRelabelled = (row: Traits, entry: Traits): boolean =>
+  row.batchTotal === 0 &&
+  row.sharesBankReference(entry) &&
+  !hasOtherReference(row, entry) &&
+  !row.differs(entry, Trait.Subject);
+
 /** A sum is a single transfer only if its file had no other. */
 const isSumBeside = (sum: Traits, single: Traits): boolean =>
   sum.has(Trait.Collective) &&
@@ -77,7 +84,7 @@ const hasOtherReference = (row: Traits, entry: Traits): boolean =>
   !row.shares(entry, Trait.TransactionReference);
 
 /** Tells from their balances how the statements of both lie within the day; undefined unless both have balances. */
-export function placeOf(row: Traits, entry: Traits): "overlapping" | "consecutive" | "apart" | undefined {
+function placeOf(row: Traits, entry: Traits): "overlapping" | "consecutive" | "apart" | undefined {
   const [[own], others] = [row.spans, entry.spans];
   if (own === undefined || others.length === 0) return undefined;
   if (others.some(([before, after]) => before === own[0] || after === own[1])) return "overlapping";
