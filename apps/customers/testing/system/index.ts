@@ -10,13 +10,7 @@ export const system: SystemSimulation = {
       name: "a statement whose second equal transfer of a day passes as known",
       scenario: "customers",
       invariant: BOOKS,
-      edits: [
-        {
-          module: "/service/statements.js",
-          from: "|| isKnown(context, entry)",
-          to: "|| countOf(context, entry.contentId) > 0",
-        },
-      ],
+      edits: [{ module: "/journal/pairing.js", from: "this.paired.add(entry);", to: "" }],
     },
   ],
 };
