@@ -28,6 +28,7 @@ const values: Record<string, unknown[]> = {
   ticketId: [],
   paymentId: [],
   interval: ["day"],
+  isReturn: [false],
   kind: ["mail"],
   side: ["buy"],
   text: ["Guest"],
