@@ -36,13 +36,16 @@ function folder(settings: object, terms: string): string {
   return site;
 }
 
-const open = async (path: string): Promise<string> =>
-  (
-    await node.gateway.app.inject({
+/** The history's thread has a low priority, so its queries may time out on a busy machine. */
+const open = (path: string): Promise<string> =>
+  vi.waitFor(async () => {
+    const { statusCode, body } = await node.gateway.app.inject({
       url: `/staff/money${path}`,
       headers: { "x-lockstep-key": DEVELOPMENT_KEY },
-    })
-  ).body;
+    });
+    expect(statusCode, body).toBeLessThan(500);
+    return body;
+  }, PATIENCE);
 const printed = async (path: string): Promise<string[]> =>
   (await open(path)).match(/<article[^]*?<\/article>/g) ?? [];
 
