@@ -16,12 +16,15 @@ export type PendingRows = ReadonlyMap<Key, Readonly<Row> | undefined>;
  */
 export class RowIndex {
   private readonly entries = new SortedList<Entry>(compareEntries);
+  private readonly blank: readonly unknown[];
 
   /** @param path name in messages: `bookings.byRoom` */
   constructor(
     private readonly path: string,
     private readonly fields: readonly string[],
-  ) {}
+  ) {
+    this.blank = [...fields, "key"];
+  }
 
   /** Follows a kept change. @param before undefined for a new row @param row undefined for a deleted one */
   update(key: Key, before: Readonly<Row> | undefined, row: Readonly<Row> | undefined): void {
@@ -80,7 +83,12 @@ export class RowIndex {
   }
 
   private entryOf(key: Key, row: Readonly<Row>): Entry {
-    return this.fields.map((name) => row[name]).concat(key); // A spread would reserve room for 16 more.
+    const { fields } = this;
+    // A copy of one array has no spare room, and one kind of elements, which keeps the comparisons monomorphic.
+    const entry = this.blank.slice();
+    for (let at = 0; at < fields.length; at++) entry[at] = row[fields[at]!];
+    entry[fields.length] = key;
+    return entry;
   }
 }
 
@@ -120,6 +128,7 @@ function compareEntries(one: Entry, other: Entry): number {
 
 /** Orders values of one field: an absent one first, texts by their UTF-16 code units. */
 function compare(one: unknown, other: unknown): number {
+  if (typeof one === "number" && typeof other === "number") return one === other ? 0 : one < other ? -1 : 1;
   if (one === other) return 0;
   return one === undefined || (other !== undefined && (one as number) < (other as number)) ? -1 : 1;
 }

@@ -13,7 +13,8 @@ export class SortedList<Item> {
     if (chunks.length === 0) return void chunks.push([item]);
     const [chunkAt, at] = this.firstWhere((other) => this.compare(other, item) >= 0);
     const chunk = chunks[chunkAt]!;
-    chunk.splice(at, 0, item);
+    if (at === chunk.length) chunk.push(item);
+    else chunk.splice(at, 0, item);
     if (chunk.length === CHUNK_LENGTH_MAX) chunks.splice(chunkAt + 1, 0, chunk.splice(CHUNK_LENGTH_MAX / 2));
   }
 
@@ -49,6 +50,9 @@ export class SortedList<Item> {
   /** Finds the first item that passes a test which all later ones pass too; without one, the end of the last chunk. */
   private firstWhere(test: (item: Item) => boolean): [chunkAt: number, at: number] {
     const { chunks } = this;
+    // Ids and times grow, so most additions are at the end.
+    const last = chunks.at(-1)!;
+    if (!test(last.at(-1)!)) return [chunks.length - 1, last.length];
     const chunkAt = firstIndex(chunks.length - 1, (at) => test(chunks[at]!.at(-1)!));
     const chunk = chunks[chunkAt]!;
     return [chunkAt, firstIndex(chunk.length, (at) => test(chunk[at]!))];
