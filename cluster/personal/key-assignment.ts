@@ -86,7 +86,7 @@ export class KeyAssignment {
     if (!this.hasRoom(number, user)) return undefined;
     const stored = "name" in owner ? owner.name : encryptText(owner.text, number, keyring.key(number)!);
     const key = { keyringId: keyring.id, number, owner: stored };
-    builder.addOwn(this.notesUses ? encodeUseKey({ ...key, ...user }) : encodeAddKey(key));
+    builder.addOwn(this.notesUses ? encodeUseKey(Object.assign(key, user)) : encodeAddKey(key));
     this.pending.set(JSON.stringify(owner), number);
     this.lastNumber = number;
     return number;

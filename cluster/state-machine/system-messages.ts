@@ -297,14 +297,14 @@ export function decodeAddKey(view: DataView, offset: number): NewKey {
 const USE_KEY_BYTES = MESSAGE_HEADER_BYTES + systemBlocks.UseKey.bytes;
 
 export function encodeUseKey({ owner, ...key }: KeyRequest): Uint8Array {
-  const made = newMessage("UseKey", { ...key, length: owner.length }, owner.length);
+  const made = newMessage("UseKey", { length: owner.length, ...key }, owner.length);
   writeAscii(new DataView(made.buffer), USE_KEY_BYTES, owner.length, owner);
   return made;
 }
 
 export function decodeUseKey(view: DataView, offset: number): KeyRequest {
   const { length, ...key } = systemBlocks.UseKey.read(view, offset + MESSAGE_HEADER_BYTES);
-  return { ...key, owner: new TextDecoder().decode(bytesAt(view, offset + USE_KEY_BYTES, length)) };
+  return { owner: new TextDecoder().decode(bytesAt(view, offset + USE_KEY_BYTES, length)), ...key };
 }
 
 export function encodeExpireKeys({ beforeUs, isProvisionalOnly }: KeyExpiry): Uint8Array {

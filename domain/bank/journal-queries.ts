@@ -89,8 +89,8 @@ export function knownEntries(
     entries: page
       .filter(([, entry]) => entry.assetId === assetId || entry.assetId === 0)
       .map(([entryId, entry]) => ({
-        ...entry,
         entryId,
+        ...entry,
         isPosted: postingsInForce(entry).length > 0,
         payoutId: postingsInForce(entry).find(({ target }) => target === Target.Payout)?.targetId ?? 0,
         isDescribed: entry.payer !== "" || entry.purpose !== "",

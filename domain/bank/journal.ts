@@ -55,12 +55,12 @@ export class Journal<Refusal extends object> {
     if (entryId === 0 || reported.amount === 0 || !isDay(reported.day)) return this.books.refuse("badEntry");
     const known = this.tables.journal.get(entryId);
     if (known === undefined) {
-      const refusal = this.add(entryId, { ...reported, state: isHeld ? Held : Open });
+      const refusal = this.add(entryId, { state: isHeld ? Held : Open, ...reported });
       if (refusal !== undefined) return refusal;
     } else {
       const state = isCounted(known) || isHeld ? known.state : Open;
       if (known.day !== reported.day) this.moveTotals(known, reported.day);
-      this.change(entryId, { ...learnt(known, reported), state });
+      this.change(entryId, { state, ...learnt(known, reported) });
       this.match(entryId);
     }
     if (sumId !== 0) this.itemise(sumId, entryId);
@@ -218,7 +218,7 @@ export class Journal<Refusal extends object> {
       const bookingId =
         part.target === Target.Own ? this.bookAsOwn(entry, part.amount) : books.post(entryId, entry, part);
       if (typeof bookingId === "number") {
-        posted.push({ ...part, bookingId, isInForce: true, principalId, postedAtUs: books.now });
+        posted.push({ bookingId, isInForce: true, principalId, postedAtUs: books.now, ...part });
       } else if (posted.length === 0) return bookingId;
     }
     const postings = bounded([...entry.postings, ...posted]);

@@ -25,7 +25,7 @@ export async function uploadStatement(task: StatementTask, ask: Ask): Promise<Up
           : { ...entry, ...(await requests.command("customers.book-statement-entry", entry)) };
       }
       const booking = bookingOf(entry, outcomes.get(rowOf.get(entry)!));
-      return isPreview && booking === "unassigned" ? entry : { ...entry, booking };
+      return isPreview && booking === "unassigned" ? entry : { booking, ...entry };
     });
     return { ...statement, entries };
   } catch (error) {

@@ -10,7 +10,7 @@ import { addDeposit, charge, receive, reverse } from "./deposits.ts";
 import { record, type Row, type Writing } from "./handlers.ts";
 import { Cause, DepositStatus, DIFFERENCES_MAX, PayoutStatus, ROWS_MAX } from "./model.ts";
 import { withdrawalsOfFile } from "./payment-files.ts";
-import { depositReference, payoutReference } from "./references.ts";
+import { creditReference, payoutReference } from "./references.ts";
 
 export type Transfer = Pick<Entry, "assetId" | "day" | "amount">;
 
@@ -59,7 +59,7 @@ class CustomerBooks implements Books<Refusal> {
         : named.target === Target.Payment &&
           context.state.customers.has(named.targetId) &&
           (entry.amount > 0 || reversibleDeposit(context, entry, named.targetId) !== undefined);
-    return isExpected ? [[{ ...named, amount: entry.amount }]] : [];
+    return isExpected ? [[{ amount: entry.amount, ...named }]] : [];
   }
 
   unconfirmedFiles(assetId: number, fileId: number): Part[][] {
@@ -212,7 +212,7 @@ function unbookPayout(context: Writing, { assetId, day, amount }: Transfer, with
 
 export function newDeposit(context: Writing, { assetId, amount }: Transfer, accountId: number): number {
   const depositId = context.nextId();
-  const reference = `${depositReference(accountId).replaceAll(" ", "")}/${depositId}`;
+  const reference = creditReference(accountId, depositId);
   addDeposit(context, depositId, { accountId, assetId, amount, reference });
   return depositId;
 }

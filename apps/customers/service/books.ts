@@ -31,7 +31,9 @@ export function book(
   // A payment that the bank reports twice may have two days.
   const isRepeated = bankAmount !== 0 && (differences.get(differenceId)?.bankAmount ?? 0) !== 0;
   const key = isRepeated ? `${differenceId}-${context.position}` : differenceId;
-  const open = differences.get(key) ?? differences.set(key, { ...side, day, bankAmount: 0, ledgerAmount: 0 });
+  const open =
+    differences.get(key) ??
+    differences.set(key, Object.assign({}, side, { day, bankAmount: 0, ledgerAmount: 0 }));
   if (bankAmount !== 0) open.day = day;
   open.bankAmount += bankAmount;
   open.ledgerAmount += ledgerAmount;
@@ -94,11 +96,11 @@ function entryDifferences({ state }: Readable, assetId: number): Listed[] {
             : 0,
       );
       return {
-        ...sides,
         differenceId: differenceIdOf(entryId),
         cause: isCounted(entry) ? Cause.Unassigned : Cause.PossibleDuplicate,
         accountId: state.customers.has(accountId) ? accountId : 0,
         text: entry.purpose,
+        ...sides,
       };
     });
 }

@@ -173,7 +173,7 @@ export function makeRoom({ state: { deposits }, now }: Changing): boolean {
 }
 
 export function addDeposit(context: Writing, depositId: number, payment: Payment): Deposit {
-  context.state.deposits.set(depositId, { ...payment, seenAtUs: context.now });
+  context.state.deposits.set(depositId, { seenAtUs: context.now, ...payment });
   return change(context, depositId, { status: Pending });
 }
 
@@ -240,10 +240,15 @@ function credit(context: Changing, depositId: number): void {
   });
 }
 
-function isAllowed(context: Changing, { accountId, assetId, amount }: Payment): boolean {
+const isAllowed = (context: Changing, payment: Payment): boolean =>
+  (!isClosed(context, payment.accountId) && isWithinLevel(context, payment)) || isRepayment(context, payment);
+
+function isRepayment(context: Changing, { accountId, assetId, amount }: Payment): boolean {
   const debts = debtsOf(context, accountId).filter((debt) => debt.assetId === assetId);
-  if (amount <= debts.reduce((sum, debt) => sum + debt.amount, 0)) return true;
-  if (isClosed(context, accountId)) return false;
+  return amount <= debts.reduce((sum, debt) => sum + debt.amount, 0);
+}
+
+function isWithinLevel(context: Changing, { accountId, assetId, amount }: Payment): boolean {
   const { mayDeposit, limits } = levelOf(context, accountId);
   const limit = limits.find((each) => each.assetId === assetId)?.depositAmount;
   if (!mayDeposit || limit === undefined) return mayDeposit;

@@ -1,5 +1,5 @@
 // The texts by which a bank transfer names a customer or a withdrawal.
-import { paymentsIn, referenceOf } from "@lockstep/host/features/bank/transfer-reference";
+import { compactReferenceOf, paymentsIn, referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 
 /** Keeps these references apart from those of the ticket office's invoices, which may share the bank account. */
 const FIRST_NUMBER = 9_000_000_000;
@@ -7,6 +7,10 @@ const NUMBERS = 1_000_000_000;
 
 /** An ISO 11649 reference, whose check digits keep a typing error from crediting another customer. */
 export const depositReference = (accountId: number): string => referenceOf(String(FIRST_NUMBER + accountId));
+
+/** Names one deposit in the accounts service. */
+export const creditReference = (accountId: number, depositId: number): string =>
+  `${compactReferenceOf(String(FIRST_NUMBER + accountId))}/${depositId}`;
 
 export const payoutReference = (withdrawalId: number | string): string =>
   `WD${String(withdrawalId).padStart(10, "0")}`;

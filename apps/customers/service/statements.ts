@@ -120,7 +120,7 @@ export const statementCommands = {
       if (!makeRoom(context)) return context.reject("FundingRecordsFull", ROWS_MAX);
       return (
         checkEntry(context, entry) ??
-        journalOf(context).record({ ...entry, payer: "", iban: "", holder: "" }) ??
+        journalOf(context).record({ payer: "", iban: "", holder: "", ...entry }) ??
         statusOf(context.state, entry.entryId)
       );
     },

@@ -109,7 +109,7 @@ const versions = { since: BANK_JOURNAL };
 export const journalParts: readonly StatePart<TicketingState>[] = [
   partOf(
     storedEntries,
-    ({ office }) => Array.from(office.bank.journal.all(), ([entryId, entry]) => ({ ...entry, entryId })),
+    ({ office }) => Array.from(office.bank.journal.all(), ([entryId, entry]) => ({ entryId, ...entry })),
     ({ office }, { entryId, ...entry }) => office.bank.journal.set(entryId, entry),
     versions,
   ),

@@ -106,6 +106,6 @@ export class JournalHandlers {
     if (refusal) return reject(refusal, context);
     new encoders.BankEntryStatus()
       .reply(context)
-      .set({ ...statusOf(this.office.bank, entryId), isLate: books.isLate });
+      .set({ isLate: books.isLate, ...statusOf(this.office.bank, entryId) });
   }
 }

@@ -70,11 +70,11 @@ export class Reconciliation {
   private differences(): Difference[] {
     const { bank, incoming, payouts } = this.office;
     const entries = waitingEntries(bank).map(({ entry, ...sides }) => ({
-      ...sides,
       cause: isCounted(entry) ? BankCause.Unassigned : BankCause.PossibleDuplicate,
       heldAmount: isCounted(entry) ? 0 : entry.amount,
       name: entry.payer,
       purpose: entry.purpose,
+      ...sides,
     }));
     const claims = incoming.unconfirmed().map(({ assetId, orderId, amount, receivedAt }) => ({
       cause: BankCause.UnconfirmedPayment,

@@ -119,6 +119,7 @@ class TableReader {
         kind: isPending ? "pending" : direction!,
         statement: statements.get(account)!,
         references: {},
+        iban: undefined,
         ...entry,
         ...(direction === "incoming" && { isCredit: true }),
       };
@@ -238,7 +239,7 @@ class TableReader {
       if (read === undefined) {
         throw fault(row, `"${written}" in the column "${this.nameOf(role)}" is not an amount.`);
       }
-      return /[1-9]/.test(read.digits) ? [{ ...read, row, role, written }] : [];
+      return /[1-9]/.test(read.digits) ? [{ row, role, written, ...read }] : [];
     });
     if (other !== undefined) throw fault(row, "The row has money in and money out.");
     const isLost = amount === undefined && paymentsIn(row.cells.join(" | ")).length > 0;

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { BankEntry } from "./bank-entry.ts";
 import { paymentsIn } from "./transfer-reference.ts";
 
@@ -25,7 +25,7 @@ export function withOccurrences<Entry extends BankEntry>(entries: readonly Entry
     const content = contentOf(entry);
     const occurrence = entry.occurrence ?? (counts.get(content) ?? 0) + 1;
     counts.set(content, occurrence);
-    return { ...entry, occurrence };
+    return Object.assign({}, entry, { occurrence });
   });
 }
 
@@ -55,7 +55,7 @@ function dayOf(written: string): string {
   return year === undefined ? written : year + month!.padStart(2, "0") + day!.padStart(2, "0");
 }
 
-const hashOf = (parts: unknown): string => createHash("sha256").update(JSON.stringify(parts)).digest("hex");
+const hashOf = (parts: unknown): string => hash("sha256", JSON.stringify(parts));
 
 /** Makes an id of 52 bits that is not 0. */
 const numberOf = (parts: unknown): string => String(Number.parseInt(hashOf(parts).slice(0, 13), 16) + 1);

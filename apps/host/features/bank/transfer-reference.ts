@@ -11,9 +11,14 @@ const WRITTEN_LONG = new RegExp(String.raw`R\s?F(?:(?:\s{1,3}|[.-])?\d){${2 + LO
  * and people notice a mistyped one.
  */
 export function referenceOf(paymentId: string): string {
+  return compactReferenceOf(paymentId).replaceAll(/.{4}(?=.)/g, "$& ");
+}
+
+/** The same without spaces. */
+export function compactReferenceOf(paymentId: string): string {
   const number = paymentId.padStart(paymentId.length > DIGITS ? LONG_DIGITS : DIGITS, "0");
   const check = String(98n - (BigInt(number + EMPTY_CHECK) % 97n)).padStart(2, "0");
-  return `RF${check}${number}`.replaceAll(/.{4}(?=.)/g, "$& ");
+  return `RF${check}${number}`;
 }
 
 /** Finds the payments whose references a text has, written with or without spaces. */
@@ -30,7 +35,7 @@ function checkedIn(text: string, pattern: RegExp): Map<number, string> {
   for (const { 0: written, index } of text.matchAll(pattern)) {
     const digits = written.replaceAll(/\D/g, "");
     const paymentId = digits.slice(2).replace(/^0+(?=.)/, "");
-    if (referenceOf(paymentId).replaceAll(/\D/g, "") === digits) found.set(index, paymentId);
+    if (compactReferenceOf(paymentId) === `RF${digits}`) found.set(index, paymentId);
   }
   return found;
 }

@@ -206,7 +206,7 @@ class OfficeUpload {
     const { released: _released, ...shown } = line;
     const [only, other] = invoiceIdsOf(line);
     const invoice = other === undefined ? this.invoices.get(only ?? "") : undefined;
-    return { ...shown, ...result, ...(invoice && { invoice }) };
+    return Object.assign(shown, result, invoice && { invoice });
   }
 
   /** Finds the asset of a file that names no currency: that of its invoices, of the open ones, of the journal, or the only one. */

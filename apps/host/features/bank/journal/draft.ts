@@ -36,7 +36,7 @@ export class Draft {
 
   constructor(known: readonly KnownEntry[], closed: readonly Period[]) {
     this.closed = [...closed];
-    for (const each of known) this.add({ ...each, traits: Traits.parse(each.traits) });
+    for (const each of known) this.add(Object.assign({}, each, { traits: Traits.parse(each.traits) }));
   }
 
   add(entry: DraftEntry): void {

@@ -115,7 +115,6 @@ async function record<Status extends EntryStatus>(
   const { entryId, day, amount, twinId, sumId, contentId, bankId, row } = entry;
   const named = isWaiting(entry) ? (row?.named ?? []) : [];
   const command = {
-    ...turn,
     entryId,
     day,
     amount,
@@ -127,13 +126,14 @@ async function record<Status extends EntryStatus>(
     isHeld: !isCounted(entry),
     ...marksOf(row?.line),
     named,
+    ...turn,
     ...(isWaiting(entry) && row?.account),
   };
   if (!isWaiting(entry) || named.length > 0) {
     const status = await port.recordEntry(command);
     if (!isWaiting(entry) || !isWaiting(status)) return status;
   }
-  return port.recordEntry({ ...command, ...row?.texts });
+  return port.recordEntry(Object.assign({}, command, row?.texts));
 }
 
 export const isWaiting = ({ state }: Pick<EntryStatus, "state">): boolean =>

@@ -22,7 +22,7 @@ export function inReleasedOrder(lines: readonly StatementLine[]): StatementLine[
   const incoming = lines.filter(wasIncoming);
   const numbered = withOccurrences(incoming.map(asReleased));
   return [
-    ...incoming.map((line, at) => ({ ...line, occurrence: numbered[at]!.occurrence! })),
+    ...incoming.map((line, at) => ({ occurrence: numbered[at]!.occurrence!, ...line })),
     ...lines.filter((line) => !wasIncoming(line)),
   ];
 }
