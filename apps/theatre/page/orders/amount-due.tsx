@@ -5,10 +5,9 @@ import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
 import { readAmount, type ticketing } from "../../client/index.ts";
 import type { JSX } from "preact";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
-import { dateText } from "@lockstep/web/page/units/time.ts";
 import { act, isBusy } from "./open-order.ts";
 import { money, PAYMENT_METHODS, ticketsText } from "./order-texts.ts";
-import { showTitle } from "./show-titles.ts";
+import { deadlineText, showTitle } from "./show-titles.ts";
 import { useSignal } from "@preact/signals";
 import { RedeemForm } from "../gift-cards/redeem-form.tsx";
 import { moneyLink } from "../money/money-link.ts";
@@ -88,7 +87,7 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
       {depositAmount > 0 && <p>{money(depositAmount, assetId)} is already paid.</p>}
       {holds.map(({ holdId, showId, seatCount, deadline }) => (
         <p key={holdId}>
-          {ticketsText(seatCount)} for {showTitle(showId)}, reserved until {dateText(deadline)}
+          {ticketsText(seatCount)} for {showTitle(showId)}, reserved until {deadlineText(showId, deadline)}
         </p>
       ))}
       <TextField

@@ -163,9 +163,9 @@ function Timeline({ record }: { readonly record: OrderRecord }): JSX.Element {
           .map((entry, at) => (
             <li key={record.timeline.length - at} class={entry.step.endsWith("Failed") ? "complaint" : ""}>
               {entry.otherOrderId === undefined ? (
-                entryText(entry, showTitle(entry.showId ?? 0))
+                entryText(entry)
               ) : (
-                <a href={`#orders/${entry.otherOrderId}`}>{entryText(entry, showTitle(entry.showId ?? 0))}</a>
+                <a href={`#orders/${entry.otherOrderId}`}>{entryText(entry)}</a>
               )}
               <small class="dim">
                 {formatTime(MOMENT, entry.timeUs)}

@@ -1,7 +1,7 @@
 import type { ticketing, ticketingHistory } from "../../client/index.ts";
 import { assets } from "@lockstep/web/page/session/reference-data.ts";
 import { amountText } from "@lockstep/web/page/units/decimal.ts";
-import { dateText } from "@lockstep/web/page/units/time.ts";
+import { deadlineText, showTitle } from "./show-titles.ts";
 
 export type Entry = ticketingHistory.OrderRecordDetails["timeline"][number];
 
@@ -54,10 +54,10 @@ export function shownEntries(timeline: readonly Entry[]): Entry[] {
   );
 }
 
-/** Describes an entry of the timeline. @param show title of the entry's show */
-export function entryText(entry: Entry, show: string): string {
-  const { ticketCount, otherOrderId = "", deadline = 0, mailKind = "", failure } = entry;
-  const tickets = ticketsText(ticketCount);
+/** Describes an entry of the timeline. */
+export function entryText(entry: Entry): string {
+  const { showId = 0, ticketCount, otherOrderId = "", deadline = 0, mailKind = "", failure } = entry;
+  const [tickets, show] = [ticketsText(ticketCount), showTitle(showId)];
   const amount = money(entry.amount ?? 0, entry.assetId);
   const method = PAYMENT_METHODS[entry.way ?? "account"];
   const email = EMAILS[mailKind] ?? mailKind;
@@ -65,7 +65,7 @@ export function entryText(entry: Entry, show: string): string {
     migrated: `${tickets} for ${show}, bought before orders were introduced`,
     paymentRequested: `Payment of ${amount} requested`,
     invoiced: `Invoice for ${amount} issued`,
-    reserved: `${tickets} for ${show} reserved until ${dateText(deadline)}`,
+    reserved: `${tickets} for ${show} reserved until ${deadlineText(showId, deadline)}`,
     paymentFailed: `Request for ${amount} ended without a payment`,
     paid: `Paid ${amount} (${method})`,
     issued: `${tickets} issued for ${show}`,

@@ -1,7 +1,8 @@
 import { type LockstepClient, LockstepError } from "../../client/index.ts";
 import { signal } from "@preact/signals";
-import { knownHalls } from "../box-office/hall/hall.ts";
+import { type Hall, knownHalls } from "../box-office/hall/hall.ts";
 import { beginningOf, shows } from "../box-office/show-feed.ts";
+import { hallDateText } from "../hall-date.ts";
 import { formatTime } from "@lockstep/web/page/units/time.ts";
 
 /** Titles of shows that have left memory. */
@@ -14,6 +15,11 @@ export function showTitle(showId: number): string {
   return [show.name, beginningOf(show)].filter(Boolean).join(", ");
 }
 
+/** Formats the end of a reservation by the clock of the show's hall, as its invoice does. */
+export function deadlineText(showId: number, deadline: number): string {
+  return hallDateText(deadline, hallOf(showId)?.timeZone);
+}
+
 /** Names a ticket's place: `Stalls A 12`. The hall of a show that has left memory is unknown. */
 export function placeText(ticket: {
   readonly showId: number;
@@ -22,10 +28,12 @@ export function placeText(ticket: {
   readonly label: string;
 }): string {
   const { showId, sectionNumber, rowName, label } = ticket;
-  const chartId = shows.value.find((show) => show.showId === showId)?.chartId ?? 0;
-  const section = knownHalls.value.get(chartId)?.sections[sectionNumber - 1]?.name ?? "";
+  const section = hallOf(showId)?.sections[sectionNumber - 1]?.name ?? "";
   return `${section} ${rowName} ${label}`.trim() || "General admission";
 }
+
+const hallOf = (showId: number): Hall | undefined =>
+  knownHalls.value.get(shows.value.find((show) => show.showId === showId)?.chartId ?? 0);
 
 /** Loads the titles of those shows that have left memory. */
 export async function loadPastTitles(from: LockstepClient, showIds: readonly number[]): Promise<void> {
