@@ -69,7 +69,9 @@ function hasChanges(log: PastLog, convert: Convert): boolean {
   let isChanged = false;
   const visit = (bytes: Uint8Array): void =>
     void (isChanged ||= Buffer.compare(bytes, convertedBatch(bytes, convert)) !== 0);
-  for (let next = log.firstIndex; next <= log.lastIndex;) next = log.read(next, READ_BYTES, visit);
+  for (let next = log.firstIndex; !isChanged && next <= log.lastIndex;) {
+    next = log.read(next, READ_BYTES, visit);
+  }
   return isChanged;
 }
 
