@@ -132,6 +132,31 @@ describe("an entry", () => {
     },
   );
 
+  test.each([
+    ["before", 1],
+    ["before", 2],
+    ["after", 1],
+    ["after", 2],
+  ])(
+    "may be the one that an export, uploaded %s it, dates a day earlier, until statements show %i",
+    async (order, count) => {
+      const { venue, bank, ann, from, upload, balances, listed, waiting } = await open();
+      if (count === 2) bank.book(from(ann, 500));
+      bank.nextDay();
+      bank.book(from(ann, 500));
+      bank.nextDay();
+      const files = [
+        `Date,Purpose,Amount\n2026-01-01,${ann.reference},5.00`,
+        bank.statement("camt.053", "2026-01-02", "2026-01-02").text,
+      ];
+      for (const file of order === "before" ? files : files.toReversed()) await upload(file);
+      expect(await balances()).toEqual([500, 0]);
+      await upload(bank.statement("camt.053", "2026-01-01", "2026-01-01").text);
+      if (count === 1) await venue.decide((await waiting()).entryId, true);
+      expect([await balances(), await listed()]).toEqual([[500 * count, 0], []]);
+    },
+  );
+
   test("gets the reference of its duplicate", async () => {
     const { venue, bank, ann, from, upload, balances, waiting } = await open();
     bank.book(from(ann, 500));

@@ -148,12 +148,11 @@ export class Pairing {
     const isLacking = (each: Sighting | DraftEntry): boolean =>
       !each.traits.isProved && isSingle(each.traits) && this.draft.isClosed(each.day);
     const isOmitted = this.covers(entry.day) && isSingle(entry.traits);
-    const mayHaveValueDate =
-      entry.day > day &&
-      traits.isProved &&
-      !entry.traits.isProved &&
-      isSingle(entry.traits) &&
-      isUndisputed(traits, entry.traits);
+    // A notice that comes after a statement, and has a later day, is most likely the next transfer.
+    const isBesideStatement = traits.isProved
+      ? !entry.traits.isProved && isSingle(entry.traits)
+      : entry.traits.isProved && isSingle(traits) && day < entry.day;
+    const mayHaveValueDate = isBesideStatement && isUndisputed(traits, entry.traits);
     return likenessAcrossDays(
       traits,
       entry.traits,
