@@ -23,7 +23,7 @@ import {
 } from "../ticketing-messages.ts";
 import { noPlaces, type Payment } from "../payments/payment-book.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
-import { REFUND_METHODS, STRICT_LIMITS } from "../ticketing-versions.ts";
+import { PAYMENT_LEDGER, REFUND_METHODS, STRICT_LIMITS } from "../ticketing-versions.ts";
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
 import type { Office } from "../office/office.ts";
@@ -144,7 +144,12 @@ export class TicketExchange {
     if (context.version < REFUND_METHODS) return settleThroughHolder(this.office, priced, buyer, context);
     const { difference: expected = priced.difference, isByCard } = request;
     if (expected !== priced.difference) return refuse(RejectionCode.PriceChanged);
-    return settleExchange(this.office, priced, this.sourceOf(priced.selected, buyer, isByCard), context);
+    return settleExchange(
+      this.office,
+      priced,
+      this.sourceOf(priced.selected, buyer, isByCard, context),
+      context,
+    );
   }
 
   /**
@@ -322,13 +327,16 @@ export class TicketExchange {
   private sourceOf(
     { ticketIds, accountId, show }: SelectedTickets,
     buyer: Buyer,
-    isByCard?: boolean,
+    isByCard: boolean | undefined,
+    { version }: Context,
   ): Charge {
-    const { accounts, tickets } = this.office;
+    const { accounts, charges, tickets } = this.office;
     const methods = ticketIds.map((id) => tickets.refundMethodOf(id));
     const isTerminal = isByCard ?? methods.every((way) => way === RefundWay.Terminal);
-    const hasAccount =
-      methods.includes(RefundWay.Account) && accounts.freeOf(accountId, show.terms.assetId) > 0;
+    // A gift card is not the holder's account, which for a walk-up sale is the venue's own.
+    const wasFromAccount = (id: number, nth: number): boolean =>
+      methods[nth] === RefundWay.Account && (version < PAYMENT_LEDGER || charges.isPaidFromAccount(id));
+    const hasAccount = ticketIds.some(wasFromAccount) && accounts.freeOf(accountId, show.terms.assetId) > 0;
     const atWindow = isTerminal ? RefundWay.Terminal : RefundWay.Cash;
     const way = buyer.isForVenue && !hasAccount ? atWindow : RefundWay.Account;
     return { way, accountId, paymentId: 0, reference: "", amount: 0, orderId: 0 };

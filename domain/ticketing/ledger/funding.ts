@@ -1,34 +1,48 @@
 import type { Context } from "../../contract/context.ts";
 import type { Office } from "../office/office.ts";
 import { isPrepaid } from "../payments/ticket-charges.ts";
-import { RefundState } from "../ticketing-messages.ts";
+import { type Decoder, encoders, PaymentWay, RefundState } from "../ticketing-messages.ts";
 import { depositOf } from "./deposits.ts";
-import { type LedgerPayment, type LedgerRefund, totalOf } from "./ledger-payment.ts";
+import { isLive, isReversed, type LedgerPayment, type LedgerRefund, totalOf } from "./ledger-payment.ts";
+import { isSameAccount } from "./refund-accounts.ts";
 
 /** Moves what one payment of an order has paid for to another. Cold path. */
 export class Funding {
   constructor(private readonly office: Pick<Office, "ledgerBook" | "deposits" | "payments" | "receipts">) {}
 
   /**
-   * Restores two invariants after a payment has come, gone or come back: no refund is owed of money that never came, and an
-   * order never has both a debt and a deposit. Prepaid money is exempt, because it is held for seats.
+   * Restores these invariants after a payment has come, gone or come back:
+   * - No refund is owed of money that never came.
+   * - An order never has both a debt and a deposit. Prepaid money is exempt while it is held for seats.
+   * - No transfer is owed to an account that still has the refund of a reversed payment.
+   *
+   * @param spentId a prepaid payment that has left its account
    */
-  settle(orderId: number, context: Context): void {
-    const { ledgerBook, deposits, payments, receipts } = this.office;
+  settle(orderId: number, context: Context, spentId?: number): void {
+    const { ledgerBook, deposits, payments } = this.office;
     for (const debtor of ledgerBook.of(orderId).filter((each) => this.debtOf(each) > 0)) {
-      for (const refund of owedBy(debtor)) {
-        const amount = Math.min(refund.amount, this.debtOf(debtor));
-        ledgerBook.setRefund(debtor, { ...refund, amount: refund.amount - amount });
-        if (amount > 0) receipts.deposit(depositOf(debtor, amount), false, context, refund.method);
-      }
-      for (const deposit of deposits.of(orderId).filter((each) => !isPrepaid(each))) {
+      for (const refund of owedBy(debtor)) this.withhold(debtor, refund, this.debtOf(debtor), context);
+      for (const deposit of deposits
+        .of(orderId)
+        .filter((each) => !isPrepaid(each) || each.ledgerId === spentId)) {
         this.move(debtor, ledgerBook.get(deposit.ledgerId!)!, Math.min(deposit.amount, this.debtOf(debtor)));
       }
+      this.setOff(debtor, context);
     }
     for (const payment of ledgerBook.of(orderId)) {
       if (payment.surplusId !== 0 || ledgerBook.balanceOf(payment) <= 0) continue;
       ledgerBook.change(payment, { surplusId: ++payments.lastRefundId });
     }
+  }
+
+  /** Settles an order after this command, when its tickets' shares agree with its new refunds. */
+  settleSoon(orderId: number, context: Context): void {
+    if (!this.office.ledgerBook.of(orderId).some(isReversed)) return;
+    new encoders.DebtIsSetOff().schedule(context, context.now, orderId);
+  }
+
+  onDebtIsSetOff({ key: orderId }: Decoder<"DebtIsSetOff">, context: Context): void {
+    this.settle(orderId, context);
   }
 
   /** Makes a part of a payment one of its own, which pays for as much as it can. A surplus stays with the rest. */
@@ -49,6 +63,33 @@ export class Funding {
     this.move(whole, part, gone);
     this.moveOwed(whole, part, Math.min(amount, used) - gone);
     return ledgerBook.get(part.ledgerId)!;
+  }
+
+  /** Keeps up to an amount of a refund, as its payment's balance. @returns what it has kept */
+  private withhold(
+    payment: LedgerPayment,
+    refund: LedgerRefund,
+    amountMax: number,
+    context: Context,
+  ): number {
+    const { ledgerBook, receipts } = this.office;
+    const amount = Math.min(refund.amount, amountMax);
+    ledgerBook.setRefund(payment, { ...refund, amount: refund.amount - amount });
+    if (amount > 0) receipts.deposit(depositOf(payment, amount), false, context, refund.method);
+    return amount;
+  }
+
+  /** Recovers the refunds of a reversed payment from those still owed to the same account. Other payers keep theirs. */
+  private setOff(debtor: LedgerPayment, context: Context): void {
+    const { ledgerBook } = this.office;
+    const sent = debtor.refunds.filter((refund) => isLive(refund) && refund.iban !== "");
+    for (const payment of ledgerBook.of(debtor.orderId)) {
+      if (isReversed(payment) || !sent.some((refund) => isSameAccount(refund, payment))) continue;
+      for (const refund of owedBy(payment).filter(({ method }) => method === PaymentWay.Transfer)) {
+        const lost = this.debtOf(debtor) - ledgerBook.spentOf(debtor);
+        if (lost > 0) this.moveBurden(debtor, payment, this.withhold(payment, refund, lost, context));
+      }
+    }
   }
 
   /** Moves shares of tickets, and then the burden of money that has left. */
@@ -73,8 +114,13 @@ export class Funding {
         moved.filter((share) => share.amount > 0),
       );
     }
-    ledgerBook.increase(from, "closedAmount", -left);
-    ledgerBook.increase(to, "closedAmount", left);
+    this.moveBurden(from, to, left);
+  }
+
+  private moveBurden(from: LedgerPayment, to: LedgerPayment, amount: number): void {
+    const { ledgerBook } = this.office;
+    ledgerBook.increase(from, "closedAmount", -amount);
+    ledgerBook.increase(to, "closedAmount", amount);
   }
 
   private moveOwed(from: LedgerPayment, to: LedgerPayment, amount: number): void {

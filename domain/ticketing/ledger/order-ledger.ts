@@ -211,7 +211,7 @@ export class OrderLedger {
 
   /** Books money for tickets whose payment was reversed. */
   payDebt(orderId: number, received: Received, context: Context): void {
-    const { ledgerBook } = this.office;
+    const { funding, ledgerBook, prepayments } = this.office;
     const invoice = this.invoiceOf(orderId);
     const debtor = ledgerBook.of(orderId).find((each) => ledgerBook.balanceOf(each) < 0)!;
     const paid =
@@ -219,6 +219,10 @@ export class OrderLedger {
         ? { ...depositOf(debtor, 0), paymentId: 0, reference: "", ...received }
         : depositFor(invoice, received);
     this.book(paid, undefined, context);
+    if (isPrepaid(paid)) {
+      prepayments.spend([paid]);
+      funding.settle(orderId, context, ledgerBook.lastId);
+    }
     this.emailBuyer(paid, true, context);
   }
 

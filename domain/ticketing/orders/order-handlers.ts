@@ -113,7 +113,7 @@ export class OrderHandlers {
     const atWindow = way === PaymentWay.Cash ? RefundWay.Cash : RefundWay.Terminal;
     const received =
       way === PaymentWay.Prepaid
-        ? this.office.prepayments.receive(paid.prepaidAccountId!, this.assetOf(slots), amount)
+        ? this.office.prepayments.receive(paid.prepaidAccountId!, this.assetOf(orderId, slots), amount)
         : { way: way === PaymentWay.Transfer ? BY_TRANSFER : atWindow, amount, transferId: 0 };
     if (isDebt(unpaid)) return ledger.payDebt(orderId, received, context);
     if (payment === undefined || payment.invoiceNumber === 0) {
@@ -179,13 +179,13 @@ export class OrderHandlers {
   }
 
   private checkPayment(paid: Message<"PayOrder">, unpaid: Unpaid, context: Context): Refusal | undefined {
-    const { accounts, holds, ledger, prepayments } = this.office;
+    const { accounts, ledger, prepayments } = this.office;
     const { orderId, way, amount, prepaidAccountId } = paid;
     const { slots, payment, dueAmount } = unpaid;
     const invoice = payment !== undefined && payment.invoiceNumber > 0 ? payment : undefined;
     const isTransfer =
       way === PaymentWay.Transfer && (isDebt(unpaid) ? ledger.invoiceOf(orderId) : invoice) !== undefined;
-    const needsSeats = !isTransfer && (!isDebt(unpaid) || way === PaymentWay.Prepaid);
+    const needsSeats = !isTransfer && !isDebt(unpaid);
     const isFit =
       prepaidAccountId === undefined
         ? isTransfer || way === PaymentWay.Cash || way === PaymentWay.Terminal
@@ -203,18 +203,23 @@ export class OrderHandlers {
       if (amount === 0 || amount > paymentMax) return refuse(RejectionCode.AmountOutOfRange, amount);
       if (!ledger.hasRoom(orderId)) return refuse(RejectionCode.LimitReached, depositsMax);
     }
-    if (!needsSeats) return undefined;
+    const refusal = needsSeats ? this.checkSeats(unpaid, context) : undefined;
+    if (refusal || prepaidAccountId === undefined) return refusal;
+    return prepayments.check(prepaidAccountId, this.assetOf(orderId, slots), amount);
+  }
+
+  private checkSeats({ slots, payment }: Unpaid, context: Context): Refusal | undefined {
     if (payment?.status === PaymentStatus.Authorised) {
       return refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
-    const holdIds = slots.map((slot) => holds.id[slot]);
-    const refusal = checkPurchase(this.office, holdIds, context);
-    if (refusal || prepaidAccountId === undefined) return refusal;
-    return prepayments.check(prepaidAccountId, this.assetOf(slots), amount);
+    const holdIds = slots.map((slot) => this.office.holds.id[slot]);
+    return checkPurchase(this.office, holdIds, context);
   }
 
-  private assetOf(slots: readonly number[]): number {
-    return this.office.holds.showAt(slots[0]).terms.assetId;
+  /** @param slots empty for a debt */
+  private assetOf(orderId: number, slots: readonly number[]): number {
+    const { holds, ledgerBook } = this.office;
+    return slots.length === 0 ? ledgerBook.of(orderId)[0].assetId : holds.showAt(slots[0]).terms.assetId;
   }
 
   /** Describes what an order has paid without getting tickets, and what the venue owes it. */

@@ -198,6 +198,11 @@ export class TicketCharges {
     );
   }
 
+  /** True if a customer's own account has paid a part of the price. */
+  isPaidFromAccount(ticketId: number): boolean {
+    return this.of(ticketId).some((charge) => charge.way === RefundWay.Account && !isPrepaid(charge));
+  }
+
   /** Stores the charges of a ticket before its holder or its show changes. */
   keep(ticketId: number, version?: number): void {
     this.set(ticketId, this.of(ticketId), version);

@@ -25,7 +25,9 @@ export interface Repayment {
  * `Refusal` has moved nothing.
  */
 export class TicketMoney {
-  constructor(private readonly office: Pick<Office, "accounts" | "payments" | "settlement" | "dueRefunds">) {}
+  constructor(
+    private readonly office: Pick<Office, "accounts" | "payments" | "settlement" | "dueRefunds" | "funding">,
+  ) {}
 
   /** Pays the payee of a show. */
   collect({ terms }: Show, { way, accountId, amount }: Charge): Refusal | undefined {
@@ -61,6 +63,7 @@ export class TicketMoney {
       context.version < PAYMENT_LEDGER
         ? storeRefunds(this.office, show, charges)
         : this.office.dueRefunds.addForTickets(charges, bookingOf(show));
+    for (const { orderId } of refundsDue) this.office.funding.settleSoon(orderId, context);
     return { charges, fee, refundsDue };
   }
 

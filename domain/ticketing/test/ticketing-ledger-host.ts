@@ -1,4 +1,5 @@
 import { type Context, Role } from "../../contract/context.ts";
+import { principalOf, schemaIdFor } from "../../contract/services/extensions/extension-numbers.ts";
 import { DAY_US } from "../../contract/values/wall-clock.ts";
 import { chartCommands } from "../halls/hall-plan.ts";
 import type { Office } from "../office/office.ts";
@@ -8,6 +9,10 @@ import { BoxOfficeHost, type Caller, type Message as Answer, operator, payee } f
 import { hall, showTerms } from "./ticketing-office.ts";
 
 export const clerk: Caller = { principalId: 20, roles: Role.Clerk };
+export const giftCards: Caller = {
+  principalId: principalOf({ schemaId: schemaIdFor("gift-cards") }),
+  roles: Role.Clerk,
+};
 export const VENUE = { iban: "DE89370400440532013000", holder: "Venue" } as const;
 /** Shows by their price. Each ticket has a booking fee of 50 too. */
 export const PRICES: ReadonlyMap<number, number> = new Map([

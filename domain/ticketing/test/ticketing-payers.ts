@@ -1,8 +1,6 @@
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
-import { Role } from "../../contract/context.ts";
-import { principalOf, schemaIdFor } from "../../contract/services/extensions/extension-numbers.ts";
-import { totalOf } from "../ledger/ledger-payment.ts";
+import { isLive, totalOf } from "../ledger/ledger-payment.ts";
 import type { Payout } from "../ledger/payouts.ts";
 import {
   LedgerState,
@@ -13,10 +11,9 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { type Message as Answer, operator } from "./ticketing-host.ts";
-import { LedgerHost, PRICES, type Sale } from "./ticketing-ledger-host.ts";
+import { giftCards, LedgerHost, PRICES, type Sale } from "./ticketing-ledger-host.ts";
 
 const { Account, Cash, Card, Terminal, Transfer, Prepaid } = PaymentWay;
-const giftCards = { principalId: principalOf({ schemaId: schemaIdFor("gift-cards") }), roles: Role.Clerk };
 const FUNDS = 10_000;
 const [PAYERS, REPORTS, BANK] = [
   "each payer gets back what she paid",
@@ -257,10 +254,15 @@ export class PayersSeason {
     if (ticketId === undefined) return false;
     const free = (): number => this.venue.host.ledger.freeOf(party.accountId, 1);
     const freeBefore = free();
+    const mayUseAccount =
+      this.version < 6 || party.isPooled || this.venue.payments(party).some(({ way }) => way === Account);
     const { parts, paidAmount = 0 } = this.venue.send(command, {
       ...fields,
       tickets: [{ ticketId }],
     }) as Answer & Partial<Message<"TicketsExchanged">>;
+    if (!mayUseAccount) {
+      this.expect(PAYERS, `unused account of order ${party.orderId}`, free(), freeBefore);
+    }
     if (free() === freeBefore) move(party, Terminal, paidAmount);
     for (const { way, amount } of parts ?? []) {
       if (way === Cash || way === Terminal) move(party, way, -amount);
@@ -360,6 +362,15 @@ export class PayersSeason {
       for (const [purse, amount] of this.pursesOf(party)) {
         this.expect(PAYERS, `gain of ${purse} of order ${party.orderId}`, Math.max(0, -amount), 0);
       }
+    }
+    for (const { orderId, iban } of payouts.all().filter(({ state }) => state === RefundState.Owed)) {
+      const unearned = ledgerBook
+        .of(orderId)
+        .filter(({ refunds }) => iban !== "" && refunds.some((each) => isLive(each) && each.iban === iban));
+      const debt = sum(unearned, (each) =>
+        Math.max(0, -ledgerBook.balanceOf(each) - ledgerBook.spentOf(each)),
+      );
+      this.expect(PAYERS, `debt of ${iban}, who is owed a refund,`, debt, 0);
     }
     const unseen = totalOf(incoming.unconfirmed()) - totalOf(payouts.unconfirmed());
     this.expect(BANK, "balance", ledgerBook.transferBalance(1) - unseen, this.real(Transfer));

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { Role } from "../../contract/context.ts";
 import { recordState } from "../../contract/test/state-record.ts";
 import {
@@ -12,9 +13,9 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { operator } from "./ticketing-host.ts";
-import { clerk, LedgerHost, type Sale } from "./ticketing-ledger-host.ts";
+import { clerk, giftCards, LedgerHost, type Sale } from "./ticketing-ledger-host.ts";
 
-const { Card, Cash, Terminal, Transfer } = PaymentWay;
+const { Card, Cash, Prepaid, Terminal, Transfer } = PaymentWay;
 const both = [{ ticketId: 1 }, { ticketId: 2 }];
 
 /** Opens a box office with an invoice of 2,100, for which a clerk has recorded payments. */
@@ -23,6 +24,15 @@ function recorded(...payments: [PaymentWay, number][]): [LedgerHost, Sale] {
   const sale = venue.reserve();
   for (const [way, amount] of payments) venue.send("PayOrder", { orderId: sale.orderId, way, amount });
   return [venue, sale];
+}
+
+/** Pays an amount with a new gift card of 3,000. @returns a function that reads the card's balance */
+function payByGiftCard(venue: LedgerHost, { orderId }: Sale, amount: number): () => number {
+  const { ledger } = venue.host;
+  const prepaidAccountId = ledger.openAccount(giftCards.principalId);
+  ledger.transfer(EXTERNAL_ACCOUNT, prepaidAccountId, 1, 3_000);
+  venue.send("PayOrder", { orderId, way: Prepaid, amount, prepaidAccountId }, giftCards);
+  return () => ledger.freeOf(prepaidAccountId, 1);
 }
 
 test("each payer of an invoice is owed her own part, and a new account redirects only one of them", () => {
@@ -84,6 +94,44 @@ test.each([Cash, Terminal, Transfer])(
     venue.send("PayOrder", { orderId: sale.orderId, way, amount: 2_100 });
     expect(venue.send("OpenInvoices")["invoices"]).toEqual([]);
     expect(venue.send("ReturnTickets", { tickets: both })["parts"]).toEqual([{ way, amount: 2_000 }]);
+  },
+);
+
+test("a gift card takes over the tickets of a reversed payment, and gets their refund", () => {
+  const [venue, sale] = recorded([Cash, 2_100]);
+  venue.send("ReversePayment", { orderId: sale.orderId, ledgerId: 1 });
+  const balance = payByGiftCard(venue, sale, 2_100);
+  expect([balance(), venue.order(sale).dueAmount]).toEqual([900, 0]);
+  venue.send("ReturnTickets", { tickets: both });
+  expect([balance(), venue.booked(({ way }) => way === Prepaid)]).toEqual([2_900, 100]);
+});
+
+test.each([2_100, 500])(
+  "after a gift card has paid %i, the clerk takes the surcharge of an exchange",
+  (amount) => {
+    const [venue, sale] = recorded();
+    venue.host.ledger.transfer(EXTERNAL_ACCOUNT, sale.accountId, 1, 5_000);
+    payByGiftCard(venue, sale, amount);
+    if (amount < 2_100) venue.transfer(sale, 2_100 - amount, "SCHOOL");
+    venue.send("ExchangeTickets", { showId: 8, sectionNumber: 1, tickets: both.slice(1), isByCard: true });
+    expect(venue.payments(sale).at(-1)).toMatchObject({ way: Terminal, amount: 400 });
+  },
+);
+
+test.each([
+  { payer: "SCHOOL", owedAmount: 1_500, dueAmount: 0 },
+  { payer: "TEACHER", owedAmount: 2_000, dueAmount: 500 },
+])(
+  "after $payer has recalled a refunded overpayment, the school gets $owedAmount for its tickets",
+  ({ payer, ...amounts }) => {
+    const [venue, sale] = recorded();
+    venue.transfer(sale, 2_100, "SCHOOL");
+    const ledgerId = venue.transfer(sale, 500, payer);
+    venue.file();
+    venue.send("PayRefund", { refundId: venue.owed[0].refundId, isByTransfer: true });
+    venue.asBank(({ incoming }, context) => incoming.reverse(ledgerId, context));
+    venue.send("ReturnTickets", { tickets: both });
+    expect(venue.order(sale)).toMatchObject(amounts);
   },
 );
 

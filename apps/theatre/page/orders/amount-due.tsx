@@ -117,7 +117,7 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
           />
         )}
       </div>
-      {holds.length > 0 && <RedeemForm key={orderId} orderId={orderId} />}
+      {(holds.length > 0 || isDebt) && <RedeemForm key={orderId} orderId={orderId} />}
     </section>
   );
 }
