@@ -88,9 +88,13 @@ class CustomerBooks implements Books<Refusal> {
     if (!context.state.customers.has(targetId)) return context.reject("NotEnrolled", targetId);
     if (amount > 0) return bookDeposit(context, transfer, targetId);
     const depositId = reversibleDeposit(context, transfer, targetId);
+    const reversalId = depositId ?? context.nextId();
     if (depositId !== undefined) bookReversal(context, day, targetId, depositId);
-    else chargeFor(context, `${differenceIdOf(entryId)}-${context.position}`, transfer, targetId);
-    return depositId ?? 0;
+    else {
+      const payment = { accountId: targetId, assetId, amount: -amount, reference: differenceIdOf(entryId) };
+      charge(context, `reversal-${reversalId}`, payment, day);
+    }
+    return reversalId;
   }
 
   undo(entryId: number, entry: Entry, { target, targetId, amount, bookingId }: Posting): Refusal | undefined {
@@ -101,7 +105,7 @@ class CustomerBooks implements Books<Refusal> {
       return undefined;
     }
     if (!context.state.customers.has(targetId)) return context.reject("NotEnrolled", targetId);
-    if (amount < 0) bookDeposit(context, { ...transfer, amount: -amount }, targetId);
+    if (amount < 0) unbookReversal(context, transfer, targetId, bookingId);
     else {
       // A recall takes any equal deposit.
       const { status = DepositStatus.Reversed } = context.state.deposits.get(bookingId) ?? {};
@@ -160,6 +164,20 @@ export function reversibleDeposit(
 export function bookReversal(context: Writing, day: string, accountId: number, depositId: number): void {
   record(context, accountId, `Booked the reversal of deposit ${depositId} from a statement`);
   reverse(context, depositId, day);
+}
+
+/** Gives back what a reversal has cost: the part that was written off to the venue, and the rest to the customer. */
+function unbookReversal(
+  context: Writing,
+  { assetId, day, amount }: Transfer,
+  accountId: number,
+  reversalId: number,
+): void {
+  const { writeOffs } = context.state;
+  const lost = writeOffs.get(`reversal-${reversalId}`)?.amount ?? 0;
+  writeOffs.delete(`reversal-${reversalId}`);
+  addToTotals(context, { assetId, day, bankAmount: lost, ledgerAmount: 0 });
+  if (-amount > lost) bookDeposit(context, { assetId, day, amount: -amount - lost }, accountId);
 }
 
 /** Charges a customer with money out that reverses none of their deposits. */

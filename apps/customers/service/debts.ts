@@ -1,6 +1,7 @@
 // What customers owe. The accounts service keeps it.
 import type { ChangedDebt, Collection } from "@lockstep/domain/accounts/accounts-hooks";
 import { addToTotals } from "./books.ts";
+import { dayOf, keptSince } from "./days.ts";
 import { allPages, differenceOf } from "./debt-differences.ts";
 import { type Changing, type Looking, record } from "./handlers.ts";
 import * as version1 from "./legacy/own-standing.ts";
@@ -47,6 +48,7 @@ export function afterDebt(debt: ChangedDebt, context: Changing): void {
   const { state, self, commit } = context;
   const { debtId, accountId, assetId, change, isOpen } = debt;
   if (debt.extension === NAME && !isOpen) addToTotals(context, differenceOf(debt));
+  if (debt.extension === NAME && change === "writtenOff") noteWriteOff(context, debt);
   if (!state.customers.has(accountId)) return;
   if (debt.changedBy !== self && change !== "paid") {
     record(
@@ -62,4 +64,14 @@ export function afterDebt(debt: ChangedDebt, context: Changing): void {
   commit("exchange.cancel-all-orders", { accountId });
   freeMoney(context, { accountId, assetId, amount }, "The account has a debt");
   commit("accounts.pay-debts", { accountId });
+}
+
+/** Keeps a loss for as long as the journal keeps the entry that has caused it. */
+function noteWriteOff(
+  { state: { writeOffs }, now }: Changing,
+  { label, amount, paidAmount }: ChangedDebt,
+): void {
+  const old = writeOffs.find("byDay", { day: { lt: dayOf(keptSince(now)) } }, { limit: 2 });
+  for (const [key] of old) writeOffs.delete(key);
+  writeOffs.set(label, { day: dayOf(now), amount: amount - paidAmount });
 }

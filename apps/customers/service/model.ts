@@ -279,6 +279,14 @@ export const state = {
     byAsset: ["assetId", "day"],
     byAccount: ["accountId", "cause", "bankAmount"],
   }),
+  writeOffs: table(
+    differenceId,
+    {
+      day,
+      amount: money("part of a reversal that the customer has not paid, and that an undo must not credit"),
+    },
+    { byDay: ["day"] },
+  ),
   days: table(
     utf8(30, "asset and day"),
     {
@@ -410,6 +418,7 @@ export const uses = [
   "accounts.withdrawals",
   "accounts.check-withdrawal",
   "accounts.erase-destinations",
+  "access.principal",
   "access.notice-addresses",
   "access.set-notice-address",
   "access.erase-principal",

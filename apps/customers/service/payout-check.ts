@@ -45,12 +45,14 @@ export function obstacleTo(context: Looking, withdrawalId: number, row: Terms): 
   const [name] = objectionTo(context, row, withdrawalId) ?? [];
   if (name !== undefined) return upperSnake(name);
   const answer = context.ask("accounts.check-withdrawal", { withdrawalId }, ({ code }) => code);
-  return typeof answer === "string" ? answer : "";
+  if (typeof answer === "string") return answer;
+  return isByDisabledUser(context, answer) ? "CUSTOMER_BLOCKED" : "";
 }
 
 export function beforePayout(payout: Payout, context: Reading): Refusal | undefined {
   const { state, reject } = context;
   const { withdrawalId, accountId, assetId } = payout;
+  if (isByDisabledUser(context, payout)) return reject("CustomerBlocked");
   const row = state.withdrawals.get(withdrawalId ?? 0);
   if (row !== undefined) {
     const objection = objectionTo(context, row, withdrawalId);
@@ -101,6 +103,15 @@ export function findDestination(
   return state.destinations
     .find("byAccount", { accountId })
     .find(([, row]) => row.assetId === assetId && row.address === address);
+}
+
+/** Staff may still pay out to a disabled customer. A principal that the access service does not know cannot be disabled. */
+function isByDisabledUser(
+  { state, ask }: Looking,
+  { accountId, requestedBy }: Pick<Payout, "accountId" | "requestedBy">,
+): boolean {
+  if (state.customers.get(accountId)?.principalId !== requestedBy) return false;
+  return !ask("access.principal", { principalId: requestedBy }, () => ({ isEnabled: true })).isEnabled;
 }
 
 function earlierThatDay(

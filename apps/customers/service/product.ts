@@ -21,6 +21,7 @@ export const product: Feature<ExchangeHooks, MessageTypes, ProductRequests> = {
     ...extensible,
     requests: {
       ...requests!,
+      inHooks: [...requests!.inHooks, "access.principal"],
       protocols: () => [...requests!.protocols(), protocol(accessContract, accessCodecs)],
     },
   },

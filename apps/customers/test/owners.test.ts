@@ -168,12 +168,33 @@ describe("a debt", () => {
         ]);
       }),
   );
+
+  test.each([1_000, 900])("that was written off is not credited when the debit of %i is undone", (amount) =>
+    play(({ given, answer, venue, ann, own, spend, report }) => {
+      spend(600);
+      venue.book(ann, -amount);
+      const { cause, differenceId } = report().differences[0]!;
+      if (cause === Cause.Unassigned) given(staff, "AssignEntry", { ...own, differenceId, note });
+      given(staff, "WriteOffDebt", { debtId: answer(ann, "Customer", own).debts[0]!.debtId!, note: "Gone" });
+      const { entries } = answer(staff, "JournalEntries", { assetId: EUR });
+      given(staff, "UndoEntry", { entryId: entries.find((each) => each.amount < 0)!.entryId, note });
+      expect([venue.free(ann.accountId), report()]).toMatchObject([
+        400,
+        { acceptedAmount: 0, differences: [{ cause: Cause.Unassigned, bankAmount: -amount }] },
+      ]);
+    }),
+  );
 });
 
 describe("a withdrawal", () => {
   const method = { assetId: EUR, iban: "", holder: "" };
   test.each<[string, (steps: Steps) => unknown]>([
     ["ACCOUNT_SUSPENDED", ({ given, own }) => given(staff, "HaltAccount", own)],
+    [
+      "CUSTOMER_BLOCKED",
+      ({ given, answer, ann: { principalId } }) =>
+        given(staff, "ChangePrincipal", { ...answer(staff, "Principal", { principalId }), isEnabled: false }),
+    ],
     ["LEVEL_TOO_LOW", ({ given }) => given(staff, "DefineLevel", { ...LEVEL, mayWithdraw: false })],
     [
       "OVER_LEVEL_LIMIT",
