@@ -48,6 +48,7 @@ import {
   signedMoney,
   withdrawalId,
 } from "./model.ts";
+import { withdrawalsOfFile } from "./payment-files.ts";
 import { notePending } from "./pending-transfers.ts";
 import { BANK_JOURNAL } from "./versions.ts";
 
@@ -230,8 +231,23 @@ function assign(entryId: number, assignment: Assignment, context: Writing): Book
         : [Target.File, batchId!, `payment file ${batchId}`];
   const concernedId = accountId ?? withdrawals.get(withdrawalId ?? 0)?.accountId ?? 0;
   record(context, concernedId, `Assigned ${differenceId} to ${name}`, note);
-  const part = { target, targetId, amount: journal.get(entryId)!.openAmount };
+  const { openAmount } = journal.get(entryId)!;
+  const part = {
+    target,
+    targetId,
+    amount: withdrawalId === undefined ? openAmount : partFor(context, withdrawalId, openAmount),
+  };
   return journalOf(context).assign(entryId, [part]) ?? bookingOf(context, entryId);
+}
+
+/** A withdrawal takes a whole entry, with any fee of the bank, unless the entry has room for another transfer of its file. */
+function partFor(context: Reading, withdrawalId: number, openAmount: number): number {
+  const { batchId = 0, amount = 0 } = context.state.withdrawals.get(withdrawalId) ?? {};
+  const rest = Math.abs(openAmount) - amount;
+  const isSum =
+    batchId !== 0 &&
+    withdrawalsOfFile(context, batchId).some(([id, row]) => id !== withdrawalId && row.amount <= rest);
+  return isSum ? Math.sign(openAmount) * amount : openAmount;
 }
 
 /** A loss is a withdrawal that the bank has paid twice, or a return that is credited with more than came back. */

@@ -219,6 +219,20 @@ describe("a sum", () => {
     expect(await balances()).toEqual([300, 300]);
   });
 
+  test("that comes back as one credit is assigned to its withdrawals one by one", async () => {
+    const { venue, bank, ann, ben, from, upload, balances, listed, waiting } = await open({ payouts: "sum" });
+    for (const payer of [ann, ben]) bank.book(from(payer, 500));
+    await upload(bank.statement("camt.054").text);
+    const file = await venue.payOut([ann, ben], 200);
+    bank.pay(file);
+    bank.book({ cents: 400, name: "Bank", iban: venue.iban, purpose: "Order rejected" });
+    await upload(bank.statement("camt.053").text);
+    for (const id of new Set(Array.from(file.matchAll(/WD0*(\d+)/g), ([, digits]) => digits!))) {
+      await venue.assign(await waiting(), "payout", id);
+    }
+    expect([await balances(), await listed()]).toEqual([[500, 500], []]);
+  });
+
   test("of deposits that staff took for their own holds its transfers, until they undo that", async () => {
     const { venue, bank, ann, ben, from, upload, balances, listed, waiting } = await open({
       ...REFERENCED,

@@ -94,6 +94,28 @@ test("a refund that comes back less a fee is owed in full", async () => {
   ]);
 });
 
+test("a file that comes back as one credit is offered refund by refund", async () => {
+  const { venue, bank, school, other, pay, upload, order, listed, waiting } = await open();
+  for (const each of [school, other]) pay(each, (await order(each)).dueAmount);
+  await upload();
+  for (const each of [school, other]) await venue.refund(each);
+  bank.pay((await venue.fileRefunds(false))!);
+  bank.book({ cents: 6_000, purpose: "Order rejected" });
+  await upload();
+  const { entryId } = await waiting();
+  for (const count of [2, 1]) {
+    const { candidates } = await venue.staff.query("ticketing.bank-candidates", { entryId });
+    expect(candidates).toHaveLength(count);
+    const { target, targetId, amount } = candidates[0]!;
+    await venue.staff.command("ticketing.assign-bank-entry", { entryId, target, targetId, amount });
+  }
+  expect([await order(school), await order(other), await listed()]).toMatchObject([
+    { owedAmount: 3_000 },
+    { owedAmount: 3_000 },
+    [],
+  ]);
+});
+
 test("what a clerk has typed beyond the bank's amount stays listed, and is paid to nobody", async () => {
   const { venue, school, pay, upload, listed } = await open();
   await venue.staff.command("ticketing.pay-order", {

@@ -67,10 +67,18 @@ export class Expectations {
   candidatesFor(entry: Entry): Candidate[] {
     const { ledgerBook, incoming, payouts } = this.office;
     const { assetId, openAmount } = entry;
-    const refunds = payouts
+    const awaited = payouts
       .all()
-      .filter((each) => this.awaits(each, entry) && each.state !== RefundState.Discarded)
-      .map((each) => ({ ...partFor(each, entry), orderId: each.orderId, holder: each.holder }));
+      .filter((each) => this.awaits(each, entry) && each.state !== RefundState.Discarded);
+    const refunds = awaited.map((each) => ({
+      ...partFor(each, entry),
+      orderId: each.orderId,
+      holder: each.holder,
+    }));
+    const fileSums = new Map<number, number>();
+    for (const { fileId, amount } of awaited) {
+      if (fileId !== 0) fileSums.set(fileId, (fileSums.get(fileId) ?? 0) + amount);
+    }
     const received = byTransfer(
       ledgerBook.all().filter((each) => each.assetId === assetId && isReceivedTransfer(each)),
     ).map((payments) => ({
@@ -93,12 +101,14 @@ export class Expectations {
       amount: sumOf(parts),
       orderId: 0,
     }));
-    // A return may lack the bank's fee, and a debit may include it.
+    // A return may lack the bank's fee, and a debit may include it. A whole file may come back as one credit.
     const all: Candidate[] =
       openAmount > 0
         ? [
             ...received.filter(({ amount }) => amount === openAmount),
-            ...refunds.filter(({ amount }) => amount >= openAmount),
+            ...refunds.filter(
+              ({ amount }, at) => amount >= openAmount || fileSums.get(awaited[at]!.fileId) === openAmount,
+            ),
             ...claims,
           ]
         : [...received, ...refunds, ...files].filter(({ amount }) => amount >= openAmount);
