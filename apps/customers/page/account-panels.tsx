@@ -37,7 +37,13 @@ const WITHDRAWAL_STATUSES: Readonly<Record<Withdrawal["status"], string>> = {
   returned: "Returned",
 };
 
-export function Debts({ debts }: Pick<Customer, "debts">): JSX.Element {
+export function Debts({ accountId, debts }: Pick<Customer, "accountId" | "debts">): JSX.Element {
+  const balances = useQuery("accounts.balances", { accountId }).data?.balances ?? [];
+  // A debt has an id since version 2.
+  const canPay = debts.some(
+    ({ debtId, assetId }) =>
+      debtId !== undefined && balances.some((each) => each.assetId === assetId && each.free > 0),
+  );
   return (
     <>
       {debts.map(({ debtId, differenceId, amount, assetId, reference }) => (
@@ -48,6 +54,9 @@ export function Debts({ debts }: Pick<Customer, "debts">): JSX.Element {
           The account is blocked until that is paid in.
         </p>
       ))}
+      {canPay && (
+        <Form actions={{ "Pay from the balance": () => command("accounts.pay-debts", { accountId }) }} />
+      )}
     </>
   );
 }

@@ -6,11 +6,12 @@ import type { Entry, Posting } from "@lockstep/domain/bank/journal-state";
 import type { Refusal } from "@lockstep/host/index";
 import { addToTotals, book, differenceIdOf } from "./books.ts";
 import { dayOf, keptSince } from "./days.ts";
-import { addDeposit, charge, receive, reverse } from "./deposits.ts";
+import { addDeposit, charge, receive, release, reverse } from "./deposits.ts";
 import { record, type Row, type Writing } from "./handlers.ts";
 import { Cause, DepositStatus, DIFFERENCES_MAX, PayoutStatus, ROWS_MAX } from "./model.ts";
 import { withdrawalsOfFile } from "./payment-files.ts";
 import { creditReference, payoutReference } from "./references.ts";
+import { isClosed } from "./standing.ts";
 
 export type Transfer = Pick<Entry, "assetId" | "day" | "amount">;
 
@@ -173,11 +174,17 @@ function unbookReversal(
   accountId: number,
   reversalId: number,
 ): void {
-  const { writeOffs } = context.state;
+  const { deposits, writeOffs } = context.state;
   const lost = writeOffs.get(`reversal-${reversalId}`)?.amount ?? 0;
   writeOffs.delete(`reversal-${reversalId}`);
   addToTotals(context, { assetId, day, bankAmount: lost, ledgerAmount: 0 });
-  if (-amount > lost) bookDeposit(context, { assetId, day, amount: -amount - lost }, accountId);
+  if (-amount === lost) return;
+  const depositId = bookDeposit(context, { assetId, day, amount: -amount - lost }, accountId);
+  // Money that the customer had is no new deposit, so no limit holds it.
+  const wasHeld = deposits.has(reversalId) && deposits.get(reversalId)!.creditedAtUs === undefined;
+  if (deposits.get(depositId)!.status === DepositStatus.Held && !wasHeld && !isClosed(context, accountId)) {
+    release(context, depositId, accountId);
+  }
 }
 
 /** Charges a customer with money out that reverses none of their deposits. */

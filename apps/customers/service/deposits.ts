@@ -117,8 +117,7 @@ export const depositCommands = {
       if (deposit?.status !== Held) return context.reject("DepositNotHeld");
       if (isClosed(context, deposit.accountId)) return context.reject("DepositToClosedAccount");
       record(context, deposit.accountId, `Released deposit ${deposit.reference}`, note);
-      credit(context, depositId);
-      settle(context, deposit.accountId);
+      release(context, depositId, deposit.accountId);
     },
   }),
 };
@@ -189,7 +188,12 @@ export function receive(context: Changing, depositId: number, day: string): void
     accountId,
     text,
   });
-  if (!isAllowed(context, deposit)) return void change(context, depositId, { status: Held });
+  if (!isAllowed(context, deposit)) change(context, depositId, { status: Held });
+  else release(context, depositId, accountId);
+}
+
+/** Credits a deposit that has arrived, whatever the customer's level. */
+export function release(context: Changing, depositId: number, accountId: number): void {
   credit(context, depositId);
   settle(context, accountId);
 }

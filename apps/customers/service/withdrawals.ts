@@ -29,7 +29,7 @@ import { payoutReference } from "./references.ts";
 import { notify } from "./notices.ts";
 import { findDestination, objectionTo, obstacleTo, stopUnpaid } from "./payout-check.ts";
 import { settle } from "./standing.ts";
-import { FIXED_FILES, NOTICES } from "./versions.ts";
+import { FIXED_FILES, NOTICES, SHARED_FACTS } from "./versions.ts";
 
 const { AwaitingApproval, Paying, Unknown, Completed, Failed, Cancelled, Returned } = PayoutStatus;
 type Withdrawal = Row<"withdrawals">;
@@ -224,8 +224,9 @@ export function afterWithdrawal(changed: ChangedWithdrawal, context: Changing): 
   if (status === Returned) notify(context, accountId, "returned", changed);
 }
 
-/** An operator may have freed the hold or suspended the fee account. The withdrawal has ended all the same. */
-function endFee({ self, send, publish }: Changing, withdrawalId: number, row: Withdrawal): void {
+/** An operator may have freed the hold. The withdrawal has ended all the same. */
+function endFee(context: Changing, withdrawalId: number, row: Withdrawal): void {
+  const { self, version, send, publish, despiteBlocks } = context;
   const { accountId, assetId, feeAccountId, feeAmount: amount } = row;
   if (amount === 0) return;
   const report = ({ code }: { readonly code: string }): void =>
@@ -236,9 +237,11 @@ function endFee({ self, send, publish }: Changing, withdrawalId: number, row: Wi
       note: code,
     });
   send("accounts.release-funds", { accountId: feeAccountId, assetId, amount }, report);
-  if (row.status !== Completed) {
+  if (row.status === Completed) return;
+  const refund = (): unknown =>
     send("accounts.transfer", { accountId: feeAccountId, toAccountId: accountId, assetId, amount }, report);
-  }
+  if (version >= SHARED_FACTS) despiteBlocks(feeAccountId, refund);
+  else refund();
 }
 
 /** Forgets old withdrawals. @returns false if there is no room for another one */

@@ -106,6 +106,14 @@ describe("a block", () => {
     }),
   );
 
+  test("of the fee account does not keep the fee of a stopped withdrawal", () =>
+    play(({ given, venue, ann, own, approved }) => {
+      const withdrawal = approved(100);
+      given(staff, "SuspendAccount", { accountId: HOUSE, suspended: true });
+      given(staff, "StopWithdrawal", { ...own, ...withdrawal, note });
+      expect(venue.free(ann.accountId)).toBe(1_000);
+    }));
+
   test("of an extension is lifted by an operator only after its removal", () =>
     play(({ given, when, remove, own }) => {
       const lift = { ...own, extension: "customers", reason: "suspended", isSet: false };
@@ -185,6 +193,19 @@ describe("a debt", () => {
     }),
   );
 });
+
+test.each([
+  ["credited", -1_000],
+  ["held", -70],
+])("the undone recall of a %s deposit leaves the balance as it was, whatever the level", (_, amount) =>
+  play(({ given, answer, venue, ann }) => {
+    given(staff, "DefineLevel", { ...LEVEL, mayDeposit: false });
+    for (const each of [70, amount]) venue.book(ann, each);
+    const { entries } = answer(staff, "JournalEntries", { assetId: EUR });
+    given(staff, "UndoEntry", { entryId: entries.find((each) => each.amount < 0)!.entryId, note });
+    expect(venue.free(ann.accountId)).toBe(1_000);
+  }),
+);
 
 describe("a withdrawal", () => {
   const method = { assetId: EUR, iban: "", holder: "" };

@@ -21,6 +21,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
   const [errors, readEmails] = [[] as string[], new Set<string>()];
   let browser: Browser;
   let home: string;
+  let operator: HttpClient<AnyApi>;
 
   beforeAll(async () => {
     browser = await sharedBrowser();
@@ -41,7 +42,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
       "operator.key",
     );
     const [, key, , secret] = readFileSync(keyFile, "utf8").split(/\s+/);
-    const operator = new HttpClient<AnyApi>({
+    operator = new HttpClient<AnyApi>({
       urls: [`http://127.0.0.1:${port}`],
       key: key!,
       secret: secret!,
@@ -261,6 +262,11 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     await look(staff, "back-office", [1_300, 950]);
     await report.getByRole("link", { name: "Account 2" }).click();
     await panel(staff, "Movements").getByText("deposit reversed").first().waitFor();
+
+    await operator.command("exchange.bust-trade", { marketId: 1, tradeId: "1" });
+    await ann.reload();
+    await ann.getByRole("button", { name: "Pay from the balance" }).click();
+    await ann.getByText("and 1.00 EUR of it is owed").waitFor();
   });
 
   test("a visitor signs up by passkey, adds an email address, confirms an API key with the passkey, and is erased", async () => {

@@ -148,7 +148,7 @@ function Standing(customer: Customer): JSX.Element {
           Status: status,
         }}
       />
-      <Debts debts={debts} />
+      <Debts accountId={accountId} debts={debts} />
       <Form
         actions={{
           "Set level": () => command("customers.set-level", { accountId, level, note: levelNote.value }),

@@ -102,7 +102,7 @@ function Standing(customer: Customer): JSX.Element {
       <Facts values={{ Name: name, Email: mail || "none", "Account number": accountId, Level: levelName }} />
       {isClosed && <p class="complaint">Your account is closed.</p>}
       {isSuspended && <p class="complaint">Your account is suspended. Contact the exchange.</p>}
-      <Debts debts={customer.debts} />
+      <Debts {...customer} />
       {mail === "" && <FirstAddress />}
     </Panel>
   );
