@@ -34,7 +34,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
     SetSiteText UploadSitePicture ResetSiteItem CorrectTax
     ReversePayment CreateRefundFile DiscardRefundFile DocumentsGoOn RecordBankBalance AcceptBankGap BankTextsExpire
-    SetRefundAccount SetBankAccount SetReturnPolicy NamePriceBands PaymentReminder FileRefund CancelOrder PrepaidGoesBack DebtIsSetOff
+    SetRefundAccount SetBankAccount SetReturnPolicy NamePriceBands PaymentReminder FileRefund CancelOrder PrepaidGoesBack
     ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn MailsGoOn PaymentsGoOn PaymentCheckDue`,
   ),
 ]);

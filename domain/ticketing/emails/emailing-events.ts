@@ -14,7 +14,16 @@ import type { RefundResult } from "../tickets/ticket-refunds.ts";
 export class EmailingEvents extends OfficeEvents {
   constructor(
     protected override readonly office: EventParts &
-      Pick<Office, "emailHandlers" | "refundHandlers" | "reservationNotices" | "deposits" | "prepayments">,
+      Pick<
+        Office,
+        | "emailHandlers"
+        | "refundHandlers"
+        | "reservationNotices"
+        | "deposits"
+        | "prepayments"
+        | "funding"
+        | "dueRefunds"
+      >,
   ) {
     super(office);
   }
@@ -35,13 +44,15 @@ export class EmailingEvents extends OfficeEvents {
 
   override paidBack(show: Show, repayment: Repayment, context: Context): void {
     super.paidBack(show, repayment, context);
-    const { refundHandlers } = this.office;
+    const { dueRefunds, funding, refundHandlers } = this.office;
     for (const { refundId } of repayment.refundsDue) refundHandlers.start(refundId, context);
     if (context.version < ORDER_LEDGER) return;
+    for (const { orderId } of repayment.refundsDue) funding.settleDebts(orderId, context);
     this.confirmWindowRefunds(show, repayment, context);
     // A transfer takes days, and may need the guest's account. The email about a cancellation says so itself.
     if (show.phase === SalePhase.Cancelled) return;
-    for (const { isForOffice, orderId, amount } of repayment.refundsDue) {
+    const stillDue = repayment.refundsDue.flatMap(({ refundId }) => dueRefunds.get(refundId) ?? []);
+    for (const { isForOffice, orderId, amount } of stillDue) {
       const { accountId } = repayment.charges.find((charge) => charge.orderId === orderId)!;
       if (isForOffice) {
         this.office.emailHandlers.note("refund-due", accountId, show.terms.id, context, { orderId, amount });

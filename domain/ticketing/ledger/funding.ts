@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import type { Office } from "../office/office.ts";
 import { isPrepaid } from "../payments/ticket-charges.ts";
-import { type Decoder, encoders, PaymentWay, RefundState } from "../ticketing-messages.ts";
+import { PaymentWay, RefundState } from "../ticketing-messages.ts";
 import { depositOf } from "./deposits.ts";
 import { isLive, isReversed, type LedgerPayment, type LedgerRefund, totalOf } from "./ledger-payment.ts";
 import { isSameAccount } from "./refund-accounts.ts";
@@ -35,14 +35,9 @@ export class Funding {
     }
   }
 
-  /** Settles an order after this command, when its tickets' shares agree with its new refunds. */
-  settleSoon(orderId: number, context: Context): void {
-    if (!this.office.ledgerBook.of(orderId).some(isReversed)) return;
-    new encoders.DebtIsSetOff().schedule(context, context.now, orderId);
-  }
-
-  onDebtIsSetOff({ key: orderId }: Decoder<"DebtIsSetOff">, context: Context): void {
-    this.settle(orderId, context);
+  /** Settles an order that has a new refund or a new account, within the same command, so that no file gets in between. */
+  settleDebts(orderId: number, context: Context): void {
+    if (this.office.ledgerBook.debtOf(orderId) > 0) this.settle(orderId, context);
   }
 
   /** Makes a part of a payment one of its own, which pays for as much as it can. A surplus stays with the rest. */

@@ -63,7 +63,7 @@ export class LedgerHandlers {
     if (payments.length > 0) refundAccounts.save(payments, account, context);
     else if (isKnown) refundAccounts.set(orderId, account, context);
     refundAccounts.release(account, context);
-    this.office.funding.settleSoon(orderId, context); // The account may be one that owes.
+    this.office.funding.settleDebts(orderId, context); // The account may be one that owes.
     if (isKnown) new encoders.OrderUpdated().reply(context).orderId = orderId;
     else if (refundId === undefined) context.reject(RejectionCode.UnknownOrder, orderId);
     else context.reject(RejectionCode.UnknownPayment, refundId);

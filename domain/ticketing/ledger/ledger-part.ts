@@ -144,12 +144,4 @@ export const ledgerPart = addedIn(PAYMENT_LEDGER, {
       },
     },
   },
-  timers: {
-    DebtIsSetOff: {
-      id: 1958,
-      doc: "Sets the new refunds of an order off against what their payers owe.",
-      key: "the order",
-      fields: {},
-    },
-  },
 });

@@ -25,9 +25,7 @@ export interface Repayment {
  * `Refusal` has moved nothing.
  */
 export class TicketMoney {
-  constructor(
-    private readonly office: Pick<Office, "accounts" | "payments" | "settlement" | "dueRefunds" | "funding">,
-  ) {}
+  constructor(private readonly office: Pick<Office, "accounts" | "payments" | "settlement" | "dueRefunds">) {}
 
   /** Pays the payee of a show. */
   collect({ terms }: Show, { way, accountId, amount }: Charge): Refusal | undefined {
@@ -63,7 +61,6 @@ export class TicketMoney {
       context.version < PAYMENT_LEDGER
         ? storeRefunds(this.office, show, charges)
         : this.office.dueRefunds.addForTickets(charges, bookingOf(show));
-    for (const { orderId } of refundsDue) this.office.funding.settleSoon(orderId, context);
     return { charges, fee, refundsDue };
   }
 
