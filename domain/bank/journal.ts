@@ -61,7 +61,10 @@ export class Journal<Refusal extends object> {
       const state = isCounted(known) || isHeld ? known.state : Open;
       if (known.day !== reported.day) this.moveTotals(known, reported.day);
       this.change(entryId, { state, ...learnt(known, reported) });
-      this.match(entryId);
+      // An upload names no file for a sum whose transfers follow, and those confirm the file instead.
+      const mayBeItemised =
+        reported.named.length === 0 && known.named.some(({ target }) => target === Target.File);
+      if (!mayBeItemised) this.match(entryId);
     }
     if (sumId !== 0) this.itemise(sumId, entryId);
     this.takeTurn(command);

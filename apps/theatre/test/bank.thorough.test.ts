@@ -193,7 +193,7 @@ describe("a week with the bank", () => {
   }
 
   // The last ones have failed before.
-  test.each([...bankSeeds(5), 13, 14, 73, 127, 174, 219, 268, 288, 320, 472])(
+  test.each([...bankSeeds(5), 13, 14, 73, 127, 174, 219, 268, 288, 320, 472, 587])(
     "ends with the bank's balance in the books: seed %i",
     async (seed) => {
       await expect(play(seed)).resolves.toBeDefined();
