@@ -1,7 +1,8 @@
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { type Database, open, type RootDatabase } from "lmdb";
+import type { Database, RootDatabase } from "lmdb";
 import { checkAddressSpace, HISTORY_MAP_BYTES } from "../log/disk/address-space.ts";
+import { openLmdb } from "../log/disk/lmdb-environment.ts";
 import type { HistoryFile, HistoryFormat, SortedValues, StoreFormat } from "./history-store.ts";
 import { UncheckedStore } from "./legacy/unchecked-store.ts";
 import type { BlockStore } from "./store/blocks.ts";
@@ -103,8 +104,7 @@ function openEnvironment(directory: string, readOnly: boolean): RootDatabase {
   checkAddressSpace(HISTORY_MAP_BYTES, "the history");
   if (!readOnly) mkdirSync(directory, { recursive: true });
   try {
-    return open({
-      path: directory,
+    return openLmdb(directory, {
       noSubdir: false, // Also when the directory's name has a dot.
       overlappingSync: !readOnly,
       readOnly,

@@ -9,6 +9,7 @@ import { assert } from "../assert.ts";
 import { BATCH_FORMAT } from "./batches/batch.ts";
 import { formatOf, seal } from "../checksum.ts";
 import { syncDirectory, syncFile } from "./disk/directory.ts";
+import { openLmdb } from "./disk/lmdb-environment.ts";
 import { LogWriteError } from "./log-errors.ts";
 import { logPoint } from "./log-store.ts";
 
@@ -50,7 +51,7 @@ const NAME = /^(\d{12})\.lmdb$/;
 const LOCK_BYTES = 8_272;
 
 /** A port: LMDB commits in a thread of its own, so the simulator puts other files in its place. */
-export const segmentFiles: { open: typeof lmdb.open } = { open: lmdb.open };
+export const segmentFiles: { open: typeof openLmdb } = { open: openLmdb };
 
 /**
  * Opens a segment. Each option is there for a reason found by measurement (durability): in particular `overlappingSync`
@@ -86,7 +87,8 @@ export function openSegment(path: string, readOnly: boolean): Segment {
 export function makeLockFile(segmentFile: string, readOnly: boolean): void {
   const path = `${segmentFile}-lock`;
   try {
-    writeFileSync(path, new Uint8Array(LOCK_BYTES), { flag: "wx" });
+    // Appended, because another process may find the empty file and initialise it first.
+    writeFileSync(path, new Uint8Array(LOCK_BYTES), { flag: "ax" });
   } catch (error) {
     const { code = "" } = error as NodeJS.ErrnoException;
     if (code === "EEXIST") return;
