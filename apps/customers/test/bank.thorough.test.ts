@@ -1,6 +1,6 @@
 import { BANK_REFERENCES, Traits } from "@lockstep/host/features/bank/journal/traits";
 import { Random } from "@lockstep/test-kit/drawing/random";
-import { BANK_FORMATS, type BankHabits } from "@lockstep/test-kit/providers/bank/habits";
+import { BANK_FORMATS, type BankHabits, drawValueDates } from "@lockstep/test-kit/providers/bank/habits";
 import { SimulatedBank } from "@lockstep/test-kit/providers/bank/simulated-bank";
 import { bankSeeds, BankWeek, type Payer } from "@lockstep/test-kit/reconciliation/bank-week";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
@@ -100,8 +100,10 @@ describe("an entry", () => {
   test("is known by its reference on another day", async () => {
     const { bank, ann, from, upload, balances, listed } = await open(REFERENCED);
     bank.book(from(ann, 500));
-    await upload(bank.statement("camt.054").text.replaceAll("2026-01-01", "2026-01-03"));
+    const notice = bank.statement("camt.054").text.replaceAll("2026-01-01", "2026-01-03");
+    await upload(notice);
     expect(await upload(bank.statement("camt.053").text)).toEqual(["known"]);
+    expect(await upload(notice)).toEqual(["known"]);
     expect([await balances(), await listed()]).toEqual([[500, 0], []]);
   });
 
@@ -116,42 +118,26 @@ describe("an entry", () => {
     expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
   });
 
-  test.each([1, 2])(
-    "may be the one that a notice dates a day later, until statements show %i",
-    async (count) => {
-      const { venue, bank, ann, from, upload, balances, waiting } = await open();
-      bank.book(from(ann, 500));
-      bank.nextDay();
-      if (count === 2) bank.book(from(ann, 500));
-      bank.nextDay();
-      await upload(`Date,Purpose,Amount\n2026-01-02,${ann.reference},5.00`);
-      expect(await upload(bank.statement("camt.053", "2026-01-01", "2026-01-01").text)).toEqual(["held"]);
-      await upload(bank.statement("camt.053", "2026-01-02", "2026-01-02").text);
-      if (count === 1) await venue.decide((await waiting()).entryId, true);
-      expect([await balances(), (await venue.report()).differences]).toEqual([[500 * count, 0], []]);
-    },
+  const DAYS = ["2026-01-01", "2026-01-02"];
+  const datings = ["before", "after"].flatMap((order) =>
+    ["earlier", "later"].flatMap((dating) => [1, 2].map((count) => [order, dating, count] as const)),
   );
-
-  test.each([
-    ["before", 1],
-    ["before", 2],
-    ["after", 1],
-    ["after", 2],
-  ])(
-    "may be the one that an export, uploaded %s it, dates a day earlier, until statements show %i",
-    async (order, count) => {
+  test.each(datings)(
+    "may be the one that an export, uploaded %s it, dates a day %s, until statements show %i",
+    async (order, dating, count) => {
       const { venue, bank, ann, from, upload, balances, listed, waiting } = await open();
-      if (count === 2) bank.book(from(ann, 500));
-      bank.nextDay();
-      bank.book(from(ann, 500));
-      bank.nextDay();
+      const [exported, booked] = dating === "earlier" ? DAYS : DAYS.toReversed();
+      for (const day of DAYS) {
+        if (day === booked || count === 2) bank.book(from(ann, 500));
+        bank.nextDay();
+      }
       const files = [
-        `Date,Purpose,Amount\n2026-01-01,${ann.reference},5.00`,
-        bank.statement("camt.053", "2026-01-02", "2026-01-02").text,
+        `Date,Purpose,Amount\n${exported},${ann.reference},5.00`,
+        bank.statement("camt.053", booked, booked).text,
       ];
       for (const file of order === "before" ? files : files.toReversed()) await upload(file);
       expect(await balances()).toEqual([500, 0]);
-      await upload(bank.statement("camt.053", "2026-01-01", "2026-01-01").text);
+      await upload(bank.statement("camt.053", exported, exported).text);
       if (count === 1) await venue.decide((await waiting()).entryId, true);
       expect([await balances(), await listed()]).toEqual([[500 * count, 0], []]);
     },
@@ -294,6 +280,17 @@ describe("a week with the bank", () => {
     "ends with the bank's balance in the books: seed %i",
     async (seed) => {
       await expect(play(seed)).resolves.toBeDefined();
+    },
+  );
+
+  test.each([...bankSeeds(3), 14, 67, 74, 75, 118, 219, 245, 248, 293, 335, 489, 493, 565])(
+    "credits nothing twice if notices or exports give value dates: seed %i",
+    async (seed) => {
+      const venue = await BankedExchange.open();
+      const valueDates = drawValueDates(new Random(seed, 1));
+      const week = new BankWeek(venue.run, venue, new Random(seed), { valueDates });
+      await week.uploadAll();
+      expect((await venue.report()).bankAmount).toBe(week.bank.balance);
     },
   );
 

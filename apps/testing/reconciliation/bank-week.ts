@@ -13,7 +13,8 @@ import type { StateName } from "@lockstep/host/features/bank/journal/journal-por
 import type { TargetName } from "@lockstep/host/features/bank/journal/rows";
 import type { Ask } from "@lockstep/host/node/workers/worker-pool";
 import type { Random } from "../drawing/random.ts";
-import { type Booking, sumOf, type Transfer } from "../providers/bank/bookings.ts";
+import { type Booking, dayAfter, sumOf, type Transfer } from "../providers/bank/bookings.ts";
+import type { BankHabits } from "../providers/bank/habits.ts";
 import { SimulatedBank } from "../providers/bank/simulated-bank.ts";
 import type { JsonRun } from "./json-run.ts";
 
@@ -101,16 +102,26 @@ export class BankWeek {
     private readonly run: JsonRun,
     private readonly venue: Venue,
     private readonly random: Random,
+    habits: Partial<BankHabits> = {},
   ) {
     this.bank = new SimulatedBank(random, {
       iban: venue.iban,
       day: dayOf(run.nowUs),
       openingCents: OPENING_CENTS,
+      habits,
     });
   }
 
   async play(): Promise<void> {
+    await this.uploadAll();
+    await this.resolve();
+    await this.checkAtEnd();
+  }
+
+  /** Plays the week, and leaves its differences open: the simulated staff cannot look an entry up by its value date. */
+  async uploadAll(): Promise<void> {
     const { bank, random, run } = this;
+    const firstDay = bank.day;
     for (let halfDay = 1; halfDay <= 10; halfDay++) {
       await this.moveMoney();
       if (halfDay % 2 === 0) {
@@ -124,10 +135,12 @@ export class BankWeek {
     }
     this.download();
     while (this.inbox.length > 0) await this.uploadOne();
-    await this.venue.upload(bank.statement(random.pick(["camt.053", "MT940"])).text, run.ask);
+    // The last statement has every day that any file has named.
+    const margin = Math.abs(bank.habits.valueDates?.daysAfterBooking ?? 0);
+    bank.day = dayAfter(bank.day, margin);
+    const last = bank.statement(random.pick(["camt.053", "MT940"]), dayAfter(firstDay, -margin));
+    await this.venue.upload(last.text, run.ask);
     await this.checkAlways();
-    await this.resolve();
-    await this.checkAtEnd();
   }
 
   private async moveMoney(): Promise<void> {

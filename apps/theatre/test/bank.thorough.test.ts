@@ -1,6 +1,6 @@
 import { readBankFile } from "@lockstep/host/features/bank/bank-file";
 import { Random } from "@lockstep/test-kit/drawing/random";
-import { BANK_FORMATS } from "@lockstep/test-kit/providers/bank/habits";
+import { BANK_FORMATS, drawValueDates } from "@lockstep/test-kit/providers/bank/habits";
 import { SimulatedBank } from "@lockstep/test-kit/providers/bank/simulated-bank";
 import { bankSeeds, BankWeek } from "@lockstep/test-kit/reconciliation/bank-week";
 import { describe, expect, test } from "vitest";
@@ -197,6 +197,17 @@ describe("a week with the bank", () => {
     "ends with the bank's balance in the books: seed %i",
     async (seed) => {
       await expect(play(seed)).resolves.toBeDefined();
+    },
+  );
+
+  test.each([...bankSeeds(3), 29])(
+    "credits nothing twice if notices or exports give value dates: seed %i",
+    async (seed) => {
+      const venue = await BankedTheatre.open();
+      const valueDates = drawValueDates(new Random(seed, 1));
+      const week = new BankWeek(venue.run, venue, new Random(seed), { valueDates });
+      await week.uploadAll();
+      expect((await venue.report()).bankAmount).toBe(week.bank.balance);
     },
   );
 

@@ -88,7 +88,15 @@ export class BankedTheatre implements Venue {
     this.staff.command("ticketing.decide-bank-duplicate", { entryId, isDuplicate });
 
   async report(): Promise<BankReport> {
-    const { currencies, differences } = await this.staff.query("ticketing.bank-reconciliation", {});
+    const { currencies, differenceCount, ...first } = await this.staff.query(
+      "ticketing.bank-reconciliation",
+      {},
+    );
+    const differences = [...first.differences];
+    while (differences.length < differenceCount) {
+      const next = await this.staff.query("ticketing.bank-reconciliation", { skipCount: differences.length });
+      differences.push(...next.differences);
+    }
     return { bankAmount: 0, ledgerAmount: 0, acceptedAmount: 0, ...currencies.at(0), differences };
   }
 

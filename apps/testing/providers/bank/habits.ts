@@ -14,6 +14,12 @@ export interface FormatHabits {
   readonly nameLengthMax: number;
 }
 
+/** Files without balances may give the value date in place of the booking date. */
+export interface ValueDates {
+  readonly formats: readonly BankFormat[];
+  readonly daysAfterBooking: number;
+}
+
 export interface BankHabits {
   /** Formats in which staff download statements. */
   readonly formats: readonly BankFormat[];
@@ -28,10 +34,17 @@ export interface BankHabits {
   readonly feeCents: number;
   /** Most days that a download repeats. */
   readonly overlapDaysMax: number;
+  /** Without it, every file has the booking date. */
+  readonly valueDates?: ValueDates;
   readonly camtVersion: 2 | 8;
   readonly mt940Dialect: "german" | "dutch";
   readonly csv: { readonly isGerman: boolean; readonly hasBalance: boolean; readonly isNewestFirst: boolean };
 }
+
+export const drawValueDates = (random: Random): ValueDates => ({
+  formats: random.pick<BankFormat[]>([["camt.054"], ["CSV"], ["camt.054", "CSV"]]),
+  daysAfterBooking: random.pick([-2, -1, 1, 2]),
+});
 
 export function drawHabits(random: Random): BankHabits {
   const ofFormat = (format: BankFormat): FormatHabits => ({

@@ -186,6 +186,13 @@ export class SimulatedBank {
       reference: hasTransactionReference ? each.reference : "",
       endToEnd: hasEndToEnd ? each.endToEnd : "",
     }));
-    return { ...booking, reference: hasEntryReference ? booking.reference : "", count, transfers };
+    const reference = hasEntryReference ? booking.reference : "";
+    return { ...booking, day: this.dayShown(booking, format), reference, count, transfers };
+  }
+
+  private dayShown({ day }: Booking, format: BankFormat): string {
+    const { valueDates, csv } = this.habits;
+    if (!valueDates?.formats.includes(format) || (format === "CSV" && csv.hasBalance)) return day;
+    return dayAfter(day, valueDates.daysAfterBooking);
   }
 }

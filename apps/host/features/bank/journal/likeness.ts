@@ -7,6 +7,8 @@ import { BANK_REFERENCES, Trait, type Traits } from "./traits.ts";
 
 export type Likeness = "same" | "other" | "doubtful";
 
+/** Most entries with one trait that a row is compared with in vain, so that equal amounts take linear time. */
+export const COMPARED_MAX = 100;
 const DETAILS = [Trait.EndToEnd, Trait.Account, Trait.Party];
 
 /** Compares a row with an entry of the same day that no other row of its statement is. */
@@ -43,7 +45,7 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
 /**
  * Compares a row with an entry of a nearby day: a notice or an export may have the value date.
  *
- * @param isContradicted true if the statements leave room for only one of them, or may yet
+ * @param isContradicted true if the statements leave room for only one of them
  */
 export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: boolean): Likeness {
   if (isOtherPayment(row, entry) || hasOtherReference(row, entry)) return "other";
@@ -52,13 +54,14 @@ export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: b
   if (row.sharesFormat(entry)) return hasReference && !areProved ? "doubtful" : "other";
   if (hasReference) return "same";
   const isAlike = [Trait.Subject, Trait.Words, ...DETAILS].some((kind) => row.shares(entry, kind));
-  return (isContradicted && isAlike) || (!areProved && row.shares(entry, Trait.EndToEnd))
-    ? "doubtful"
-    : "other";
+  // A statement may seem to prove a part of a batch, by listing an equal single transfer on its value date.
+  const isDayOpen = !areProved || (row.batchTotal !== 0 && row.batchTotal === entry.batchTotal);
+  const mayHaveValueDate = isDayOpen && (isUndisputed(row, entry) || row.shares(entry, Trait.EndToEnd));
+  return isAlike && (isContradicted || mayHaveValueDate) ? "doubtful" : "other";
 }
 
 /** True if no detail or reference speaks against one transfer. */
-export const isUndisputed = (row: Traits, entry: Traits): boolean =>
+const isUndisputed = (row: Traits, entry: Traits): boolean =>
   !DETAILS.some((kind) => row.differs(entry, kind)) &&
   !BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind));
 

@@ -6,7 +6,7 @@
  * - Stronger evidence pairs first, so the order of the rows decides nothing.
  */
 import { type Draft, type DraftEntry, isCounted, NO_ID, type Sighting } from "./draft.ts";
-import { isUndisputed, type Likeness, likenessAcrossDays, likenessOnDay } from "./likeness.ts";
+import { COMPARED_MAX, type Likeness, likenessAcrossDays, likenessOnDay } from "./likeness.ts";
 import { groupBy } from "./rows.ts";
 import { Trait, type Traits } from "./traits.ts";
 
@@ -17,8 +17,7 @@ const by =
   (traits) =>
     traits.values(kind);
 const byReference: KeysOf = (traits) => traits.bankReferences;
-const EVIDENCE: readonly KeysOf[] = [
-  byReference,
+const DETAILS: readonly KeysOf[] = [
   by(Trait.EndToEnd),
   by(Trait.Words),
   by(Trait.Account),
@@ -28,22 +27,27 @@ const EVIDENCE: readonly KeysOf[] = [
   (traits) => (traits.has(Trait.Subject) ? [] : [ANY]),
 ];
 /** Of two equal transfers, one may be in a batch. Each keeps its place if the file shows both. */
-const PASSES: readonly KeysOf[] = [
-  by(Trait.TransactionReference),
-  ...EVIDENCE.map(
-    (keysOf): KeysOf =>
-      (traits) =>
-        keysOf(traits).map((key) => `${traits.batchTotal} ${key}`),
-  ),
-  ...EVIDENCE,
-];
-/** Most entries with one trait that a row is compared with in vain, so that equal amounts take linear time. */
-const COMPARED_MAX = 100;
+const inPlace =
+  (keysOf: KeysOf): KeysOf =>
+  (traits) =>
+    keysOf(traits).map((key) => `${traits.batchTotal} ${key}`);
+const REFERENCES: readonly KeysOf[] = [by(Trait.TransactionReference), inPlace(byReference)];
+
+/** Rows of one day and amount, and the entries that they may be. */
+interface Candidates {
+  readonly group: readonly Sighting[];
+  readonly onDay: readonly DraftEntry[];
+  readonly near: readonly DraftEntry[];
+  /** Those of `near` for which no balances prove both days. */
+  readonly movable: readonly DraftEntry[];
+}
 
 export class Pairing {
   readonly paired: Set<DraftEntry> = new Set();
   /** Rows that may repeat an entry which the statement does not list otherwise. */
   readonly twins: Map<Sighting, DraftEntry> = new Map();
+  /** Rows and entries that have their end-to-end id on another day. */
+  private readonly reserved = new Set<Sighting | DraftEntry>();
   private readonly alike: ReadonlyMap<string, readonly Sighting[]>;
 
   /** @param covers true for a day of which the statement should have all entries */
@@ -53,20 +57,17 @@ export class Pairing {
     private readonly covers: (day: string) => boolean,
   ) {
     this.alike = groupBy(sightings, ({ day, row }) => `${day} ${row.amount}`);
-    const groups = Array.from(this.alike.values(), (group) => {
-      const { day, row } = group[0]!;
-      // Files of one format date an entry alike, so those of other days matter only with a reference in common.
-      const own = new Set(group.flatMap(({ traits }) => traits.bankReferences));
-      const near = draft
-        .near(day, row.amount)
-        .filter(
-          ({ traits }) =>
-            !traits.sharesFormat(group[0]!.traits) || traits.bankReferences.some((each) => own.has(each)),
-        );
-      return { group, onDay: draft.on(day, row.amount), near };
-    });
-    for (const { group, onDay } of groups) for (const keysOf of PASSES) this.pairBy(keysOf, group, onDay);
-    for (const { group, near } of groups) this.pairBy(byReference, group, near);
+    const groups = Array.from(this.alike.values(), (group) => this.candidatesFor(group));
+    const pass = (among: Exclude<keyof Candidates, "group">, keys: readonly KeysOf[]): void => {
+      for (const each of groups) for (const keysOf of keys) this.pairBy(keysOf, each.group, each[among]);
+    };
+    // A reference on a nearby day is stronger than details on the same day.
+    pass("onDay", REFERENCES);
+    pass("movable", REFERENCES);
+    pass("onDay", [inPlace(by(Trait.EndToEnd))]);
+    for (const each of groups) this.reserveByEndToEnd(each);
+    pass("onDay", [...DETAILS.map(inPlace), byReference, ...DETAILS]);
+    pass("near", [byReference]);
     this.pairUnseen(sightings);
     for (const { group, onDay } of groups) {
       for (const [sighting, entry] of this.search("same", group.filter(isUnpaired), onDay)) {
@@ -82,6 +83,33 @@ export class Pairing {
       for (const [sighting, twin] of this.search("doubtful", unsure, possible)) {
         this.twins.set(sighting, twin);
       }
+    }
+  }
+
+  private candidatesFor(group: readonly Sighting[]): Candidates {
+    const { day, row, traits: first } = group[0]!;
+    const around = this.draft.near(day, row.amount);
+    // Files of one format date an entry alike, so those of other days matter only with a reference in common.
+    const own = new Set(group.flatMap(({ traits }) => traits.bankReferences));
+    const near = around.filter(
+      ({ traits }) => !traits.sharesFormat(first) || traits.bankReferences.some((each) => own.has(each)),
+    );
+    const redated = around.filter(({ traits }) => traits.isDatedOn(day, first));
+    const movable = near.filter(({ traits }) => !(traits.isProved && first.isProved));
+    return { group, onDay: [...redated, ...this.draft.on(day, row.amount)], near, movable };
+  }
+
+  /** An end-to-end id may repeat, so it proves nothing across days. But weaker details must not overrule it. */
+  private reserveByEndToEnd({ group, movable }: Candidates): void {
+    const keysOf = by(Trait.EndToEnd);
+    const index = this.indexOf(movable.filter(isCounted), keysOf);
+    for (const sighting of group.filter(isUnsure)) {
+      const twin = this.firstOf(
+        index,
+        keysOf(sighting.traits),
+        (each) => this.likeness(sighting, each) !== "other",
+      );
+      if (twin !== undefined) this.reserved.add(sighting).add(twin);
     }
   }
 
@@ -142,22 +170,17 @@ export class Pairing {
   private likeness(sighting: Sighting, entry: DraftEntry): Likeness {
     const { day, traits } = sighting;
     if (this.areInOtherBookings(sighting, entry)) return "other";
-    if (entry.day === day) return likenessOnDay(traits, entry.traits);
+    if (entry.day === day || entry.traits.isDatedOn(day, traits)) {
+      const likeness = likenessOnDay(traits, entry.traits);
+      const isReserved = this.reserved.has(sighting) || this.reserved.has(entry);
+      return likeness === "same" && isReserved && !traits.sharesFormat(entry.traits) ? "doubtful" : likeness;
+    }
     // A statement may have a batch in its other form.
     const isSingle = (each: Traits): boolean => each.batchTotal === 0 && !each.has(Trait.Collective);
     const isLacking = (each: Sighting | DraftEntry): boolean =>
       !each.traits.isProved && isSingle(each.traits) && this.draft.isClosed(each.day);
     const isOmitted = this.covers(entry.day) && isSingle(entry.traits);
-    // A notice that comes after a statement, and has a later day, is most likely the next transfer.
-    const isBesideStatement = traits.isProved
-      ? !entry.traits.isProved && isSingle(entry.traits)
-      : entry.traits.isProved && isSingle(traits) && day < entry.day;
-    const mayHaveValueDate = isBesideStatement && isUndisputed(traits, entry.traits);
-    return likenessAcrossDays(
-      traits,
-      entry.traits,
-      isOmitted || mayHaveValueDate || isLacking(entry) || isLacking(sighting),
-    );
+    return likenessAcrossDays(traits, entry.traits, isOmitted || isLacking(entry) || isLacking(sighting));
   }
 
   /** A part of a batch is no sum, nor an equal transfer that a statement lists beside the sum of that batch. */

@@ -29,6 +29,8 @@ export const Trait = {
   Collective: "c",
   /** `before:after`: the balances around its day's entries, in a statement that has a balance. */
   Span: "d",
+  /** Its day in a format that does not give the one on which it counts. */
+  OtherDay: "o",
 } as const;
 export type Trait = (typeof Trait)[keyof typeof Trait];
 
@@ -171,6 +173,17 @@ export class Traits {
       (word) => !this.words.includes(word) && !isFull(word[0]!) && (room -= word.length + 1) >= 0,
     );
     return added.length === 0 ? this : new Traits([...this.words, ...added]);
+  }
+
+  /** Notes the day that all of its formats have given. */
+  datedOn(day: string): Traits {
+    const sources = new Set(this.words.map((word) => word[1]!));
+    return this.with(new Traits(Array.from(sources, (source) => Trait.OtherDay + source + day)));
+  }
+
+  /** True if that was noted for this day and the row's format. */
+  isDatedOn(day: string, row: Traits): boolean {
+    return this.words.includes(Trait.OtherDay + row.words[0]![1]! + day);
   }
 
   toString(): string {

@@ -10,6 +10,7 @@
 import { sumOf } from "@lockstep/domain/bank/journal-state";
 import { Draft, type DraftEntry, isCounted, NO_ID, type Sighting } from "./draft.ts";
 import type { KnownEntries, RecordedBalance } from "./journal-port.ts";
+import { mayRepeatBatch, withOriginal } from "./originals.ts";
 import { Pairing } from "./pairing.ts";
 import { addDays, groupBy, type Row, type RowList } from "./rows.ts";
 import { type Itemisation, itemisationsOf } from "./sums.ts";
@@ -61,7 +62,7 @@ export class UploadPlan {
       }
       this.entryOf.set(sighting.row, sighting.entry!);
     }
-    if (list.closing !== undefined) this.releaseTwinsOf(unproved);
+    if (list.closing !== undefined) this.releaseTwinsOf(unproved, days);
     const listed = new Set(sightings.map(({ entry }) => entry!));
     for (const day of days) {
       for (const each of itemisationsOf(
@@ -102,9 +103,13 @@ export class UploadPlan {
 
   private learn(entry: DraftEntry, { row, day, traits }: Sighting): void {
     const before = entry.traits;
-    entry.traits = before.with(traits);
+    const isOtherDay = !before.isEmpty && entry.day !== day;
     // The first statement with a balance says on which day it counts.
-    const isMoved = !before.isEmpty && !before.isProved && traits.isProved && entry.day !== day;
+    const isMoved = isOtherDay && !before.isProved && traits.isProved;
+    entry.traits = before.with(traits);
+    if (isOtherDay) {
+      entry.traits = entry.traits.with(isMoved ? before.datedOn(entry.day) : traits.datedOn(day));
+    }
     if (isMoved) this.draft.remove(entry);
     if (before.isEmpty || isMoved) this.draft.add(Object.assign(entry, { day, amount: row.amount }));
     if (entry.row === undefined || entry.row.named.length < row.named.length) entry.row = row;
@@ -112,13 +117,15 @@ export class UploadPlan {
     if (entry.traits !== before || lacksText) entry.change ??= "changed";
   }
 
-  /** Two entries that balances prove on different days are two transfers. */
-  private releaseTwinsOf(proved: readonly DraftEntry[]): void {
+  /** Two entries that balances prove on different days are two transfers. On its own days, a statement's rows decide. */
+  private releaseTwinsOf(proved: readonly DraftEntry[], ownDays: readonly string[]): void {
     const days = new Map(Array.from(proved, ({ entryId, day }) => [entryId, day]));
-    for (const entry of this.draft.entries) {
-      const { state, twinId, day, traits } = entry;
-      if (state === "held" && traits.isProved && (days.get(twinId) ?? day) !== day) this.release(entry);
-    }
+    const apart = [...this.draft.entries].filter(
+      ({ state, twinId, day, traits }) =>
+        state === "held" && traits.isProved && (days.get(twinId) ?? day) !== day && !ownDays.includes(day),
+    );
+    const doubtful = new Set(withOriginal(this.draft, apart));
+    for (const entry of apart) if (!doubtful.has(entry)) this.release(entry);
   }
 
   private release(entry: DraftEntry): void {
@@ -129,6 +136,7 @@ export class UploadPlan {
 
   private itemise({ sum, parts }: Itemisation): void {
     if (sum.isPosted) return sum.amount < 0 ? this.absorb(sum, parts) : this.holdBeside(sum, parts);
+    if (mayRepeatBatch(this.draft, sum, parts)) return;
     for (const each of [sum, ...parts]) if (!isCounted(each)) this.release(each);
     for (const part of parts) Object.assign(part, { sumId: sum.entryId, change: part.change ?? "changed" });
     Object.assign(sum, { openAmount: 0, state: "settled" });
