@@ -143,6 +143,28 @@ describe("an entry", () => {
     },
   );
 
+  test.each([
+    [0, 1],
+    [1, 0],
+  ])(
+    "may be the one that an export with balances dates five days earlier, uploaded as %i and %i",
+    async (...order) => {
+      const { bank, ann, from, upload, balances } = await open();
+      bank.day = "2026-01-06";
+      bank.book(from(ann, 500));
+      const files = [
+        `Value date,Purpose,Amount,Balance\n2026-01-01,${ann.reference},5.00,5.00`,
+        bank.statement("camt.053", bank.day).text,
+      ];
+      expect([await upload(files[order[0]]!), await upload(files[order[1]]!)]).toEqual([
+        ["deposit"],
+        ["held"],
+      ]);
+      for (const file of files) await upload(file);
+      expect(await balances()).toEqual([500, 0]);
+    },
+  );
+
   test("gets the reference of its duplicate", async () => {
     const { venue, bank, ann, from, upload, balances, waiting } = await open();
     bank.book(from(ann, 500));
@@ -283,7 +305,7 @@ describe("a week with the bank", () => {
     },
   );
 
-  test.each([...bankSeeds(3), 14, 67, 74, 75, 118, 219, 245, 248, 293, 335, 489, 493, 565])(
+  test.each([...bankSeeds(3), 14, 67, 74, 75, 118, 219, 245, 248, 293, 335, 489, 493, 565, 1318])(
     "credits nothing twice if notices or exports give value dates: seed %i",
     async (seed) => {
       const venue = await BankedExchange.open();

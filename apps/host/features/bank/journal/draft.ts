@@ -2,8 +2,8 @@ import type { KnownEntry, Period } from "./journal-port.ts";
 import { addDays, addTo, type Row } from "./rows.ts";
 import { Traits } from "./traits.ts";
 
-/** Days by which two files may date one transfer apart: a long weekend. */
-export const NEAR_DAYS = 4;
+/** Days by which two files may date one transfer apart: from Thursday to Tuesday over Easter. */
+export const NEAR_DAYS = 5;
 
 /** An entry while an upload is planned. */
 export interface DraftEntry extends Mutable<Omit<KnownEntry, "traits">> {

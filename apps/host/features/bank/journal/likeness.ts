@@ -54,10 +54,17 @@ export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: b
   if (row.sharesFormat(entry)) return hasReference && !areProved ? "doubtful" : "other";
   if (hasReference) return "same";
   const isAlike = [Trait.Subject, Trait.Words, ...DETAILS].some((kind) => row.shares(entry, kind));
-  // A statement may seem to prove a part of a batch, by listing an equal single transfer on its value date.
-  const isDayOpen = !areProved || (row.batchTotal !== 0 && row.batchTotal === entry.batchTotal);
-  const mayHaveValueDate = isDayOpen && (isUndisputed(row, entry) || row.shares(entry, Trait.EndToEnd));
+  const mayHaveValueDate =
+    !areProvedApart(row, entry) && (isUndisputed(row, entry) || row.shares(entry, Trait.EndToEnd));
   return isAlike && (isContradicted || mayHaveValueDate) ? "doubtful" : "other";
+}
+
+/** True if balances show that there is an entry on each of the two days. */
+function areProvedApart(row: Traits, entry: Traits): boolean {
+  if (!row.isProved || !entry.isProved) return false;
+  if (row.isProvedByExport || entry.isProvedByExport) return placeOf(row, entry) === "consecutive";
+  // A statement may seem to prove a part of a batch, by listing an equal single transfer on its value date.
+  return row.batchTotal === 0 || row.batchTotal !== entry.batchTotal;
 }
 
 /** True if no detail or reference speaks against one transfer. */

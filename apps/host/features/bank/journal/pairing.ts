@@ -62,8 +62,10 @@ export class Pairing {
       for (const each of groups) for (const keysOf of keys) this.pairBy(keysOf, each.group, each[among]);
     };
     // A reference on a nearby day is stronger than details on the same day.
-    pass("onDay", REFERENCES);
-    pass("movable", REFERENCES);
+    for (const keysOf of REFERENCES) {
+      pass("onDay", [keysOf]);
+      pass("movable", [keysOf]);
+    }
     pass("onDay", [inPlace(by(Trait.EndToEnd))]);
     for (const each of groups) this.reserveByEndToEnd(each);
     pass("onDay", [...DETAILS.map(inPlace), byReference, ...DETAILS]);

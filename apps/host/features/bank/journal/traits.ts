@@ -99,6 +99,11 @@ export class Traits {
     return this.has(Trait.Span);
   }
 
+  /** True if only CSV files have proved it, whose balances may go by value dates. */
+  get isProvedByExport(): boolean {
+    return this.isProved && this.words.every((word) => word[0] !== Trait.Span || word[1] === SOURCES.CSV);
+  }
+
   get spans(): (readonly [before: number, after: number])[] {
     return this.values(Trait.Span).map((span) => span.split(":").map(Number) as [number, number]);
   }
