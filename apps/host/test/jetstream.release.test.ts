@@ -1,11 +1,8 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { jetstreamManager } from "@nats-io/jetstream";
-import { connect } from "@nats-io/transport-node";
 import { afterEach, expect, test } from "vitest";
-import type { JetStreamLog } from "../features/jetstream/jetstream-log.ts";
-import { parseLogAddress } from "../features/jetstream/log-address.ts";
-import { openLog } from "../features/jetstream/node-log.ts";
+import { streamsOfLog } from "../features/jetstream/log-stream.ts";
+import { openWhenReady, untilServersHaveMet } from "./nats-logs.ts";
 import { BatchMaker } from "@lockstep/test-kit/drawing/batch-maker";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
@@ -54,7 +51,7 @@ async function isOnAllServers({ cluster, servers }: Trial): Promise<void> {
   const isReported = (nodeId: number): boolean =>
     cluster.outputOf(nodeId).includes("all 3 NATS servers have the whole log");
   await until(() => cluster.nodeIds.every(isReported), "three servers have the log");
-  await servers.replicated();
+  await servers.replicated(streamsOfLog("testing"));
 }
 
 /** Lists the differences between the deposits and each node's books. All nodes must be equal. */
@@ -216,7 +213,7 @@ test.skipIf(natsMissing !== undefined)(
   "batches that are on their way at once are stored in order, and none behind another writer's",
   async () => {
     const servers = await NatsServers.start(3);
-    await untilAllHaveMet(servers);
+    await untilServersHaveMet(servers, 3);
     const own = await openWhenReady(servers);
     const other = await openWhenReady(servers);
     const maker = new BatchMaker();
@@ -296,31 +293,6 @@ function hashIn(text: string): string {
   const [, hash] = /^state hash +([0-9a-f]{16})$/m.exec(text) ?? [];
   if (hash === undefined) throw new Error(`no state hash in ${text}`);
   return hash;
-}
-
-/** Waits until a stream gets three replicas. One that gets them later elects a new leader, and takes nothing meanwhile. */
-async function untilAllHaveMet({ address }: NatsServers): Promise<void> {
-  const connection = await connect({ servers: address.slice("nats://".length).split(",") });
-  const add = async (): Promise<boolean> => {
-    const { streams } = await jetstreamManager(connection);
-    await streams.add({ name: "probe", num_replicas: 3 });
-    return true;
-  };
-  await until(() => add().catch(() => false), "three servers take a stream");
-  await connection.close();
-}
-
-/** Opens the log. Servers that have just started take a moment to elect a leader for the stream. */
-async function openWhenReady({ address }: NatsServers): Promise<JetStreamLog> {
-  let log: JetStreamLog | undefined;
-  await until(async () => {
-    log = await openLog(parseLogAddress(address, "test")).then(
-      (opened) => opened.log,
-      () => undefined,
-    );
-    return log !== undefined;
-  }, "the servers keep a log");
-  return log!;
 }
 
 /** Counts the node's log lines about being fenced. */

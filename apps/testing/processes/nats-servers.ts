@@ -83,13 +83,17 @@ export class NatsServers {
    * Waits until every server has stored what any of them has now. A stream's leader cannot tell: it calls a new replica
    * current once that has the Raft log, which may be many seconds before it has the messages.
    */
-  async replicated(): Promise<void> {
-    const ofAll = (): Promise<Map<string, number>[]> =>
-      Promise.all(this.numbers.map((number) => this.lastSequencesOf(number)));
-    const stored = (await ofAll()).flatMap((streams) => [...streams]);
-    const isComplete = (streams: Map<string, number>): boolean =>
-      stored.every(([name, sequence]) => (streams.get(name) ?? -1) >= sequence);
-    await until(async () => (await ofAll()).every(isComplete), "every NATS server has every stream");
+  async replicated(names: readonly string[]): Promise<void> {
+    for (const name of names) {
+      const ofAll = (): Promise<number[]> =>
+        Promise.all(this.numbers.map((number) => this.lastSequenceOf(number, name)));
+      let sequences = await ofAll();
+      const stored = Math.max(0, ...sequences);
+      await until(
+        async () => Math.min(...(sequences = await ofAll())) >= stored,
+        () => `every NATS server has ${name} up to ${stored}; they have ${sequences.join(", ")}`,
+      );
+    }
   }
 
   /** Finds the server that leads a stream. */
@@ -113,8 +117,9 @@ export class NatsServers {
     return bytes.indexOf(Math.max(...bytes));
   }
 
-  private async lastSequencesOf(number: number): Promise<Map<string, number>> {
-    return new Map((await this.streamsOf(number)).map(({ name, state }) => [name, state.last_seq]));
+  /** @returns -1 if the server does not have the stream */
+  private async lastSequenceOf(number: number, stream: string): Promise<number> {
+    return (await this.streamsOf(number)).find(({ name }) => name === stream)?.state.last_seq ?? -1;
   }
 
   private async streamsOf(number: number): Promise<StreamReport[]> {

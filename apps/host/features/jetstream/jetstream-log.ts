@@ -6,10 +6,9 @@ import type { LogBounds, SharedLog, StoredLease, WriterLease } from "@lockstep/c
 import { type ConsumerMessages, DeliverPolicy } from "@nats-io/jetstream";
 import { closeNats } from "../nats-connection.ts";
 import type { LogConnection } from "./log-connection.ts";
-import { codeOf } from "./log-stream.ts";
+import { codeOf, isWrongSequence } from "./log-stream.ts";
 
 const NO_MESSAGE = 10_037;
-const WRONG_SEQUENCE = new Set([10_071, 10_164]);
 const WRONG_LAST_ID = 10_070;
 const LEASE_KEY = "writer";
 /**
@@ -74,8 +73,7 @@ export class JetStreamLog implements SharedLog {
       });
       return true;
     } catch (error) {
-      const code = codeOf(error);
-      if (WRONG_SEQUENCE.has(code) || code === WRONG_LAST_ID) return false;
+      if (isWrongSequence(error) || codeOf(error) === WRONG_LAST_ID) return false;
       throw error;
     } finally {
       if (this.underWay.get(index) === msgID) this.underWay.delete(index);
@@ -140,7 +138,7 @@ export class JetStreamLog implements SharedLog {
       if (revision === 0) return await leases.create(LEASE_KEY, text);
       return await leases.update(LEASE_KEY, text, revision, APPEND_MS_MAX);
     } catch (error) {
-      if (WRONG_SEQUENCE.has(codeOf(error))) return undefined;
+      if (isWrongSequence(error)) return undefined;
       throw error;
     }
   }

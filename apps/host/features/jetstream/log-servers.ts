@@ -1,7 +1,7 @@
 import type { Logger } from "@lockstep/cluster/node/ports";
 import type { StreamInfo } from "@nats-io/jetstream";
 import type { LogConnection } from "./log-connection.ts";
-import { raiseReplicas, REPLICAS } from "./log-stream.ts";
+import { raiseReplicas, REPLICAS, streamsOfLog } from "./log-stream.ts";
 
 const LOOK_MS = 5_000;
 
@@ -41,17 +41,16 @@ export class LogServers {
   private async look(): Promise<void> {
     if (this.isBusy) return;
     this.isBusy = true;
-    const { name, stream, manager } = this.options.log;
+    const { name, manager } = this.options.log;
     try {
-      const streams = [stream, `KV_${name}-lease`, `OBJ_${name}-snapshots`];
+      const streams = streamsOfLog(name);
       const infos = await Promise.all(streams.map((each) => manager.streams.info(each)));
       const info = infos.reduce((weakest, each) => (copiesOf(each) < copiesOf(weakest) ? each : weakest));
-      const away = serversAway(info);
       const { num_replicas: made } = info.config;
       this.replicasWanted = info.cluster?.name === undefined ? 1 : Math.max(REPLICAS, made);
       this.replicas = copiesOf(info);
-      this.serversAway = away.length;
-      this.report(away, made);
+      this.serversAway = Math.max(0, made - this.replicas);
+      this.report(info);
       if (made < this.replicasWanted && this.isWriter()) {
         for (const each of streams) await raiseReplicas(manager, each);
       }
@@ -64,13 +63,18 @@ export class LogServers {
     }
   }
 
-  private report(away: readonly string[], made: number): void {
+  private report(info: StreamInfo): void {
+    const { name, num_replicas: made } = info.config;
+    const away = serversAway(info);
     const { replicas, replicasWanted } = this;
     const facts = { replicas, replicasWanted };
     if (away.length > 0) {
       const names = away.join(", ");
       const text = `${replicas} of ${made} NATS servers have the whole log: ${names} is down or behind. Restart or replace it`;
       this.say("warn", { ...facts, away }, text);
+    } else if (replicas < made) {
+      const text = `${name} is set to ${made} replicas, but NATS has placed ${replicas}: if that lasts with all servers up, move the log to a new name with lockstep log export`;
+      this.say("warn", facts, text);
     } else if (made < replicasWanted) {
       const text = `the log is on ${made} of ${replicasWanted} NATS servers, because the others were down when it was created: start them, and they get a copy`;
       this.say("warn", facts, text);
@@ -86,7 +90,12 @@ export class LogServers {
   }
 }
 
-const copiesOf = (info: StreamInfo): number => info.config.num_replicas - serversAway(info).length;
+/** Counts the servers that are listed, because a stream may have fewer than its setting says. */
+function copiesOf(info: StreamInfo): number {
+  const { cluster } = info;
+  if (cluster?.name === undefined) return 1;
+  return (cluster.leader ? 1 : 0) + (cluster.replicas?.length ?? 0) - serversAway(info).length;
+}
 
 function serversAway({ cluster }: StreamInfo): string[] {
   const others = cluster?.replicas ?? [];

@@ -6,6 +6,7 @@ const STREAM_NOT_FOUND = 10_059;
 const SERVER_ALONE = 10_074;
 /** Error code: the NATS cluster has too few servers that are up and have room. */
 const TOO_FEW_SERVERS = 10_005;
+const WRONG_SEQUENCE = new Set([10_071, 10_164]);
 /** Replicas of the log: it survives the loss of one server. */
 export const REPLICAS = 3;
 /** The largest batch, with the headers of its message. */
@@ -29,6 +30,21 @@ export function checkMaxPayload(server: {
   );
 }
 
+/** Names the streams of a log: its batches, its lease and its snapshots. */
+export function streamsOfLog(name: string): [log: string, lease: string, snapshots: string] {
+  return [`${name}-log`, `KV_${name}-lease`, `OBJ_${name}-snapshots`];
+}
+
+export async function hasStreams(manager: JetStreamManager, names: readonly string[]): Promise<boolean> {
+  try {
+    await Promise.all(names.map((name) => manager.streams.info(name)));
+    return true;
+  } catch (error) {
+    if (codeOf(error) === STREAM_NOT_FOUND) return false;
+    throw error;
+  }
+}
+
 /**
  * Creates the log's stream if it is missing, with as many replicas as the servers allow.
  *
@@ -39,7 +55,7 @@ export async function openLogStream(manager: JetStreamManager, name: string): Pr
   try {
     const { config } = await manager.streams.info(name);
     checkSettings(config);
-    return await raiseReplicas(manager, name);
+    return config.num_replicas;
   } catch (error) {
     if (codeOf(error) !== STREAM_NOT_FOUND) throw error;
   }
@@ -82,6 +98,11 @@ export async function raiseReplicas(manager: JetStreamManager, name: string): Pr
 
 export function codeOf(error: unknown): number {
   return error instanceof JetStreamApiError ? error.code : 0;
+}
+
+/** Whether a conditional write was refused because another one came first. */
+export function isWrongSequence(error: unknown): boolean {
+  return WRONG_SEQUENCE.has(codeOf(error));
 }
 
 function isTooFew(error: unknown): boolean {

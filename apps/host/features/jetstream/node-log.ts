@@ -93,12 +93,7 @@ interface OpenLog {
 export async function openLog(address: LogAddress, logger?: Logger): Promise<OpenLog> {
   const connection = await openLogConnection(address, logger);
   const log = new JetStreamLog(connection, logger);
-  try {
-    return { log, copies: await SnapshotCopies.open(connection), connection };
-  } catch (error) {
-    await log.close();
-    throw error;
-  }
+  return { log, copies: await SnapshotCopies.open(connection), connection };
 }
 
 const LOOK_MS = 5_000;

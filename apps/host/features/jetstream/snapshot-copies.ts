@@ -5,7 +5,7 @@ import { syncFile } from "@lockstep/cluster/log/disk/directory";
 import { snapshotDirectory, snapshotPath, withSnapshotFile } from "@lockstep/cluster/snapshots/snapshot-file";
 import { readHead } from "@lockstep/cluster/snapshots/snapshot-format";
 import type { SnapshotInfo } from "@lockstep/cluster/snapshots/snapshot-store";
-import { Objm, type ObjectStore } from "@nats-io/obj";
+import type { ObjectStore } from "@nats-io/obj";
 import type { LogConnection } from "./log-connection.ts";
 
 const KEPT = 2;
@@ -14,10 +14,8 @@ const KEPT = 2;
 export class SnapshotCopies {
   private constructor(private readonly store: ObjectStore) {}
 
-  static async open({ client, name, replicas }: LogConnection): Promise<SnapshotCopies> {
-    return new SnapshotCopies(
-      await new Objm(client).create(`${name}-snapshots`, { replicas, storage: "file" }),
-    );
+  static async open({ snapshots }: LogConnection): Promise<SnapshotCopies> {
+    return new SnapshotCopies(snapshots);
   }
 
   /** Lists the indexes of the copies, newest first. */
