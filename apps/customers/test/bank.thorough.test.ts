@@ -135,7 +135,8 @@ describe("an entry", () => {
         `Date,Purpose,Amount\n${exported},${ann.reference},5.00`,
         bank.statement("camt.053", booked, booked).text,
       ];
-      for (const file of order === "before" ? files : files.toReversed()) await upload(file);
+      if (order === "after") files.reverse();
+      expect([await upload(files[0]!), await upload(files[1]!)]).toEqual([["deposit"], ["held"]]);
       expect(await balances()).toEqual([500, 0]);
       await upload(bank.statement("camt.053", exported, exported).text);
       if (count === 1) await venue.decide((await waiting()).entryId, true);
@@ -164,6 +165,45 @@ describe("an entry", () => {
       expect(await balances()).toEqual([500, 0]);
     },
   );
+
+  const RENUMBERED = {
+    ...REFERENCED,
+    valueDates: { formats: ["camt.054"], daysAfterBooking: 1, renumbersNotices: true },
+  } as const;
+  test.each([
+    ["camt.054", "camt.053", "known"],
+    ["camt.054", "MT940", "known"],
+    ["MT940", "camt.054", "known"],
+    ["camt.053", "camt.054", "held"],
+  ] as const)(
+    "of a %s file, with only its value date the same in a %s file, is %s",
+    async (one, other, is) => {
+      const { bank, ann, from, upload, balances } = await open(RENUMBERED);
+      bank.book(from(ann, 500));
+      await upload(bank.statement(one).text);
+      expect([await upload(bank.statement(other).text), await balances()]).toEqual([[is], [500, 0]]);
+    },
+  );
+
+  test("is told by its value date from the payer's equal one of the next day", async () => {
+    const { bank, ann, from, upload, balances, listed } = await open(RENUMBERED);
+    bank.book(from(ann, 500));
+    await upload(bank.statement("camt.054").text);
+    bank.nextDay();
+    bank.book(from(ann, 500));
+    expect(await upload(bank.statement("camt.053", DAYS[0]).text)).toEqual(["known", "deposit"]);
+    expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
+  });
+
+  test("may be the one that an MT940 statement without booking dates has on its value date", async () => {
+    const valueDates = { formats: ["MT940"], daysAfterBooking: -1, renumbersNotices: false } as const;
+    const { bank, ann, from, upload, balances } = await open({ ...REFERENCED, valueDates });
+    bank.nextDay();
+    bank.book(from(ann, 500));
+    await upload(bank.statement("camt.053").text);
+    const plain = bank.statement("MT940").text.replace(/(:61:\d{6})\d{4}(.*)\/\/\w+/, "$1$2");
+    expect([await upload(plain), await balances()]).toEqual([["held"], [500, 0]]);
+  });
 
   test("gets the reference of its duplicate", async () => {
     const { venue, bank, ann, from, upload, balances, waiting } = await open();
@@ -305,16 +345,35 @@ describe("a week with the bank", () => {
     },
   );
 
-  test.each([...bankSeeds(3), 14, 67, 74, 75, 118, 219, 245, 248, 293, 335, 489, 493, 565, 1318])(
-    "credits nothing twice if notices or exports give value dates: seed %i",
-    async (seed) => {
-      const venue = await BankedExchange.open();
-      const valueDates = drawValueDates(new Random(seed, 1));
-      const week = new BankWeek(venue.run, venue, new Random(seed), { valueDates });
-      await week.uploadAll();
-      expect((await venue.report()).bankAmount).toBe(week.bank.balance);
-    },
-  );
+  test.each([
+    ...bankSeeds(3),
+    14,
+    20,
+    67,
+    74,
+    75,
+    88,
+    118,
+    167,
+    188,
+    219,
+    245,
+    248,
+    293,
+    335,
+    489,
+    493,
+    565,
+    604,
+    874,
+    1318,
+  ])("credits nothing twice if notices or exports give value dates: seed %i", async (seed) => {
+    const venue = await BankedExchange.open();
+    const valueDates = drawValueDates(new Random(seed, 1));
+    const week = new BankWeek(venue.run, venue, new Random(seed), { valueDates });
+    await week.uploadAll();
+    expect((await venue.report()).bankAmount).toBe(week.bank.balance);
+  });
 
   test("is the same with a restart after each step", async () => {
     const { run } = await play(1);

@@ -46,6 +46,8 @@ export interface StatementLine extends BankEntry {
   readonly statement: number;
   readonly references: EntryReferences;
   readonly batch?: Batch;
+  /** Value date of a camt or MT940 entry, as `YYYY-MM-DD`; empty if it has none. */
+  readonly valuedOn?: string;
   /** Values that were read otherwise up to version 5, whose fingerprints are stored. */
   readonly released?: Partial<StatementLine>;
 }

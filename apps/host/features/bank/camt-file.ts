@@ -229,8 +229,10 @@ function lineOf(
   const isReturn =
     isMarked ||
     [entry, transfer].some((each) => RETURN_CODES.has(textAt(each, "BkTxCd", "Domn", "Fmly", "SubFmlyCd")));
+  const valuedOn = dayAt(entry, "ValDt");
   const line: StatementLine = {
-    bookedOn: written.bookedOn || dayAt(entry, "ValDt"),
+    bookedOn: written.bookedOn || valuedOn,
+    valuedOn,
     amount: written.amount,
     currency: written.currency,
     id: idOf([reference, `${nth}`, ...Object.values(written)]),

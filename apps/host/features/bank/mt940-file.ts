@@ -152,6 +152,7 @@ function lineOf(
     id: idOf([bookedOn, amount, currency, former.payer, former.text]),
     kind: details.isBatch ? "collective" : kindOfBooked(isCredit && decimal !== "0", isReturn),
     bookedOn,
+    valuedOn: dayIn(valueDate),
     amount,
     decimal,
     currency,

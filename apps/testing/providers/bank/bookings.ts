@@ -28,6 +28,7 @@ export interface Booking {
 
 /** A booking as one file shows it: `transfers` is empty for a batch without details. */
 export interface ShownBooking extends Booking {
+  readonly valueDay: string;
   readonly count: number;
 }
 

@@ -26,7 +26,7 @@ export function writeCamt(extract: Extract, format: keyof typeof ELEMENTS, versi
 }
 
 function entryOf(
-  { reference, day, cents, transfers, count, fileId }: ShownBooking,
+  { reference, day, valueDay, cents, transfers, count, fileId }: ShownBooking,
   ownIban: string,
   version: number,
 ): string {
@@ -43,7 +43,7 @@ function entryOf(
     original !== undefined && cents < 0 && tag("RvslInd", "true"),
     tag(version === 2 ? "Sts" : "Sts/Cd", "BOOK"),
     tag("BookgDt/Dt", day),
-    tag("ValDt/Dt", day),
+    tag("ValDt/Dt", valueDay),
     tag("AcctSvcrRef", reference),
     tag("BkTxCd/Domn", tag("Cd", "PMNT"), family),
     tag(

@@ -18,6 +18,8 @@ export interface FormatHabits {
 export interface ValueDates {
   readonly formats: readonly BankFormat[];
   readonly daysAfterBooking: number;
+  /** True if notices also have other references than statements. */
+  readonly renumbersNotices: boolean;
 }
 
 export interface BankHabits {
@@ -44,6 +46,7 @@ export interface BankHabits {
 export const drawValueDates = (random: Random): ValueDates => ({
   formats: random.pick<BankFormat[]>([["camt.054"], ["CSV"], ["camt.054", "CSV"]]),
   daysAfterBooking: random.pick([-2, -1, 1, 2]),
+  renumbersNotices: random.chance(0.5),
 });
 
 export function drawHabits(random: Random): BankHabits {

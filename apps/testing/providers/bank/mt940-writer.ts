@@ -6,11 +6,11 @@ export function writeMt940(extract: Extract, dialect: BankHabits["mt940Dialect"]
   const balance = (cents: number, day: string): string =>
     `${cents < 0 ? "D" : "C"}${short(day)}EUR${unsigned(cents, ",")}`;
   const entries = bookings.flatMap((booking) => {
-    const { day, cents, reference, transfers } = booking;
+    const { day, valueDay, cents, reference, transfers } = booking;
     const mark = cents > 0 ? "C" : transfers[0]?.takesBack ? "RC" : "D";
     const [type, information] = dialect === "german" ? ["NTRF", german(booking)] : ["NOV ", dutch(booking)];
     return [
-      `:61:${short(day)}${short(day).slice(2)}${mark}${unsigned(cents, ",")}${type}NONREF${reference && `//${reference}`}`,
+      `:61:${short(valueDay)}${short(day).slice(2)}${mark}${unsigned(cents, ",")}${type}NONREF${reference && `//${reference}`}`,
       `:86:${pieces(information, 65).join("\r\n")}`,
     ];
   });

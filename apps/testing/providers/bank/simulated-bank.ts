@@ -178,21 +178,19 @@ export class SimulatedBank {
   private shown(booking: Booking, format: BankFormat): ShownBooking {
     const { hasEntryReference, hasTransactionReference, hasEndToEnd, hasDetails, nameLengthMax } =
       this.habits.of[format];
+    const { valueDates, csv } = this.habits;
+    const prefix = valueDates?.renumbersNotices && format === "camt.054" ? "N" : "";
     const count = booking.transfers.length;
     const isListed = count === 1 || (hasDetails && (booking.fileId === "" || this.habits.payouts !== "sum"));
     const transfers = (isListed ? booking.transfers : []).map((each) => ({
       ...each,
       name: each.name.slice(0, nameLengthMax).trim(),
-      reference: hasTransactionReference ? each.reference : "",
+      reference: hasTransactionReference ? prefix + each.reference : "",
       endToEnd: hasEndToEnd ? each.endToEnd : "",
     }));
-    const reference = hasEntryReference ? booking.reference : "";
-    return { ...booking, day: this.dayShown(booking, format), reference, count, transfers };
-  }
-
-  private dayShown({ day }: Booking, format: BankFormat): string {
-    const { valueDates, csv } = this.habits;
-    if (!valueDates?.formats.includes(format) || (format === "CSV" && csv.hasBalance)) return day;
-    return dayAfter(day, valueDates.daysAfterBooking);
+    const reference = hasEntryReference ? prefix + booking.reference : "";
+    const valueDay = dayAfter(booking.day, valueDates?.daysAfterBooking ?? 0);
+    const hasValueDay = valueDates?.formats.includes(format) && !(format === "CSV" && csv.hasBalance);
+    return { ...booking, day: hasValueDay ? valueDay : booking.day, valueDay, reference, count, transfers };
   }
 }

@@ -11,6 +11,12 @@ export type Likeness = "same" | "other" | "doubtful";
 export const COMPARED_MAX = 100;
 const DETAILS = [Trait.EndToEnd, Trait.Account, Trait.Party];
 
+/** True if an entry of a nearby day would have the row's day in the row's format. */
+export function isRedated(day: string, row: Traits, entry: Traits): boolean {
+  if (entry.isDatedOn(day, row)) return true;
+  return !row.sharesFormat(entry) && !(row.isProved && entry.isProved) && row.shares(entry, Trait.ValueDay);
+}
+
 /** Compares a row with an entry of the same day that no other row of its statement is. */
 export function likenessOnDay(row: Traits, entry: Traits): Likeness {
   if (isOtherPayment(row, entry)) return mayBeRelabelled(row, entry) ? "doubtful" : "other";
@@ -19,8 +25,11 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
   if (hasOtherReference(row, entry)) return place === "overlapping" ? "doubtful" : "other";
   const hasReference = row.sharesBankReference(entry);
   if (place === "consecutive") return hasReference ? "doubtful" : "other";
-  if (hasReference) return "same";
+  const hasOtherValueDay = !row.sharesFormat(entry) && row.differs(entry, Trait.ValueDay);
+  // A file without value dates may have given its reference to an equal transfer of another day.
+  if (hasReference) return hasOtherValueDay && hasOtherCamtReference(row, entry) ? "doubtful" : "same";
   if (row.differs(entry, Trait.Account) && row.differs(entry, Trait.Party)) return "other";
+  if (place !== "overlapping" && hasOtherValueDay) return "doubtful";
   if (isSumBeside(row, entry) || isSumBeside(entry, row)) return "doubtful";
   if (place === "overlapping") return "same";
 
@@ -37,9 +46,7 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
       ? "same"
       : "doubtful";
   }
-  return !row.isProved && BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind))
-    ? "doubtful"
-    : "same";
+  return !row.isProved && hasOtherCamtReference(row, entry) ? "doubtful" : "same";
 }
 
 /**
@@ -50,8 +57,11 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
 export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: boolean): Likeness {
   if (isOtherPayment(row, entry) || hasOtherReference(row, entry)) return "other";
   const [areProved, hasReference] = [row.isProved && entry.isProved, row.sharesBankReference(entry)];
-  // Some banks count their references from 1 each day.
-  if (row.sharesFormat(entry)) return hasReference && !areProved ? "doubtful" : "other";
+  if (row.sharesFormat(entry)) {
+    // Some banks count their references from 1 each day. Another format may have given the row's id to an equal transfer.
+    const isLinked = hasReference || row.sharesOnlyAcrossFormats(entry, Trait.EndToEnd);
+    return isLinked && !areProved ? "doubtful" : "other";
+  }
   if (hasReference) return "same";
   const isAlike = [Trait.Subject, Trait.Words, ...DETAILS].some((kind) => row.shares(entry, kind));
   const mayHaveValueDate =
@@ -62,15 +72,20 @@ export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: b
 /** True if balances show that there is an entry on each of the two days. */
 function areProvedApart(row: Traits, entry: Traits): boolean {
   if (!row.isProved || !entry.isProved) return false;
+  // An MT940 statement need not have booking dates.
+  if (row.shares(entry, Trait.ValueDay)) return false;
   if (row.isProvedByExport || entry.isProvedByExport) return placeOf(row, entry) === "consecutive";
   // A statement may seem to prove a part of a batch, by listing an equal single transfer on its value date.
   return row.batchTotal === 0 || row.batchTotal !== entry.batchTotal;
 }
 
-/** True if no detail or reference speaks against one transfer. */
+/** True if nothing speaks against one transfer. With one value date, other references may just be those of a notice. */
 const isUndisputed = (row: Traits, entry: Traits): boolean =>
   !DETAILS.some((kind) => row.differs(entry, kind)) &&
-  !BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind));
+  (row.shares(entry, Trait.ValueDay) || !hasOtherCamtReference(row, entry));
+
+const hasOtherCamtReference = (row: Traits, entry: Traits): boolean =>
+  BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind));
 
 const isOtherPayment = (row: Traits, entry: Traits): boolean =>
   DETAILS.some((kind) => row.differsInFormat(entry, kind)) || row.differs(entry, Trait.Subject);

@@ -24,10 +24,13 @@ export function withOriginal(
   });
 }
 
-/** True if the held ones among a sum's parts may repeat a batch that counts. */
+/** True if the held ones among a sum's parts may repeat a batch or transfers that count. */
 export function mayRepeatBatch(draft: Draft, sum: DraftEntry, parts: readonly DraftEntry[]): boolean {
   const held = parts.filter((part) => !isCounted(part));
   if (held.length === 0) return false;
+  // Unmarked transfers may add up to the sum by chance.
+  const singles = held.filter(({ traits }) => traits.batchTotal === 0 && !traits.isProved);
+  if (withOriginal(draft, singles).length > 0) return true;
   const totals = new Set(held.map(({ traits }) => traits.batchTotal || sum.amount));
   const isOfBatch = ({ traits }: DraftEntry): boolean => totals.has(traits.batchTotal);
   // A statement may have moved the originals to this day since.

@@ -6,7 +6,7 @@
  * - Stronger evidence pairs first, so the order of the rows decides nothing.
  */
 import { type Draft, type DraftEntry, isCounted, NO_ID, type Sighting } from "./draft.ts";
-import { COMPARED_MAX, type Likeness, likenessAcrossDays, likenessOnDay } from "./likeness.ts";
+import { COMPARED_MAX, isRedated, type Likeness, likenessAcrossDays, likenessOnDay } from "./likeness.ts";
 import { groupBy } from "./rows.ts";
 import { Trait, type Traits } from "./traits.ts";
 
@@ -17,6 +17,7 @@ const by =
   (traits) =>
     traits.values(kind);
 const byReference: KeysOf = (traits) => traits.bankReferences;
+const byAnyId: KeysOf = (traits) => [...traits.bankReferences, ...traits.values(Trait.EndToEnd)];
 const DETAILS: readonly KeysOf[] = [
   by(Trait.EndToEnd),
   by(Trait.Words),
@@ -66,9 +67,10 @@ export class Pairing {
       pass("onDay", [keysOf]);
       pass("movable", [keysOf]);
     }
-    pass("onDay", [inPlace(by(Trait.EndToEnd))]);
+    const [byEndToEnd, ...weaker] = DETAILS.map(inPlace);
+    pass("onDay", [byEndToEnd!]);
     for (const each of groups) this.reserveByEndToEnd(each);
-    pass("onDay", [...DETAILS.map(inPlace), byReference, ...DETAILS]);
+    pass("onDay", [...weaker, byReference, ...DETAILS]);
     pass("near", [byReference]);
     this.pairUnseen(sightings);
     for (const { group, onDay } of groups) {
@@ -91,18 +93,19 @@ export class Pairing {
   private candidatesFor(group: readonly Sighting[]): Candidates {
     const { day, row, traits: first } = group[0]!;
     const around = this.draft.near(day, row.amount);
-    // Files of one format date an entry alike, so those of other days matter only with a reference in common.
-    const own = new Set(group.flatMap(({ traits }) => traits.bankReferences));
+    // Files of one format date an entry alike, so those of other days matter only with an id in common.
+    const own = new Set(group.flatMap(({ traits }) => byAnyId(traits)));
     const near = around.filter(
-      ({ traits }) => !traits.sharesFormat(first) || traits.bankReferences.some((each) => own.has(each)),
+      ({ traits }) => !traits.sharesFormat(first) || byAnyId(traits).some((each) => own.has(each)),
     );
-    const redated = around.filter(({ traits }) => traits.isDatedOn(day, first));
+    const redated = around.filter(({ traits }) => isRedated(day, first, traits));
     const movable = near.filter(({ traits }) => !(traits.isProved && first.isProved));
     return { group, onDay: [...redated, ...this.draft.on(day, row.amount)], near, movable };
   }
 
   /** An end-to-end id may repeat, so it proves nothing across days. But weaker details must not overrule it. */
   private reserveByEndToEnd({ group, movable }: Candidates): void {
+    if (movable.length === 0 || !group.some(isUnsure)) return;
     const keysOf = by(Trait.EndToEnd);
     const index = this.indexOf(movable.filter(isCounted), keysOf);
     for (const sighting of group.filter(isUnsure)) {
@@ -172,7 +175,7 @@ export class Pairing {
   private likeness(sighting: Sighting, entry: DraftEntry): Likeness {
     const { day, traits } = sighting;
     if (this.areInOtherBookings(sighting, entry)) return "other";
-    if (entry.day === day || entry.traits.isDatedOn(day, traits)) {
+    if (entry.day === day || isRedated(day, traits, entry.traits)) {
       const likeness = likenessOnDay(traits, entry.traits);
       const isReserved = this.reserved.has(sighting) || this.reserved.has(entry);
       return likeness === "same" && isReserved && !traits.sharesFormat(entry.traits) ? "doubtful" : likeness;

@@ -31,6 +31,8 @@ export const Trait = {
   Span: "d",
   /** Its day in a format that does not give the one on which it counts. */
   OtherDay: "o",
+  /** `MM-DD` of its value date, on which files agree even if their booking dates differ. */
+  ValueDay: "v",
 } as const;
 export type Trait = (typeof Trait)[keyof typeof Trait];
 
@@ -63,7 +65,7 @@ export class Traits {
   }
 
   static of({ line, named }: Row, format: StatementFormat, place: Place): Traits {
-    const { references, payer, iban, text, purpose } = line;
+    const { references, payer, iban, text, purpose, valuedOn } = line;
     const word = (kind: Trait, value: string | undefined): string[] =>
       value === undefined ? [] : [kind + SOURCES[format] + value];
     const hashed = (kind: Trait, value: string | undefined, length: number): string[] =>
@@ -86,6 +88,7 @@ export class Traits {
       ...hashed(Trait.BatchContent, place.batchContent, 4),
       ...word(Trait.Collective, line.kind === "collective" ? "" : undefined),
       ...word(Trait.Span, place.span),
+      ...word(Trait.ValueDay, valuedOn?.slice(5, 10) || undefined),
     ]);
   }
 
@@ -134,6 +137,12 @@ export class Traits {
   shares(other: Traits, kind: Trait): boolean {
     const own = this.values(kind);
     return own.length > 0 && other.values(kind).some((value) => own.includes(value));
+  }
+
+  sharesOnlyAcrossFormats(other: Traits, kind: Trait): boolean {
+    return (
+      this.shares(other, kind) && !this.words.some((word) => word[0] === kind && other.words.includes(word))
+    );
   }
 
   /** Formats disagree on which reference is the booking's, so any two count. */
