@@ -25,13 +25,11 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
   if (hasOtherReference(row, entry)) return place === "overlapping" ? "doubtful" : "other";
   const hasReference = row.sharesBankReference(entry);
   if (place === "consecutive") return hasReference ? "doubtful" : "other";
-  const hasOtherValueDay = !row.sharesFormat(entry) && row.differs(entry, Trait.ValueDay);
-  // A file without value dates may have given its reference to an equal transfer of another day.
-  if (hasReference) return hasOtherValueDay && hasOtherCamtReference(row, entry) ? "doubtful" : "same";
+  if (hasReference) return "same";
   if (row.differs(entry, Trait.Account) && row.differs(entry, Trait.Party)) return "other";
-  if (place !== "overlapping" && hasOtherValueDay) return "doubtful";
   if (isSumBeside(row, entry) || isSumBeside(entry, row)) return "doubtful";
   if (place === "overlapping") return "same";
+  if (row.differs(entry, Trait.ValueDay)) return "doubtful";
 
   const hasSubject = row.shares(entry, Trait.Subject);
   if (row.differsInFormat(entry, Trait.Words)) {
