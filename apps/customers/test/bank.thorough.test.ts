@@ -171,19 +171,24 @@ describe("an entry", () => {
     valueDates: { formats: ["camt.054"], daysAfterBooking: 1, renumbersNotices: true },
   } as const;
   test.each([
-    ["camt.054", "camt.053", "known"],
-    ["camt.054", "MT940", "known"],
-    ["MT940", "camt.054", "known"],
-    ["camt.053", "camt.054", "held"],
-  ] as const)(
-    "of a %s file, with only its value date the same in a %s file, is %s",
-    async (one, other, is) => {
-      const { bank, ann, from, upload, balances } = await open(RENUMBERED);
-      bank.book(from(ann, 500));
-      await upload(bank.statement(one).text);
-      expect([await upload(bank.statement(other).text), await balances()]).toEqual([[is], [500, 0]]);
-    },
-  );
+    ["camt.054", "camt.053"],
+    ["camt.054", "MT940"],
+    ["MT940", "camt.054"],
+    ["camt.053", "camt.054"],
+  ] as const)("of a %s file may be one that has only its value date in a %s file", async (one, other) => {
+    const { bank, ann, from, upload, balances } = await open(RENUMBERED);
+    bank.book(from(ann, 500));
+    await upload(bank.statement(one).text);
+    expect([await upload(bank.statement(other).text), await balances()]).toEqual([["held"], [500, 0]]);
+  });
+
+  test("may be one that another statement has a day later, between the same balances", async () => {
+    const { bank, ann, from, upload } = await open(REFERENCED);
+    bank.book(from(ann, 500));
+    await upload(bank.statement("camt.053").text);
+    const later = bank.statement("MT940").text.replaceAll("0101", "0102").replace("//B", "//M");
+    expect(await upload(later)).toEqual(["held"]);
+  });
 
   test("is told by its value date from the payer's equal one of the next day", async () => {
     const { bank, ann, from, upload, balances, listed } = await open(RENUMBERED);
@@ -191,7 +196,8 @@ describe("an entry", () => {
     await upload(bank.statement("camt.054").text);
     bank.nextDay();
     bank.book(from(ann, 500));
-    expect(await upload(bank.statement("camt.053", DAYS[0]).text)).toEqual(["known", "deposit"]);
+    bank.nextDay();
+    expect(await upload(bank.statement("camt.053", DAYS[0], DAYS[1]).text)).toEqual(["known", "deposit"]);
     expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
   });
 
@@ -203,6 +209,22 @@ describe("an entry", () => {
     await upload(bank.statement("camt.053").text);
     const plain = bank.statement("MT940").text.replace(/(:61:\d{6})\d{4}(.*)\/\/\w+/, "$1$2");
     expect([await upload(plain), await balances()]).toEqual([["held"], [500, 0]]);
+  });
+
+  test("waits while its statement omits an equal one, however many days before", async () => {
+    const { bank, ann, from, upload, balances } = await open();
+    const rows = ["02", "05", "08"].map((day) => `2025-12-${day},${ann.reference},5.00`);
+    await upload(["Date,Purpose,Amount", ...rows].join("\n"));
+    for (const day of ["05", "08", "11"]) {
+      bank.day = `2025-12-${day}`;
+      bank.book(from(ann, 500));
+    }
+    bank.nextDay();
+    const { text } = bank.statement("camt.053", "2025-12-01", "2025-12-11");
+    expect([await upload(text), await balances()]).toEqual([
+      ["known", "known", "held"],
+      [1_500, 0],
+    ]);
   });
 
   test("gets the reference of its duplicate", async () => {
@@ -338,7 +360,7 @@ describe("a week with the bank", () => {
   }
 
   // The last ones have failed before.
-  test.each([...bankSeeds(5), 12, 29, 75, 304, 368, 374, 378, 501, 521])(
+  test.each([...bankSeeds(5), 12, 29, 75, 304, 368, 374, 378, 488, 501, 521])(
     "ends with the bank's balance in the books: seed %i",
     async (seed) => {
       await expect(play(seed)).resolves.toBeDefined();
@@ -367,6 +389,12 @@ describe("a week with the bank", () => {
     604,
     874,
     1318,
+    2140,
+    3412,
+    3509,
+    4662,
+    4694,
+    4947,
   ])("credits nothing twice if notices or exports give value dates: seed %i", async (seed) => {
     const venue = await BankedExchange.open();
     const valueDates = drawValueDates(new Random(seed, 1));

@@ -26,7 +26,7 @@ export function likenessOnDay(row: Traits, entry: Traits): Likeness {
   const hasReference = row.sharesBankReference(entry);
   if (place === "consecutive") return hasReference ? "doubtful" : "other";
   if (hasReference) return "same";
-  if (row.differs(entry, Trait.Account) && row.differs(entry, Trait.Party)) return "other";
+  if (hasOtherParty(row, entry)) return "other";
   if (isSumBeside(row, entry) || isSumBeside(entry, row)) return "doubtful";
   if (place === "overlapping") return "same";
   if (row.differs(entry, Trait.ValueDay)) return "doubtful";
@@ -70,9 +70,14 @@ export function likenessAcrossDays(row: Traits, entry: Traits, isContradicted: b
 /** True if balances show that there is an entry on each of the two days. */
 function areProvedApart(row: Traits, entry: Traits): boolean {
   if (!row.isProved || !entry.isProved) return false;
-  // An MT940 statement need not have booking dates.
-  if (row.shares(entry, Trait.ValueDay)) return false;
-  if (row.isProvedByExport || entry.isProvedByExport) return placeOf(row, entry) === "consecutive";
+  const place = placeOf(row, entry);
+  const [isExport, hasValueDay] = [
+    row.isProvedByExport || entry.isProvedByExport,
+    row.shares(entry, Trait.ValueDay),
+  ];
+  if (place === "overlapping" || (isExport && hasValueDay)) return false;
+  // An MT940 statement need not have booking dates either.
+  if (isExport || hasValueDay) return place === "consecutive";
   // A statement may seem to prove a part of a batch, by listing an equal single transfer on its value date.
   return row.batchTotal === 0 || row.batchTotal !== entry.batchTotal;
 }
@@ -86,7 +91,16 @@ const hasOtherCamtReference = (row: Traits, entry: Traits): boolean =>
   BANK_REFERENCES.some((kind) => row.differsInCamt(entry, kind));
 
 const isOtherPayment = (row: Traits, entry: Traits): boolean =>
-  DETAILS.some((kind) => row.differsInFormat(entry, kind)) || row.differs(entry, Trait.Subject);
+  DETAILS.some((kind) => row.differsInFormat(entry, kind)) ||
+  row.differs(entry, Trait.Subject) ||
+  isOtherPart(row, entry);
+
+const hasOtherParty = (row: Traits, entry: Traits): boolean =>
+  row.differs(entry, Trait.Account) && row.differs(entry, Trait.Party);
+
+/** The booking's reference does not tell the payers of a batch apart. */
+const isOtherPart = (row: Traits, entry: Traits): boolean =>
+  row.has(Trait.Batch) && hasOtherParty(row, entry) && !row.shares(entry, Trait.TransactionReference);
 
 /** Two CSV layouts may have different texts in the payer's column. Only the transfers of a batch should share a reference. */
 const mayBeRelabelled = (row: Traits, entry: Traits): boolean =>

@@ -29,15 +29,14 @@ export function mayRepeatBatch(draft: Draft, sum: DraftEntry, parts: readonly Dr
   const held = parts.filter((part) => !isCounted(part));
   if (held.length === 0) return false;
   // Unmarked transfers may add up to the sum by chance.
-  const singles = held.filter(({ traits }) => traits.batchTotal === 0 && !traits.isProved);
+  const singles = held.filter(({ traits }) => traits.batchTotal === 0);
   if (withOriginal(draft, singles).length > 0) return true;
   const totals = new Set(held.map(({ traits }) => traits.batchTotal || sum.amount));
   const isOfBatch = ({ traits }: DraftEntry): boolean => totals.has(traits.batchTotal);
-  // A statement may have moved the originals to this day since.
+  // The originals may be on this day: with other references, or moved here by a statement.
   const twinIds = new Set(held.map(({ twinId }) => twinId));
-  const isMovedTwin = (each: DraftEntry): boolean =>
-    twinIds.has(each.entryId) && each.traits.has(Trait.OtherDay) && isOfBatch(each);
-  return draft.allOn(sum.day).some(isMovedTwin) || withOriginal(draft, held, isOfBatch).length > 0;
+  const isTwin = (each: DraftEntry): boolean => twinIds.has(each.entryId) && isOfBatch(each);
+  return draft.allOn(sum.day).some(isTwin) || withOriginal(draft, held, isOfBatch).length > 0;
 }
 
 const subjectOf = ({ traits }: DraftEntry): string | undefined => traits.values(Trait.Subject)[0];

@@ -78,10 +78,22 @@ export class Pairing {
         this.pair(sighting, entry);
       }
     }
+    this.findTwins(groups);
+  }
+
+  private findTwins(groups: readonly Candidates[]): void {
+    // If each of a payer's equal transfers was taken for the next, the first one is left over, however long ago.
+    const omitted = groupBy(
+      [...this.draft.entries].filter(
+        (each) => !this.paired.has(each) && !each.traits.isProved && this.covers(each.day),
+      ),
+      ({ amount }) => amount,
+    );
     for (const { group, onDay, near } of groups) {
       const unsure = group.filter(isUnsure);
+      const far = group[0]!.traits.isProved ? (omitted.get(group[0]!.row.amount) ?? []) : [];
       // An entry that may itself be a copy is represented by its twin.
-      const possible = [...onDay, ...near].filter(
+      const possible = [...onDay, ...near, ...far].filter(
         (each) => isCounted(each) || (each.state === "held" && each.twinId === NO_ID),
       );
       for (const [sighting, twin] of this.search("doubtful", unsure, possible)) {
@@ -178,7 +190,11 @@ export class Pairing {
     if (entry.day === day || isRedated(day, traits, entry.traits)) {
       const likeness = likenessOnDay(traits, entry.traits);
       const isReserved = this.reserved.has(sighting) || this.reserved.has(entry);
-      return likeness === "same" && isReserved && !traits.sharesFormat(entry.traits) ? "doubtful" : likeness;
+      // Transfers of two booking days may have one value date.
+      const mayBeNext =
+        entry.day !== day && !this.covers(entry.day) && !traits.sharesBankReference(entry.traits);
+      const isWeak = (isReserved || mayBeNext) && !traits.sharesFormat(entry.traits);
+      return likeness === "same" && isWeak ? "doubtful" : likeness;
     }
     // A statement may have a batch in its other form.
     const isSingle = (each: Traits): boolean => each.batchTotal === 0 && !each.has(Trait.Collective);
@@ -198,7 +214,15 @@ export class Pairing {
       ofRow === 0
         ? (this.alike.get(`${entry.day} ${ofEntry}`) ?? [])
         : this.draft.on(day, ofRow).filter((sum) => sum.traits.sharesFormat(entry.traits));
-    return sums.some((sum) => !sum.traits.has(Trait.Subject));
+    if (sums.every((sum) => sum.traits.has(Trait.Subject))) return false;
+    return !(ofRow === 0 && traits.shares(entry.traits, Trait.EndToEnd) && this.hasEqualPart(entry));
+  }
+
+  /** An entry may have been taken for a part of a batch that has got an entry of its own since. */
+  private hasEqualPart({ entryId, day, amount, traits }: DraftEntry): boolean {
+    const isEqual = (other: Traits): boolean =>
+      other.batchTotal === traits.batchTotal && other.shares(traits, Trait.Subject);
+    return this.draft.on(day, amount).some((each) => each.entryId !== entryId && isEqual(each.traits));
   }
 
   /** Entries that count come first. */

@@ -14,7 +14,7 @@ import { mayRepeatBatch, withOriginal } from "./originals.ts";
 import { Pairing } from "./pairing.ts";
 import { addDays, groupBy, type Row, type RowList } from "./rows.ts";
 import { type Itemisation, itemisationsOf } from "./sums.ts";
-import { fingerprint, type Place, Traits } from "./traits.ts";
+import { fingerprint, type Place, Trait, Traits } from "./traits.ts";
 
 export class UploadPlan {
   /** The entry of each row. That of a part of a posted sum is the sum. */
@@ -49,7 +49,11 @@ export class UploadPlan {
       closesFrom === ""
         ? !isNotice && days[0]! < day && day < days.at(-1)!
         : closesFrom <= day && day <= list.closing!.day;
-    const { paired, twins } = new Pairing(this.draft, sightings, covers);
+    const { paired, twins } = new Pairing(
+      this.draft,
+      sightings,
+      (day) => covers(day) || isBetweenBalances(list, day),
+    );
     const unproved = [...paired].filter(({ traits }) => !traits.isProved);
     const pairedIds = new Set(Array.from(paired, ({ entryId }) => entryId));
     for (const sighting of sightings) {
@@ -119,11 +123,12 @@ export class UploadPlan {
 
   /** Two entries that balances prove on different days are two transfers. On its own days, a statement's rows decide. */
   private releaseTwinsOf(proved: readonly DraftEntry[], ownDays: readonly string[]): void {
-    const days = new Map(Array.from(proved, ({ entryId, day }) => [entryId, day]));
-    const apart = [...this.draft.entries].filter(
-      ({ state, twinId, day, traits }) =>
-        state === "held" && traits.isProved && (days.get(twinId) ?? day) !== day && !ownDays.includes(day),
-    );
+    const twins = new Map(Array.from(proved, (each) => [each.entryId, each]));
+    const apart = [...this.draft.entries].filter(({ state, twinId, day, traits }) => {
+      const twin = twins.get(twinId);
+      if (twin === undefined || state !== "held" || !traits.isProved) return false;
+      return twin.day !== day && !ownDays.includes(day) && !traits.shares(twin.traits, Trait.ValueDay);
+    });
     const doubtful = new Set(withOriginal(this.draft, apart));
     for (const entry of apart) if (!doubtful.has(entry)) this.release(entry);
   }
@@ -223,6 +228,10 @@ function batchesOf(rows: readonly Row[]): Map<number | undefined, Place> {
   }
   return batches;
 }
+
+/** Even a statement of a running day has all entries of the days before. */
+const isBetweenBalances = ({ opening, closing }: RowList, day: string): boolean =>
+  opening !== undefined && closing !== undefined && opening.day < day && day < closing.day;
 
 /** Banks date an opening balance on the statement's first day, or on the day before. @returns "" if it closes no day */
 function firstClosedDay({ opening, closing }: RowList, firstRowDay: string | undefined): string {
