@@ -110,7 +110,10 @@ export class Pairing {
     const near = around.filter(
       ({ traits }) => !traits.sharesFormat(first) || byAnyId(traits).some((each) => own.has(each)),
     );
-    const redated = around.filter(({ traits }) => isRedated(day, first, traits));
+    const byValueDay = [...groupBy(group, ({ traits }) => traits.values(Trait.ValueDay)[0]).values()];
+    const redated = around.filter(({ traits }) =>
+      byValueDay.some(([each]) => isRedated(day, each!.traits, traits)),
+    );
     const movable = near.filter(({ traits }) => !(traits.isProved && first.isProved));
     return { group, onDay: [...redated, ...this.draft.on(day, row.amount)], near, movable };
   }

@@ -88,7 +88,7 @@ export class Traits {
       ...hashed(Trait.BatchContent, place.batchContent, 4),
       ...word(Trait.Collective, line.kind === "collective" ? "" : undefined),
       ...word(Trait.Span, place.span),
-      ...word(Trait.ValueDay, valuedOn?.slice(5, 10) || undefined),
+      ...word(Trait.ValueDay, valuedOn?.match(/\d\d-\d\d$/)?.[0]),
     ]);
   }
 
