@@ -266,6 +266,8 @@ export interface VariableField<Kind> extends Field<Kind> {
   readonly bytesMax: number;
   /** Set by `personal`: the log has the text encrypted. */
   readonly personal?: PersonalMark;
+  /** True for a text that most messages lack: JSON has no member for it while it is empty. */
+  readonly omitsEmpty?: true;
 }
 
 export interface PersonalMark {

@@ -22,7 +22,7 @@ import { terms } from "./orders/order-terms.ts";
 export const exchangeContract = defineContract({
   name: "exchange",
   schemaId: 2,
-  version: Math.max(5, terms.version),
+  version: Math.max(7, terms.version),
   doc: "Markets with a central limit order book and price-time priority.",
   enums: exchangeEnums,
   commands: { ...exchangeCommands, ...algoOrderCommands },

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange-history" id="12" version="5" description="History of the exchange: trades, fills, orders, candles and tickers." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange-history" id="12" version="7" description="History of the exchange: trades, fills, orders, candles and tickers." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -23,6 +23,10 @@
     <type name="u53" primitiveType="uint64" maxValue="9007199254740991"/>
     <composite name="utf8Max1024">
       <type name="length" primitiveType="uint32" maxValue="1024"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="utf8Max36">
+      <type name="length" primitiveType="uint32" maxValue="36"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <enum name="bool" encodingType="uint8" semanticType="Boolean">
@@ -255,6 +259,7 @@
       <field name="tradedLotCount" id="18" description="exact quantity, in the lots of that time; `quantityLots` is the nearest in the present ones" type="u32Optional" presence="optional" sinceVersion="4"/>
       <field name="rebateAmount" id="19" description="rebate that an extension has paid; absent if there was none (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="4"/>
       <data name="customFields" id="20" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+      <data name="clientOrderName" id="21" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
     </group>
   </sbe:message>
   <sbe:message name="ClosedOrderList" id="44" description="Page of an account's closed orders." blockLength="44">
@@ -288,6 +293,7 @@
       <field name="trailsFromPriceTicks" id="24" description="activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
       <field name="triggerSide" id="25" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
       <data name="customFields" id="26" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+      <data name="clientOrderName" id="27" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
     </group>
   </sbe:message>
   <sbe:message name="PlacedOrderList" id="47" description="Page of an account's orders in a market, by the time of their acceptance." sinceVersion="2" blockLength="48">
@@ -318,6 +324,7 @@
       <field name="trailsFromPriceTicks" id="20" description="activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
       <field name="triggerSide" id="21" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
       <data name="customFields" id="22" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+      <data name="clientOrderName" id="23" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
     </group>
   </sbe:message>
   <sbe:message name="CandleList" id="42" description="Candles of a market, newest first." blockLength="12">

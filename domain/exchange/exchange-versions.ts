@@ -64,3 +64,14 @@ export const WHOLE_REMAINDERS = 4;
 
 /** There may be more than 1,000 markets, delisted ones do not count, and a mass cancel visits only those of its orders. */
 export const MANY_MARKETS = 5;
+
+// The exchange has no version 6: a service that changes takes the number of the release.
+
+/** Each event of an order tells its state, without the earlier ones, and every change of its quantity has an event. */
+export const STATED_ORDERS = 7;
+/** An order remembers the client's name for it, which its events and replies have and a retry must repeat. */
+export const NAMED_ORDERS = 7;
+/** A cancel or an amendment may name the market of its order. */
+export const GUARDED_MARKETS = 7;
+/** A retry of a replacement or a bracket gets the whole first reply, and a rejection inside a reply has its value. */
+export const WHOLE_REPLIES = 7;

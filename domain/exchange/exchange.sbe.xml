@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange" id="2" version="5" description="Markets with a central limit order book and price-time priority." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange" id="2" version="7" description="Markets with a central limit order book and price-time priority." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -29,6 +29,10 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
     </composite>
+    <composite name="utf8Max36">
+      <type name="length" primitiveType="uint32" maxValue="36"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <composite name="groupSizeMax10000">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="10000"/>
@@ -56,12 +60,12 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="2000"/>
     </composite>
+    <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <composite name="groupSizeMax100">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="100"/>
     </composite>
     <type name="ascii16Optional" primitiveType="char" length="16" presence="optional" characterEncoding="US-ASCII"/>
-    <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <type name="ascii36" primitiveType="char" length="36" characterEncoding="US-ASCII"/>
     <type name="ascii64" primitiveType="char" length="64" characterEncoding="US-ASCII"/>
     <enum name="Side" encodingType="uint8">
@@ -192,6 +196,7 @@
       <validValue name="BadPhase" description="An operator can set only the phases pre-open, auction, halted, post-only and limit-only. To open a market, resume it. Value: the requested phase.">131</validValue>
       <validValue name="NoSuchPart" description="The trading hours of {market} have no close or auction for which this order could be valid.">132</validValue>
       <validValue name="BadLink" description="The order cannot be linked to order {value}. That must be an open, unlinked order of the same account and market, and one leg of an OCO pair needs a trigger.">129</validValue>
+      <validValue name="OrderInOtherMarket" description="The order is not on {market}, but on market {value}.">139</validValue>
       <validValue name="BadParts" description="An algo order needs at least 2 child orders, here at most {value}, each of at least one lot.">140</validValue>
       <validValue name="BadDuration" description="An algo order lasts at least a second per child order, and at most 30 days; the limit here is {value:duration}.">141</validValue>
       <validValue name="UnknownWorkedOrder" description="Account {account} has no algo order {value}.">142</validValue>
@@ -247,17 +252,18 @@
     <field name="triggerSide" id="24" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
     <data name="customFields" id="25" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
-  <sbe:message name="CancelOrder" id="3" description="Cancels the open quantity of an order. Give exactly one of its two ids." blockLength="21">
+  <sbe:message name="CancelOrder" id="3" description="Cancels the open quantity of an order. Give exactly one of its two ids." blockLength="25">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="orderId" id="2" description="exchange's id of the order" type="idOptional" presence="optional"/>
     <field name="clientOrderId" id="3" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
     <field name="onlyWhen" id="4" description="condition for the cancellation; absent for none" type="CancelCondition" presence="optional" sinceVersion="2"/>
+    <field name="marketId" id="5" description="market of the order; the command is rejected if the order is in another one" type="u32Optional" presence="optional" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="CancelAllOrders" id="4" description="Cancels all open orders of an account, oldest first." blockLength="8">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="only orders in this market; absent for all" type="u32Optional" presence="optional"/>
   </sbe:message>
-  <sbe:message name="AmendOrder" id="5" description="Amends the price and quantity of an open order. Reducing the quantity at the same price keeps its priority." blockLength="48">
+  <sbe:message name="AmendOrder" id="5" description="Amends the price and quantity of an open order. Reducing the quantity at the same price keeps its priority." blockLength="52">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="orderId" id="2" description="exchange's id of the order" type="idOptional" presence="optional"/>
     <field name="clientOrderId" id="3" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
@@ -267,6 +273,7 @@
     <field name="triggerPriceTicks" id="7" description="new trigger price of an untriggered order; absent to keep it (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="trailingTicks" id="8" description="new distance of a trailing order to the best price since its placement; absent to keep it (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="trailsFromPriceTicks" id="9" description="new activation price of a trailing order that is not active yet; absent to keep it (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
+    <field name="marketId" id="10" description="market of the order; the command is rejected if the order is in another one" type="u32Optional" presence="optional" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="ScheduleTradingHours" id="6" description="Schedules trading hours of a market, which then trades only in scheduled hours. Repeating the same hours changes nothing." blockLength="44">
     <field name="marketId" id="1" description="the market" type="u32"/>
@@ -528,6 +535,7 @@
       <field name="quoteAmount" id="4" description="price times quantity (minor units of the quote asset)" type="u53"/>
       <field name="feeAmount" id="5" description="fee charged (minor units of the quote asset)" type="u53"/>
     </group>
+    <data name="clientOrderName" id="11" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="CancelConfirmed" id="42" description="The order is cancelled." blockLength="16">
     <field name="orderId" id="1" description="exchange's id of the order" type="id"/>
@@ -586,6 +594,7 @@
     <field name="trailsFromPriceTicks" id="26" description="activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="triggerSide" id="27" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
     <data name="customFields" id="28" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+    <data name="clientOrderName" id="29" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="OpenOrderList" id="46" description="Open orders of an account." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -617,6 +626,7 @@
       <field name="trailsFromPriceTicks" id="25" description="activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
       <field name="triggerSide" id="26" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
       <data name="customFields" id="27" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+      <data name="clientOrderName" id="28" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
     </group>
   </sbe:message>
   <sbe:message name="OrderFieldList" id="132" description="Custom fields that the active extensions declare." sinceVersion="4" blockLength="0">
@@ -793,7 +803,7 @@
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="cancelsAtUs" id="2" description="time of the cancellation; absent if it is disabled (microseconds since 1970)" type="u53Optional" presence="optional"/>
   </sbe:message>
-  <sbe:message name="OrderReplaced" id="91" description="Results of the cancellation and of the new order." sinceVersion="2" blockLength="50">
+  <sbe:message name="OrderReplaced" id="91" description="Results of the cancellation and of the new order." sinceVersion="2" blockLength="58">
     <field name="cancelledLots" id="1" description="cancelled quantity; 0 if the order was no longer open (lots)" type="u32"/>
     <field name="placedRejection" id="2" description="code of the new order's rejection; 0 if it was accepted" type="u16"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="idOptional" presence="optional"/>
@@ -805,13 +815,15 @@
     <field name="reason" id="9" description="reason for an immediate cancellation; absent if there was none" type="CancelReason" presence="optional"/>
     <field name="feeAmount" id="10" description="fee charged (minor units of the quote asset)" type="u53"/>
     <field name="furtherFillCount" id="11" description="number of trades that are not listed in the fills" type="u16"/>
-    <group name="fills" id="12" description="first 1,000 trades of the immediate execution; a repeated command returns them while the exchange remembers them" dimensionType="groupSizeMax1000" blockLength="32">
+    <field name="placedRejectionValue" id="12" description="number that explains that rejection; absent if it has none" type="i53Optional" presence="optional" sinceVersion="7"/>
+    <group name="fills" id="13" description="first 1,000 trades of the immediate execution; a repeated command returns them while the exchange remembers them" dimensionType="groupSizeMax1000" blockLength="32">
       <field name="tradeId" id="1" description="number of the trade in its market, from 1" type="id"/>
       <field name="priceTicks" id="2" description="price (ticks)" type="u32"/>
       <field name="quantityLots" id="3" description="quantity (lots)" type="u32"/>
       <field name="quoteAmount" id="4" description="price times quantity (minor units of the quote asset)" type="u53"/>
       <field name="feeAmount" id="5" description="fee charged (minor units of the quote asset)" type="u53"/>
     </group>
+    <data name="clientOrderName" id="14" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="DisconnectWatched" id="96" description="The connection is watched." sinceVersion="2" blockLength="12">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -840,14 +852,16 @@
       <field name="side" id="4" description="buy or sell" type="Side"/>
     </group>
   </sbe:message>
-  <sbe:message name="QuotePlaced" id="92" description="Result of the quote. A rejected side has the code of its rejection." sinceVersion="2" blockLength="24">
+  <sbe:message name="QuotePlaced" id="92" description="Result of the quote. A rejected side has the code of its rejection." sinceVersion="2" blockLength="40">
     <field name="marketId" id="1" description="the market" type="u32"/>
     <field name="bidOrderId" id="2" description="the bid" type="idOptional" presence="optional"/>
     <field name="bidRejection" id="3" description="code of the bid's rejection; 0 if there was none" type="u16"/>
     <field name="offerOrderId" id="4" description="the offer" type="idOptional" presence="optional"/>
     <field name="offerRejection" id="5" description="code of the offer's rejection; 0 if there was none" type="u16"/>
+    <field name="bidRejectionValue" id="6" description="number that explains that rejection; absent if it has none" type="i53Optional" presence="optional" sinceVersion="7"/>
+    <field name="offerRejectionValue" id="7" description="number that explains that rejection; absent if it has none" type="i53Optional" presence="optional" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="BracketPlaced" id="93" description="The entry order and its two legs; the legs are absent if the entry was cancelled immediately." sinceVersion="2" blockLength="51">
+  <sbe:message name="BracketPlaced" id="93" description="The entry order and its two legs; the legs are absent if the entry was cancelled immediately." sinceVersion="2" blockLength="67">
     <field name="orderId" id="1" description="exchange's id of the order" type="id"/>
     <field name="takeProfitOrderId" id="2" description="the take-profit leg" type="idOptional" presence="optional"/>
     <field name="takeProfitRejection" id="3" description="code of that order's rejection; 0 if there was none" type="u16"/>
@@ -858,7 +872,9 @@
     <field name="feeAmount" id="8" description="fee charged (minor units of the quote asset)" type="u53"/>
     <field name="status" id="9" description="status of the entry order after matching" type="OrderStatus"/>
     <field name="furtherFillCount" id="10" description="number of trades that are not listed in the fills" type="u16"/>
-    <group name="fills" id="11" description="first 1,000 trades of the immediate execution; a repeated command returns them while the exchange remembers them" dimensionType="groupSizeMax1000" blockLength="32">
+    <field name="takeProfitRejectionValue" id="11" description="number that explains that rejection; absent if it has none" type="i53Optional" presence="optional" sinceVersion="7"/>
+    <field name="stopRejectionValue" id="12" description="number that explains that rejection; absent if it has none" type="i53Optional" presence="optional" sinceVersion="7"/>
+    <group name="fills" id="13" description="first 1,000 trades of the immediate execution; a repeated command returns them while the exchange remembers them" dimensionType="groupSizeMax1000" blockLength="32">
       <field name="tradeId" id="1" description="number of the trade in its market, from 1" type="id"/>
       <field name="priceTicks" id="2" description="price (ticks)" type="u32"/>
       <field name="quantityLots" id="3" description="quantity (lots)" type="u32"/>
@@ -936,7 +952,7 @@
     <field name="bidQuantityLots" id="5" description="quantity at the best bid (lots)" type="u53"/>
     <field name="offerQuantityLots" id="6" description="quantity at the best offer (lots)" type="u53"/>
   </sbe:message>
-  <sbe:message name="OrderAccepted" id="64" description="An order was accepted; the events of its immediate execution follow." blockLength="45">
+  <sbe:message name="OrderAccepted" id="64" description="An order was accepted; the events of its immediate execution follow." blockLength="46">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -949,9 +965,11 @@
     <field name="selfTradePrevention" id="10" description="self-trade prevention mode" type="SelfTradePrevention" sinceVersion="2"><?lockstep fallback="0"?></field>
     <field name="postOnly" id="11" description="true if the order may only be a maker" type="bool" sinceVersion="2"><?lockstep fallback="0"?></field>
     <field name="expiresAtUs" id="12" description="expiry of the order (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="2"/>
-    <data name="customFields" id="13" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+    <field name="status" id="13" description="waiting, if the order is not in the book yet; absent for other orders" type="OrderStatus" presence="optional" sinceVersion="7"/>
+    <data name="customFields" id="14" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+    <data name="clientOrderName" id="15" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="OrderFilled" id="65" description="An order was partially or completely filled." blockLength="78">
+  <sbe:message name="OrderFilled" id="65" description="An order was partially or completely filled." blockLength="82">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -966,24 +984,30 @@
     <field name="liquidity" id="12" description="maker or taker" type="Liquidity"/>
     <field name="timeUs" id="13" description="cluster time (microseconds since 1970)" type="u53" sinceVersion="2"><?lockstep fallback="0"?></field>
     <field name="rebateAmount" id="14" description="rebate that an extension has paid; absent if there was none (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="4"/>
-    <data name="customFields" id="15" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+    <field name="executedLots" id="15" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <data name="customFields" id="16" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+    <data name="clientOrderName" id="17" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="OrderCancelled" id="66" description="The open quantity of an order was cancelled." blockLength="29">
+  <sbe:message name="OrderCancelled" id="66" description="The open quantity of an order was cancelled." blockLength="33">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
     <field name="clientOrderId" id="4" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
     <field name="cancelledLots" id="5" description="cancelled quantity (lots)" type="u32"/>
     <field name="reason" id="6" description="reason for the cancellation" type="CancelReason"/>
+    <field name="executedLots" id="7" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <data name="clientOrderName" id="8" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="OrderExpired" id="67" description="An order has expired; its open quantity was cancelled." blockLength="28">
+  <sbe:message name="OrderExpired" id="67" description="An order has expired; its open quantity was cancelled." blockLength="32">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
     <field name="clientOrderId" id="4" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
     <field name="cancelledLots" id="5" description="cancelled quantity (lots)" type="u32"/>
+    <field name="executedLots" id="6" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <data name="clientOrderName" id="7" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="OrderAmended" id="68" description="The price or the quantity of an order has changed." blockLength="37">
+  <sbe:message name="OrderAmended" id="68" description="The price or the quantity of an order has changed." blockLength="39">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -992,8 +1016,11 @@
     <field name="quantityLots" id="6" description="quantity (lots)" type="u32"/>
     <field name="remainingLots" id="7" description="open quantity (lots)" type="u32"/>
     <field name="keptPriority" id="8" description="true if the order kept its priority" type="bool"/>
+    <field name="status" id="9" description="waiting, if the order is not in the book yet; absent for other orders" type="OrderStatus" presence="optional" sinceVersion="7"/>
+    <field name="reason" id="10" description="reason for which a rule has lowered the quantity; absent if the order has the terms that its client or its bracket gave it" type="CancelReason" presence="optional" sinceVersion="7"/>
+    <data name="clientOrderName" id="11" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="SelfTradePrevented" id="69" description="Two orders of the account matched and did not trade; the events of their changes follow." blockLength="40">
+  <sbe:message name="SelfTradePrevented" id="69" description="Two orders of the account matched and did not trade; the events of their changes follow." blockLength="56">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="the incoming order" type="id"/>
@@ -1002,6 +1029,10 @@
     <field name="quantityLots" id="6" description="quantity that would have traded (lots)" type="u32"/>
     <field name="restingRemainingLots" id="7" description="open quantity of the resting order afterwards (lots)" type="u32"/>
     <field name="remainingLots" id="8" description="open quantity of the incoming order afterwards (lots)" type="u32"/>
+    <field name="clientOrderId" id="9" description="client's id of the incoming order" type="idOptional" presence="optional" sinceVersion="7"/>
+    <field name="executedLots" id="10" description="quantity that the incoming order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <field name="openLots" id="11" description="open quantity of the incoming order until the changes that follow (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <data name="clientOrderName" id="12" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="MarketPhaseChanged" id="70" description="The phase of a market has changed: it opened, closed, was halted, or holds an auction." blockLength="13">
     <field name="marketId" id="1" description="the market" type="u32"/>
@@ -1048,7 +1079,7 @@
     <field name="quantityLots" id="4" description="quantity (lots)" type="u32"/>
     <field name="timeUs" id="5" description="cluster time (microseconds since 1970)" type="u53"/>
   </sbe:message>
-  <sbe:message name="FillBusted" id="78" description="An operator has busted a fill: lots, money and fee were returned. The order stays as it is." sinceVersion="2" blockLength="65">
+  <sbe:message name="FillBusted" id="78" description="An operator has busted a fill: lots, money and fee were returned. The order stays as it is." sinceVersion="2" blockLength="82">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -1060,6 +1091,11 @@
     <field name="side" id="9" description="buy or sell" type="Side"/>
     <field name="timeUs" id="10" description="cluster time (microseconds since 1970)" type="u53"/>
     <field name="rebateAmount" id="11" description="rebate that an extension has paid; absent if there was none (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="4"/>
+    <field name="clientOrderId" id="12" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional" sinceVersion="7"/>
+    <field name="status" id="13" description="current status; absent, like the order's other fields, if it is closed and no longer remembered" type="OrderStatus" presence="optional" sinceVersion="7"/>
+    <field name="executedLots" id="14" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <field name="remainingLots" id="15" description="open quantity (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <data name="clientOrderName" id="16" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="BalanceTraded" id="112" description="Balance of an account in an asset after a command in which it traded, if the account's terms ask for this event." sinceVersion="2" blockLength="36">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -1087,7 +1123,7 @@
     <field name="priceTicks" id="2" description="price (ticks)" type="u32"/>
     <field name="quantityLots" id="3" description="traded quantity (lots)" type="u53"/>
   </sbe:message>
-  <sbe:message name="OrderWaits" id="72" description="The order that was just accepted waits for its trigger." sinceVersion="2" blockLength="43">
+  <sbe:message name="OrderWaits" id="72" description="The order that was just accepted waits for its trigger." sinceVersion="2" blockLength="51">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -1099,22 +1135,31 @@
     <field name="validFor" id="9" description="part of the day in which the order is valid; absent: all" type="Validity" presence="optional" sinceVersion="2"/>
     <field name="trailsFromPriceTicks" id="10" description="activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="triggerSide" id="11" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
+    <field name="executedLots" id="12" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <field name="remainingLots" id="13" description="open quantity (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <data name="clientOrderName" id="14" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="OrderTriggered" id="73" description="A waiting order enters the market, usually because a trade has triggered it; the events of its immediate execution follow." sinceVersion="2" blockLength="28">
+  <sbe:message name="OrderTriggered" id="73" description="A waiting order enters the market, usually because a trade has triggered it; the events of its immediate execution follow." sinceVersion="2" blockLength="36">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
     <field name="clientOrderId" id="4" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
     <field name="triggerPriceTicks" id="5" description="price (ticks)" type="u32"/>
+    <field name="executedLots" id="6" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <field name="remainingLots" id="7" description="open quantity (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <data name="clientOrderName" id="8" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="OrderRejected" id="130" description="An extension has rejected a triggered order; the event of its cancellation follows." sinceVersion="4" blockLength="34">
+  <sbe:message name="OrderRejected" id="130" description="An extension has rejected a triggered order; the event of its cancellation follows." sinceVersion="4" blockLength="42">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
     <field name="clientOrderId" id="4" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
     <field name="value" id="5" description="number that explains the rejection" type="i53Optional" presence="optional"/>
     <field name="rejection" id="6" description="code of the rejection" type="u16"/>
-    <data name="code" id="7" description="name of the rejection, as in a response: DAILY_LIMIT_EXCEEDED" type="utf8Max200"/>
+    <field name="executedLots" id="7" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <field name="remainingLots" id="8" description="open quantity (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
+    <data name="code" id="9" description="name of the rejection, as in a response: DAILY_LIMIT_EXCEEDED" type="utf8Max200"/>
+    <data name="clientOrderName" id="10" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="OrderNamed" id="74" description="Client's name for the order with this id; the event of its acceptance follows." sinceVersion="2" blockLength="48">
     <field name="accountId" id="1" description="the account" type="u32"/>

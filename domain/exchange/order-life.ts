@@ -54,6 +54,62 @@ export function evolve<Order extends LivingOrder>(
   }
 }
 
+/** What a single event tells about its order. A member is undefined if the event is too old to tell it. */
+export interface OrderProgress {
+  readonly status?: OrderStatusName | undefined;
+  readonly executedLots?: number | undefined;
+  /** 0 once the order is closed. */
+  readonly remainingLots?: number | undefined;
+}
+
+/** Event of the channel `exchange.orders` in JSON, with the members that tell the state of its order. */
+export interface StatedEvent {
+  readonly event: string;
+  readonly body: OrderProgress & {
+    readonly orderId?: unknown;
+    readonly quantityLots?: number | undefined;
+    readonly openLots?: number | undefined;
+  };
+}
+
+/**
+ * Returns the state of an order after an event, from that event alone. From version 7 of the exchange on it is complete, except
+ * after the bust of a fill whose order is closed and forgotten. Before, the acceptance or amendment of a waiting order reads as open.
+ */
+export function stateAfter({ event, body }: StatedEvent): OrderProgress {
+  const { executedLots, quantityLots = 0, remainingLots, status } = body;
+  switch (event) {
+    case "order-accepted":
+      return { status: status ?? "open", executedLots: 0, remainingLots: quantityLots };
+    case "order-filled":
+      return { status: remainingLots === 0 ? "filled" : "partlyFilled", executedLots, remainingLots };
+    case "order-amended": {
+      const executed = quantityLots - (remainingLots ?? 0);
+      return { status: status ?? activeStatus(executed), executedLots: executed, remainingLots };
+    }
+    case "order-waits":
+      return { status: "waiting", executedLots, remainingLots };
+    case "order-triggered":
+    case "order-rejected":
+      return { status: activeStatus(executedLots), executedLots, remainingLots };
+    case "self-trade-prevented":
+      // Its `remainingLots` anticipates the amendment or cancellation that follows.
+      return { status: activeStatus(executedLots), executedLots, remainingLots: body.openLots };
+    case "order-cancelled":
+      return { status: "cancelled", executedLots, remainingLots: 0 };
+    case "order-expired":
+      return { status: "expired", executedLots, remainingLots: 0 };
+    default:
+      return { status, executedLots, remainingLots };
+  }
+}
+
+/** Returns the status of an order that neither waits nor is closed. */
+function activeStatus(executedLots: number | undefined): OrderStatusName | undefined {
+  if (executedLots === undefined) return undefined;
+  return executedLots > 0 ? "partlyFilled" : "open";
+}
+
 export function isClosed({ status }: LivingOrder): boolean {
   return status === "filled" || status === "cancelled" || status === "expired";
 }

@@ -106,7 +106,8 @@ function membersOf(fields: Fields, isRequest: boolean): string[][] {
   return Object.entries(fields).map(([name, field]) => {
     const isList = ["set", "group", "utf8", "data"].includes(field.kind);
     const hasValue = isList || field.fallback !== undefined || field.absent !== undefined;
-    const mayLack = field.optional === true || "format" in field || (isRequest && hasValue);
+    const mayLack =
+      field.optional === true || "format" in field || "omitsEmpty" in field || (isRequest && hasValue);
     const doc = field.unit === undefined ? field.doc : `${field.doc} (${field.unit})`;
     return documented(doc, `${name}${mayLack ? "?" : ""}: ${typeOf(field, isRequest)};`);
   });

@@ -68,7 +68,8 @@ export function followOrders(
     const kind = KINDS.get(event.templateId);
     const orderId = kind?.decoder.wrap(event.view, event.offset).orderId ?? 0;
     if (kind === undefined || !open.has(orderId)) continue;
-    const order = after(orders.get(orderId)!, { event: kind.event, body: kind.decoder.toObject() }, event);
+    const told = { event: kind.event, body: kind.decoder.toObject() } as OrderEvent;
+    const order = after(orders.get(orderId)!, told, event);
     orders.set(orderId, order);
     if (isClosed(order)) open.delete(orderId);
   }

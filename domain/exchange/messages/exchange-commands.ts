@@ -12,7 +12,7 @@ import {
   u53,
   whenAbsent,
 } from "../../contract/fields.ts";
-import { KEPT_PROTECTION } from "../exchange-versions.ts";
+import { GUARDED_MARKETS, KEPT_PROTECTION } from "../exchange-versions.ts";
 import {
   accountId,
   addedTerms,
@@ -44,6 +44,12 @@ const keepsProtection = since(
       "true to keep orders that protect a position: those with a trigger or a link to another order, except the entry of a bracket",
     ),
   ),
+);
+
+/** Ticks and lots mean something only in the market for which they were computed. */
+const expectedMarketId = since(
+  GUARDED_MARKETS,
+  optional(u32("market of the order; the command is rejected if the order is in another one")),
 );
 
 /** Terms of an order, as a client sends them. */
@@ -136,6 +142,7 @@ export const exchangeCommands = {
         2,
         optional(enumOf("CancelCondition", "condition for the cancellation; absent for none")),
       ),
+      marketId: expectedMarketId,
     },
   },
   CancelAllOrders: {
@@ -178,6 +185,7 @@ export const exchangeCommands = {
           u32("new activation price of a trailing order that is not active yet; absent to keep it", "ticks"),
         ),
       ),
+      marketId: expectedMarketId,
     },
   },
   ScheduleTradingHours: {

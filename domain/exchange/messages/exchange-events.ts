@@ -1,13 +1,28 @@
 import type { ChannelDefinition, EventDefinition } from "../../contract/contract.ts";
-import { ascii, bool, enumOf, i53, id, optional, since, u16, u32, u53, utf8 } from "../../contract/fields.ts";
-import { EXTENSIONS, FIXED_UNITS, MANY_MARKETS } from "../exchange-versions.ts";
+import {
+  ascii,
+  bool,
+  enumOf,
+  i53,
+  id,
+  laterFields,
+  optional,
+  since,
+  u16,
+  u32,
+  u53,
+  utf8,
+} from "../../contract/fields.ts";
+import { EXTENSIONS, FIXED_UNITS, MANY_MARKETS, STATED_ORDERS } from "../exchange-versions.ts";
 import {
   accountId,
   addedTerms,
   marketId,
   orderId,
   clientOrderId,
+  clientOrderName,
   customFields,
+  oldestFirst,
   rebateAmount,
   side,
   priceTicks,
@@ -31,6 +46,16 @@ import {
 } from "./exchange-fields.ts";
 
 const now = u53("cluster time", "microseconds since 1970");
+
+/** Fields from which `stateAfter` of order-life.ts reads what the rest of an event does not tell about its order. */
+const executed = laterFields(STATED_ORDERS, {
+  executedLots: u32("quantity that the order has executed so far", "lots"),
+});
+const progress = { ...executed, ...laterFields(STATED_ORDERS, { remainingLots }) };
+/** Most orders do not wait, and their events keep the shorter form without this field. */
+const waiting = laterFields(STATED_ORDERS, {
+  status: enumOf("OrderStatus", "waiting, if the order is not in the book yet; absent for other orders"),
+});
 
 export const exchangeEvents = {
   MarketAdded: {
@@ -95,8 +120,9 @@ export const exchangeEvents = {
       selfTradePrevention: since(2, orderFields.selfTradePrevention, 0),
       postOnly: since(2, orderFields.postOnly, false),
       expiresAtUs: since(2, orderFields.expiresAtUs),
-      ...addedTerms,
+      ...oldestFirst({ ...addedTerms, ...waiting }),
       customFields,
+      clientOrderName,
     },
   },
   OrderFilled: {
@@ -119,6 +145,8 @@ export const exchangeEvents = {
       timeUs: since(2, u53("cluster time", "microseconds since 1970"), 0),
       rebateAmount,
       customFields,
+      ...executed,
+      clientOrderName,
     },
   },
   OrderCancelled: {
@@ -132,13 +160,23 @@ export const exchangeEvents = {
       clientOrderId,
       cancelledLots: u32("cancelled quantity", "lots"),
       reason,
+      ...executed,
+      clientOrderName,
     },
   },
   OrderExpired: {
     id: 67,
     doc: "An order has expired; its open quantity was cancelled.",
     channel: "orders",
-    fields: { accountId, marketId, orderId, clientOrderId, cancelledLots: u32("cancelled quantity", "lots") },
+    fields: {
+      accountId,
+      marketId,
+      orderId,
+      clientOrderId,
+      cancelledLots: u32("cancelled quantity", "lots"),
+      ...executed,
+      clientOrderName,
+    },
   },
   OrderAmended: {
     id: 68,
@@ -153,6 +191,17 @@ export const exchangeEvents = {
       quantityLots,
       remainingLots,
       keptPriority: bool("true if the order kept its priority"),
+      ...waiting,
+      reason: since(
+        STATED_ORDERS,
+        optional(
+          enumOf(
+            "CancelReason",
+            "reason for which a rule has lowered the quantity; absent if the order has the terms that its client or its bracket gave it",
+          ),
+        ),
+      ),
+      clientOrderName,
     },
   },
   SelfTradePrevented: {
@@ -168,6 +217,12 @@ export const exchangeEvents = {
       quantityLots: u32("quantity that would have traded", "lots"),
       restingRemainingLots: u32("open quantity of the resting order afterwards", "lots"),
       remainingLots: u32("open quantity of the incoming order afterwards", "lots"),
+      ...laterFields(STATED_ORDERS, {
+        clientOrderId: id("client's id of the incoming order"),
+        executedLots: u32("quantity that the incoming order has executed so far", "lots"),
+        openLots: u32("open quantity of the incoming order until the changes that follow", "lots"),
+      }),
+      clientOrderName,
     },
   },
   MarketPhaseChanged: {
@@ -229,6 +284,15 @@ export const exchangeEvents = {
       side,
       timeUs: now,
       rebateAmount,
+      ...laterFields(STATED_ORDERS, {
+        clientOrderId,
+        status: enumOf(
+          "OrderStatus",
+          "current status; absent, like the order's other fields, if it is closed and no longer remembered",
+        ),
+      }),
+      ...progress,
+      clientOrderName,
     },
   },
   BalanceTraded: {
@@ -278,14 +342,31 @@ export const exchangeEvents = {
     since: 2,
     doc: "The order that was just accepted waits for its trigger.",
     channel: "orders",
-    fields: { accountId, marketId, orderId, clientOrderId, ...conditions, ...laterConditions },
+    fields: {
+      accountId,
+      marketId,
+      orderId,
+      clientOrderId,
+      ...conditions,
+      ...laterConditions,
+      ...progress,
+      clientOrderName,
+    },
   },
   OrderTriggered: {
     id: 73,
     since: 2,
     doc: "A waiting order enters the market, usually because a trade has triggered it; the events of its immediate execution follow.",
     channel: "orders",
-    fields: { accountId, marketId, orderId, clientOrderId, triggerPriceTicks: priceTicks },
+    fields: {
+      accountId,
+      marketId,
+      orderId,
+      clientOrderId,
+      triggerPriceTicks: priceTicks,
+      ...progress,
+      clientOrderName,
+    },
   },
   OrderRejected: {
     id: 130,
@@ -300,6 +381,8 @@ export const exchangeEvents = {
       value: optional(i53("number that explains the rejection")),
       rejection: u16("code of the rejection"),
       code: utf8(200, "name of the rejection, as in a response: DAILY_LIMIT_EXCEEDED"),
+      ...progress,
+      clientOrderName,
     },
   },
   OrderNamed: {

@@ -12,8 +12,9 @@ import {
   since,
   u32,
   u53,
+  utf8,
 } from "../../contract/fields.ts";
-import { EXTENSIONS } from "../exchange-versions.ts";
+import { EXTENSIONS, NAMED_ORDERS } from "../exchange-versions.ts";
 import { terms } from "../orders/order-terms.ts";
 
 // Fields that several messages of the exchange share.
@@ -21,6 +22,10 @@ export const accountId = u32("the account");
 export const marketId = u32("the market");
 export const orderId = id("exchange's id of the order");
 export const clientOrderId = optional(id("client's id of the order, unique in the account, not 0"));
+export const clientOrderName = since(NAMED_ORDERS, {
+  ...utf8(36, "client's name for the order, besides its id; absent if it has none"),
+  omitsEmpty: true as const,
+});
 export const side = enumOf("Side", "buy or sell");
 export const priceTicks = u32("price", "ticks");
 export const quantityLots = u32("quantity", "lots");
@@ -187,6 +192,12 @@ export const checksum = u32(
 );
 
 export const sequence = u53("number of the last book change in the market, from 1", "changes");
+
+/** Sorts fields by their versions, for a message in which added terms may be older or newer than another field. */
+export function oldestFirst<const Given extends Fields>(fields: Given): Given {
+  const entries = Object.entries(fields).toSorted(([, one], [, other]) => one.since! - other.since!);
+  return Object.fromEntries(entries) as Given;
+}
 
 function allOptional<Given extends Fields>(
   fields: Given,

@@ -143,4 +143,8 @@ export const exchangeRejections = {
     code: 129,
     doc: "The order cannot be linked[ to order {value}]. That must be an open, unlinked order of the same account and market, and one leg of an OCO pair needs a trigger.",
   },
+  OrderInOtherMarket: {
+    code: 139,
+    doc: "The order is not on [{market}|this market][, but on market {value}].",
+  },
 } as const satisfies Readonly<Record<string, RejectionDefinition>>;

@@ -1,7 +1,7 @@
 import type { MessageDefinition } from "../../contract/contract.ts";
-import { bool, enumOf, group, id, optional, since, u16, u32, u53 } from "../../contract/fields.ts";
+import { bool, enumOf, group, i53, id, optional, since, u16, u32, u53 } from "../../contract/fields.ts";
 import { customFieldList } from "../../contract/services/extensions/custom-field-messages.ts";
-import { EXTENSIONS } from "../exchange-versions.ts";
+import { EXTENSIONS, WHOLE_REPLIES } from "../exchange-versions.ts";
 import { BOOK_LEVELS_MAX } from "../exchange-limits.ts";
 import {
   accountId,
@@ -15,6 +15,7 @@ import {
   marketId,
   orderId,
   clientOrderId,
+  clientOrderName,
   priceTicks,
   quantityLots,
   executedLots,
@@ -41,6 +42,10 @@ const fills = group(
   fillFields,
 );
 const furtherFillCount = u16("number of trades that are not listed in the fills");
+const rejectionValue = since(
+  WHOLE_REPLIES,
+  optional(i53("number that explains that rejection; absent if it has none")),
+);
 
 export const exchangeReplies = {
   MarketCreated: { id: 40, doc: "The market was opened.", fields: { marketId } },
@@ -61,6 +66,7 @@ export const exchangeReplies = {
       feeAmount: since(2, feeAmount, 0),
       furtherFillCount: since(2, furtherFillCount, 0),
       fills: since(2, fills),
+      clientOrderName,
     },
   },
   CancelConfirmed: {
@@ -108,6 +114,7 @@ export const exchangeReplies = {
       ...laterConditions,
       ...addedTerms,
       customFields,
+      clientOrderName,
     },
   },
   OpenOrderList: {
@@ -120,6 +127,7 @@ export const exchangeReplies = {
         ...laterConditions,
         ...addedTerms,
         customFields,
+        clientOrderName,
       }),
     },
   },
@@ -274,6 +282,8 @@ export const exchangeReplies = {
       feeAmount,
       furtherFillCount,
       fills,
+      placedRejectionValue: rejectionValue,
+      clientOrderName,
     },
   },
   DisconnectWatched: {
@@ -318,6 +328,8 @@ export const exchangeReplies = {
       bidRejection: u16("code of the bid's rejection; 0 if there was none"),
       offerOrderId: optional(id("the offer")),
       offerRejection: u16("code of the offer's rejection; 0 if there was none"),
+      bidRejectionValue: rejectionValue,
+      offerRejectionValue: rejectionValue,
     },
   },
   BracketPlaced: {
@@ -336,6 +348,8 @@ export const exchangeReplies = {
       status: enumOf("OrderStatus", "status of the entry order after matching"),
       furtherFillCount,
       fills,
+      takeProfitRejectionValue: rejectionValue,
+      stopRejectionValue: rejectionValue,
     },
   },
 } as const satisfies Readonly<Record<string, MessageDefinition>>;

@@ -87,7 +87,10 @@ type Values<C extends Contract, Fields, IsRequest, Id> = Flat<
   }
 >;
 
-type MayLack<Of, IsRequest> = Of extends { readonly optional: true } | CustomFieldsField
+type MayLack<Of, IsRequest> = Of extends
+  | { readonly optional: true }
+  | { readonly omitsEmpty: true }
+  | CustomFieldsField
   ? true
   : Of extends
         | Field<"set" | "group" | "utf8" | "data">

@@ -211,7 +211,8 @@ export function fieldForm(contract: Contract, path: string, field: FieldDefiniti
     case "ascii":
       return fixedTextForm(path, field);
     case "utf8":
-      return "format" in field ? customFieldsForm(path, field) : utf8Form(path, field.bytesMax);
+      if ("format" in field) return customFieldsForm(path, field);
+      return { ...utf8Form(path, field.bytesMax), ...(field.omitsEmpty && { none: "" }) };
     case "data":
       return dataForm(path, field.bytesMax);
     case "group":
