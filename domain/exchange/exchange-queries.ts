@@ -135,6 +135,7 @@ function stateOf({ hooks }: Trading, order: KnownOrder): Message<"OrderState"> {
     accountId: order.accountId,
     marketId: order.marketId,
     clientOrderId: order.clientOrderId || undefined,
+    clientOrderName: order.clientOrderName,
     side: order.side,
     type: order.type,
     timeInForce: order.timeInForce,

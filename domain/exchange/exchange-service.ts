@@ -6,7 +6,7 @@ import type { Lifecycle } from "../contract/service.ts";
 import { type Decoder, encoders, exchangeService, RejectionCode } from "./exchange-messages.ts";
 import { AccountAgreements } from "./commands/account-agreements.ts";
 import { Connections } from "./commands/connections.ts";
-import { MANY_MARKETS, STANDING_PRICE } from "./exchange-versions.ts";
+import { MANY_MARKETS, NAMED_ORDERS, STANDING_PRICE } from "./exchange-versions.ts";
 import { Core } from "./core/core.ts";
 import type { CoreMemory } from "./core/core-memory.ts";
 import { exchangeContract } from "./exchange-contract.ts";
@@ -130,6 +130,7 @@ export class Exchange implements Lifecycle {
   /** Publishes the markets that are older than version 2, which introduced their event. */
   onVersionActivated(context: Context): void {
     if (context.version === STANDING_PRICE) noteOlderPrices(this.trading);
+    if (context.version === NAMED_ORDERS) this.trading.orders.namedSinceUs = context.now;
     if (context.version !== 2) return;
     noteClosingTimes(this.trading, context.now);
     for (const market of this.trading.markets.all()) this.publishMarket(market, context);

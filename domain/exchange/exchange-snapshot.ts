@@ -7,10 +7,13 @@ import {
   EXACT_BRACKET_LEGS,
   EXTENSIONS,
   KEPT_PROTECTION,
+  NAMED_ORDERS,
+  WHOLE_REPLIES,
   WIDER_STATE,
   ALGO_ORDERS,
 } from "./exchange-versions.ts";
 import { triggersOf } from "./markets/triggers.ts";
+import { failedReplacementFields } from "./orders/failed-replacements.ts";
 import type { OrdersCopy } from "./orders/orders.ts";
 import { restorePart } from "./trading/restored-ids.ts";
 import type { Trading } from "./trading/trading.ts";
@@ -35,11 +38,13 @@ const state = new StoredState<Trading>([
         sequence: number,
         unusedSlot: number,
         nextMarketId: since(WIDER_STATE, number, 0),
+        namedSinceUs: since(NAMED_ORDERS, number, 0),
       }),
-      ({ markets, orders: { pool, sequence } }: Trading) => [
-        { sequence, unusedSlot: pool.unusedSlot, nextMarketId: markets.nextId },
+      ({ markets, orders: { namedSinceUs, pool, sequence } }: Trading) => [
+        { sequence, unusedSlot: pool.unusedSlot, nextMarketId: markets.nextId, namedSinceUs },
       ],
-      ({ limits, markets, orders }, { sequence, unusedSlot, nextMarketId }) => {
+      ({ limits, markets, orders }, { sequence, unusedSlot, nextMarketId, namedSinceUs }) => {
+        orders.namedSinceUs = namedSinceUs;
         orders.sequence = sequence;
         // The exchange allocates the memory for all these orders at once.
         invariant(Number.isInteger(unusedSlot) && unusedSlot >= 0 && unusedSlot <= limits.ordersMax + 1);
@@ -150,6 +155,12 @@ const state = new StoredState<Trading>([
       Array.from(hooks.customFields.byOrderId, ([orderId, customFields]) => ({ orderId, customFields })),
     ({ hooks }, { orderId, customFields }) => void hooks.customFields.byOrderId.set(orderId, customFields),
     { since: EXTENSIONS },
+  ),
+  partOf(
+    new StoredEntity("failedReplacement", { nth: key, ...failedReplacementFields }),
+    ({ failedReplacements }: Trading) => failedReplacements.all().map((failed, nth) => ({ ...failed, nth })),
+    ({ failedReplacements }, { nth: _nth, ...failed }) => failedReplacements.add(failed),
+    { since: WHOLE_REPLIES },
   ),
 ]);
 

@@ -44,7 +44,7 @@ export function evolve<Order extends LivingOrder>(
     case "order-waits":
       return { ...order, ...body, status: "waiting" };
     case "order-triggered":
-      return { ...order, status: "open" };
+      return { ...order, status: order.executedLots > 0 ? "partlyFilled" : "open" };
     case "order-cancelled":
       return { ...order, status: "cancelled", reason: body.reason };
     case "order-expired":

@@ -1,6 +1,7 @@
 // Orders in snapshots: open and remembered ones by sequence, then the free ids.
 import { invariant } from "../contract/values/invariant.ts";
 import type { StateReader, StateWriter } from "../contract/context.ts";
+import { NAMED_ORDERS } from "./exchange-versions.ts";
 import { triggersOf } from "./markets/triggers.ts";
 import { inRow, type OrderFields } from "./orders/order-fields.ts";
 import { rowNames } from "./orders/order-record.ts";
@@ -54,6 +55,7 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
   pool.toRow(slot, row);
   if (writer.numbers !== undefined) writer.numbers(rowNames, row);
   else for (const [nth, name] of rowNames.entries()) writer.number(name, row[nth]);
+  if (pool.hasTerms(slot) && version >= NAMED_ORDERS) writeRequest(pool, slot, writer);
   if (pool.remaining(slot) > 0) {
     if (!pool.hasTerms(slot)) return;
     for (const term of terms.all) {
@@ -64,6 +66,20 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
   writer.number("closeReason", pool.closeReason(slot));
   writer.number("closedAt", pool.closedAt(slot));
   if (pool.hasTerms(slot)) writer.number("askedHash", pool.askedHash(slot));
+}
+
+function writeRequest({ requests }: OrderFields, slot: number, writer: StateWriter): void {
+  const { reference, cancelledLots } = requests.replaced(slot);
+  writer.text("clientOrderName", requests.name(slot));
+  writer.number("replacedOrder", reference);
+  writer.number("replacedLots", cancelledLots);
+}
+
+function readRequest({ requests }: OrderFields, slot: number, reader: StateReader): void {
+  requests.clear(slot);
+  requests.setName(slot, reader.text("clientOrderName"));
+  const reference = reader.number("replacedOrder");
+  requests.setReplaced(slot, { reference, cancelledLots: reader.number("replacedLots") });
 }
 
 /**
@@ -79,7 +95,7 @@ export function readOrders(trading: Trading, from: StateReader, version: number)
     if (reader.numbers !== undefined) reader.numbers(rowNames, row);
     else for (const [nth, name] of rowNames.entries()) row[nth] = reader.number(name);
     if (row[inRow.remaining] > 0) open[openCount++] = readOpenOrder(pool, key, reader, version);
-    else readClosedOrder(trading, key, reader);
+    else readClosedOrder(trading, key, reader, version);
   }
   invariant(openCount <= open.length);
   for (let nth = 0; nth < openCount; nth++) linkOrder(trading, open[nth]);
@@ -87,12 +103,13 @@ export function readOrders(trading: Trading, from: StateReader, version: number)
 }
 
 /** Restores the closed order in `row`, and reads its further fields. */
-function readClosedOrder({ orders }: Trading, sequence: number, reader: StateReader): void {
+function readClosedOrder({ orders }: Trading, sequence: number, reader: StateReader, version: number): void {
   const { records } = orders.closed;
   const record = orders.restoreClosed(row[inRow.account], row[inRow.clientOrderId]);
   records.fromRow(record, row);
   records.setSequence(record, sequence);
   records.setId(record, row[inRow.orderId]);
+  if (records.hasTerms(record) && version >= NAMED_ORDERS) readRequest(records, record, reader);
   records.setCloseReason(record, reader.number("closeReason"));
   records.setClosedAt(record, reader.number("closedAt"));
   if (records.hasTerms(record)) records.setAskedHash(record, reader.number("askedHash"));
@@ -104,6 +121,7 @@ function readOpenOrder(pool: OrderPool, sequence: number, reader: StateReader, v
   pool.fromRow(slot, row);
   pool.setSequence(slot, sequence);
   if (pool.hasTerms(slot)) {
+    if (version >= NAMED_ORDERS) readRequest(pool, slot, reader);
     pool.terms.begin(slot);
     for (const term of terms.all) {
       if (term.since <= version) pool.setTerm(slot, term, reader.number(term.storedAs));

@@ -12,6 +12,8 @@ const accesses: Partial<Record<Primitive, readonly [store: string, type: string,
 };
 
 const HEADER_BYTES = 8;
+/** Of a group, and of a text. */
+const PART_HEADER_BYTES = 4;
 const ANY_ROLE = 255;
 
 /**
@@ -20,26 +22,32 @@ const ANY_ROLE = 255;
  *
  * @param versions version of each message's fields. By default, commands have version 1, because clients write no later
  *   fields without need, and replies and events have the newest one
+ * @param laterVersions messages that get a second class, which has the version in its name: `OrderFilledV7`
  */
 export function generateCompiledMessages(
   contract: Contract,
   names: readonly string[],
   versions: Readonly<Record<string, number>> = {},
+  laterVersions: Readonly<Record<string, number>> = {},
 ): string {
   const { id, messages } = contractSchema(contract);
-  const chosen = names.map((name) => {
+  const chosen = names.flatMap((name) => {
     const message = messages.find((each) => each.name === name)!;
-    return inVersion(message, versions[name] ?? (name in contract.commands ? 1 : contract.version));
+    const first = inVersion(message, versions[name] ?? (name in contract.commands ? 1 : contract.version));
+    const later = laterVersions[name];
+    const forms =
+      later === undefined ? [first] : [first, { ...inVersion(message, later), name: `${name}V${later}` }];
+    return forms.map((form) => ({ name, form }));
   });
-  const classes = chosen.map((message) =>
-    message.name in contract.commands
-      ? commandClass(message, id, contract.commands[message.name]!.roles ?? ANY_ROLE)
-      : messageClass(message, id, message.name in contract.events ? "publish" : "reply"),
+  const classes = chosen.map(({ name, form }) =>
+    name in contract.commands
+      ? commandClass(form, id, contract.commands[name]!.roles ?? ANY_ROLE)
+      : messageClass(form, id, name in contract.events ? "publish" : "reply"),
   );
   return [
     `// Generated from the contract "${contract.name}" by \`npm run generate\`. Do not edit.`,
     'import { publish, reply } from "./output";',
-    ...enumsOf(chosen),
+    ...enumsOf(chosen.map(({ form }) => form)),
     ...classes,
     "",
   ].join("\n");
@@ -98,29 +106,39 @@ function getterOf(field: Field): string {
   return `  /** ${doc} */\n  get ${name}(): ${type} {\n    return ${raw};\n  }\n${presence === "optional" ? has : ""}`;
 }
 
+/** Of a message's texts, only the last one can have bytes: the caller writes them at `lastText`. */
 function messageClass(message: Message, schemaId: number, begin: string): string {
-  const { blockLength, doc, fields, groups } = message;
+  const { blockLength, data, doc, fields, groups } = message;
   const [group] = groups;
-  const since = [message, ...fields, ...groups].map((part) => part.since);
+  const since = [message, ...fields, ...groups, ...data].map((part) => part.since);
   const header = blockLength | (message.id << 16);
   const headerEnd = schemaId | (Math.max(1, ...since) << 16);
   const end = HEADER_BYTES + blockLength;
-  const [parameter, bytes] =
-    group === undefined ? ["", `${end}`] : ["count: i32", `${end + 4} + ${group.blockLength} * count`];
+  const headersEnd = end + PART_HEADER_BYTES * (groups.length + data.length);
+  const [count, bytes] =
+    group === undefined
+      ? [[], `${headersEnd}`]
+      : [["count: i32"], `${headersEnd} + ${group.blockLength} * count`];
+  const hasText = data.length > 0;
+  const parameters = [...count, ...(hasText ? ["textBytes: i32"] : [])];
+  const textLength = hasText ? `    store<i32>(at + ${bytes} - ${PART_HEADER_BYTES}, textBytes);\n` : "";
+  const lastText = hasText
+    ? `  lastText(${count.join()}): usize {\n    return changetype<usize>(this) + ${bytes};\n  }\n`
+    : "";
   const absent = fields.filter(({ presence }) => presence === "optional");
   return `${group === undefined ? "" : entryClass(message.name, group)}
 /** ${doc} */
 @unmanaged
 export class ${message.name} {
-  static ${begin}(${parameter}): ${message.name} {
-    const at = ${begin}(${bytes});
+  static ${begin}(${parameters.join(", ")}): ${message.name} {
+    const at = ${begin}(${bytes}${hasText ? " + textBytes" : ""});
     store<i32>(at, ${header});
     store<i32>(at, ${headerEnd}, 4);
 ${absent.map((field) => `    ${storeOf(field, "at", "-1", HEADER_BYTES)}\n`).join("")}${
     group === undefined ? "" : `    store<i32>(at, ${group.blockLength} | (count << 16), ${end});\n`
-  }    return changetype<${message.name}>(at);
+  }${textLength}    return changetype<${message.name}>(at);
   }
-${setters(message, HEADER_BYTES)}${
+${lastText}${setters(message, HEADER_BYTES)}${
     group === undefined
       ? ""
       : `  ${group.name}At(place: i32): ${entryName(message.name, group)} {

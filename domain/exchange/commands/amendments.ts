@@ -14,6 +14,7 @@ import { checkTerms } from "../orders/requested-terms.ts";
 import { listFills } from "../output/order-fills.ts";
 import { Rejection } from "../rejection.ts";
 import type { Execution } from "../trading/order-execution.ts";
+import type { Resizing } from "../trading/order-lifecycle.ts";
 import {
   checkExpiry,
   checkLimitOrder,
@@ -23,7 +24,7 @@ import {
 } from "../trading/order-rules.ts";
 import { checkOpen } from "../trading/phase-rules.ts";
 import type { Trading } from "../trading/trading.ts";
-import { findOpenOrder, referenceOf } from "./order-lookup.ts";
+import { findOrderToChange } from "./order-lookup.ts";
 import { amendedTriggerOf, movesTrigger } from "./trigger-amendment.ts";
 
 /** An order, and the values that it is to have. */
@@ -36,6 +37,9 @@ interface Amendment {
   readonly expiresAt: number;
 }
 
+const IN_PLACE: Resizing = { keptPriority: true, isRequested: true };
+const REQUEUED: Resizing = { keptPriority: false, isRequested: true };
+
 /** Changes the price, quantity, expiry or trigger of open orders. */
 export class Amendments {
   private readonly amendConfirmed = new encoders.AmendConfirmed();
@@ -47,7 +51,7 @@ export class Amendments {
   }
 
   private amend(message: Decoder<"AmendOrder">, context: Context): Rejection | undefined {
-    const order = findOpenOrder(this.trading, referenceOf(message), context);
+    const order = findOrderToChange(this.trading, message, context);
     if (order instanceof Rejection) return order;
     const market = this.trading.marketOf(order);
     const closed = checkOpen(market);
@@ -85,10 +89,10 @@ export class Amendments {
   /** Cancels an order that was amended to no more than its executed quantity. */
   private cancelRest({ order, market }: Amendment, context: Context): undefined {
     const { data, lifecycle } = this.trading;
-    const { price, side } = order;
+    const { openLots, price, side } = order;
     lifecycle.withdraw(order, market, context);
-    lifecycle.markCancelled(order, CancelReason.Amended, context);
-    order.quantity = order.executed;
+    lifecycle.resize(order, 0, { keptPriority: false, reason: CancelReason.Amended }, context);
+    lifecycle.markCancelled(order, CancelReason.Amended, context, openLots);
     this.confirm(order, market, context, { status: OrderStatus.Cancelled, tradeCount: 0 });
     lifecycle.close(order, market, OrderStatus.Cancelled, context);
     data.levelChanged(market, side, price, context);
@@ -99,15 +103,14 @@ export class Amendments {
     { order, market, price, quantity, expiresAt }: Amendment,
     context: Context,
   ): Rejection | undefined {
-    const { data, events, lifecycle } = this.trading;
+    const { data, lifecycle } = this.trading;
     const less = order.quantity - quantity;
     if (less > 0) {
       const tooSmall = checkNotional(market.notionalOf(price, quantity), 0, market);
       if (tooSmall !== undefined && context.version >= SMALLEST_REST_CHECKED) return tooSmall;
-      lifecycle.reduce(order, less, market);
-    }
+      lifecycle.reduce(order, less, IN_PLACE, market, context);
+    } else lifecycle.resize(order, order.openLots, IN_PLACE, context);
     if (moveExpiry(order, expiresAt)) lifecycle.scheduleExpiry(order, expiresAt, context);
-    events.amended(order, true, context);
     this.confirm(order, market, context);
     if (less > 0) {
       data.orderReduced(order, market, context);
@@ -121,7 +124,7 @@ export class Amendments {
     { order, market, price, quantity, expiresAt }: Amendment,
     context: Context,
   ): Rejection | undefined {
-    const { data, events, execution, lifecycle, rules, settlement } = this.trading;
+    const { data, execution, lifecycle, rules, settlement } = this.trading;
     const { held } = order;
     const remaining = quantity - order.executed;
     const rejection =
@@ -137,9 +140,7 @@ export class Amendments {
     data.levelChanged(market, order.side, order.price, context);
     moveExpiry(order, expiresAt);
     order.price = price;
-    order.quantity = quantity;
-    order.remaining = remaining;
-    events.amended(order, false, context);
+    lifecycle.resize(order, remaining, REQUEUED, context);
     const executed = execution.execute(order, market, price, context);
     this.confirm(order, market, context, executed);
     lifecycle.closeIfDone(order, market, executed.status, context);
@@ -156,7 +157,6 @@ export class Amendments {
     const rejection = this.changeWaiting(amendment, message, context);
     if (rejection !== undefined) return rejection;
     if (moveExpiry(order, expiresAt)) lifecycle.scheduleExpiry(order, expiresAt, context);
-    events.amended(order, true, context);
     events.waits(order, context);
     this.confirm(order, market, context);
     return undefined;
@@ -168,7 +168,7 @@ export class Amendments {
     message: Decoder<"AmendOrder">,
     context: Context,
   ): Rejection | undefined {
-    const { rules, settlement } = this.trading;
+    const { lifecycle, rules, settlement } = this.trading;
     const { order, market, price, quantity } = amendment;
     const triggerPrice =
       rules.checkSuspension(order.accountId) ??
@@ -182,8 +182,7 @@ export class Amendments {
 
     market.triggers!.remove(order);
     order.price = price;
-    order.quantity = quantity;
-    order.remaining = quantity - order.executed;
+    lifecycle.resize(order, quantity - order.executed, IN_PLACE, context);
     order.triggerPriceTicks = triggerPrice;
     if (message.hasTrailingTicks) order.trailingTicks = message.trailingTicks;
     if (message.hasTrailsFromPriceTicks) order.trailsFromPriceTicks = message.trailsFromPriceTicks;

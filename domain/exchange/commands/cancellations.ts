@@ -15,7 +15,7 @@ import type { Market } from "../markets/market.ts";
 import type { Order } from "../orders/order.ts";
 import { Rejection } from "../rejection.ts";
 import type { Trading } from "../trading/trading.ts";
-import { findOpenOrder, referenceOf } from "./order-lookup.ts";
+import { findOrderToChange } from "./order-lookup.ts";
 
 /** Ends open orders: single cancels, mass cancels and expiry. */
 export class Cancellations {
@@ -24,7 +24,7 @@ export class Cancellations {
   constructor(private readonly trading: Trading) {}
 
   onCancelOrder(message: Decoder<"CancelOrder">, context: Context): void {
-    const order = findOpenOrder(this.trading, referenceOf(message), context);
+    const order = findOrderToChange(this.trading, message, context);
     if (order instanceof Rejection) return order.send(context);
     if (message.hasOnlyWhen && (order.executed === 0) !== (message.onlyWhen === CancelCondition.New)) {
       return context.reject(RejectionCode.OtherOrderStatus, order.executed);

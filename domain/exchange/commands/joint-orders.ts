@@ -15,24 +15,17 @@ import {
 import { rehearseQuote, rehearseReplace } from "../extensions/rehearsals.ts";
 import { InnerOrders } from "./inner-orders.ts";
 import type { Cancellations } from "./cancellations.ts";
-import { EXACT_BRACKET_LEGS, WHOLE_QUOTES } from "../exchange-versions.ts";
+import { EXACT_BRACKET_LEGS, WHOLE_QUOTES, WHOLE_REPLIES } from "../exchange-versions.ts";
 import { placeBracket2 } from "../legacy/old-orders.ts";
 import type { OrderEntry } from "./order-entry.ts";
 import type { Trading } from "../trading/trading.ts";
-import type { Order } from "../orders/order.ts";
+import type { Bracket } from "../orders/brackets.ts";
+import type { FailedReplacement } from "../orders/failed-replacements.ts";
+import type { KnownOrder, Order } from "../orders/order.ts";
 import { type OrderRequest, requestOf } from "../orders/order-request.ts";
+import { retryHashOf } from "../orders/requested-terms.ts";
 import { Rejection } from "../rejection.ts";
 import { findOpenOrder } from "./order-lookup.ts";
-
-/** Fields of the reply about an order that was rejected. */
-const NOT_PLACED = {
-  quoteAmount: 0,
-  feeAmount: 0,
-  executedLots: 0,
-  remainingLots: 0,
-  furtherFillCount: 0,
-  fills: [],
-};
 
 /**
  * Handles commands that combine several commands for orders, with no other command in between. Each part has
@@ -57,16 +50,43 @@ export class JointOrders {
   }
 
   private replace(command: Message<"ReplaceOrder">, context: Context): Message<"OrderReplaced"> | Rejection {
+    const { failedReplacements } = this.trading;
     const request = requestOf("replace", command, context);
-    // A retry cancels nothing.
-    const cancelledLots = this.isKnown(request, context)
-      ? 0
-      : (rehearseReplace(this.trading, command, context) ?? this.cancelReplaced(command, context));
+    const reference = command.cancelOrderId ?? -(command.cancelClientOrderId ?? 0);
+    const isRemembered = context.version >= WHOLE_REPLIES && request.clientOrderId !== undefined;
+    const retryText = isRemembered ? retryTextOf(request, reference) : "";
+    const failedBefore = failedReplacements.find(retryText, context.now);
+    if (failedBefore !== undefined) return replyToFailed(failedBefore);
+    const known = this.findKnown(request, context);
+    if (known !== undefined) return this.repeatReplace(request, reference, known, context);
+
+    const cancelledLots =
+      rehearseReplace(this.trading, command, context) ?? this.cancelReplaced(command, context);
     if (cancelledLots instanceof Rejection) return cancelledLots;
-    const placed = this.parts.submit(request, context);
+    const placed = this.parts.submit({ ...request, replaced: { reference, cancelledLots } }, context);
     if (!(placed instanceof Rejection)) return { cancelledLots, placedRejection: 0, ...placed.reply };
-    // If neither part was done, nothing has changed.
-    return cancelledLots === 0 ? placed : { cancelledLots, placedRejection: placed.code, ...NOT_PLACED };
+    if (cancelledLots === 0) return placed; // Neither part was done, so nothing has changed.
+    const rejected = {
+      rejection: placed.code,
+      hasValue: placed.value !== undefined,
+      value: placed.value ?? 0,
+    };
+    const failed = { request: retryText, atUs: context.now, cancelledLots, ...rejected };
+    if (isRemembered) failedReplacements.add(failed);
+    return replyToFailed(failed);
+  }
+
+  /** Answers a replacement whose client order id is in use. It cancels nothing, and a retry tells what the first one has. */
+  private repeatReplace(
+    request: OrderRequest,
+    reference: number,
+    { replaced }: KnownOrder,
+    context: Context,
+  ): Message<"OrderReplaced"> | Rejection {
+    const placed = this.parts.submit(request, context);
+    if (placed instanceof Rejection) return placed;
+    const cancelledLots = replaced?.reference === reference ? replaced.cancelledLots : 0;
+    return { cancelledLots, placedRejection: 0, ...placed.reply };
   }
 
   /** @returns the cancelled lots; 0 if the order is gone, and the command goes on without it */
@@ -82,11 +102,12 @@ export class JointOrders {
     return openLots;
   }
 
-  private isKnown({ accountId, clientOrderId = 0 }: OrderRequest, context: Context): boolean {
-    return (
-      clientOrderId !== 0 &&
-      this.trading.orders.byClientOrderId(accountId, clientOrderId, context) !== undefined
-    );
+  private findKnown(
+    { accountId, clientOrderId = 0 }: OrderRequest,
+    context: Context,
+  ): KnownOrder | undefined {
+    if (clientOrderId === 0) return undefined;
+    return this.trading.orders.byClientOrderId(accountId, clientOrderId, context);
   }
 
   onPlaceQuote(command: Decoder<"PlaceQuote">, context: Context): void {
@@ -110,8 +131,10 @@ export class JointOrders {
       marketId,
       bidOrderId: bid.orderId,
       bidRejection: bid.rejection,
+      bidRejectionValue: bid.value,
       offerOrderId: offer.orderId,
       offerRejection: offer.rejection,
+      offerRejectionValue: offer.value,
     });
   }
 
@@ -121,7 +144,7 @@ export class JointOrders {
     priceTicks: number,
     quantityLots: number,
     context: Context,
-  ): { readonly orderId?: number; readonly rejection: number } {
+  ): { readonly orderId?: number; readonly rejection: number; readonly value?: number | undefined } {
     if (quantityLots === 0) return { rejection: 0 };
     const fields = {
       accountId,
@@ -136,7 +159,7 @@ export class JointOrders {
       customFields,
     };
     const placed = this.parts.submit(requestOf("quote", fields, context), context);
-    if (placed instanceof Rejection) return { rejection: placed.code };
+    if (placed instanceof Rejection) return { rejection: placed.code, value: placed.value };
     const { orderId } = placed.reply;
     // The order is post-only, but an order that was triggered since may have filled it.
     const order = this.trading.orders.pool.byId(orderId);
@@ -149,7 +172,7 @@ export class JointOrders {
     const fields = command.toObject();
     const entry = requestOf("bracket", fields, context);
     if (context.version < EXACT_BRACKET_LEGS) {
-      return placeBracket2(fields, this.isKnown(entry, context), this.parts, context);
+      return placeBracket2(fields, this.findKnown(entry, context) !== undefined, this.parts, context);
     }
     const { takeProfitPriceTicks, stopPriceTicks, stopTriggerSide } = fields;
     const ids = {
@@ -162,11 +185,49 @@ export class JointOrders {
     const exits = { takeProfitPriceTicks, stopPriceTicks, stopTriggerSide, ids };
     const placed = this.parts.submit({ ...entry, exits }, context);
     if (placed instanceof Rejection) return placed.send(context);
-    const { bracket, reply } = placed;
+    const { reply } = placed;
+    const bracket = placed.bracket ?? this.repeatedBracket(reply.orderId, context);
     const isOver = reply.status === OrderStatus.Cancelled && reply.executedLots === 0;
     const [, takeProfitOrderId, stopOrderId] = isOver ? [] : (bracket?.orderIds ?? []);
     new encoders.BracketPlaced()
       .reply(context)
       .set({ ...reply, takeProfitOrderId, takeProfitRejection: 0, stopOrderId, stopRejection: 0 });
   }
+
+  /** Finds the bracket of a repeated entry, unless its client has cancelled the legs, or it is over and forgotten. */
+  private repeatedBracket(entryId: number, { version }: Context): Bracket | undefined {
+    const bracket = this.trading.orders.pool.brackets.of(entryId);
+    return version >= WHOLE_REPLIES && bracket?.orderIds[0] === entryId ? bracket : undefined;
+  }
+}
+
+/** Describes a replacement by all that a retry must repeat. Snapshots have these texts, so the list keeps its order. */
+function retryTextOf(request: OrderRequest, reference: number): string {
+  const { accountId, clientOrderId, marketId, side, type, timeInForce, selfTradePrevention } = request;
+  const { postOnly, priceTicks, quantityLots, expiresAtUs, clientOrderName } = request;
+  const kind = [marketId, side, type, timeInForce, selfTradePrevention, postOnly];
+  const terms = [priceTicks, quantityLots, expiresAtUs, retryHashOf(request)];
+  return [accountId, clientOrderId, reference, ...kind, ...terms, clientOrderName].join();
+}
+
+function replyToFailed({
+  cancelledLots,
+  rejection,
+  hasValue,
+  value,
+}: FailedReplacement): Message<"OrderReplaced"> {
+  const notPlaced = {
+    quoteAmount: 0,
+    feeAmount: 0,
+    executedLots: 0,
+    remainingLots: 0,
+    furtherFillCount: 0,
+    fills: [],
+  };
+  return {
+    cancelledLots,
+    placedRejection: rejection,
+    placedRejectionValue: hasValue ? value : undefined,
+    ...notPlaced,
+  };
 }

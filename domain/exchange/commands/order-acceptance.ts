@@ -20,6 +20,7 @@ export function acceptOrder(trading: Trading, admission: Admission, held: number
   hooks.customFields.set(order, customFields);
   orders.unfilled.onPlaced(order.accountId, market.rules, context.now);
   if (request.hasTerms) storeTerms(order, request);
+  orders.noteRequest(order, request, context);
   if (validUntil > 0) {
     order.expiresAt = validUntil;
     order.isExpiryMoved = true;
@@ -28,7 +29,7 @@ export function acceptOrder(trading: Trading, admission: Admission, held: number
   }
   link(trading, order, links, market);
   events.names(order, request, context);
-  events.accepted(order, context);
+  events.accepted(order, context, waits);
   if (waits) {
     order.triggerPriceTicks = triggerPrice;
     if (context.version >= STANDING_PRICE) order.waitsFrom = market.tradeId;

@@ -15,7 +15,7 @@ import { type Admission, admit, amountToHold } from "./order-admission.ts";
 import { NO_LINKS } from "./order-links.ts";
 import { replyToRetry } from "./order-retries.ts";
 
-/** Computes the reply that an order would get, and changes no state. */
+/** Computes the reply that an order would get if the book had only what it shows, and changes no state. */
 export class OrderCheck {
   constructor(private readonly trading: Trading) {}
 
@@ -24,7 +24,8 @@ export class OrderCheck {
     // The cluster turns away such a command, but no query.
     if (hasInactiveTerms(order, context.version)) return context.reject(RejectionCode.Unsupported);
     const market = this.trading.markets.find(order.marketId);
-    const check = (): Estimate => this.check(requestOf("place", order, context), context);
+    const check = (): Estimate =>
+      this.check({ ...requestOf("place", order, context), isForecast: true }, context);
     const estimate = market === undefined ? check() : market.keepingBand(check);
     if (estimate instanceof Rejection) return estimate.send(context);
     new encoders.OrderChecked().reply(context).set(estimate);

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { type Decoder, OrderStatus } from "../exchange-messages.ts";
+import { type Decoder, encoders, OrderStatus } from "../exchange-messages.ts";
 import { admittedTerms } from "../extensions/hook-subjects.ts";
 import { replyOrderPlaced } from "../generated/message-writers.ts";
 import type { Bracket } from "../orders/brackets.ts";
@@ -62,7 +62,7 @@ export class OrderEntry {
     const waiting = { status: OrderStatus.Waiting, tradeCount: 0 };
     const reply = send(firstReplyTo(this.trading.trades, order, waiting, market, context), context);
     if (links.parentLots > 0) {
-      market.triggers!.links.release(order, links.parentLots);
+      this.trading.lifecycle.release(order, links.parentLots, market, context);
       this.trading.finish(market, context);
     }
     return reply;
@@ -97,8 +97,11 @@ export class OrderEntry {
   }
 }
 
+const orderPlaced = new encoders.OrderPlaced();
+
 /** The reply has its place among the events: after the order's own, and before those of the orders that it triggers. */
 function send(reply: PlacedReply, context: Context): PlacedReply {
-  replyOrderPlaced(context, reply);
+  if (reply.clientOrderName === "") replyOrderPlaced(context, reply);
+  else orderPlaced.reply(context).set(reply);
   return reply;
 }

@@ -1,7 +1,7 @@
 // Finds the order that a request names, if the caller may act for its account.
 import type { Context } from "../../contract/context.ts";
 import { type Decoder, RejectionCode } from "../exchange-messages.ts";
-import { PAST_ORDERS_KNOWN } from "../exchange-versions.ts";
+import { GUARDED_MARKETS, PAST_ORDERS_KNOWN } from "../exchange-versions.ts";
 import { type KnownOrder, type Order, RememberedOrder } from "../orders/order.ts";
 import { Rejection } from "../rejection.ts";
 import type { Trading } from "../trading/trading.ts";
@@ -51,4 +51,16 @@ export function findOpenOrder(
   const code = context.version < PAST_ORDERS_KNOWN ? RejectionCode.UnknownOrder : RejectionCode.OrderClosed;
   const order = findOrder(trading, reference, context, code);
   return order instanceof RememberedOrder ? new Rejection(RejectionCode.OrderClosed, order.id) : order;
+}
+
+/** Finds the order of a cancel or an amendment, which must be in the market that the command names. */
+export function findOrderToChange(
+  trading: Trading,
+  message: Decoder<"CancelOrder"> | Decoder<"AmendOrder">,
+  context: Context,
+): Order | Rejection {
+  const order = findOpenOrder(trading, referenceOf(message), context);
+  if (order instanceof Rejection || !message.hasMarketId || context.version < GUARDED_MARKETS) return order;
+  const { marketId } = order;
+  return marketId === message.marketId ? order : new Rejection(RejectionCode.OrderInOtherMarket, marketId);
 }

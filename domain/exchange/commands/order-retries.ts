@@ -1,7 +1,9 @@
 import type { Context } from "../../contract/context.ts";
 import { RejectionCode } from "../exchange-messages.ts";
+import { NAMED_ORDERS } from "../exchange-versions.ts";
 import { type KnownOrder, RememberedOrder } from "../orders/order.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
+import type { Orders } from "../orders/orders.ts";
 import { retryHashOf } from "../orders/requested-terms.ts";
 import { type PlacedReply, repeatedReplyTo } from "../output/order-answers.ts";
 import { Rejection } from "../rejection.ts";
@@ -21,7 +23,9 @@ export function replyToRetry(
   if (clientOrderId === 0) return new Rejection(RejectionCode.BadOrderReference, 0);
   const earlier = orders.byClientOrderId(accountId, clientOrderId, context);
   if (earlier === undefined || (reusesClientOrderId && earlier instanceof RememberedOrder)) return undefined;
-  if (!repeats(request, earlier)) return new Rejection(RejectionCode.ClientOrderIdTaken, earlier.id);
+  if (!repeats(request, earlier) || !repeatsName(request, earlier, orders, context)) {
+    return new Rejection(RejectionCode.ClientOrderIdTaken, earlier.id);
+  }
   const market = markets.find(earlier.marketId);
   const ratePpm = hooks.fee.isUsed ? undefined : market && terms.takerFeePpm(accountId, market.rules);
   return repeatedReplyTo(trades, earlier, ratePpm, market, context);
@@ -40,4 +44,16 @@ function repeats(request: OrderRequest, order: KnownOrder): boolean {
     (order.expiresAt === (request.expiresAtUs ?? 0) || order.isExpiryMoved) &&
     order.retryHash === retryHashOf(request)
   );
+}
+
+/** Gateways derive the number from the name, so two names may share one. */
+function repeatsName(
+  { clientOrderName = "" }: OrderRequest,
+  order: KnownOrder,
+  { namedSinceUs }: Orders,
+  { version }: Context,
+): boolean {
+  const name = order.clientOrderName;
+  const mayBeForgotten = name === "" && order.hasTerms && order.placedAt <= namedSinceUs;
+  return version < NAMED_ORDERS || mayBeForgotten || name === clientOrderName;
 }

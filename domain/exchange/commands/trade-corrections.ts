@@ -1,11 +1,11 @@
 import type { Context } from "../../contract/context.ts";
-import { type Decoder, encoders, RejectionCode, Side } from "../exchange-messages.ts";
+import { type Decoder, encoders, type Message, RejectionCode, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { RecentTrade } from "../output/recent-trades.ts";
-import { EXTENSIONS, STANDING_PRICE } from "../exchange-versions.ts";
+import { EXTENSIONS, STANDING_PRICE, STATED_ORDERS } from "../exchange-versions.ts";
 import { feeFields } from "../output/order-events.ts";
 import type { Trading } from "../trading/trading.ts";
-import type { Order } from "../orders/order.ts";
+import { type KnownOrder, Order } from "../orders/order.ts";
 
 interface Payment {
   readonly from: number;
@@ -20,7 +20,7 @@ export class TradeCorrections {
 
   /** Returns lots, money and fees to the accounts that gave them, or changes nothing. */
   onBustTrade({ marketId, tradeId }: Decoder<"BustTrade">, context: Context): void {
-    const { markets, settlement, trades } = this.trading;
+    const { markets, orders, settlement, trades } = this.trading;
     const market = markets.find(marketId);
     if (market === undefined) return context.reject(RejectionCode.UnknownMarket, marketId);
     const trade = trades.find(marketId, tradeId);
@@ -39,8 +39,11 @@ export class TradeCorrections {
     new encoders.TradeBusted().publish(context).set({ ...what, timeUs: context.now });
     const tell = (accountId: number, orderId: number, side: number, fee: number): void => {
       const fill = { ...what, accountId, orderId, side: side as Side, quoteAmount, ...feeFields(fee) };
-      const version = fee < 0 ? EXTENSIONS : EXTENSIONS - 1; // Without a rebate, the event keeps its shorter form.
-      new encoders.FillBusted().claim(context.events, version).set({ ...fill, timeUs: context.now });
+      // Up to that version, the event of a fill without a rebate keeps its shorter form.
+      const isShort = fee >= 0 && context.version < STATED_ORDERS;
+      new encoders.FillBusted()
+        .claim(context.events, isShort ? EXTENSIONS - 1 : context.version)
+        .set({ ...fill, timeUs: context.now, ...stateOf(orders.byId(accountId, orderId)) });
     };
     tell(trade.makerId, trade.makerOrderId, 1 - trade.takerSide, trade.makerFee);
     tell(trade.takerId, trade.takerOrderId, trade.takerSide, trade.takerFee);
@@ -87,6 +90,24 @@ export class TradeCorrections {
     }
     return undefined;
   }
+}
+
+function stateOf(
+  order: KnownOrder | undefined,
+): Pick<
+  Message<"FillBusted">,
+  "clientOrderId" | "clientOrderName" | "status" | "executedLots" | "remainingLots"
+> {
+  if (order === undefined) return {};
+  const { clientOrderId, clientOrderName, executed, status } = order;
+  const remainingLots = order instanceof Order ? order.openLots : 0;
+  return {
+    clientOrderId: clientOrderId || undefined,
+    clientOrderName,
+    status,
+    executedLots: executed,
+    remainingLots,
+  };
 }
 
 function paymentsFor(trade: RecentTrade, market: Market): readonly Payment[] {

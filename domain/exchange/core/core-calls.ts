@@ -13,6 +13,8 @@ import { Order } from "../orders/order.ts";
 /** Core in the middle of a command. A function that may reply or publish suspends it first, and then resumes it. */
 export interface RunningCore {
   readonly context: Context;
+  /** All of its memory. */
+  readonly view: DataView;
   /** Points a decoder to the message of the batch that has this address. */
   read(decoder: Decoder<"PlaceOrder">, address: number): Decoder<"PlaceOrder">;
   suspend(): Context;
@@ -66,22 +68,28 @@ const namingFields = ["clientOrderName", "clientOrderNote", "reusesClientOrderId
 /** Members of a decoder that tell whether the other later fields are there. */
 const conditionTests = LATER_FIELDS.filter(({ name }) => !namingFields.includes(name)).map(({ has }) => has);
 
-function termsCalls({ events, hooks, markets, orders: { pool } }: Trading, core: RunningCore): RareFunctions {
+function termsCalls({ events, hooks, markets, orders }: Trading, core: RunningCore): RareFunctions {
+  const { pool } = orders;
   const decoder = new decoders.PlaceOrder();
   return {
     onlyNames(address) {
       const message = core.read(decoder, address);
       return conditionTests.every((test) => message[test] === false) && message.customFields === "";
     },
-    nameOrder(slot, address) {
+    acceptNamed(slot, address) {
       const message = core.read(decoder, address);
       const order = new Order(pool, slot);
       order.retryHash = 0; // Gives it the empty terms that `storeTerms` would.
       const clientOrderName = message.hasClientOrderName ? message.clientOrderName : undefined;
       const clientOrderNote = message.hasClientOrderNote ? message.clientOrderNote : undefined;
-      events.names(order, { clientOrderName, clientOrderNote }, core.suspend());
+      const context = core.suspend();
+      orders.noteRequest(order, { clientOrderName }, context);
+      events.names(order, { clientOrderName, clientOrderNote }, context);
+      events.accepted(order, context);
       core.resume();
     },
+    nameLength: (slot) => pool.requests.nameLength(slot),
+    writeName: (slot, address) => pool.requests.writeName(slot, core.view, address >>> 0),
     hasEmptyTerms: (slot) => pool.terms.isEmpty(slot),
     hasCustomFields: (slot) => hooks.customFields.textOf(new Order(pool, slot)) !== "",
     hasDueOrders(marketId) {

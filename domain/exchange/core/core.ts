@@ -3,7 +3,7 @@ import type { CompiledOutput, CompiledOutputs, CompiledPart, Context } from "../
 import { bytesOf, floatsOf } from "../../contract/memory.ts";
 import { base64Decode } from "../../contract/values/base64.ts";
 import type { Decoder } from "../exchange-messages.ts";
-import { CHANGED_TRIGGERS, ORDER_TIMES } from "../exchange-versions.ts";
+import { ORDER_TIMES } from "../exchange-versions.ts";
 import type { Trading } from "../trading/trading.ts";
 import { coreCalls, type RunningCore } from "./core-calls.ts";
 import { coreCode } from "./core-code.ts";
@@ -32,7 +32,7 @@ const ACCOUNTS_END = 20;
 const HAS_FEES = 21;
 const TELLS_BALANCES = 22;
 const HAS_GROUPS = 23;
-const AMENDS = 24;
+const VERSION = 24;
 const READ_UNTIL = 26;
 const HOOKS = 27;
 const TERMS_END = 28;
@@ -41,8 +41,8 @@ const NEEDS_CUSTOM_FIELDS = 30;
 const BATCH_END = 31;
 const TURN_WORDS = 32;
 
-/** Largest output of one command in bytes: 320 for each match, and a part that all commands have. */
-const OUTPUT_BYTES_PER_MATCH = 320;
+/** Largest output of one command in bytes: 448 for each match, and a part that all commands have. */
+const OUTPUT_BYTES_PER_MATCH = 448;
 const OUTPUT_BYTES = 65_536;
 /** Size of most batches in words. */
 const BATCH_WORDS = 65_536;
@@ -55,6 +55,7 @@ const CACHED_MARKETS_MAX = 32;
  */
 export class Core implements CompiledPart, RunningCore {
   readonly memory: CoreMemory;
+  readonly view: DataView;
   private readonly trading: Trading;
   private readonly compiled: CompiledCore;
   private readonly turn: Int32Array;
@@ -80,6 +81,7 @@ export class Core implements CompiledPart, RunningCore {
   private constructor(memory: CoreMemory, trading: Trading) {
     const { limits } = trading;
     this.memory = memory;
+    this.view = new DataView(memory.memory.buffer);
     this.trading = trading;
     this.turn = memory.ints(TURN_WORDS, "turn");
     this.copy = memory.ints(BATCH_WORDS, "batch");
@@ -188,7 +190,7 @@ export class Core implements CompiledPart, RunningCore {
     turn[TELLS_BALANCES] = terms.hasToldBalances ? 1 : 0;
     turn[HAS_GROUPS] = terms.hasGroups ? 1 : 0;
     turn[TERMS_END] = terms.accountsEnd;
-    turn[AMENDS] = context.version >= CHANGED_TRIGGERS ? 1 : 0;
+    turn[VERSION] = context.version;
     turn[HAS_CUSTOM_ORDERS] = hooks.customFields.byOrderId.size;
     turn[NEEDS_CUSTOM_FIELDS] = hooks.declared.isOptional ? 0 : 1;
     // The bits are those of assembly/hooks.ts.

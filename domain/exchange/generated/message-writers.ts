@@ -199,3 +199,59 @@ export function publishTopOfBookChanged(context: Context, message: Pick<Message<
   view.setUint32(at + 36, message.offerQuantityLots, true);
   view.setUint32(at + 40, message.offerQuantityLots / 4294967296, true);
 }
+
+/** An order was partially or completely filled. */
+export function publishOrderFilledV7(context: Context, message: Pick<Message<"OrderFilled">, "accountId" | "marketId" | "orderId" | "clientOrderId" | "tradeId" | "quoteAmount" | "feeAmount" | "priceTicks" | "quantityLots" | "remainingLots" | "side" | "liquidity" | "timeUs" | "rebateAmount" | "executedLots">): void {
+  if (context.version < 7) return void new encoders.OrderFilled().publish(context).set(message as Message<"OrderFilled">);
+  const output = context.events;
+  const at = output.claim(98);
+  const { view } = output;
+  view.setUint32(at, 4259922, true);
+  view.setUint32(at + 4, 458754, true);
+  view.setUint32(at + 96, 0, true); // Padding.
+  view.setUint32(at + 8, message.accountId, true);
+  view.setUint32(at + 12, message.marketId, true);
+  view.setUint32(at + 16, message.orderId, true);
+  view.setUint32(at + 20, message.orderId / 4294967296, true);
+  view.setUint32(at + 24, message.clientOrderId === undefined ? -1 : message.clientOrderId, true);
+  view.setUint32(at + 28, message.clientOrderId === undefined ? -1 : message.clientOrderId / 4294967296, true);
+  view.setUint32(at + 32, message.tradeId, true);
+  view.setUint32(at + 36, message.tradeId / 4294967296, true);
+  view.setUint32(at + 40, message.quoteAmount, true);
+  view.setUint32(at + 44, message.quoteAmount / 4294967296, true);
+  view.setUint32(at + 48, message.feeAmount, true);
+  view.setUint32(at + 52, message.feeAmount / 4294967296, true);
+  view.setUint32(at + 56, message.priceTicks, true);
+  view.setUint32(at + 60, message.quantityLots, true);
+  view.setUint32(at + 64, message.remainingLots, true);
+  view.setUint8(at + 68, message.side);
+  view.setUint8(at + 69, message.liquidity);
+  view.setUint32(at + 70, message.timeUs, true);
+  view.setUint32(at + 74, message.timeUs / 4294967296, true);
+  view.setUint32(at + 78, message.rebateAmount === undefined ? -1 : message.rebateAmount, true);
+  view.setUint32(at + 82, message.rebateAmount === undefined ? -1 : message.rebateAmount / 4294967296, true);
+  view.setUint32(at + 86, message.executedLots === undefined ? -1 : message.executedLots, true);
+  view.setUint32(at + 90, 0, true);
+  view.setUint32(at + 94, 0, true);
+}
+
+/** The open quantity of an order was cancelled. */
+export function publishOrderCancelledV7(context: Context, message: Pick<Message<"OrderCancelled">, "accountId" | "marketId" | "orderId" | "clientOrderId" | "cancelledLots" | "reason" | "executedLots">): void {
+  if (context.version < 7) return void new encoders.OrderCancelled().publish(context).set(message as Message<"OrderCancelled">);
+  const output = context.events;
+  const at = output.claim(45);
+  const { view } = output;
+  view.setUint32(at, 4325409, true);
+  view.setUint32(at + 4, 458754, true);
+  view.setUint32(at + 44, 0, true); // Padding.
+  view.setUint32(at + 8, message.accountId, true);
+  view.setUint32(at + 12, message.marketId, true);
+  view.setUint32(at + 16, message.orderId, true);
+  view.setUint32(at + 20, message.orderId / 4294967296, true);
+  view.setUint32(at + 24, message.clientOrderId === undefined ? -1 : message.clientOrderId, true);
+  view.setUint32(at + 28, message.clientOrderId === undefined ? -1 : message.clientOrderId / 4294967296, true);
+  view.setUint32(at + 32, message.cancelledLots, true);
+  view.setUint8(at + 36, message.reason);
+  view.setUint32(at + 37, message.executedLots === undefined ? -1 : message.executedLots, true);
+  view.setUint32(at + 41, 0, true);
+}

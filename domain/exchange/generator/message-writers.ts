@@ -6,14 +6,15 @@ import type { Field, Group, Message } from "../../contract/wire/schema/schema.ts
 
 const HEADER_BYTES = 8;
 const GROUP_HEADER_BYTES = 4;
+const TEXT_HEADER_BYTES = 4;
 
 /**
  * Generates a function for each reply or event, which writes the fields of the layout's version at literal offsets, without
- * range checks. Until that version is active, it uses the ordinary encoder.
+ * range checks, and leaves its texts empty. Until that version is active, it uses the ordinary encoder.
  */
 export function messageWritersSource(contract: Contract, layouts: readonly FixedLayout[]): string {
   const { messages } = contractSchema(contract);
-  const writers = layouts.map(({ message, version }) =>
+  const writers = layouts.map(({ message, version }, at) =>
     writerOf(
       contract,
       inVersion(
@@ -21,6 +22,7 @@ export function messageWritersSource(contract: Contract, layouts: readonly Fixed
         version,
       ),
       version,
+      layouts.findIndex((first) => first.message === message) < at ? `V${version}` : "",
     ),
   );
   return `// Generated from the contract "${contract.name}" by \`npm run generate\`. Do not edit.
@@ -29,12 +31,15 @@ import { encoders, type Message } from "../exchange-messages.ts";
 ${writers.join("")}`;
 }
 
-function writerOf(contract: Contract, message: Message, version: number): string {
-  const { blockLength, doc, fields, groups, id, name } = message;
+function writerOf(contract: Contract, message: Message, version: number, suffix: string): string {
+  const { blockLength, data, doc, fields, groups, id, name } = message;
   const [verb, output] = name in contract.events ? ["publish", "events"] : ["reply", "replies"];
   const group = groups.at(0);
   const end = HEADER_BYTES + blockLength;
-  const length = group ? `${end + GROUP_HEADER_BYTES} + ${group.blockLength} * entries.length` : end;
+  if (group && data.length > 0)
+    throw new Error(`a generated writer has no texts after a group, as in ${name}`);
+  const textsEnd = end + TEXT_HEADER_BYTES * data.length;
+  const length = group ? `${end + GROUP_HEADER_BYTES} + ${group.blockLength} * entries.length` : textsEnd;
   const encode = `new encoders.${name}().${verb}(context).set(message as Message<"${name}">)`;
   const statements = [
     ...(version > 1 ? [`if (context.version < ${version}) return void ${encode};`] : []),
@@ -44,14 +49,15 @@ function writerOf(contract: Contract, message: Message, version: number): string
     "const { view } = output;",
     `view.setUint32(at, ${blockLength | (id << 16)}, true);`,
     `view.setUint32(at + 4, ${contract.schemaId | (version << 16)}, true);`,
-    ...(end % 4 === 0 ? [] : [`view.setUint32(at + ${end - (end % 4)}, 0, true); // Padding.`]),
+    ...(end % 4 === 0 ? [] : [`view.setUint32(at + ${textsEnd - (end % 4)}, 0, true); // Padding.`]),
     ...fields.flatMap((field) => storesOf(field, "message", "at", HEADER_BYTES)),
+    ...data.map((_, nth) => `view.setUint32(at + ${end + TEXT_HEADER_BYTES * nth}, 0, true);`),
     ...(group ? groupStores(group, end) : []),
   ];
   const known = [...fields, ...groups].map((part) => `"${part.name}"`).join(" | ");
   return `
 /** ${doc} */
-export function ${verb}${name}(context: Context, message: Pick<Message<"${name}">, ${known}>): void {
+export function ${verb}${name}${suffix}(context: Context, message: Pick<Message<"${name}">, ${known}>): void {
 ${statements.map((statement) => `  ${statement}\n`).join("")}}
 `;
 }

@@ -76,8 +76,14 @@ export class LinkedOrders {
   /**
    * Handles the end of an order. Its children are released if it was filled, and cancelled if not.
    * @param bought its executed lots, if children on the other side are released for a part, too; else 0
+   * @param release ends a child's wait, as `OrderLifecycle.release` does
    */
-  onClosed(order: Order, isFilled: boolean, bought: number): void {
+  onClosed(
+    order: Order,
+    isFilled: boolean,
+    bought: number,
+    release: (child: Order, lotsMax: number) => void,
+  ): void {
     if (order.isBracketLeg) this.onLegClosed(order, isFilled);
     else this.cancelPartner(order);
     if (!order.isParent) return;
@@ -85,8 +91,8 @@ export class LinkedOrders {
       const closesPosition = bought > 0 && child.side !== order.side;
       if (child.isBracketLeg) {
         if ((this.toResize.get(child) ?? 0) === 0) this.toCancel.push(child); // Otherwise resizing releases it.
-      } else if (closesPosition && bought < order.firstQuantity) this.release(child, bought);
-      else if (closesPosition || isFilled) this.release(child, child.quantity);
+      } else if (closesPosition && bought < order.firstQuantity) release(child, bought);
+      else if (closesPosition || isFilled) release(child, child.quantity);
       else this.toCancel.push(child);
     }
   }
@@ -97,15 +103,6 @@ export class LinkedOrders {
       .slice(1)
       .slice(-2)
       .flatMap((orderId) => this.pool.byId(orderId) ?? []);
-  }
-
-  /** Ends an order's wait for its parent, with at most these lots. It may still wait for its trigger. */
-  release(order: Order, lotsMax: number): void {
-    if (lotsMax < order.quantity) {
-      order.quantity = lotsMax;
-      order.remaining = lotsMax;
-    }
-    this.toRelease.push(order);
   }
 
   cancelPartner(order: Order): void {

@@ -50,7 +50,7 @@ export class MarketBook extends OrderBook {
     this.fill(order.slot, lots);
   }
 
-  /** Does the same to the level alone, for a taker in an auction: its trade reduces `remaining`. */
+  /** Does the same to the level alone, for a caller that then reduces `remaining` itself. */
   reduceLevel(order: Order, lots: number): void {
     if (lots === order.remaining) this.remove(order.slot);
     else this.lighten(order.slot, lots);

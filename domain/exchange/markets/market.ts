@@ -242,10 +242,12 @@ export class Market {
   }
 
   /** Returns the lots of a level, including those that icebergs hide. */
-  openLotsAt(side: Side, price: number, isSkipped?: (order: Order) => boolean): number {
+  openLotsAt(side: Side, price: number, isSkipped?: (order: Order) => boolean, onlyShown = false): number {
     if (this.icebergsCount === 0 && isSkipped === undefined) return this.book.quantityAt(side, price);
     let lots = 0;
-    for (const order of this.book.ordersAt(side, price)) if (!isSkipped?.(order)) lots += order.openLots;
+    for (const order of this.book.ordersAt(side, price)) {
+      if (!isSkipped?.(order)) lots += onlyShown ? order.remaining : order.openLots;
+    }
     return lots;
   }
 

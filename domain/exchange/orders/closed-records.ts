@@ -36,6 +36,7 @@ export class ClosedRecords extends OrderFields {
     this.copier.beforeChange(to);
     this.ints.copyWithin(to * LINE_WORDS, from * LINE_WORDS, (from + 1) * LINE_WORDS);
     this.detailInts.copyWithin(to * LINE_WORDS, from * LINE_WORDS, (from + 1) * LINE_WORDS);
+    if (this.hasTerms(from)) this.requests.copy(to, this.requests, from);
   }
 
   override idSlot(record: number): number {
@@ -54,7 +55,8 @@ export class ClosedRecords extends OrderFields {
 
   /** Adopts copied orders for reading only. Cold. */
   adoptState(copied: ClosedRecordsCopy): void {
-    const [fields, details] = arraysOf(copied);
+    const [fields, details, requests] = arraysOf(copied);
+    this.requests.adoptState(requests);
     this.use(fields, details);
   }
 }

@@ -2,6 +2,7 @@ import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
 import { type SlotColumn, SlotCopier } from "../../contract/services/state/slot-copier.ts";
 import { HIGH_MARKET, LINE_WORDS, OrderStorage, STORED_FLAGS } from "../generated/order-storage.ts";
 import { rowNames } from "./order-record.ts";
+import { RequestStorage } from "./request-storage.ts";
 
 /** Number of slots: an order id has 24 bits for the slot of its order, and 29 for the slot's generation. */
 export const SLOTS_MAX: number = 1 << 24;
@@ -15,6 +16,7 @@ export const inRow = Object.fromEntries(rowNames.map((name, index) => [name, ind
 export abstract class OrderFields extends OrderStorage {
   /** Number of slots. */
   slots = 1_024;
+  readonly requests: RequestStorage;
   protected ints: Int32Array;
   protected floats: Float64Array;
   protected detailInts: Int32Array;
@@ -28,6 +30,7 @@ export abstract class OrderFields extends OrderStorage {
   ) {
     super();
     this.copier = new SlotCopier(memory, names[2]);
+    this.requests = new RequestStorage(this.copier);
     this.ints = memory.ints(this.slots * LINE_WORDS, names[0]);
     this.floats = floatsOf(this.ints);
     this.detailInts = memory.ints(this.slots * LINE_WORDS, names[1]);
@@ -73,6 +76,11 @@ export abstract class OrderFields extends OrderStorage {
     return this.bits(slot) & STORED_FLAGS;
   }
 
+  /** Returns the client's name for the order; empty if it has none. */
+  clientOrderName(slot: number): string {
+    return this.hasTerms(slot) ? this.requests.name(slot) : "";
+  }
+
   abstract setPlacedAt(slot: number, value: number): void;
 
   /** Copies the fields that clients can read of a closed order. */
@@ -81,6 +89,7 @@ export abstract class OrderFields extends OrderStorage {
     this.setMarket(slot, from.market(source));
     this.setOpenSlot(slot, source);
     this.setCloseReason(slot, from.closeReason(source));
+    if (from.hasTerms(source)) this.requests.copy(slot, from.requests, source);
   }
 
   /** Reverses `toRow`, except for the id. The order is in no list yet. */
@@ -103,11 +112,12 @@ export abstract class OrderFields extends OrderStorage {
     this.setBits(slot, 0);
   }
 
-  /** Lists the arrays of the fields and of the details, for a copy. */
+  /** Lists the arrays of the fields, the details and the requests, for a copy. */
   protected columns(): SlotColumn[] {
     return [
       { words: LINE_WORDS, array: () => this.ints },
       { words: LINE_WORDS, array: () => this.detailInts },
+      this.requests.column(),
     ];
   }
 

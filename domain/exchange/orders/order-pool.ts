@@ -24,7 +24,7 @@ const FIRST_GENERATION = 5;
 export interface OrderPoolCopy {
   readonly slots: number;
   readonly unused: number;
-  /** Fields, details, times and terms. */
+  /** Fields, details, requests, times and terms. */
   readonly bySlot: SlotsCopy;
   readonly free: Int32Array;
   readonly brackets: readonly Bracket[];
@@ -149,6 +149,7 @@ export class OrderPool extends OrderFields {
   setTerm(slot: number, term: Term, value: number): void {
     if (!this.hasTerms(slot)) {
       this.terms.begin(slot);
+      this.requests.clear(slot);
       this.setHasTerms(slot, true);
     }
     this.terms.write(slot, term, value);
@@ -235,7 +236,8 @@ export class OrderPool extends OrderFields {
 
   /** Adopts copied orders for reading only. Cold. */
   adoptState({ slots, unused, bySlot, free, brackets }: OrderPoolCopy): void {
-    const [fields, details, times, terms] = arraysOf(bySlot);
+    const [fields, details, requests, times, terms] = arraysOf(bySlot);
+    this.requests.adoptState(requests);
     this.brackets.adoptState(brackets);
     this.terms.adoptState(terms);
     this.slots = slots;

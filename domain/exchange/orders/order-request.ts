@@ -6,6 +6,7 @@ import type { Decoder, Message } from "../exchange-messages.ts";
 import type { OrderCause } from "../extensions/exchange-hooks.ts";
 import { PLAIN_ORDER_BYTES } from "../output/message-layout.ts";
 import type { BracketExits } from "./brackets.ts";
+import type { Replaced } from "./request-storage.ts";
 import { terms } from "./order-terms.ts";
 
 /** A request for a new order, from whichever command. */
@@ -16,6 +17,10 @@ export interface OrderRequest extends Readonly<Message<"PlaceOrder">> {
   readonly customFields: string;
   /** Legs to place with the order, if it is the entry of a bracket. */
   readonly exits?: BracketExits | undefined;
+  /** Order that the same command has cancelled for this one. */
+  readonly replaced?: Replaced | undefined;
+  /** True if the order is only checked. Its answer must tell no more than the book shows, so icebergs count without hidden lots. */
+  readonly isForecast?: boolean;
 }
 
 type Member = keyof Decoder<"PlaceOrder">;

@@ -2,7 +2,9 @@ import { type CancelReason, OrderStatus, OrderType, Side, TimeInForce } from "..
 import { OrderView } from "../generated/order-view.ts";
 import type { Bracket } from "./brackets.ts";
 import { debugMembers, describeOrder } from "./order-description.ts";
+import type { OrderFields } from "./order-fields.ts";
 import { BRACKET_LEG } from "./order-terms.ts";
+import type { Replaced } from "./request-storage.ts";
 import { ViewWithTerms } from "./term-properties.ts";
 
 /**
@@ -15,6 +17,15 @@ export class Order extends ViewWithTerms {
   /** Open lots, including those that an iceberg hides. */
   get openLots(): number {
     return this.storage.openLots(this.slot);
+  }
+
+  /** Empty if it has none. */
+  get clientOrderName(): string {
+    return this.storage.clientOrderName(this.slot);
+  }
+
+  get replaced(): Replaced | undefined {
+    return this.hasTerms ? this.storage.requests.replaced(this.slot) : undefined;
   }
 
   /** Ticks; 0 for a market order, also while it has a price in an auction. */
@@ -65,9 +76,18 @@ export class Order extends ViewWithTerms {
 Object.defineProperties(Order.prototype, debugMembers);
 
 /** A closed order that the exchange remembers for retries and queries. It has dropped its terms. */
-export class RememberedOrder extends OrderView {
+export class RememberedOrder extends OrderView<OrderFields> {
   get cancelReason(): CancelReason | undefined {
     return reasonOf(this.storage.closeReason(this.slot));
+  }
+
+  /** Empty if it has none. */
+  get clientOrderName(): string {
+    return this.storage.clientOrderName(this.slot);
+  }
+
+  get replaced(): Replaced | undefined {
+    return this.hasTerms ? this.storage.requests.replaced(this.slot) : undefined;
   }
 
   get retryHash(): number {

@@ -7,7 +7,7 @@ import { type KnownOrder, Order, RememberedOrder } from "./order.ts";
 import type { OrderRequest } from "./order-request.ts";
 import { OrderPool, type OrderPoolCopy } from "./order-pool.ts";
 import { UnfilledOrders, type UnfilledOrdersCopy } from "./unfilled-orders.ts";
-import { ORDER_TIMES, REMEMBERED_BY_TIME } from "../exchange-versions.ts";
+import { NAMED_ORDERS, ORDER_TIMES, REMEMBERED_BY_TIME } from "../exchange-versions.ts";
 
 // Words of an account in `accounts`, at (accountId << 3) + …
 const FIRST = 0;
@@ -24,6 +24,7 @@ const HIGHEST = 2;
 
 export interface OrdersCopy {
   readonly sequence: number;
+  readonly namedSinceUs: number;
   readonly pool: OrderPoolCopy;
   readonly closed: ClosedOrdersCopy;
   readonly unfilled: UnfilledOrdersCopy;
@@ -43,6 +44,8 @@ export class Orders {
   readonly unfilled: UnfilledOrders;
   /** Number of open orders that expire. */
   datedCount = 0;
+  /** Cluster time of the activation of `NAMED_ORDERS`. An earlier order may have had a name that it does not remember. */
+  namedSinceUs = 0;
   private readonly clientOrderIds: ClientOrderIds;
   private accounts: Int32Array;
   /** View of `accounts` as floats. */
@@ -155,6 +158,18 @@ export class Orders {
     return order;
   }
 
+  /** Lets a new order, which has its terms by now, remember more of its request. That counts only beside a client order id. */
+  noteRequest(
+    order: Order,
+    { clientOrderName, replaced }: Pick<OrderRequest, "clientOrderName" | "replaced">,
+    { version }: Context,
+  ): void {
+    if (order.clientOrderId === 0 || version < NAMED_ORDERS) return;
+    const { requests } = this.pool;
+    if (clientOrderName !== undefined) requests.setName(order.slot, clientOrderName);
+    if (replaced !== undefined) requests.setReplaced(order.slot, replaced);
+  }
+
   /** Puts an order that begins to rest behind the open ones of its account. */
   open(order: Order): void {
     order.sequence = ++this.counters[0];
@@ -238,9 +253,10 @@ export class Orders {
   }
 
   copyState(copy: ArrayCopier): OrdersCopy {
-    const { closed, pool, sequence, unfilled } = this;
+    const { closed, namedSinceUs, pool, sequence, unfilled } = this;
     return {
       sequence,
+      namedSinceUs,
       pool: pool.copyState(copy),
       closed: closed.copyState(copy),
       unfilled: unfilled.copyState(),
@@ -248,7 +264,8 @@ export class Orders {
   }
 
   /** Adopts copied orders for reading by slot. Cold. */
-  adoptState({ sequence, pool, closed, unfilled }: OrdersCopy): void {
+  adoptState({ sequence, namedSinceUs, pool, closed, unfilled }: OrdersCopy): void {
+    this.namedSinceUs = namedSinceUs;
     this.sequence = sequence;
     this.pool.adoptState(pool);
     this.closed.adoptState(closed);

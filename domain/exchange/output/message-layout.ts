@@ -11,12 +11,25 @@ export const PLAIN_ORDER_BYTES = 37;
 export const MESSAGE_WRITERS = "domain/exchange/generated/message-writers.ts";
 const core = "domain/exchange/core/assembly/core-messages.ts";
 const both = [MESSAGE_WRITERS, core];
+const name = "clientOrderName utf8 since 7";
 const order = "accountId u32, marketId u32, orderId id, clientOrderId id optional";
 const reference = "accountId u32, orderId id optional, clientOrderId id optional";
 const fills = `fills group since 2, fills.tradeId id, fills.priceTicks u32, fills.quantityLots u32, fills.quoteAmount u53,
   fills.feeAmount u53`;
 
-/** Messages that generated code reads or writes by offset. A new exchange checks them against the contract. */
+const amendment = `${reference}, priceTicks u32 optional, quantityLots u32`;
+const placed = `orderId id, clientOrderId id optional, quoteAmount u53, executedLots u32, remainingLots u32,
+  status u8 OrderStatus, reason u8 CancelReason optional since 2, feeAmount u53 since 2,
+  furtherFillCount u16 since 2, ${fills}`;
+const amended = `${order}, priceTicks u32, quantityLots u32, remainingLots u32, keptPriority bool`;
+const filled = `${order}, tradeId id, quoteAmount u53, feeAmount u53, priceTicks u32, quantityLots u32, remainingLots u32,
+  side u8 Side, liquidity u8 Liquidity, timeUs u53 since 2`;
+const cancelled = `${order}, cancelledLots u32, reason u8 CancelReason`;
+
+/**
+ * Messages that generated code reads or writes by offset. A new exchange checks them against the contract. The code for a
+ * message's second layout has the version in its name: `OrderFilledV7`.
+ */
 export const exchangeLayouts: readonly FixedLayout[] = [
   {
     message: "PlaceOrder",
@@ -31,15 +44,13 @@ export const exchangeLayouts: readonly FixedLayout[] = [
     message: "AmendOrder",
     version: 1,
     files: [core],
-    fields: `${reference}, priceTicks u32 optional, quantityLots u32`,
+    fields: amendment,
   },
   {
     message: "OrderPlaced",
     version: 2,
     files: both,
-    fields: `orderId id, clientOrderId id optional, quoteAmount u53, executedLots u32, remainingLots u32,
-      status u8 OrderStatus, reason u8 CancelReason optional since 2, feeAmount u53 since 2,
-      furtherFillCount u16 since 2, ${fills}`,
+    fields: placed,
   },
   {
     message: "AmendConfirmed",
@@ -53,7 +64,7 @@ export const exchangeLayouts: readonly FixedLayout[] = [
     message: "OrderAmended",
     version: 1,
     files: both,
-    fields: `${order}, priceTicks u32, quantityLots u32, remainingLots u32, keptPriority bool`,
+    fields: amended,
   },
   {
     message: "CancelConfirmed",
@@ -73,14 +84,13 @@ export const exchangeLayouts: readonly FixedLayout[] = [
     message: "OrderFilled",
     version: 2,
     files: both,
-    fields: `${order}, tradeId id, quoteAmount u53, feeAmount u53, priceTicks u32, quantityLots u32, remainingLots u32,
-      side u8 Side, liquidity u8 Liquidity, timeUs u53 since 2`,
+    fields: filled,
   },
   {
     message: "OrderCancelled",
     version: 1,
     files: both,
-    fields: `${order}, cancelledLots u32, reason u8 CancelReason`,
+    fields: cancelled,
   },
   {
     message: "TradeExecuted",
@@ -102,4 +112,36 @@ export const exchangeLayouts: readonly FixedLayout[] = [
       offerQuantityLots u53`,
   },
   { message: "BookChecked", version: 2, files: [core], fields: "marketId u32, sequence u53, checksum u32" },
+  {
+    message: "CancelOrder",
+    version: 7,
+    files: [core],
+    fields: `${reference}, onlyWhen u8 CancelCondition optional since 2, marketId u32 optional since 7`,
+  },
+  {
+    message: "AmendOrder",
+    version: 7,
+    files: [core],
+    fields: `${amendment}, expiresAtUs u53 optional since 2, triggerPriceTicks u32 optional since 3,
+      trailingTicks u32 optional since 3, trailsFromPriceTicks u32 optional since 3, marketId u32 optional since 7`,
+  },
+  { message: "OrderPlaced", version: 7, files: [core], fields: `${placed}, ${name}` },
+  {
+    message: "OrderAmended",
+    version: 7,
+    files: [core],
+    fields: `${amended}, status u8 OrderStatus optional since 7, reason u8 CancelReason optional since 7, ${name}`,
+  },
+  {
+    message: "OrderFilled",
+    version: 7,
+    files: both,
+    fields: `${filled}, rebateAmount u53 optional since 4, executedLots u32 optional since 7, customFields utf8 since 4, ${name}`,
+  },
+  {
+    message: "OrderCancelled",
+    version: 7,
+    files: both,
+    fields: `${cancelled}, executedLots u32 optional since 7, ${name}`,
+  },
 ];

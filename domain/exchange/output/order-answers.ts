@@ -56,6 +56,7 @@ function replyOf(order: KnownOrder, feeAmount: number, { fills, furtherFillCount
   return {
     orderId: order.id,
     clientOrderId: order.clientOrderId || undefined,
+    clientOrderName: order.clientOrderName,
     quoteAmount: order.firstNotional,
     executedLots: order.firstExecuted,
     remainingLots: order.firstRemaining,

@@ -1,13 +1,16 @@
 import type { Context } from "../../contract/context.ts";
 import { upperSnake } from "../../contract/wire/schema/names.ts";
-import { type CancelReason, encoders, Liquidity, type Message } from "../exchange-messages.ts";
+import { type CancelReason, encoders, Liquidity, type Message, OrderStatus } from "../exchange-messages.ts";
+import { STATED_ORDERS } from "../exchange-versions.ts";
 import type { OrderCustomFields } from "../extensions/order-custom-fields.ts";
 import type { ExtensionRejection } from "../extensions/order-hooks.ts";
 import {
   publishOrderAccepted,
   publishOrderAmended,
   publishOrderCancelled,
+  publishOrderCancelledV7,
   publishOrderFilled,
+  publishOrderFilledV7,
 } from "../generated/message-writers.ts";
 import type { Market } from "../markets/market.ts";
 import type { Order } from "../orders/order.ts";
@@ -16,14 +19,16 @@ import { hasAddedTerms, termsOf } from "../orders/requested-terms.ts";
 import type { Match } from "../trading/settlement.ts";
 
 /**
- * Publishes the events of orders, which only their accounts receive. The generated writers know the fields that the core writes;
- * an event with later ones takes the ordinary encoder.
+ * Publishes the events of orders, which only their accounts receive. Each tells its order's state, as `stateAfter` in
+ * order-life.ts reads it. The generated writers know the fields that most events have; an event with others takes the ordinary encoder.
  */
 export class OrderEvents {
   private readonly orderNamed = new encoders.OrderNamed();
   private readonly orderNoted = new encoders.OrderNoted();
   private readonly orderAccepted = new encoders.OrderAccepted();
   private readonly orderFilled = new encoders.OrderFilled();
+  private readonly orderCancelled = new encoders.OrderCancelled();
+  private readonly orderAmended = new encoders.OrderAmended();
   private readonly orderExpired = new encoders.OrderExpired();
   private readonly orderWaits = new encoders.OrderWaits();
   private readonly orderTriggered = new encoders.OrderTriggered();
@@ -46,7 +51,8 @@ export class OrderEvents {
     if (note !== undefined) this.orderNoted.publish(context).set({ note, ...idsOf(order) });
   }
 
-  accepted(order: Order, context: Context): void {
+  /** @param waits true if `waits` follows */
+  accepted(order: Order, context: Context, waits = false): void {
     const event = {
       accountId: order.accountId,
       marketId: order.marketId,
@@ -60,9 +66,12 @@ export class OrderEvents {
       selfTradePrevention: order.selfTradePrevention,
       postOnly: order.postOnly,
       expiresAtUs: order.expiresAt || undefined,
+      status: waits && context.version >= STATED_ORDERS ? OrderStatus.Waiting : undefined,
       customFields: this.customFields.textOf(order),
+      clientOrderName: order.clientOrderName,
     };
-    if (event.customFields === "" && !hasAddedTerms(order)) return publishOrderAccepted(context, event);
+    const isShort = event.status === undefined && event.customFields === "" && event.clientOrderName === "";
+    if (isShort && !hasAddedTerms(order)) return publishOrderAccepted(context, event);
     this.orderAccepted.publish(context).set(Object.assign(event, termsOf(order)));
   }
 
@@ -84,56 +93,77 @@ export class OrderEvents {
       side: order.side,
       liquidity,
       timeUs: context.now,
+      executedLots: order.executed,
       customFields: this.customFields.textOf(order),
+      clientOrderName: order.clientOrderName,
     };
-    if (event.customFields === "" && event.feeAmount >= 0) return publishOrderFilled(context, event);
-    this.orderFilled.publish(context).set(Object.assign(event, feeFields(event.feeAmount)));
+    if (event.customFields !== "" || event.clientOrderName !== "" || event.feeAmount < 0) {
+      this.orderFilled.publish(context).set(Object.assign(event, feeFields(event.feeAmount)));
+    } else if (context.version >= STATED_ORDERS) publishOrderFilledV7(context, event);
+    else publishOrderFilled(context, event);
   }
 
-  /** Call it while the order still has its open quantity. */
-  cancelled(order: Order, reason: CancelReason, context: Context): void {
-    publishOrderCancelled(context, {
+  /** @param cancelledLots by default the open ones, which the order must still have */
+  cancelled(
+    order: Order,
+    reason: CancelReason,
+    context: Context,
+    cancelledLots: number = order.openLots,
+  ): void {
+    const event = {
       accountId: order.accountId,
       marketId: order.marketId,
       orderId: order.id,
       clientOrderId: order.clientOrderId || undefined,
-      cancelledLots: order.openLots,
+      cancelledLots,
       reason,
-    });
+      executedLots: order.executed,
+      clientOrderName: order.clientOrderName,
+    };
+    if (event.clientOrderName !== "") this.orderCancelled.publish(context).set(event);
+    else if (context.version >= STATED_ORDERS) publishOrderCancelledV7(context, event);
+    else publishOrderCancelled(context, event);
   }
 
   /** Call it while the order still has its open quantity. */
   expired(order: Order, context: Context): void {
-    this.orderExpired.publish(context).set({ cancelledLots: order.openLots, ...idsOf(order) });
+    this.orderExpired.publish(context).set({ cancelledLots: order.openLots, ...progressOf(order) });
   }
 
-  amended(order: Order, keptPriority: boolean, context: Context): void {
-    publishOrderAmended(context, {
+  /** Only `OrderLifecycle.resize` calls it. */
+  amended(order: Order, keptPriority: boolean, context: Context, reason?: CancelReason): void {
+    const event = {
       accountId: order.accountId,
       marketId: order.marketId,
       orderId: order.id,
       clientOrderId: order.clientOrderId || undefined,
       priceTicks: order.price,
       quantityLots: order.quantity,
-      remainingLots: order.remaining,
+      remainingLots: order.openLots,
       keptPriority,
-    });
+      status: order.isWaiting ? OrderStatus.Waiting : undefined,
+      reason,
+      clientOrderName: order.clientOrderName,
+    };
+    const isShort = event.status === undefined && reason === undefined && event.clientOrderName === "";
+    if (isShort) publishOrderAmended(context, event);
+    else this.orderAmended.publish(context).set(event);
   }
 
   /** Publishes, after `accepted`, the conditions for which the order waits. */
   waits(order: Order, context: Context): void {
-    this.orderWaits.publish(context).set(Object.assign(idsOf(order), termsOf(order)));
+    this.orderWaits.publish(context).set(Object.assign(progressOf(order), termsOf(order)));
   }
 
   triggered(order: Order, context: Context): void {
     const { triggerPriceTicks } = order;
-    this.orderTriggered.publish(context).set({ triggerPriceTicks, ...idsOf(order) });
+    this.orderTriggered.publish(context).set({ triggerPriceTicks, ...progressOf(order) });
   }
 
   /** Publishes an extension's rejection of a triggered order, for which no client awaits an answer. */
   rejected(order: Order, { code, name, value }: ExtensionRejection, context: Context): void {
     const rejection = { rejection: code, value, code: upperSnake(name) };
-    this.orderRejected.publish(context).set({ ...idsOf(order), ...rejection });
+    this.orderRejected.publish(context).set({ ...progressOf(order), ...rejection });
   }
 
   /** Publishes that two orders of one account have matched without a trade, with the open lots that they will have. */
@@ -146,9 +176,8 @@ export class OrderEvents {
     context: Context,
   ): void {
     this.selfTradePrevented.publish(context).set({
-      accountId: taker.accountId,
-      marketId: taker.marketId,
-      orderId: taker.id,
+      ...progressOf(taker),
+      openLots: taker.openLots,
       restingOrderId: maker.id,
       priceTicks: maker.price,
       quantityLots,
@@ -167,4 +196,12 @@ type OrderIds = Pick<Message<"OrderAccepted">, "accountId" | "marketId" | "order
 
 function idsOf({ accountId, marketId, id, clientOrderId }: Order): OrderIds {
   return { accountId, marketId, orderId: id, clientOrderId: clientOrderId || undefined };
+}
+
+type Progress = OrderIds & Pick<Message<"OrderWaits">, "clientOrderName" | "executedLots" | "remainingLots">;
+
+/** Returns the fields that the rare events of an open order have in common. */
+function progressOf(order: Order): Progress {
+  const { clientOrderName, executed, openLots } = order;
+  return { ...idsOf(order), clientOrderName, executedLots: executed, remainingLots: openLots };
 }

@@ -12,8 +12,10 @@ import { exchangeLayouts, MESSAGE_WRITERS } from "../output/message-layout.ts";
 const core = join(import.meta.dirname, "../core");
 const codePath = join(core, "core-code.ts");
 
-const messages = exchangeLayouts.map(({ message }) => message);
-const versions = Object.fromEntries(exchangeLayouts.map(({ message, version }) => [message, version]));
+const versions: Record<string, number> = {};
+const laterVersions: Record<string, number> = {};
+for (const { message, version } of exchangeLayouts)
+  (message in versions ? laterVersions : versions)[message] = version;
 const compilerOptions = [
   "-O3",
   "--converge",
@@ -26,7 +28,12 @@ const compilerOptions = [
 ];
 
 const generated = {
-  "core-messages.ts": generateCompiledMessages(exchangeContract, messages, versions),
+  "core-messages.ts": generateCompiledMessages(
+    exchangeContract,
+    Object.keys(versions),
+    versions,
+    laterVersions,
+  ),
   "order-records.ts": coreRecordsSource(),
 };
 const written = exchangeLayouts.filter(({ files }) => files.includes(MESSAGE_WRITERS));

@@ -5,7 +5,7 @@ import { ContractMessages } from "../../contract/services/binding/contract-messa
 import type { Contract, FieldDefinition, Fields } from "../../contract/contract.ts";
 import { optional, since, u32, utf8 } from "../../contract/fields.ts";
 import { generateCompiledMessages } from "../../contract/generator/compiled-messages.ts";
-import { inByteOrder } from "../../contract/wire/schema/field-order.ts";
+import { inByteOrder, partOf as bytesPartOf } from "../../contract/wire/schema/field-order.ts";
 import { checkLayouts } from "../../contract/wire/schema/fixed-layouts.ts";
 import { exchangeContract } from "../exchange-contract.ts";
 import { exchangeLayouts } from "../output/message-layout.ts";
@@ -44,7 +44,9 @@ function* breakingEdits(fields: Fields, version: number): Generator<readonly [st
     }
     yield [name, spliced(at, 1, [name, { ...field, kind: "i32" }])];
     yield [name, spliced(at, 1, [name, { ...field, optional: field.optional !== true }])];
-    if (at > 0) yield [name, spliced(at - 1, 2, entries[at]!, entries[at - 1]!)];
+    // A contract lists fixed fields, groups and texts in any order among each other.
+    if (at > 0 && bytesPartOf(field) === bytesPartOf(entries[at - 1]![1]))
+      yield [name, spliced(at - 1, 2, entries[at]!, entries[at - 1]!)];
   }
 }
 
@@ -63,7 +65,7 @@ const all = [
   { contract: statementContract as Contract, layout: statementLineLayout },
 ];
 
-describe.each(all)("the layout of $layout.message", ({ contract, layout }) => {
+describe.each(all)("the layout of $layout.message in version $layout.version", ({ contract, layout }) => {
   const { message, version, files } = layout;
 
   test("refuses a field that is inserted, removed, moved, retyped or added without a new version", () => {
@@ -106,5 +108,5 @@ test("readers of a later contract find its new fields absent in every message th
   exchange.by(alice, "CancelOrder", { orderId: orderIdOf(exchange.buy(alice, 1, 90)) });
   exchange.by(bob, "AmendOrder", { orderId: orderIdOf(exchange.sell(bob, 5, 100)), quantityLots: 4 });
   exchange.buy(alice, 6, 100);
-  expect([...seen].toSorted()).toEqual(written.toSorted());
+  expect([...seen].toSorted()).toEqual([...new Set(written)].toSorted());
 });

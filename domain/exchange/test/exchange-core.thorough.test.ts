@@ -55,11 +55,12 @@ function anyNewId(random: Random): number {
   return ++lastClientOrderId - (random.chance(0.25) ? random.below(10) : 0);
 }
 
-/** Draws one of the two ids of an order. */
+/** Draws one of the two ids of an order, and perhaps its market. */
 function anyReference(host: ExchangeScenario, random: Random): object {
+  const market = random.chance(0.4) ? { marketId: random.pick([MARKET, MARKET, MARKET, 0, 2]) } : {};
   return random.chance(0.5)
-    ? { orderId: anyOrder(host, random) }
-    : { clientOrderId: lastClientOrderId - random.below(9) };
+    ? { orderId: anyOrder(host, random), ...market }
+    : { clientOrderId: lastClientOrderId - random.below(9), ...market };
 }
 
 /** Draws an amendment that moves an order, or changes its quantity. */
@@ -77,7 +78,7 @@ function anyMarketOrder(random: Random): object {
 function anyNames(random: Random): object {
   return {
     clientOrderId: anyNewId(random),
-    ...(random.chance(0.7) ? { clientOrderName: "name" } : {}),
+    ...(random.chance(0.7) ? { clientOrderName: "n".repeat(random.pick([1, 4, 7, 36])) } : {}),
     ...(random.chance(0.3) ? { clientOrderNote: "note" } : {}),
     ...(random.chance(0.5) ? { reusesClientOrderId: true } : {}),
   };
@@ -94,8 +95,9 @@ function anyCondition(random: Random): object {
 }
 
 /** Rules of markets and terms of accounts under which the core executes orders. */
-const variants: Readonly<Record<string, { market?: object; terms?: readonly object[] }>> = {
+const variants: Readonly<Record<string, { version?: number; market?: object; terms?: readonly object[] }>> = {
   "common rules": {},
+  "the events of version 5": { version: 5 },
   "accounts with their own fees": {
     terms: [{ makerFeePpm: 0, takerFeePpm: 90_000 }, { makerFeePpm: 7_000 }],
   },
@@ -137,7 +139,10 @@ function anyPlainOrder(random: Random): object {
 }
 
 /** Opens an exchange without a core, and one with it. */
-const openedBoth = (funds: number): ExchangeScenario[] => [opened(funds, false), opened(funds, true)];
+const openedBoth = (funds: number, version?: number): ExchangeScenario[] => [
+  opened(funds, false, undefined, version),
+  opened(funds, true, undefined, version),
+];
 
 /** Pretends to have so many markets that the core reads ahead, which it does before it checks a command. */
 function readingAhead(hosts: readonly ExchangeScenario[]): readonly ExchangeScenario[] {
@@ -145,18 +150,23 @@ function readingAhead(hosts: readonly ExchangeScenario[]): readonly ExchangeScen
   return hosts;
 }
 
-function opened(funds: number, isCompiled: boolean, memory?: CoreMemory): ExchangeScenario {
+function opened(
+  funds: number,
+  isCompiled: boolean,
+  memory?: CoreMemory,
+  version: number = exchangeContract.version,
+): ExchangeScenario {
   const market = { makerFeePpm: 100, takerFeePpm: 250, priceBandPpm: 500_000, referencePriceTicks: 1_024 };
   const exchange = new ExchangeScenario(market, undefined, isCompiled, memory);
   exchange.scenario.replace(withCoverage(hostedExchange(exchange.exchange)));
   exchange.withFunds(funds);
-  exchange.scenario.activate(exchangeContract.version);
+  exchange.scenario.activate(version);
   return exchange;
 }
 
 test.each(Object.entries(variants))(
   "with %s, the exchange answers, publishes and remembers the same with its core and without it",
-  (_, { market, terms = [] }) => {
+  (_, { market, terms = [], version }) => {
     const random = new Random(seed);
     let hosts: readonly ExchangeScenario[] = [];
     /** Kinds of the commands that the core has executed, and the kind of the present one. */
@@ -164,7 +174,7 @@ test.each(Object.entries(variants))(
     let kind = "";
     for (let nth = 0; nth < requestCount; nth++) {
       if (nth % requestsPerExchange === 0) {
-        hosts = openedBoth(nth === 0 ? 1_000_000 : random.pick([1_000_000, 1_000_000_000, 2 ** 51]));
+        hosts = openedBoth(nth === 0 ? 1_000_000 : random.pick([1_000_000, 1_000_000_000, 2 ** 51]), version);
         for (const host of hosts) {
           host.byOperator("ChangeMarket", { marketId: MARKET, ...market }).replies("MarketChanged");
           terms.forEach((agreed, at) => {
@@ -188,20 +198,17 @@ test.each(Object.entries(variants))(
       const [name, fields] = anyCommand(hosts[0]!, trader.accountId, random);
       kind = "type" in fields && fields.type === OrderType.Market ? "market order" : name;
       if ("clientOrderName" in fields) kind = "named order";
+      if (/^(Cancel|Amend)Order$/.test(name) && "marketId" in fields) kind = `${name} in a market`;
       const principalId = random.chance(0.1) ? OPERATOR : trader.principalId;
       const pause = random.chance(0.1) ? random.pick([1_000, 60_000_000]) : 0;
       for (const { scenario } of hosts) scenario.at(scenario.now + pause);
       expectSameOutcome(hosts, name, fields, principalId);
       if (nth % 100 === 99) expectSameState(hosts, `after request ${nth}`); // A state is large.
     }
-    expect([...executed].toSorted()).toEqual([
-      "AmendOrder",
-      "CancelOrder",
-      "PlaceOrder",
-      "market order",
-      "named order",
-      "trade",
-    ]);
+    const guarded =
+      (version ?? market) === undefined ? ["AmendOrder in a market", "CancelOrder in a market"] : [];
+    const kinds = ["AmendOrder", "CancelOrder", "PlaceOrder", "market order", "named order", "trade"];
+    expect([...executed]).toEqual(expect.arrayContaining([...kinds, ...guarded]));
   },
 );
 

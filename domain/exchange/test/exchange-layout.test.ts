@@ -4,7 +4,7 @@ import { encoders as exchangeEncoders, type Message, TimeInForce } from "../exch
 import { ExchangeScenario, alice, bob, carol, orderIdOf } from "./exchange-scenario.ts";
 import { START_US } from "../../contract/test/scenario.ts";
 
-test.each([1, 2])(
+test.each([1, 2, 7])(
   "messages of version %i from the generated writers have the ordinary encoders' bytes",
   (version) => {
     const exchange = new ExchangeScenario({ makerFeePpm: 1_000, takerFeePpm: 2_000, tickSize: 2 ** 33 });
@@ -16,12 +16,15 @@ test.each([1, 2])(
       const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
       const buffer = new MessageBuffer();
       const value = codec.decode(view, 0);
+      const shortVersion = Math.min(version, 2); // A message with nothing later to tell keeps that form.
       if (codec.name === "OrderPlaced") {
-        new exchangeEncoders.OrderPlaced().claim(buffer, version).set(value as Message<"OrderPlaced">);
+        new exchangeEncoders.OrderPlaced().claim(buffer, shortVersion).set(value as Message<"OrderPlaced">);
       } else if (codec.name === "OrderFilled") {
         new exchangeEncoders.OrderFilled().claim(buffer, version).set(value as Message<"OrderFilled">);
       } else if (codec.name === "OrderAccepted") {
-        new exchangeEncoders.OrderAccepted().claim(buffer, version).set(value as Message<"OrderAccepted">);
+        new exchangeEncoders.OrderAccepted()
+          .claim(buffer, shortVersion)
+          .set(value as Message<"OrderAccepted">);
       } else codec.encode(value, buffer);
       expect([codec.name, ...bytes]).toEqual([codec.name, ...buffer.message()]);
       seen.set(codec.name, (seen.get(codec.name) ?? 0) + 1);

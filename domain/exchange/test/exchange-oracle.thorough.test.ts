@@ -11,12 +11,14 @@ const coverage = new CoverageCount();
 
 /**
  * Compares the whole service with the naive exchange: after each command of a random sequence, replies,
- * trades, balances, books, and the books that follow from the events must be equal, and all invariants must
+ * trades, balances, books, and the books and orders that follow from the events must be equal, and all invariants must
  * hold. Half of the sequences run with the compiled core, and half without it. A failing
  * sequence shrinks by commands.
  */
 test.each([
-  { version: 5, where: "in many markets", numRuns: 50, draw: drawCommand },
+  { version: 7, where: "in many markets", numRuns: 40, draw: drawCommand },
+  { version: 7, where: "in a busy one", numRuns: 15, draw: drawBusyCommand },
+  { version: 5, where: "in many markets", numRuns: 30, draw: drawCommand },
   { version: 3, where: "in many markets", numRuns: 10, draw: drawCommand },
   { version: 4, where: "in a busy one", numRuns: 10, draw: drawBusyCommand },
   { version: 2, where: "in many markets", numRuns: 10, draw: drawCommand },
@@ -64,6 +66,7 @@ test("the random commands cover all features", () => {
   const ofHours = Object.keys(exchangeContract.rejections).filter((name) => name.includes("TradingHours"));
   const ofPhases = ["NotInThisPhase", "BadPhase", "NoSuchPart", "UnknownTrade"];
   const ofTerms = [
+    "OrderInOtherMarket",
     "UnitsAreFixed",
     "PositionTooLarge",
     "FeesWouldRise",
@@ -116,6 +119,11 @@ test("the random commands cover all features", () => {
     "valid for": Object.keys(Validity),
   };
   expect(coverage.fewerThan(4, ofAuctions)).toEqual([]);
+  const ofEvents = {
+    resized: ["SelfTrade", "Amended", "Linked"],
+    retry: ["ReplaceOrder", "failed replacement", "PlaceBracket"],
+  };
+  expect(coverage.fewerThan(4, ofEvents)).toEqual([]);
   expect(coverage.of("cancel reason", "Refused")).toBeGreaterThan(1);
   expect(coverage.of("order", "traded") / coverage.of("order", "accepted")).toBeGreaterThanOrEqual(0.11);
 });

@@ -1,6 +1,4 @@
 import { isCoreTested } from "@lockstep/trading/testing/tested-core";
-import { isDeepStrictEqual } from "node:util";
-import { expect } from "vitest";
 import { accountsContract } from "../../accounts/accounts-contract.ts";
 import { accountsCodecs } from "../../accounts/accounts-messages.ts";
 import { createAccounts } from "../../accounts/accounts-service.ts";
@@ -24,12 +22,14 @@ import {
   exchangeCodecs,
 } from "../exchange-messages.ts";
 import { Exchange } from "../exchange-service.ts";
+import { STATED_ORDERS } from "../exchange-versions.ts";
 import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
 import { hostedExchange } from "./compiled-exchange.ts";
 import type { CoverageCount } from "./coverage-count.ts";
 import { NaiveExchange } from "./naive-exchange/naive-exchange.ts";
 import type { NaiveReply } from "./naive-exchange/naive-reply.ts";
 import { Draw, OPERATOR, drawCommand, oracleMarkets, ownerOf, TRADERS } from "./oracle-commands.ts";
+import { OrderFollower, same } from "./order-follower.ts";
 import { SmallCoreMemory } from "./small-core-memory.ts";
 import { type Message, type Outcome, Scenario } from "../../contract/test/scenario.ts";
 import { PrincipalRoles } from "../../contract/principal-roles.ts";
@@ -81,6 +81,8 @@ export class OracleRun {
   /** Levels of each market according to its events: side and price to [lots, orders]. */
   private readonly told = new Map<number, Map<string, [number, number]>>();
   private readonly sequences = new Map<number, number>();
+  /** Undefined in versions whose events do not tell everything. */
+  private readonly follower: OrderFollower | undefined;
   private copy: SteppedCopy | undefined;
 
   /** @param isCompiled runs the exchange with its core */
@@ -101,6 +103,12 @@ export class OracleRun {
     this.naive = new NaiveExchange(limits, version);
     this.principals.lookUp = (principalId) => (this.naive.disabled.has(principalId) ? 0 : undefined);
     this.scenario.activate(version);
+    if (version >= STATED_ORDERS) {
+      this.scenario.at(this.scenario.now + 1); // An order of the activation's very time might be an earlier one.
+      this.follower = new OrderFollower(
+        (name, fields) => this.scenario.as(OPERATOR, Role.Operator).ask(name, fields).reply!,
+      );
+    }
     for (const code of ["SHARE", "MONEY"]) this.ledger.createAsset({ code, decimals: 0 });
     for (const { accountId, shares, money } of TRADERS) {
       this.ledger.openAccount(ownerOf(accountId));
@@ -159,9 +167,15 @@ export class OracleRun {
     this.compareBalances();
     this.compareBooks();
     this.compareAlgoOrders();
+    this.follower?.compareOpenOrders(TRADERS.map(({ accountId }) => accountId));
     same(violations(this.exchange.trading), []);
     same(this.ledger.violations(), []);
     this.continueCopy(1 + (seed % 600));
+  }
+
+  /** True if an iceberg of this side has lots that the book does not show. */
+  hidesLots(marketId: number, side: Side): boolean {
+    return this.naive.resting(marketId, side).some(({ remaining, shown }) => shown < remaining);
   }
 
   /** Keeps a copy for a snapshot under way at all times, so that each kind of change meets one. */
@@ -272,9 +286,17 @@ export class OracleRun {
       translated[name] = (name === "workedOrderId" ? this.algoIdOf : this.idOf)[expected[name] as number];
     }
     if (reply.template === "OrderPlaced" && !isNew) this.coverage.add("order", "asked again");
+    if (reply["placedRejection"] === RejectionCode.BadLink && "placedRejectionValue" in expected) {
+      const serial = expected["placedRejectionValue"] as number;
+      translated["placedRejectionValue"] = this.idOf[serial] ?? serial;
+    }
+    if (this.follower !== undefined && "clientOrderName" in reply && "orderId" in reply) {
+      same(reply["clientOrderName"], asked["clientOrderName"] ?? "");
+    }
     const {
       template: _template,
       clientOrderId: _clientOrderId,
+      clientOrderName: _clientOrderName,
       fills,
       furtherFillCount = 0,
       ...fields
@@ -351,9 +373,13 @@ export class OracleRun {
     }
   }
 
-  /** Rebuilds the books from the events. */
+  /** Rebuilds the orders and the books from the events. */
   private read(events: readonly Message[]): void {
+    this.follower?.follow(events);
     for (const event of events) {
+      if (event.template === "OrderAmended" && event["reason"] !== undefined) {
+        this.coverage.add("resized", nameOf(CancelReason, event["reason"] as number));
+      }
       if (event.template !== "BookLevelChanged") continue;
       const marketId = event["marketId"] as number;
       const sequence = (this.sequences.get(marketId) ?? 0) + 1;
@@ -436,6 +462,13 @@ export class OracleRun {
       coverage.add("status", nameOf(OrderStatus, reply["status"] as number));
     }
     coverage.add("order", "triggered", events.filter((event) => event.template === "OrderTriggered").length);
+    if (
+      events.length === 0 &&
+      (reply["stopOrderId"] !== undefined ||
+        (reply.template === "OrderReplaced" && reply["cancelledLots"] !== 0))
+    ) {
+      coverage.add("retry", reply["orderId"] === undefined ? "failed replacement" : name);
+    }
     if (reply.template === "AmendConfirmed") {
       coverage.add("order", reply["keptPriority"] === true ? "amended in place" : "amended away");
       const moved = fields["triggerPriceTicks"] ?? fields["trailingTicks"];
@@ -444,16 +477,11 @@ export class OracleRun {
   }
 }
 
-/**
- * Compares like `expect(real).toEqual(expected)`, which is too slow for a hundred comparisons for each
- * command.
- */
-function same(real: unknown, expected: unknown): void {
-  if (!isDeepStrictEqual(real, expected)) expect(real).toEqual(expected); // This comparison is much faster.
-}
-
+/** Leaves out a rejection's value of 0, which has no meaning in some. */
 function sorted(fields: object): [string, unknown][] {
-  return Object.entries(fields).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  return Object.entries(fields)
+    .filter(([name, value]) => !name.endsWith("RejectionValue") || (value ?? 0) !== 0)
+    .toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
 function nameOf(values: Record<string, number>, value: number): string {

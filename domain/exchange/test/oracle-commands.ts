@@ -114,7 +114,7 @@ export interface DrawnCommand {
 
 /** Draws a command, which is valid more often than not. Order ids are the naive exchange's serial numbers. */
 export function drawCommand(draw: Draw, naive: NaiveExchange, now: number): DrawnCommand {
-  const command = drawSensible(draw, naive, now);
+  const command = inVersion7(draw, naive, drawSensible(draw, naive, now));
   if (draw.once(70)) command.principalId = ownerOf(7);
   if (draw.once(90)) command.roles = Role.Viewer;
   if ("accountId" in command.fields && draw.once(90)) {
@@ -128,6 +128,28 @@ export function drawCommand(draw: Draw, naive: NaiveExchange, now: number): Draw
  * and trades are busted.
  */
 export function drawBusyCommand(draw: Draw, naive: NaiveExchange, now: number): DrawnCommand {
+  return inVersion7(draw, naive, drawBusy(draw, naive, now));
+}
+
+/** Adds names and markets to a command, or repeats an earlier joint one in its place. */
+function inVersion7(draw: Draw, naive: NaiveExchange, command: DrawnCommand): DrawnCommand {
+  if (naive.version < 7) return command;
+  if (naive.jointCommands.length > 0 && draw.once(25)) {
+    const { name, fields } = draw.of(naive.jointCommands.slice(-3));
+    return { name, fields: { ...fields }, principalId: OPERATOR, roles: Role.Operator };
+  }
+  const { name, fields } = command;
+  const id = fields["clientOrderId"] as number | undefined;
+  if (name === "CancelOrder" || name === "AmendOrder") {
+    const order = naive.orders.find((one) => one.serial === fields["orderId"] || one.clientOrderId === id);
+    if (draw.once(2)) fields["marketId"] = draw.once(8) ? draw.below(4) : (order?.marketId ?? 1);
+  } else if (id !== undefined && id % 3 !== 0) {
+    fields["clientOrderName"] = draw.once(10) ? "other" : `${id}`.padEnd(id % 37, "x");
+  }
+  return command;
+}
+
+function drawBusy(draw: Draw, naive: NaiveExchange, now: number): DrawnCommand {
   const byOperator = { principalId: OPERATOR, roles: Role.Operator };
   const marketId = 1;
   if (naive.markets[0]!.rules.openOrdersMax < 50) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { evolve, isClosed, type LivingOrder, type OrderEvent } from "../order-life.ts";
+import { evolve, isClosed, type LivingOrder, type OrderEvent, stateAfter } from "../order-life.ts";
 
 const orderId = "7";
 const accepted = { event: "order-accepted", body: { orderId, priceTicks: 100, quantityLots: 5 } };
@@ -54,5 +54,23 @@ test("a waiting market order still has no price after an amendment", () => {
     quantityLots: 4,
     executedLots: 0,
     remainingLots: 4,
+  });
+});
+
+test("a single event tells the state of its order, and an older one as much as it can", () => {
+  const fill = { event: "order-filled", body: { orderId, quantityLots: 1, remainingLots: 3 } };
+  expect(stateAfter(fill)).toEqual({ status: "partlyFilled", remainingLots: 3 });
+  expect(stateAfter({ ...fill, body: { ...fill.body, executedLots: 2 } }).executedLots).toBe(2);
+  expect(stateAfter({ event: "order-cancelled", body: { orderId } })).toEqual({
+    status: "cancelled",
+    remainingLots: 0,
+  });
+  expect(stateAfter({ event: "order-triggered", body: { orderId } })).toEqual({});
+  expect(
+    stateAfter({ event: "order-amended", body: { orderId, quantityLots: 5, remainingLots: 3 } }),
+  ).toEqual({
+    status: "partlyFilled",
+    executedLots: 2,
+    remainingLots: 3,
   });
 });

@@ -38,27 +38,23 @@ export class BracketLegs {
       if (change < 0) return this.reduce(leg, -change, market, context);
       this.requeue(leg, market, context);
     }
-    const isChanged = lots !== leg.openLots;
-    leg.quantity = leg.executed + lots;
-    leg.remaining = lots;
+    this.trading.lifecycle.resize(leg, lots, { keptPriority: false }, context);
     if (isPending) {
       triggers.release(leg, market);
       leg.waitsFrom = market.tradeId;
     }
-    if (isChanged) this.trading.events.amended(leg, false, context);
     this.holdIfAlone(leg, market);
   }
 
   /** Reduces a triggered leg to the lots that the account still owns, because another order may have sold some. */
-  fitToBalance(order: Order, market: Market): Rejection | undefined {
+  fitToBalance(order: Order, market: Market, context: Context): Rejection | undefined {
     if (!order.isBracketLeg || order.side === Side.Buy) return undefined;
     const owned = order.held + this.trading.settlement.freeFor(order, market);
     const lots = Math.min(order.remaining, Math.floor(owned / market.rules.lotSize));
     const { bracket } = order;
     if (bracket !== undefined && order.partner === undefined) bracket.sold += order.remaining - lots;
     if (lots === 0) return new Rejection(RejectionCode.InsufficientFunds, owned);
-    order.quantity = order.executed + lots;
-    order.remaining = lots;
+    this.trading.lifecycle.resize(order, lots, { keptPriority: true, reason: CancelReason.Refused }, context);
     return undefined;
   }
 
@@ -70,9 +66,8 @@ export class BracketLegs {
 
   /** Reduces a resting leg, which keeps its priority. */
   private reduce(leg: Order, lots: number, market: Market, context: Context): void {
-    const { data, events, lifecycle } = this.trading;
-    lifecycle.reduce(leg, lots, market);
-    events.amended(leg, true, context);
+    const { data, lifecycle } = this.trading;
+    lifecycle.reduce(leg, lots, { keptPriority: true }, market, context);
     data.orderReduced(leg, market, context);
     data.levelChanged(market, leg.side, leg.price, context);
   }

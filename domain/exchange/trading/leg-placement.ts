@@ -41,7 +41,7 @@ export function placeLegs(
     );
     leg.bracketRole = BRACKET_LEG;
     bracket.orderIds.push(leg.id);
-    if (entry === undefined) market.triggers!.links.release(leg, quantity);
+    if (entry === undefined) trading.lifecycle.release(leg, quantity, market, context);
     return leg;
   };
 

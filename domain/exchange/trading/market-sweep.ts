@@ -17,6 +17,8 @@ export interface SweepBounds {
   readonly spend: number;
   /** True for a resting order that is cancelled, and not traded with. */
   readonly isSkipped?: ((maker: Order) => boolean) | undefined;
+  /** True to leave out the lots that icebergs hide. */
+  readonly onlyShown?: boolean | undefined;
 }
 
 /**
@@ -26,7 +28,7 @@ export interface SweepBounds {
 export function sweepBook(market: Market, side: Side, bounds: SweepBounds): Sweep {
   const sweep = { limit: side === Side.Buy ? NO_BID : NO_OFFER, lots: 0, notional: 0, isSpent: false };
   for (const price of market.book.pricesAgainst(side, bounds.price)) {
-    const available = market.openLotsAt(opposite(side), price, bounds.isSkipped);
+    const available = market.openLotsAt(opposite(side), price, bounds.isSkipped, bounds.onlyShown);
     const affordable = Math.floor((bounds.spend - sweep.notional) / market.notionalOf(price, 1));
     const lots = Math.min(bounds.lots - sweep.lots, available, affordable);
     if (lots > 0) {

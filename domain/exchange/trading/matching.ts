@@ -52,6 +52,7 @@ export class Matching {
   /** True if `match` would trade at least these lots, before another rule ends the order. Changes nothing. */
   wouldFill(taker: Taker, lots: number, { book }: Market, limit: number): boolean {
     const { limits, selfTrades } = this.trading;
+    const onlyShown = "cause" in taker && taker.isForecast === true;
     let wanted = lots;
     let matches = 0;
     for (const price of book.pricesAgainst(taker.side, limit)) {
@@ -60,8 +61,9 @@ export class Matching {
         const prevention = selfTrades.preventionOf(taker, maker);
         if (prevention === SelfTradePrevention.CancelOldest) continue;
         if (prevention !== SelfTradePrevention.None) return false;
-        if (maker.hiddenLots > 0) matches += Math.ceil(maker.openLots / maker.visibleLots); // One for each refill.
-        wanted -= maker.openLots;
+        const hiddenLots = onlyShown ? 0 : maker.hiddenLots;
+        if (hiddenLots > 0) matches += Math.ceil(maker.openLots / maker.visibleLots); // One for each refill.
+        wanted -= maker.remaining + hiddenLots;
         if (wanted <= 0) return matches <= limits.matchesMax;
       }
     }

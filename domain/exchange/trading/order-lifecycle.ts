@@ -1,10 +1,24 @@
 import type { Context } from "../../contract/context.ts";
-import { type CancelReason, encoders, OrderStatus } from "../exchange-messages.ts";
-import { EXACT_BRACKET_LEGS, FILLS_IN_ANSWERS, PAGES_OF_ACCOUNTS } from "../exchange-versions.ts";
+import { CancelReason, encoders, OrderStatus } from "../exchange-messages.ts";
+import {
+  EXACT_BRACKET_LEGS,
+  FILLS_IN_ANSWERS,
+  PAGES_OF_ACCOUNTS,
+  STATED_ORDERS,
+} from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { triggersOf } from "../markets/triggers.ts";
 import type { Order } from "../orders/order.ts";
 import type { Trading } from "./trading.ts";
+
+/** Circumstances of a change of an order's quantity. */
+export interface Resizing {
+  readonly keptPriority: boolean;
+  /** Rule that lowers the quantity; absent if the order follows its client or its bracket. */
+  readonly reason?: CancelReason;
+  /** True for a client's amendment, which is published even if it changes only other terms, or none. */
+  readonly isRequested?: boolean;
+}
 
 /**
  * Moves orders into and out of the market. Between commands, an open order either rests in the book or waits among the triggers;
@@ -39,11 +53,32 @@ export class OrderLifecycle {
     triggersOf(market, this.trading.orders.pool).add(order);
   }
 
-  /** Lowers the quantity of a resting order, which keeps its priority. The caller publishes the change. */
-  reduce(order: Order, lots: number, market: Market): void {
-    market.book.reduceOrder(order, lots);
-    order.quantity -= lots;
+  /**
+   * Gives an order other open lots without a trade, and publishes that. Nothing else may change an order's quantity: clients and
+   * the history know it only from the events. The caller sees to the book and the hold.
+   */
+  resize(order: Order, openLots: number, resizing: Resizing, context: Context): void {
+    const { isRequested = false, keptPriority, reason } = resizing;
+    const change = openLots - order.openLots;
+    order.quantity += change;
+    order.remaining += change;
+    if (reason !== undefined && context.version < STATED_ORDERS) return;
+    if (change !== 0 || isRequested) this.trading.events.amended(order, keptPriority, context, reason);
+  }
+
+  /** Takes shown lots off a resting order, which leaves the book if it shows no others. The caller publishes the book. */
+  reduce(order: Order, lots: number, resizing: Resizing, market: Market, context: Context): void {
+    market.book.reduceLevel(order, lots);
+    this.resize(order, order.openLots - lots, resizing, context);
     this.trading.settlement.trim(order, market);
+  }
+
+  /** Ends an order's wait for its parent, with at most these lots. It may still wait for its trigger. */
+  release(order: Order, lotsMax: number, market: Market, context: Context): void {
+    if (lotsMax < order.quantity) {
+      this.resize(order, lotsMax, { keptPriority: true, reason: CancelReason.Linked }, context);
+    }
+    market.triggers!.links.toRelease.push(order);
   }
 
   /** Handles a resting order that has traded: it stays, is refilled, or closes. */
@@ -84,8 +119,8 @@ export class OrderLifecycle {
   }
 
   /** Cancels the open lots of an incoming or withdrawn order. The caller may reply about it, and then closes it. */
-  markCancelled(order: Order, reason: CancelReason, context: Context): void {
-    this.trading.events.cancelled(order, reason, context);
+  markCancelled(order: Order, reason: CancelReason, context: Context, lots: number = order.openLots): void {
+    this.trading.events.cancelled(order, reason, context, lots);
     order.cancelReason = context.version >= FILLS_IN_ANSWERS ? reason : undefined;
     order.remaining = 0;
   }
@@ -98,7 +133,9 @@ export class OrderLifecycle {
     if (status !== OrderStatus.Cancelled) order.cancelReason = undefined;
     if (order.hasTerms) {
       const bought = context.version >= EXACT_BRACKET_LEGS ? order.executed : 0;
-      market.triggers?.links.onClosed(order, status === OrderStatus.Filled, bought);
+      market.triggers?.links.onClosed(order, status === OrderStatus.Filled, bought, (child, lotsMax) =>
+        this.release(child, lotsMax, market, context),
+      );
     }
     settlement.release(order, market);
     hooks.closed(order, status, market, context);

@@ -32,7 +32,8 @@ export interface OrderCost {
 
 /** A request or an open order. A bracket leg closes a position of any size, so the bounds of the notional do not apply to it. */
 type Applicant = Pick<Order, "accountId" | "side"> &
-  Partial<Pick<Order, "isBracketLeg" | "postOnly" | "selfTradePrevention">>;
+  Partial<Pick<Order, "isBracketLeg" | "postOnly" | "selfTradePrevention">> &
+  Pick<OrderRequest, "isForecast">;
 
 /** Rules of a market, the same for new, amended and triggered orders. No check changes or keeps anything. */
 export class OrderRules {
@@ -117,7 +118,7 @@ export class OrderRules {
 
   /** Measures what a market order would take from the book inside the price band. */
   sweep(
-    { accountId, selfTradePrevention, side }: Applicant,
+    { accountId, isForecast, selfTradePrevention, side }: Applicant,
     lots: number,
     spend: number,
     market: Market,
@@ -129,7 +130,13 @@ export class OrderRules {
     const isSkipped = cancelsOwn
       ? (maker: Order) => terms.areTogether(maker.accountId, accountId)
       : undefined;
-    return sweepBook(market, side, { lots, price: market.worstTradeFor(side), spend, isSkipped });
+    return sweepBook(market, side, {
+      lots,
+      price: market.worstTradeFor(side),
+      spend,
+      isSkipped,
+      onlyShown: isForecast,
+    });
   }
 
   /** Checks that the caller may act for an account. */

@@ -35,8 +35,12 @@ export class SelfTrades {
     this.decrement(maker, makerLoss, market, context);
     if (takerLeft === 0) return CancelReason.SelfTrade;
     if (takerLoss > 0) {
-      taker.remaining -= takerLoss;
-      taker.quantity -= takerLoss;
+      this.trading.lifecycle.resize(
+        taker,
+        takerLeft,
+        { keptPriority: true, reason: CancelReason.SelfTrade },
+        context,
+      );
     }
     return undefined;
   }
@@ -53,14 +57,13 @@ export class SelfTrades {
 
   /** Takes lots off a resting order without a trade. */
   private decrement(order: Order, lots: number, market: Market, context: Context): void {
-    const { data, lifecycle, settlement } = this.trading;
+    const { data, lifecycle } = this.trading;
     if (lots === 0) return;
     if (lots >= order.openLots) return lifecycle.cancel(order, market, CancelReason.SelfTrade, context);
-    market.book.reduceOrder(order, lots);
-    order.quantity -= lots;
+    const resizing = { keptPriority: lots < order.remaining, reason: CancelReason.SelfTrade };
+    lifecycle.reduce(order, lots, resizing, market, context);
     if (order.remaining === 0) lifecycle.refill(order, market, context);
     else data.orderReduced(order, market, context);
-    settlement.trim(order, market);
   }
 }
 

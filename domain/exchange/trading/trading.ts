@@ -17,6 +17,7 @@ import { OrderEvents } from "../output/order-events.ts";
 import { OrderExecution } from "./order-execution.ts";
 import { RecentTrades } from "../output/recent-trades.ts";
 import { OrderRules } from "./order-rules.ts";
+import { FailedReplacements } from "../orders/failed-replacements.ts";
 import { Orders } from "../orders/orders.ts";
 import { Settlement } from "./settlement.ts";
 import { TriggeredOrders } from "./triggered-orders.ts";
@@ -37,6 +38,7 @@ export class Trading {
   /** Connections whose loss cancels the orders of an account, by account. */
   readonly connections: Map<number, Connection> = new Map<number, Connection>();
   readonly orders: Orders;
+  readonly failedReplacements: FailedReplacements;
   readonly hooks: OrderHooks;
   readonly algoOrders: AlgoOrders;
   readonly rules: OrderRules;
@@ -58,6 +60,7 @@ export class Trading {
     const { memory } = accounts;
     this.terms = new AccountTerms(memory);
     this.orders = new Orders(limits, memory);
+    this.failedReplacements = new FailedReplacements(limits.rememberedUs);
     const { pool } = this.orders;
     this.hooks = new OrderHooks(extensions, limits.customOrdersMax);
     this.algoOrders = new AlgoOrders(pool, limits.workedOrdersMax);

@@ -103,7 +103,7 @@ export class TriggeredOrders {
   private admit(order: Order, market: Market, context: Context): OrderCost | Rejection {
     const { rules, settlement } = this.trading;
     const cost =
-      this.legs.fitToBalance(order, market) ??
+      this.legs.fitToBalance(order, market, context) ??
       rules.checkSuspension(order.accountId) ??
       rules.checkPosition(order, order.remaining, market) ??
       (order.type === OrderType.Limit
@@ -125,7 +125,7 @@ export class TriggeredOrders {
 
   /** Gives a market order its price in an auction. Otherwise a buy takes as much as its account's money pays for. */
   private fitToMarket(order: Order, market: Market, context: Context): OrderCost | Rejection {
-    const { rules, settlement, terms } = this.trading;
+    const { lifecycle, rules, settlement, terms } = this.trading;
     if (market.book.isCalled) {
       const cost = rules.costInAuction(order, order.remaining, market, context);
       if (!(cost instanceof Rejection)) order.price = cost.limit;
@@ -139,8 +139,7 @@ export class TriggeredOrders {
     if (sweep.lots === 0 || order.timeInForce === TimeInForce.FillOrKill) {
       return new Rejection(RejectionCode.InsufficientFunds, money);
     }
-    order.quantity = sweep.lots;
-    order.remaining = sweep.lots;
+    lifecycle.resize(order, sweep.lots, { keptPriority: true, reason: CancelReason.Refused }, context);
     return sweep;
   }
 

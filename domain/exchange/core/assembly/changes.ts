@@ -2,7 +2,14 @@
 // A function returns false if it has changed nothing.
 import { fetchLevel, isNearOthers, levelAt, removeFromBook } from "./book";
 import { slotOfId } from "./client-order-ids";
-import { AmendOrder, CancelOrder, CancelReason, OrderStatus } from "./core-messages";
+import {
+  AmendOrder,
+  AmendOrderV7,
+  CancelOrder,
+  CancelOrderV7,
+  CancelReason,
+  OrderStatus,
+} from "./core-messages";
 import {
   publishAmended,
   publishCancelled,
@@ -21,9 +28,27 @@ import { Order } from "./order-records";
 import { Command, Market } from "./records";
 import { allowsLimitOrder, isBandResting, isPlainMarket, isPlainOrder, mayTrade, meetsOthers } from "./rules";
 import { hold, keep, release } from "./settlement";
+import { CHANGED_TRIGGERS, GUARDED_MARKETS } from "./versions";
 
-export function cancel(message: CancelOrder, command: Command): bool {
-  const slot = findPlain(message, command);
+/** The bytes of an absent `marketId`. */
+export const ANY_MARKET = -1;
+
+/** Takes the longer form of a cancel, if its only later field is the market. */
+export function cancelInMarket(message: CancelOrderV7, command: Command): bool {
+  if (turn().version < GUARDED_MARKETS || message.hasOnlyWhen) return false;
+  return cancel(changetype<CancelOrder>(message), command, message.marketId);
+}
+
+/** Does the same for an amendment. */
+export function amendInMarket(message: AmendOrderV7, command: Command): bool {
+  if (turn().version < GUARDED_MARKETS || message.hasExpiresAtUs) return false;
+  if (message.hasTriggerPriceTicks || message.hasTrailingTicks || message.hasTrailsFromPriceTicks)
+    return false;
+  return amend(changetype<AmendOrder>(message), command, message.marketId);
+}
+
+export function cancel(message: CancelOrder, command: Command, expectedMarketId: i32): bool {
+  const slot = findPlain(message, command, expectedMarketId);
   if (slot == 0) return false;
   beforeChange(slot);
   const order = orderAt(slot);
@@ -36,7 +61,11 @@ export function cancel(message: CancelOrder, command: Command): bool {
   replyCancelled(order);
   removeFromBook(order, market);
   forgetOpen(order);
-  publishCancelled(order, isOwner ? CancelReason.Requested : CancelReason.Operator);
+  publishCancelled(
+    order,
+    isOwner ? CancelReason.Requested : CancelReason.Operator,
+    order.isDetailed ? detailsOf(order).executed : 0,
+  );
   close(order, market, OrderStatus.Cancelled);
   publishLevel(market, marketId, side, price);
   publishTop(market, marketId);
@@ -44,8 +73,8 @@ export function cancel(message: CancelOrder, command: Command): bool {
 }
 
 /** Amends an order that is good till cancelled, and stays in the book without a trade. */
-export function amend(message: AmendOrder, command: Command): bool {
-  const slot = turn().amends != 0 ? findPlain(message, command) : 0;
+export function amend(message: AmendOrder, command: Command, expectedMarketId: i32): bool {
+  const slot = turn().version >= CHANGED_TRIGGERS ? findPlain(message, command, expectedMarketId) : 0;
   if (slot == 0) return false;
   beforeChange(slot);
   const order = orderAt(slot);
@@ -104,7 +133,7 @@ function replace(order: Order, market: Market, price: i32, quantity: i32, remain
 }
 
 /** Finds the open order that a message names, if order and market are plain ones. @returns its slot; 0 for none */
-function findPlain<Reference>(message: Reference, command: Command): i32 {
+function findPlain<Reference>(message: Reference, command: Command, expectedMarketId: i32): i32 {
   const account = message.accountId;
   const isById = message.hasOrderId;
   if (isById == message.hasClientOrderId || !mayTrade(command, account)) return 0;
@@ -114,5 +143,6 @@ function findPlain<Reference>(message: Reference, command: Command): i32 {
   if (marketOf(order) == 0 || order.account != account || (isById && idOf(order) != message.orderId)) {
     return 0;
   }
+  if (expectedMarketId != ANY_MARKET && expectedMarketId != marketOf(order)) return 0;
   return isPlainMarket(marketAt(marketOf(order)), marketOf(order)) && isPlainOrder(order) ? slot : 0;
 }

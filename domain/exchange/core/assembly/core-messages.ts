@@ -26,6 +26,11 @@ export enum SelfTradePrevention {
   Decrement = 4,
 }
 
+export enum CancelCondition {
+  New = 0,
+  PartlyFilled = 1,
+}
+
 export enum OrderStatus {
   Open = 0,
   PartlyFilled = 1,
@@ -157,6 +162,53 @@ export class CancelOrder {
   }
 }
 
+/** Cancels the open quantity of an order. Give exactly one of its two ids. */
+@unmanaged
+export class CancelOrderV7 {
+  /** True if a message is this command without fields of later versions, from a caller with one of its roles. */
+  static isAt(message: usize, roles: i32): bool {
+    const isThis = load<i32>(message) == 196633 && load<u16>(message, 4) == 2;
+    return isThis && (roles & 7) != 0;
+  }
+  /** The same for a message with fields of later versions, which this class does not read. */
+  static isLongerAt(message: usize, roles: i32): bool {
+    const isThis = load<u16>(message, 2) == 3 && load<u16>(message, 4) == 2;
+    return isThis && load<u16>(message) > 25 && (roles & 7) != 0;
+  }
+  /** the account */
+  get accountId(): i32 {
+    return i32.load(changetype<usize>(this), 8);
+  }
+  /** exchange's id of the order */
+  get orderId(): i64 {
+    return i64.load(changetype<usize>(this), 12);
+  }
+  get hasOrderId(): bool {
+    return i64.load(changetype<usize>(this), 12) != -1;
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  get clientOrderId(): i64 {
+    return i64.load(changetype<usize>(this), 20);
+  }
+  get hasClientOrderId(): bool {
+    return i64.load(changetype<usize>(this), 20) != -1;
+  }
+  /** condition for the cancellation; absent for none */
+  get onlyWhen(): i32 {
+    return i32.load8_u(changetype<usize>(this), 28);
+  }
+  get hasOnlyWhen(): bool {
+    return i32.load8_u(changetype<usize>(this), 28) != 255;
+  }
+  /** market of the order; the command is rejected if the order is in another one */
+  get marketId(): i32 {
+    return i32.load(changetype<usize>(this), 29);
+  }
+  get hasMarketId(): bool {
+    return i32.load(changetype<usize>(this), 29) != -1;
+  }
+}
+
 /** Amends the price and quantity of an open order. Reducing the quantity at the same price keeps its priority. */
 @unmanaged
 export class AmendOrder {
@@ -198,6 +250,85 @@ export class AmendOrder {
   /** new total quantity, including the executed part (lots) */
   get quantityLots(): i32 {
     return i32.load(changetype<usize>(this), 32);
+  }
+}
+
+/** Amends the price and quantity of an open order. Reducing the quantity at the same price keeps its priority. */
+@unmanaged
+export class AmendOrderV7 {
+  /** True if a message is this command without fields of later versions, from a caller with one of its roles. */
+  static isAt(message: usize, roles: i32): bool {
+    const isThis = load<i32>(message) == 327732 && load<u16>(message, 4) == 2;
+    return isThis && (roles & 7) != 0;
+  }
+  /** The same for a message with fields of later versions, which this class does not read. */
+  static isLongerAt(message: usize, roles: i32): bool {
+    const isThis = load<u16>(message, 2) == 5 && load<u16>(message, 4) == 2;
+    return isThis && load<u16>(message) > 52 && (roles & 7) != 0;
+  }
+  /** the account */
+  get accountId(): i32 {
+    return i32.load(changetype<usize>(this), 8);
+  }
+  /** exchange's id of the order */
+  get orderId(): i64 {
+    return i64.load(changetype<usize>(this), 12);
+  }
+  get hasOrderId(): bool {
+    return i64.load(changetype<usize>(this), 12) != -1;
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  get clientOrderId(): i64 {
+    return i64.load(changetype<usize>(this), 20);
+  }
+  get hasClientOrderId(): bool {
+    return i64.load(changetype<usize>(this), 20) != -1;
+  }
+  /** new limit price; absent to keep it (ticks) */
+  get priceTicks(): i32 {
+    return i32.load(changetype<usize>(this), 28);
+  }
+  get hasPriceTicks(): bool {
+    return i32.load(changetype<usize>(this), 28) != -1;
+  }
+  /** new total quantity, including the executed part (lots) */
+  get quantityLots(): i32 {
+    return i32.load(changetype<usize>(this), 32);
+  }
+  /** new expiry of a good-till-date order; absent to keep it (microseconds since 1970) */
+  get expiresAtUs(): i64 {
+    return i64.load(changetype<usize>(this), 36);
+  }
+  get hasExpiresAtUs(): bool {
+    return i64.load(changetype<usize>(this), 36) != -1;
+  }
+  /** new trigger price of an untriggered order; absent to keep it (ticks) */
+  get triggerPriceTicks(): i32 {
+    return i32.load(changetype<usize>(this), 44);
+  }
+  get hasTriggerPriceTicks(): bool {
+    return i32.load(changetype<usize>(this), 44) != -1;
+  }
+  /** new distance of a trailing order to the best price since its placement; absent to keep it (ticks) */
+  get trailingTicks(): i32 {
+    return i32.load(changetype<usize>(this), 48);
+  }
+  get hasTrailingTicks(): bool {
+    return i32.load(changetype<usize>(this), 48) != -1;
+  }
+  /** new activation price of a trailing order that is not active yet; absent to keep it (ticks) */
+  get trailsFromPriceTicks(): i32 {
+    return i32.load(changetype<usize>(this), 52);
+  }
+  get hasTrailsFromPriceTicks(): bool {
+    return i32.load(changetype<usize>(this), 52) != -1;
+  }
+  /** market of the order; the command is rejected if the order is in another one */
+  get marketId(): i32 {
+    return i32.load(changetype<usize>(this), 56);
+  }
+  get hasMarketId(): bool {
+    return i32.load(changetype<usize>(this), 56) != -1;
   }
 }
 
@@ -276,6 +407,88 @@ export class OrderPlaced {
   }
   fillsAt(place: i32): OrderPlacedFills {
     return changetype<OrderPlacedFills>(changetype<usize>(this) + 56 + 32 * place);
+  }
+}
+
+/** first 1,000 trades of the immediate execution; a repeated command returns them while the exchange remembers them */
+@unmanaged
+export class OrderPlacedV7Fills {
+  /** number of the trade in its market, from 1 */
+  set tradeId(value: i64) {
+    i64.store(changetype<usize>(this), value, 0);
+  }
+  /** price (ticks) */
+  set priceTicks(value: i32) {
+    i32.store(changetype<usize>(this), value, 8);
+  }
+  /** quantity (lots) */
+  set quantityLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 12);
+  }
+  /** price times quantity (minor units of the quote asset) */
+  set quoteAmount(value: i64) {
+    i64.store(changetype<usize>(this), value, 16);
+  }
+  /** fee charged (minor units of the quote asset) */
+  set feeAmount(value: i64) {
+    i64.store(changetype<usize>(this), value, 24);
+  }
+}
+
+/** Result of the order's immediate execution. */
+@unmanaged
+export class OrderPlacedV7 {
+  static reply(count: i32, textBytes: i32): OrderPlacedV7 {
+    const at = reply(60 + 32 * count + textBytes);
+    store<i32>(at, 2687020);
+    store<i32>(at, 458754, 4);
+    i64.store(at, -1, 16);
+    i32.store8(at, -1, 41);
+    store<i32>(at, 32 | (count << 16), 52);
+    store<i32>(at + 60 + 32 * count - 4, textBytes);
+    return changetype<OrderPlacedV7>(at);
+  }
+  lastText(count: i32): usize {
+    return changetype<usize>(this) + 60 + 32 * count;
+  }
+  /** exchange's id of the order */
+  set orderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 8);
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  set clientOrderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 16);
+  }
+  /** price times quantity (minor units of the quote asset) */
+  set quoteAmount(value: i64) {
+    i64.store(changetype<usize>(this), value, 24);
+  }
+  /** executed quantity (lots) */
+  set executedLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 32);
+  }
+  /** open quantity (lots) */
+  set remainingLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 36);
+  }
+  /** status after matching */
+  set status(value: i32) {
+    i32.store8(changetype<usize>(this), value, 40);
+  }
+  /** reason for an immediate cancellation; absent if there was none */
+  set reason(value: i32) {
+    i32.store8(changetype<usize>(this), value, 41);
+  }
+  /** fee charged (minor units of the quote asset) */
+  set feeAmount(value: i64) {
+    i64.store(changetype<usize>(this), value, 42);
+  }
+  /** number of trades that are not listed in the fills */
+  set furtherFillCount(value: i32) {
+    i32.store16(changetype<usize>(this), value, 50);
+  }
+  fillsAt(place: i32): OrderPlacedV7Fills {
+    return changetype<OrderPlacedV7Fills>(changetype<usize>(this) + 56 + 32 * place);
   }
 }
 
@@ -402,6 +615,64 @@ export class OrderAmended {
   /** true if the order kept its priority */
   set keptPriority(value: i32) {
     i32.store8(changetype<usize>(this), value, 44);
+  }
+}
+
+/** The price or the quantity of an order has changed. */
+@unmanaged
+export class OrderAmendedV7 {
+  static publish(textBytes: i32): OrderAmendedV7 {
+    const at = publish(51 + textBytes);
+    store<i32>(at, 4456487);
+    store<i32>(at, 458754, 4);
+    i64.store(at, -1, 24);
+    i32.store8(at, -1, 45);
+    i32.store8(at, -1, 46);
+    store<i32>(at + 51 - 4, textBytes);
+    return changetype<OrderAmendedV7>(at);
+  }
+  lastText(): usize {
+    return changetype<usize>(this) + 51;
+  }
+  /** the account */
+  set accountId(value: i32) {
+    i32.store(changetype<usize>(this), value, 8);
+  }
+  /** the market */
+  set marketId(value: i32) {
+    i32.store(changetype<usize>(this), value, 12);
+  }
+  /** exchange's id of the order */
+  set orderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 16);
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  set clientOrderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 24);
+  }
+  /** price (ticks) */
+  set priceTicks(value: i32) {
+    i32.store(changetype<usize>(this), value, 32);
+  }
+  /** quantity (lots) */
+  set quantityLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 36);
+  }
+  /** open quantity (lots) */
+  set remainingLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 40);
+  }
+  /** true if the order kept its priority */
+  set keptPriority(value: i32) {
+    i32.store8(changetype<usize>(this), value, 44);
+  }
+  /** waiting, if the order is not in the book yet; absent for other orders */
+  set status(value: i32) {
+    i32.store8(changetype<usize>(this), value, 45);
+  }
+  /** reason for which a rule has lowered the quantity; absent if the order has the terms that its client or its bracket gave it */
+  set reason(value: i32) {
+    i32.store8(changetype<usize>(this), value, 46);
   }
 }
 
@@ -554,6 +825,84 @@ export class OrderFilled {
   }
 }
 
+/** An order was partially or completely filled. */
+@unmanaged
+export class OrderFilledV7 {
+  static publish(textBytes: i32): OrderFilledV7 {
+    const at = publish(98 + textBytes);
+    store<i32>(at, 4259922);
+    store<i32>(at, 458754, 4);
+    i64.store(at, -1, 24);
+    i64.store(at, -1, 78);
+    i32.store(at, -1, 86);
+    store<i32>(at + 98 - 4, textBytes);
+    return changetype<OrderFilledV7>(at);
+  }
+  lastText(): usize {
+    return changetype<usize>(this) + 98;
+  }
+  /** the account */
+  set accountId(value: i32) {
+    i32.store(changetype<usize>(this), value, 8);
+  }
+  /** the market */
+  set marketId(value: i32) {
+    i32.store(changetype<usize>(this), value, 12);
+  }
+  /** exchange's id of the order */
+  set orderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 16);
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  set clientOrderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 24);
+  }
+  /** number of the trade in its market, from 1 */
+  set tradeId(value: i64) {
+    i64.store(changetype<usize>(this), value, 32);
+  }
+  /** price times quantity (minor units of the quote asset) */
+  set quoteAmount(value: i64) {
+    i64.store(changetype<usize>(this), value, 40);
+  }
+  /** fee charged (minor units of the quote asset) */
+  set feeAmount(value: i64) {
+    i64.store(changetype<usize>(this), value, 48);
+  }
+  /** price (ticks) */
+  set priceTicks(value: i32) {
+    i32.store(changetype<usize>(this), value, 56);
+  }
+  /** quantity (lots) */
+  set quantityLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 60);
+  }
+  /** open quantity (lots) */
+  set remainingLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 64);
+  }
+  /** buy or sell */
+  set side(value: i32) {
+    i32.store8(changetype<usize>(this), value, 68);
+  }
+  /** maker or taker */
+  set liquidity(value: i32) {
+    i32.store8(changetype<usize>(this), value, 69);
+  }
+  /** cluster time (microseconds since 1970) */
+  set timeUs(value: i64) {
+    i64.store(changetype<usize>(this), value, 70);
+  }
+  /** rebate that an extension has paid; absent if there was none (minor units of the quote asset) */
+  set rebateAmount(value: i64) {
+    i64.store(changetype<usize>(this), value, 78);
+  }
+  /** quantity that the order has executed so far (lots) */
+  set executedLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 86);
+  }
+}
+
 /** The open quantity of an order was cancelled. */
 @unmanaged
 export class OrderCancelled {
@@ -587,6 +936,51 @@ export class OrderCancelled {
   /** reason for the cancellation */
   set reason(value: i32) {
     i32.store8(changetype<usize>(this), value, 36);
+  }
+}
+
+/** The open quantity of an order was cancelled. */
+@unmanaged
+export class OrderCancelledV7 {
+  static publish(textBytes: i32): OrderCancelledV7 {
+    const at = publish(45 + textBytes);
+    store<i32>(at, 4325409);
+    store<i32>(at, 458754, 4);
+    i64.store(at, -1, 24);
+    i32.store(at, -1, 37);
+    store<i32>(at + 45 - 4, textBytes);
+    return changetype<OrderCancelledV7>(at);
+  }
+  lastText(): usize {
+    return changetype<usize>(this) + 45;
+  }
+  /** the account */
+  set accountId(value: i32) {
+    i32.store(changetype<usize>(this), value, 8);
+  }
+  /** the market */
+  set marketId(value: i32) {
+    i32.store(changetype<usize>(this), value, 12);
+  }
+  /** exchange's id of the order */
+  set orderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 16);
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  set clientOrderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 24);
+  }
+  /** cancelled quantity (lots) */
+  set cancelledLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 32);
+  }
+  /** reason for the cancellation */
+  set reason(value: i32) {
+    i32.store8(changetype<usize>(this), value, 36);
+  }
+  /** quantity that the order has executed so far (lots) */
+  set executedLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 37);
   }
 }
 

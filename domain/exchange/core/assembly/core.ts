@@ -1,7 +1,7 @@
 // Executes what nearly all commands are: plain orders, cancellations and amendments. The classes of the exchange do the
 // same for every order, by the same rules and with the same bytes.
-import { amend, cancel } from "./changes";
-import { AmendOrder, CancelOrder, PlaceOrder } from "./core-messages";
+import { amend, amendInMarket, ANY_MARKET, cancel, cancelInMarket } from "./changes";
+import { AmendOrder, AmendOrderV7, CancelOrder, CancelOrderV7, PlaceOrder } from "./core-messages";
 import { place } from "./entry";
 import { onlyNames } from "./exchange";
 import { messageOf, places, turn } from "./memory";
@@ -56,7 +56,9 @@ function execute(command: Command, message: usize): bool {
   if (PlaceOrder.isAt(message, roles) || (PlaceOrder.isLongerAt(message, roles) && onlyNames(message))) {
     return place(changetype<PlaceOrder>(message), command);
   }
-  if (CancelOrder.isAt(message, roles)) return cancel(changetype<CancelOrder>(message), command);
-  if (AmendOrder.isAt(message, roles)) return amend(changetype<AmendOrder>(message), command);
+  if (CancelOrder.isAt(message, roles)) return cancel(changetype<CancelOrder>(message), command, ANY_MARKET);
+  if (AmendOrder.isAt(message, roles)) return amend(changetype<AmendOrder>(message), command, ANY_MARKET);
+  if (CancelOrderV7.isAt(message, roles)) return cancelInMarket(changetype<CancelOrderV7>(message), command);
+  if (AmendOrderV7.isAt(message, roles)) return amendInMarket(changetype<AmendOrderV7>(message), command);
   return false;
 }

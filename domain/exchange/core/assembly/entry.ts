@@ -3,7 +3,7 @@ import { above, below, fetchLevel, isNearOthers, NO_BID, NO_OFFER, quantityAt } 
 import { isNewId, noteId } from "./client-order-ids";
 import { OrderType, PlaceOrder, SelfTradePrevention, Side, TimeInForce } from "./core-messages";
 import { publishAccepted } from "./events";
-import { beforeOrder, countPlaced, mayPlace, nameOrder } from "./exchange";
+import { acceptNamed, beforeOrder, countPlaced, mayPlace } from "./exchange";
 import { needFor, notionalOf } from "./fees";
 import { BEFORE_ORDER, isHooked } from "./hooks";
 import { meetsPlainOnly, trade } from "./matching";
@@ -115,10 +115,8 @@ function enter(message: PlaceOrder, market: Market, price: i32, limit: i32, noti
   order.held = need;
   setPlacedAt(order, turn().now);
   if (clientOrderId != 0) noteId(order);
-  if (!PlaceOrder.isAt(changetype<usize>(message), ANY_ROLE)) {
-    nameOrder(slotOf(order), changetype<usize>(message));
-  }
-  publishAccepted(order);
+  if (PlaceOrder.isAt(changetype<usize>(message), ANY_ROLE)) publishAccepted(order);
+  else acceptNamed(slotOf(order), changetype<usize>(message));
   trade(order, market, marketId, limit);
   return true;
 }

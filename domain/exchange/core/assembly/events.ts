@@ -1,8 +1,8 @@
 // Replies and events of the exchange, as order-events.ts, market-data.ts and order-answers.ts write them.
 import { hasPageAt, levelAt, NO_BID, NO_OFFER, quantityAt } from "./book";
-import { checksumOf } from "./exchange";
+import { checksumOf, nameLength, writeName } from "./exchange";
 import { notionalOf } from "./fees";
-import { detailsOf, incoming, tradeAt, tradeCounters, turn } from "./memory";
+import { detailsOf, incoming, slotOf, tradeAt, tradeCounters, turn } from "./memory";
 import { addDetails, copyDetails, idOf, marketOf } from "./orders";
 import { Order } from "./order-records";
 import { Market } from "./records";
@@ -13,13 +13,18 @@ import {
   CancelConfirmed,
   OrderAccepted,
   OrderAmended,
+  OrderAmendedV7,
   OrderCancelled,
+  OrderCancelledV7,
   OrderFilled,
+  OrderFilledV7,
   OrderPlaced,
+  OrderPlacedV7,
   OrderStatus,
   TopOfBookChanged,
   TradeExecuted,
 } from "./core-messages";
+import { STATED_ORDERS } from "./versions";
 
 const LISTED_FILLS_MAX = 1_000;
 /** Mask of the changes that are followed by a checksum of the book: each 4,096th. */
@@ -31,6 +36,47 @@ function identify<Event>(event: Event, order: Order): void {
   event.marketId = marketOf(order);
   event.orderId = idOf(order);
   if (order.clientOrderId != 0) event.clientOrderId = <i64>order.clientOrderId;
+}
+
+/** Returns the bytes of the client's name for an order; 0 if it has none, as all have before version 7. */
+function nameBytesOf(order: Order): i32 {
+  return order.hasTerms ? nameLength(slotOf(order)) : 0;
+}
+
+// A message's later form begins with the fields of its first one, so these functions return it as that.
+
+function beginAmended(order: Order): OrderAmended {
+  const nameBytes = nameBytesOf(order);
+  if (nameBytes == 0) return OrderAmended.publish();
+  const event = OrderAmendedV7.publish(nameBytes);
+  writeName(slotOf(order), event.lastText());
+  return changetype<OrderAmended>(event);
+}
+
+function beginFilled(order: Order, executed: i32): OrderFilled {
+  if (turn().version < STATED_ORDERS) return OrderFilled.publish();
+  const nameBytes = nameBytesOf(order);
+  const event = OrderFilledV7.publish(nameBytes);
+  event.executedLots = executed;
+  if (nameBytes != 0) writeName(slotOf(order), event.lastText());
+  return changetype<OrderFilled>(event);
+}
+
+function beginCancelled(order: Order, executed: i32): OrderCancelled {
+  if (turn().version < STATED_ORDERS) return OrderCancelled.publish();
+  const nameBytes = nameBytesOf(order);
+  const event = OrderCancelledV7.publish(nameBytes);
+  event.executedLots = executed;
+  if (nameBytes != 0) writeName(slotOf(order), event.lastText());
+  return changetype<OrderCancelled>(event);
+}
+
+function beginPlaced(order: Order, fillsCount: i32): OrderPlaced {
+  const nameBytes = nameBytesOf(order);
+  if (nameBytes == 0) return OrderPlaced.reply(fillsCount);
+  const message = OrderPlacedV7.reply(fillsCount, nameBytes);
+  writeName(slotOf(order), message.lastText(fillsCount));
+  return changetype<OrderPlaced>(message);
 }
 
 export function publishAccepted(order: Order): void {
@@ -46,7 +92,7 @@ export function publishAccepted(order: Order): void {
 }
 
 export function publishAmended(order: Order, keptPriority: bool): void {
-  const event = OrderAmended.publish();
+  const event = beginAmended(order);
   identify(event, order);
   event.priceTicks = order.price;
   event.quantityLots = order.quantity;
@@ -62,8 +108,9 @@ export function publishFilled(
   quantity: i32,
   notional: f64,
   fee: f64,
+  executed: i32,
 ): void {
-  const event = OrderFilled.publish();
+  const event = beginFilled(order, executed);
   identify(event, order);
   event.tradeId = <i64>market.tradeId;
   event.quoteAmount = <i64>notional;
@@ -77,9 +124,9 @@ export function publishFilled(
 }
 
 /** Publishes a cancellation. Call it while the order still has its open quantity. */
-export function publishCancelled(order: Order, reason: i32): void {
+export function publishCancelled(order: Order, reason: i32, executed: i32): void {
   order.accountPrevious = reason + 1;
-  const event = OrderCancelled.publish();
+  const event = beginCancelled(order, executed);
   identify(event, order);
   event.cancelledLots = order.remaining;
   event.reason = reason;
@@ -163,7 +210,7 @@ export function replyPlaced(order: Order, market: Market, status: i32): void {
   const counters = tradeCounters();
   const count = counters.ofOrder;
   const listed = min(count, LISTED_FILLS_MAX);
-  const message = OrderPlaced.reply(listed);
+  const message = beginPlaced(order, listed);
   message.orderId = idOf(order);
   if (order.clientOrderId != 0) message.clientOrderId = <i64>order.clientOrderId;
   message.remainingLots = order.remaining;

@@ -63,7 +63,8 @@ export function trade(order: Order, market: Market, marketId: i32, limit: i32): 
       rest(order, market, marketId);
       status = order.status;
     } else {
-      publishCancelled(order, isWhole ? CancelReason.ImmediateOrCancel : CancelReason.MatchLimit);
+      const reason = isWhole ? CancelReason.ImmediateOrCancel : CancelReason.MatchLimit;
+      publishCancelled(order, reason, order.isDetailed ? incoming().executed : 0);
       order.remaining = 0;
       status = OrderStatus.Cancelled;
     }
@@ -160,8 +161,9 @@ function exchange(taker: Order, maker: Order, market: Market, marketId: i32, pri
     market.bandMovesAt = turn().now + turn().bandRestsUs;
   }
   publishTrade(market, marketId, price, quantity, taker.side);
-  publishFilled(maker, market, Liquidity.Maker, price, quantity, notional, makerFee);
-  publishFilled(taker, market, Liquidity.Taker, price, quantity, notional, takerFee);
+  const makerExecuted = isForgotten ? quantity : detailsOf(maker).executed;
+  publishFilled(maker, market, Liquidity.Maker, price, quantity, notional, makerFee, makerExecuted);
+  publishFilled(taker, market, Liquidity.Taker, price, quantity, notional, takerFee, incoming().executed);
   noteTrade(taker, maker, market, marketId, price, quantity, makerFee, takerFee);
   if (isHooked(AFTER_TRADE)) afterTrade(slotOf(maker), slotOf(taker), price, quantity, makerFee, takerFee);
   if (!isFilled) return;

@@ -208,8 +208,8 @@ export class Turn {
   tellsBalances: i32;
   /** Not 0 if accounts are in groups whose orders do not trade with each other. */
   hasGroups: i32;
-  /** Not 0 if the active version has the reply to an amendment that the core writes. */
-  amends: i32;
+  /** Active version of the exchange; see versions.ts. */
+  version: i32;
   /** Mix of words that were read only to fetch them from memory. */
   fetched: i32;
   /** Address behind the last command for which the core has read ahead; the highest address disables that. */

@@ -12,6 +12,11 @@ function wrapTriggers(triggers: present.Triggers, pool: OrderPool) {
   const { links } = triggers;
   const at = (slot: number): Order => new Order(pool, slot);
   const slotsOf = (orders: Iterable<Order>): number[] => Array.from(orders, ({ slot }) => slot);
+  // These signatures have no context in which to publish the new quantity.
+  const release = (order: Order, lotsMax: number): void => {
+    if (lotsMax < order.quantity) Object.assign(order, { quantity: lotsMax, remaining: lotsMax });
+    links.toRelease.push(order);
+  };
   return extend(acceptSlots(triggers, pool, { add: 1, remove: 1, release: 1 }), {
     get any(): number {
       return triggers.first?.slot ?? 0;
@@ -35,12 +40,12 @@ function wrapTriggers(triggers: present.Triggers, pool: OrderPool) {
     onTraded: (slot: number, lots: number): void => links.onTraded(at(slot), lots),
     onExecuted: (orderId: number, lots: number): void => links.onExecuted(orderId, lots),
     onClosed: (slot: number, isFilled: boolean, bought: number = 0): void =>
-      links.onClosed(at(slot), isFilled, bought),
+      links.onClosed(at(slot), isFilled, bought, release),
     legsOf: (bracket: Bracket): number[] => slotsOf(links.legsOf(bracket)),
     part: (slot: number): void => links.cancelPartner(at(slot)),
     change: (slot: number, lots: number): void => links.resize(at(slot), lots),
     endEntry: (slot: number): void => links.cancelEntry(at(slot)),
-    comeFor: (slot: number, lots: number): void => links.release(at(slot), lots),
+    comeFor: (slot: number, lots: number): void => release(at(slot), lots),
     leave: (slot: number): void => links.detachLeg(at(slot)),
     goByTrades: (slot: number, lastPrice: number): void => observeTrades(at(slot), lastPrice),
     takeBack: triggers.onBust.bind(triggers),

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import {
   CancelReason,
   IfCancelFails,
@@ -15,7 +16,34 @@ import { Refusal } from "./refusal.ts";
 
 /** Commands that combine several ones, with no other command in between. */
 export class NaiveJointCommands extends NaiveOrderCommands {
+  /** Replacements and brackets with a client order id that have changed something. */
+  readonly jointCommands: { name: string; fields: Fields; reply: NaiveReply; at: number }[] = [];
+
   protected replace(fields: Fields, principal: number, roles: number, now: number): NaiveReply {
+    if (this.version < 7) return this.replaceOnce(fields, principal, roles, now);
+    this.authorized(fields["accountId"] as number, principal, roles);
+    const failed = this.jointCommands.findLast(
+      (one) =>
+        one.reply["orderId"] === undefined &&
+        now - one.at < this.limits.rememberedUs &&
+        isDeepStrictEqual(one.fields, fields),
+    );
+    if (failed !== undefined) return failed.reply;
+    const reply = this.replaceOnce(fields, principal, roles, now);
+    if (reply["cancelledLots"] !== 0) {
+      if (fields["clientOrderId"] !== undefined)
+        this.jointCommands.push({ name: "ReplaceOrder", fields, reply, at: now });
+      return reply;
+    }
+    const first = this.jointCommands.find(
+      (one) =>
+        one.reply["orderId"] === reply["orderId"] &&
+        ["cancelOrderId", "cancelClientOrderId"].every((name) => one.fields[name] === fields[name]),
+    );
+    return first?.reply ?? reply;
+  }
+
+  private replaceOnce(fields: Fields, principal: number, roles: number, now: number): NaiveReply {
     const { cancelOrderId: orderId, cancelClientOrderId: clientOrderId, ifCancelFails, ...order } = fields;
     const named = {
       accountId: order["accountId"],
@@ -35,7 +63,17 @@ export class NaiveJointCommands extends NaiveOrderCommands {
     const cancelledLots = cancelled instanceof Refusal ? 0 : cancelled["cancelledLots"];
     if (!(placed instanceof Refusal)) return { cancelledLots, placedRejection: 0, ...placed };
     const nothing = { quoteAmount: 0, feeAmount: 0, executedLots: 0, remainingLots: 0 };
-    return { cancelledLots, placedRejection: codeOf(placed), ...nothing };
+    return {
+      cancelledLots,
+      placedRejection: codeOf(placed),
+      placedRejectionValue: this.embeddedValue(placed),
+      ...nothing,
+    };
+  }
+
+  /** Returns the value that a reply has of a rejection in it. */
+  private embeddedValue({ value }: Refusal): unknown {
+    return this.version >= 7 ? value : undefined;
   }
 
   /** True if the client repeats a command that was already executed. */
@@ -64,7 +102,7 @@ export class NaiveJointCommands extends NaiveOrderCommands {
       side: Side,
       priceTicks: unknown,
       quantityLots: unknown,
-    ): [number | undefined, number] => {
+    ): [serial: number | undefined, rejection: number, value?: unknown] => {
       if (quantityLots === 0) return [undefined, 0];
       const order = {
         accountId,
@@ -78,14 +116,18 @@ export class NaiveJointCommands extends NaiveOrderCommands {
         quantityLots,
       };
       const placed = attempt(() => this.place(order, principal, roles, now));
-      if (placed instanceof Refusal) return [undefined, codeOf(placed)];
+      if (placed instanceof Refusal) return [undefined, codeOf(placed), this.embeddedValue(placed)];
       const serial = placed["orderId"] as number;
       const found = this.orders.find((one) => one.serial === serial);
       if (found !== undefined) found.isQuote = true;
       return [serial, 0];
     };
-    const [bid, bidRejection] = placeSide(Side.Buy, fields["bidPriceTicks"], fields["bidQuantityLots"]);
-    const [offer, offerRejection] = placeSide(
+    const [bid, bidRejection, bidRejectionValue] = placeSide(
+      Side.Buy,
+      fields["bidPriceTicks"],
+      fields["bidQuantityLots"],
+    );
+    const [offer, offerRejection, offerRejectionValue] = placeSide(
       Side.Sell,
       fields["offerPriceTicks"],
       fields["offerQuantityLots"],
@@ -94,7 +136,9 @@ export class NaiveJointCommands extends NaiveOrderCommands {
     return {
       marketId: market.id,
       bidRejection,
+      bidRejectionValue,
       offerRejection,
+      offerRejectionValue,
       ...(bid === undefined ? {} : { bidOrderId: bid }),
       ...(offer === undefined ? {} : { offerOrderId: offer }),
     };
@@ -111,13 +155,16 @@ export class NaiveJointCommands extends NaiveOrderCommands {
         ...placed
       } = this.place(order, principal, roles, now, cover);
       const isNothing = placed["status"] === OrderStatus.Cancelled && placed["executedLots"] === 0;
-      const [takeProfitOrderId, stopOrderId] = [before + 2, before + 3];
-      return {
-        ...placed,
-        takeProfitRejection: 0,
-        stopRejection: 0,
-        ...(this.serial === before || isNothing ? {} : { takeProfitOrderId, stopOrderId }),
-      };
+      const entry = placed["orderId"] as number;
+      const isNew = this.serial > before;
+      const isKnown =
+        this.version >= 7 && this.brackets.some((one) => one.entry.serial === entry && !one.isEnded);
+      const legs =
+        (isNew || isKnown) && !isNothing ? { takeProfitOrderId: entry + 1, stopOrderId: entry + 2 } : {};
+      const reply = { ...placed, takeProfitRejection: 0, stopRejection: 0, ...legs };
+      if (isNew && fields["clientOrderId"] !== undefined)
+        this.jointCommands.push({ name: "PlaceBracket", fields, reply, at: now });
+      return reply;
     }
     const isKnown = this.isKnownByClient(order);
     const first = this.place(order, principal, roles, now);

@@ -195,9 +195,16 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
     else order.expiresAt = 1 + (validFor === Validity.Opening ? openingEnds(hours) : hours.closesAtUs);
   }
 
-  protected cancel(fields: Fields, principal: number, roles: number): NaiveReply {
+  private toChange(fields: Fields, principal: number, roles: number): NaiveOrder {
     const order = this.referred(fields, principal, roles);
     if (order.closed) throw new Refusal("OrderClosed", order.serial);
+    if ((fields["marketId"] ?? order.marketId) !== order.marketId)
+      throw new Refusal("OrderInOtherMarket", order.marketId);
+    return order;
+  }
+
+  protected cancel(fields: Fields, principal: number, roles: number): NaiveReply {
+    const order = this.toChange(fields, principal, roles);
     const onlyWhen = fields["onlyWhen"] as CancelCondition | undefined;
     if (onlyWhen !== undefined && (onlyWhen === CancelCondition.New) !== (order.executed === 0)) {
       throw new Refusal("OtherOrderStatus", order.executed);
@@ -228,8 +235,7 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
   }
 
   protected amend(fields: Fields, principal: number, roles: number, now: number): NaiveReply {
-    const order = this.referred(fields, principal, roles);
-    if (order.closed) throw new Refusal("OrderClosed", order.serial);
+    const order = this.toChange(fields, principal, roles);
     const market = this.markets[order.marketId - 1]!;
     checkOpen(market, now);
     this.followTrades(market);
