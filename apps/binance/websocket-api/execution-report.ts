@@ -91,7 +91,8 @@ export function executionOf(
     case "order-expired":
       return { order: { ...before, status: "expired" }, type: "EXPIRED" };
     case "order-amended": {
-      const { priceTicks, quantityLots } = body;
+      const { priceTicks, quantityLots, reason } = body;
+      if (reason === "amended") return undefined; // Its cancellation follows.
       return { order: { ...before, priceTicks, quantityLots }, type: "REPLACED" };
     }
     case "fill-busted":

@@ -124,6 +124,10 @@ export function reportOf(
     case "order-expired":
       return { order: evolved(before, event), type: ExecType.Expired, fields: [] };
     case "order-amended": {
+      // The cancellation that follows, or the self-trade prevention before, has the report of this change.
+      const { reason, remainingLots } = event.body;
+      if (reason === "amended" || (reason === "selfTrade" && remainingLots === before.remainingLots))
+        return undefined;
       const after = evolved(before, event);
       const expiresAtUs = request?.changes?.expiresAtUs;
       const changes = { ...conditions, ...(expiresAtUs && { expiresAtUs }) };
@@ -150,6 +154,10 @@ export function reportOf(
       return undefined;
   }
 }
+
+/** False for other events, and for an amendment by which a rule has lowered the quantity: no request or conditions belong to it. */
+export const changesTerms = (event: OrderEvent): boolean =>
+  event.event === "order-amended" && event.body.reason === undefined;
 
 const evolved = (before: ReportedOrder, event: OrderEvent): ReportedOrder =>
   evolve(before, event as LifeEvent)!;

@@ -11,6 +11,7 @@ import type { ClientIds } from "./client-ids.ts";
 import {
   acceptedOrder,
   bustedTrade,
+  changesTerms,
   type EventReport,
   type OrderEvent,
   reducedOrder,
@@ -274,7 +275,7 @@ export class OrderReports {
     if (before === undefined) return this.#reportUnknown(event, market);
     if (event.event === "fill-busted") return this.#conclude(event, before, bustedTrade(before, event.body));
     const cause = pending.causeOf(event);
-    const awaitsConditions = event.event === "order-amended" && !events.hasNext && mayWait(before);
+    const awaitsConditions = changesTerms(event) && !events.hasNext && mayWait(before);
     if (!(cause instanceof Promise) && !awaitsConditions) {
       return this.#reportChange(event, before, cause, rejection);
     }
@@ -340,7 +341,7 @@ export class OrderReports {
 
   #reportChange(event: OrderEvent, before: ReportedOrder, request?: PendingChange, rejection?: string): void {
     const { events } = this.#options;
-    const waits = event.event === "order-amended" ? events.takeConditions(before.orderId) : undefined;
+    const waits = changesTerms(event) ? events.takeConditions(before.orderId) : undefined;
     let report = reportOf(event, before, request, waits?.body);
     let note: string | undefined;
     if (report !== undefined && rejection !== undefined) {

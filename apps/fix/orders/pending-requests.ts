@@ -105,6 +105,7 @@ export class PendingRequests {
   /** Finds the request from which an event follows: the first one of its kind that the exchange has not refused. */
   causeOf({ event, body }: OrderEvent): Cause {
     if (event !== "order-amended" && event !== "order-cancelled") return undefined;
+    if (event === "order-amended" && body.reason !== undefined) return undefined; // A rule has lowered the quantity.
     const isReplacement = event === "order-amended" || body.reason === "amended";
     if (!isReplacement && body.reason !== "requested" && body.reason !== "operator") return undefined;
     const { clientOrderId, orderId } = body;
