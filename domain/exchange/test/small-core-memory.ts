@@ -6,7 +6,7 @@ import { CoreMemory } from "../core/core-memory.ts";
  */
 export class SmallCoreMemory extends CoreMemory {
   constructor() {
-    super(2 ** 24);
+    super(22 * 2 ** 20);
   }
 
   override ints(length: number, name?: string, before?: Int32Array): Int32Array {
