@@ -80,11 +80,6 @@ export interface ChannelEntry {
 export interface EventEntry {
   readonly name: string;
   readonly channel: ChannelEntry;
-  /**
-   * Channels that have the event: `channel`, and, if it is one of the first events, the channel's form for programs
-   * that know only those.
-   */
-  readonly carriers: readonly ChannelEntry[];
   readonly templateId: number;
   /** Reads the value of the channel's key, as JSON would show it; empty for a channel without one. */
   readKey(view: DataView, offset: number): string;
@@ -111,8 +106,6 @@ export class Catalog {
   /** Commands by schema id x 65,536 + template id. */
   readonly #commandsByType = new Map<number, RequestEntry>();
   readonly #channels = new Map<string, ChannelEntry>();
-  /** Channels that had events added to them, in their first form. */
-  readonly #channelsOfFirstEvents = new Map<string, ChannelEntry>();
   /** Events by schema id x 65,536 + template id. */
   readonly #events = new Map<number, EventEntry>();
   readonly #buffer = new MessageBuffer(1024);
@@ -158,14 +151,14 @@ export class Catalog {
     return this.#channels.get(path);
   }
 
+  /** @deprecated Every subscription has all events of its channel: use `channel`. */
+  channelOfFirstEvents(path: string): ChannelEntry | undefined {
+    return this.channel(path);
+  }
+
   /** Finds the protocol of a service by its name. */
   protocol(service: string): Protocol | undefined {
     return [...this.#protocols.values()].find(({ contract }) => contract.name === service);
-  }
-
-  /** Returns the channel without the events that a later version of its contract added. */
-  channelOfFirstEvents(path: string): ChannelEntry | undefined {
-    return this.#channelsOfFirstEvents.get(path) ?? this.#channels.get(path);
   }
 
   /** Returns the command that begins at the offset, if another one is to be sent when its client is gone. */
@@ -339,17 +332,10 @@ export class Catalog {
   }
 
   #addEvents({ contract }: Protocol, channel: ChannelEntry, events: readonly MessageProtocol[]): void {
-    const sinceOf = ({ name }: MessageProtocol): number => contract.events[name].since ?? 0;
-    const firstSince = Math.min(...events.map(sinceOf));
-    const hasLaterEvents = events.some((event) => sinceOf(event) > firstSince);
-    const ofFirstEvents = { ...channel };
-    if (hasLaterEvents) this.#channelsOfFirstEvents.set(channel.path, ofFirstEvents);
     for (const event of events) {
-      const isFirst = hasLaterEvents && sinceOf(event) === firstSince;
       this.#events.set(contract.schemaId * TEMPLATES + event.templateId, {
         name: kebab(event.name),
         channel,
-        carriers: isFirst ? [channel, ofFirstEvents] : [channel],
         templateId: event.templateId,
         readKey: channel.key === undefined ? () => "" : fieldReader(contract, event, channel.key),
         toJson: (view, offset) => event.toJsonCompiled(view, offset),

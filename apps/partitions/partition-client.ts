@@ -6,9 +6,14 @@ import { Role } from "@lockstep/domain/contract/context";
 import {
   type AnswerListener,
   type Caller,
+  type EventCursor,
   Outcome,
   type QueryOptions,
 } from "@lockstep/domain/contract/cluster-port";
+import type { ChannelEntry } from "@lockstep/gateway/catalog";
+import type { PastEvents, PastListener } from "@lockstep/gateway/events/past-events";
+import { type PageReader, pagesOf, readPages } from "@lockstep/host/history/past-pages";
+import type { PastPage } from "@lockstep/host/history/thread-messages";
 import { forwardQuery, type ForwardedAnswer } from "@lockstep/host/history/forwarded-queries";
 import type { LinkOption } from "@lockstep/host/node/options/links";
 import { application } from "./application.ts";
@@ -21,7 +26,7 @@ const historySchemaIds = new Set(
 );
 
 /** Client of one partition's cluster. Queries of its history go to the gateways of its nodes. */
-export class PartitionClient extends ClusterClient {
+export class PartitionClient extends ClusterClient implements PastEvents {
   #gatewayUrls: readonly string[] = [];
   readonly #secret: Uint8Array;
 
@@ -52,6 +57,19 @@ export class PartitionClient extends ClusterClient {
       if (answer === undefined) listener.onAnswer(tag, Outcome.Unknown, new Uint8Array(0), 0);
       else listener.onAnswer(tag, answer.outcome, answer.bytes, answer.position);
     });
+  }
+
+  readPast({ path }: ChannelEntry, key: string, after: EventCursor, listener: PastListener): void {
+    const readerAt = (url: string): PageReader => pagesOf(url, this.#secret, { channel: path, key: Number(key) });
+    const pageOfAnyNode = async (cursor: EventCursor): Promise<PastPage | undefined> => {
+      if (this.#gatewayUrls.length === 0) await this.#findGateways();
+      for (const url of this.#gatewayUrls) {
+        const page = await new Promise<PastPage | undefined>((resolve) => readerAt(url)(cursor, resolve));
+        if (page !== undefined) return page;
+      }
+      return undefined;
+    };
+    readPages((cursor, onPage) => void pageOfAnyNode(cursor).then(onPage), after, listener);
   }
 
   /** Asks the history of any node; the first node that answers gets the next query first. */

@@ -1,12 +1,14 @@
 import type { EventCursor } from "@lockstep/domain/contract/projection";
+import { writeU53 } from "@lockstep/domain/contract/values/integers";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { BatchBuffer } from "../log/batches/batch-builder.ts";
 import { EventFilter } from "./event-filter.ts";
 import { compareCursors, type EventRing } from "./event-ring.ts";
 import { frames, type Subscribe } from "./frame-codec.ts";
-import { EVENTS_OFFSET, FrameType, writeFrameHeader } from "./frame.ts";
+import { DATED_EVENTS_OFFSET, EVENTS_OFFSET, FrameType, writeFrameHeader } from "./frame.ts";
 import { limits } from "../limits.ts";
 import type { PersonalData } from "../personal/personal-data.ts";
-import { type Outputs, REPLIES_FRAME_HEADER_BYTES } from "../state-machine/tables/outputs.ts";
+import { type Outputs, recordLength, recordPosition, REPLIES_FRAME_HEADER_BYTES } from "../state-machine/tables/outputs.ts";
 import type { ServedClient, Subscriber } from "./served-client.ts";
 
 /** Most bytes of events in one frame to a subscriber; a longer event has a frame of its own. */
@@ -27,6 +29,8 @@ export class Egress {
   private readonly filter = new EventFilter();
   private readonly eventsHeader = new Uint8Array(EVENTS_OFFSET);
   private readonly eventsHeaderView = new DataView(this.eventsHeader.buffer);
+  private readonly datedHeader = new Uint8Array(DATED_EVENTS_OFFSET);
+  private readonly datedHeaderView = new DataView(this.datedHeader.buffer);
 
   /** @param personal undefined if no service has personal fields */
   constructor(
@@ -67,7 +71,7 @@ export class Egress {
    * @returns true if the client has seen more than this node: call `checkAhead` when the node has applied everything
    *   that is committed now
    */
-  subscribe(client: ServedClient, subscribe: Subscribe): boolean {
+  subscribe(client: ServedClient, subscribe: Subscribe, isDated: boolean = false): boolean {
     const { from } = subscribe;
     const { end } = this.events;
     const isAhead =
@@ -78,6 +82,7 @@ export class Egress {
       cursor: cursor ?? this.events.endCursor(),
       ahead: isAhead ? from : undefined,
       schemaId: subscribe.schemaId,
+      isDated,
       passedBytes: PASSED_BYTES_MAX,
     };
     if (cursor === undefined) this.resync(client, subscriber);
@@ -137,14 +142,39 @@ export class Egress {
       const stored = this.next(subscriber);
       const records = personal === undefined ? stored : personal.revealRecords(stored);
       if (records.byteLength === 0) continue;
-      const view = this.eventsHeaderView;
-      writeFrameHeader(view, 0, FrameType.Events, EVENTS_OFFSET + records.byteLength);
-      view.setUint32(8, subscriber.id, true);
-      client.outbox.append(this.eventsHeader);
-      client.outbox.append(records);
+      if (subscriber.isDated === true) this.sendDated(client, subscriber, records);
+      else this.sendPlain(client, subscriber, records);
     }
     if (subscriber.passedBytes < PASSED_BYTES_MAX || this.events.hasMore(subscriber.cursor)) return;
     this.sendCaughtUp(client, subscriber);
+  }
+
+  private sendPlain(client: ServedClient, { id }: Subscriber, records: Uint8Array): void {
+    const view = this.eventsHeaderView;
+    writeFrameHeader(view, 0, FrameType.Events, EVENTS_OFFSET + records.byteLength);
+    view.setUint32(8, id, true);
+    client.outbox.append(this.eventsHeader);
+    client.outbox.append(records);
+  }
+
+  /** Sends the records that were read last, in a frame for each batch: its commands share their time. */
+  private sendDated(client: ServedClient, { id, cursor, schemaId }: Subscriber, records: Uint8Array): void {
+    const view = viewOf(records);
+    const header = this.datedHeaderView;
+    for (let from = 0, to = 0; from < records.length; from = to) {
+      const { lastPosition, timeUs } = this.events.batchOf(cursor, recordPosition(view, from));
+      let last = from;
+      for (; to < records.length && recordPosition(view, to) <= lastPosition; to += recordLength(view, to)) {
+        last = to;
+      }
+      const hasMore = to === records.length && this.events.continues(cursor, recordPosition(view, last), schemaId);
+      writeFrameHeader(header, 0, FrameType.DatedEvents, DATED_EVENTS_OFFSET + to - from);
+      header.setUint32(8, id, true);
+      header.setUint32(12, Number(hasMore), true);
+      writeU53(header, 16, timeUs);
+      client.outbox.append(this.datedHeader);
+      client.outbox.append(records.subarray(from, to));
+    }
   }
 
   /** @returns undefined unless the subscriber's events may have tokens */

@@ -1,6 +1,6 @@
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { assert } from "../assert.ts";
-import { recordLength, recordPosition, recordStep } from "../state-machine/tables/outputs.ts";
+import { recordLength, recordPosition, recordSchemaId, recordStep } from "../state-machine/tables/outputs.ts";
 
 const CHUNK_BYTES = 1024 * 1024;
 
@@ -215,6 +215,32 @@ export class EventRing {
   /** Returns the times of the events that `read` returned last: those of their chunk. */
   timesOf(cursor: RingCursor): readonly number[] {
     return this.chunks[cursor.chunk - this.firstChunk]?.times ?? [];
+  }
+
+  /** Finds the batch of an event that `read` returned last. */
+  batchOf(cursor: RingCursor, position: number): { readonly lastPosition: number; readonly timeUs: number } {
+    const times = this.timesOf(cursor);
+    let [from, to] = [0, times.length / 2 - 1];
+    while (from < to) {
+      const middle = (from + to) >> 1;
+      if (times[2 * middle] < position) from = middle + 1;
+      else to = middle;
+    }
+    assert(times[2 * from] >= position);
+    return { lastPosition: times[2 * from], timeUs: times[2 * from + 1] };
+  }
+
+  /** True if the command at this position has an event of the contract after the cursor. @param schemaId 0 for any */
+  continues(cursor: RingCursor, position: number, schemaId: number): boolean {
+    let { offset } = cursor;
+    for (let at = cursor.chunk - this.firstChunk; at < this.chunks.length; at++, offset = 0) {
+      const { view, used } = this.chunks[at];
+      for (; offset < used; offset += recordLength(view, offset)) {
+        if (recordPosition(view, offset) !== position) return false;
+        if (schemaId === 0 || recordSchemaId(view, offset) === schemaId) return true;
+      }
+    }
+    return false;
   }
 
   private chunkWithRoom(bytes: number): Chunk {

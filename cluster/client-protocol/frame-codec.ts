@@ -14,6 +14,7 @@ import { u16, u32, u53, u8 } from "@lockstep/domain/contract/fields";
 import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
 import {
   type ErrorCode,
+  FRAME_HEADER_BYTES,
   FrameType,
   type MemberRole,
   NONCE_BYTES,
@@ -169,6 +170,21 @@ function newFrame(type: FrameType, length: number): { bytes: Uint8Array; view: D
   const view = new DataView(made.buffer);
   writeFrameHeader(view, 0, type, made.length);
   return { bytes: made, view };
+}
+
+/** Offset of the word that may follow a Subscribe's fields. Nodes that do not know it send plain Events. */
+const IS_DATED_OFFSET = 32;
+
+/** Encodes a Subscribe that asks for DatedEvents. */
+export function encodeDatedSubscribe(subscribe: Subscribe): Uint8Array {
+  const { bytes: made, view } = newFrame(FrameType.Subscribe, IS_DATED_OFFSET + 4);
+  made.set(frames.Subscribe.encode(subscribe).subarray(FRAME_HEADER_BYTES), FRAME_HEADER_BYTES);
+  view.setUint32(IS_DATED_OFFSET, 1, true);
+  return made;
+}
+
+export function isDatedSubscribe(view: DataView, offset: number, length: number): boolean {
+  return length > IS_DATED_OFFSET && view.getUint32(offset + IS_DATED_OFFSET, true) === 1;
 }
 
 /** Encodes a Query. Once per query, as the functions below, which are faster than a layout. */

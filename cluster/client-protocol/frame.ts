@@ -20,6 +20,8 @@ import { RUN_HEADER_BYTES } from "../log/batches/batch.ts";
  *                   36 u32 principalId, 40 one SBE message
  *     QueryReply    8 u53 queryId, 16 u53 position, 24 u8 outcome, 3 zero, 28 u32 length, 32 an SBE message, or UTF-8
  *     Events        8 u32 subscriptionId, u32 zero, 16 event records (outputs.ts)
+ *     DatedEvents   8 u32 subscriptionId, u32 hasMore (1: the last command continues in the next frame), 16 u53 timeUs,
+ *                   24 event records of one batch
  *
  * The fields of the others are in frame-codec.ts.
  *
@@ -47,6 +49,7 @@ export const FrameType = {
   Request: 17,
   Answer: 18,
   CaughtUp: 19,
+  DatedEvents: 20,
 } as const;
 export type FrameType = (typeof FrameType)[keyof typeof FrameType];
 
@@ -56,6 +59,7 @@ export const FRAME_HEADER_BYTES = 8;
 export const RUN_OFFSET = 16;
 /** Offset of the records in an Events frame. */
 export const EVENTS_OFFSET = 16;
+export const DATED_EVENTS_OFFSET = 24;
 /** Offsets of the message in Query and QueryReply. */
 export const QUERY_OFFSET = 40;
 export const QUERY_REPLY_OFFSET = 32;

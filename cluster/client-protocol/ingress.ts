@@ -1,6 +1,6 @@
 import { readU53 } from "@lockstep/domain/contract/values/integers";
 import type { BatchBuilder } from "../log/batches/batch-builder.ts";
-import { decodeQuery, frames, type Subscribe } from "./frame-codec.ts";
+import { decodeQuery, frames, isDatedSubscribe, type Subscribe } from "./frame-codec.ts";
 import {
   ErrorCode,
   FRAME_HEADER_BYTES,
@@ -306,7 +306,7 @@ export class Ingress implements Acceptor {
           this.hangUp(client, ErrorCode.BadFrame, `a connection has at most ${bound} subscriptions`);
           return;
         }
-        this.subscribe(client, subscribe);
+        this.subscribe(client, subscribe, isDatedSubscribe(view, offset, length));
         return;
       }
       case FrameType.Unsubscribe:
@@ -328,9 +328,9 @@ export class Ingress implements Acceptor {
     this.hangUp(client, ErrorCode.BadFrame, `unexpected frame of type ${type} with ${length} bytes`);
   }
 
-  private subscribe(client: ServedClient, subscribe: Subscribe): void {
+  private subscribe(client: ServedClient, subscribe: Subscribe, isDated: boolean): void {
     const { egress, queries, wake } = this.parts;
-    if (!egress.subscribe(client, subscribe)) return;
+    if (!egress.subscribe(client, subscribe, isDated)) return;
     queries.whenPresent(() => egress.checkAhead(client, subscribe.subscriptionId));
     wake();
   }

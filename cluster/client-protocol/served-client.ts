@@ -14,6 +14,8 @@ export interface Subscriber {
   ahead: EventCursor | undefined;
   /** Schema id of the contract whose events it gets; 0 for all. */
   readonly schemaId: number;
+  /** True if it gets DatedEvents frames. */
+  readonly isDated?: boolean;
   /** Bytes of events outside its subscriptions since the last CaughtUp frame. */
   passedBytes: number;
 }

@@ -1,6 +1,6 @@
 import { Outcome } from "@lockstep/domain/contract/cluster-port";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
-import { EVENTS_OFFSET, FrameType, QUERY_REPLY_OFFSET } from "../client-protocol/frame.ts";
+import { DATED_EVENTS_OFFSET, EVENTS_OFFSET, FrameType, QUERY_REPLY_OFFSET } from "../client-protocol/frame.ts";
 import {
   RECORD_HEADER_BYTES,
   recordLength,
@@ -35,9 +35,11 @@ export function nodeFrameProblem(
       const found = recordsIn(view, offset + REPLIES_FRAME_HEADER_BYTES, offset + length);
       return found === count && count > 0 ? undefined : "a frame does not hold the replies that it counts";
     }
-    case FrameType.Events: {
-      if (length < EVENTS_OFFSET) return "a frame of events is too short";
-      const found = recordsIn(view, offset + EVENTS_OFFSET, offset + length);
+    case FrameType.Events:
+    case FrameType.DatedEvents: {
+      const headerBytes = type === FrameType.Events ? EVENTS_OFFSET : DATED_EVENTS_OFFSET;
+      if (length < headerBytes) return "a frame of events is too short";
+      const found = recordsIn(view, offset + headerBytes, offset + length);
       return found < 0 ? "a frame of events is not made of events" : undefined;
     }
     case FrameType.QueryReply: {

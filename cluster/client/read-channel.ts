@@ -9,9 +9,10 @@ import {
 } from "@lockstep/domain/contract/cluster-port";
 import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
 import { compareCursors } from "../client-protocol/event-ring.ts";
-import { encodeQuery, frames } from "../client-protocol/frame-codec.ts";
+import { encodeDatedSubscribe, encodeQuery, frames } from "../client-protocol/frame-codec.ts";
 import {
   Consistency,
+  DATED_EVENTS_OFFSET,
   EVENTS_OFFSET,
   FRAME_HEADER_BYTES,
   FrameType,
@@ -106,8 +107,9 @@ export class ReadChannel {
 
   subscribe(from: EventCursor | undefined, listener: EventListener, schemaId: number): Subscription {
     const subscriptionId = ++this.lastId;
-    this.streams.set(subscriptionId, { listener, schemaId, cursor: from, isOfOtherLog: false });
-    this.link.send(frames.Subscribe.encode({ subscriptionId, schemaId, from }));
+    const stream = { listener, schemaId, cursor: from, isOfOtherLog: false };
+    this.streams.set(subscriptionId, stream);
+    this.sendSubscribe(subscriptionId, stream);
     this.options.requestFlush();
     return {
       close: () => {
@@ -151,13 +153,15 @@ export class ReadChannel {
     this.link.send(query.frame);
   }
 
+  private sendSubscribe(subscriptionId: number, { listener, schemaId, cursor, isOfOtherLog }: EventStream): void {
+    const encode = listener.isDated === true ? encodeDatedSubscribe : frames.Subscribe.encode;
+    this.link.send(encode({ subscriptionId, schemaId, from: isOfOtherLog ? undefined : cursor }));
+  }
+
   private onReady(): void {
     for (const query of this.queries.values()) this.send(query);
     this.checkLog();
-    for (const [subscriptionId, { schemaId, cursor, isOfOtherLog }] of this.streams) {
-      const from = isOfOtherLog ? undefined : cursor;
-      this.link.send(frames.Subscribe.encode({ subscriptionId, schemaId, from }));
-    }
+    for (const [subscriptionId, stream] of this.streams) this.sendSubscribe(subscriptionId, stream);
     this.options.onReady();
     this.link.flush();
   }
@@ -177,7 +181,8 @@ export class ReadChannel {
         this.onQueryReply(bytes, view, offset);
         return;
       case FrameType.Events:
-        this.onEvents(view, offset, length);
+      case FrameType.DatedEvents:
+        this.onEvents(view, offset, length, type === FrameType.DatedEvents);
         return;
       case FrameType.CaughtUp:
       case FrameType.Resync:
@@ -215,14 +220,16 @@ export class ReadChannel {
   }
 
   /** Reads the events of one frame. Hot path: a loop over its records. */
-  private onEvents(view: DataView, offset: number, length: number): void {
+  private onEvents(view: DataView, offset: number, length: number, isDated: boolean): void {
     const subscriptionId = view.getUint32(offset + FRAME_HEADER_BYTES, true);
     const stream = this.streams.get(subscriptionId);
     if (stream === undefined) return;
     const end = offset + length;
+    const timeUs = isDated ? readU53(view, offset + 16) : undefined;
+    const isCut = isDated && view.getUint32(offset + 12, true) === 1;
     let seenPosition = stream.cursor?.position ?? 0;
     let seenStep = stream.cursor?.step ?? 0;
-    for (let record = offset + EVENTS_OFFSET; record < end;) {
+    for (let record = offset + (isDated ? DATED_EVENTS_OFFSET : EVENTS_OFFSET); record < end;) {
       const recordBytes = recordLength(view, record);
       const position = recordPosition(view, record);
       const step = recordStep(view, record);
@@ -230,7 +237,9 @@ export class ReadChannel {
         seenPosition = position;
         seenStep = step;
         const message = record + RECORD_HEADER_BYTES;
-        stream.listener.onEvent(view, message, recordBytes - RECORD_HEADER_BYTES, position, step);
+        const next = record + recordBytes;
+        const hasMore = next < end ? recordPosition(view, next) === position : isCut;
+        stream.listener.onEvent(view, message, next - message, position, step, timeUs, hasMore);
         if (!this.streams.has(subscriptionId)) return; // The listener closed the stream.
       }
       record += recordBytes;

@@ -179,8 +179,22 @@ export interface RunListener {
 }
 
 export interface EventListener {
-  /** @param message SBE message in `view` at `offset`, valid during the call */
-  onEvent(view: DataView, offset: number, length: number, position: number, step: number): void;
+  /** True to get each event's time, and to learn reliably where a command's events end. */
+  readonly isDated?: boolean;
+  /**
+   * @param view has the SBE message at `offset`; valid during the call
+   * @param timeUs cluster time of the event's command; undefined if the node does not send it
+   * @param hasMore true if the subscription has a further event of the same command
+   */
+  onEvent(
+    view: DataView,
+    offset: number,
+    length: number,
+    position: number,
+    step: number,
+    timeUs?: number,
+    hasMore?: boolean,
+  ): void;
   /** Called when the events up to `cursor` are gone from memory: drop derived state, and get snapshots anew. */
   onResync(cursor: EventCursor): void;
   /**

@@ -2,11 +2,16 @@ import type { Catalog, ChannelEntry } from "../catalog.ts";
 import type { ClusterPort, EventListener, EventCursor, Subscription } from "../cluster-port.ts";
 import { compareCursors, type DecodedEvent, decodeEvent } from "./decoded-event.ts";
 import type { EventStream } from "./event-stream.ts";
+import { STEP_MAX } from "../requests/request-options.ts";
 import type { PastEvents } from "./past-events.ts";
 
 /** Subscriber that gets the events that it missed, and then joins the stream that the others read already. */
 export interface CatchUpListener {
+  /** Position after which no event is needed, wherever the stream is. Infinity: all that the node has now. */
+  readonly lastPosition?: number | undefined;
   onEvent(event: DecodedEvent): void;
+  /** Called when it has every event up to the cursor, and no command is incomplete unless it came from the history. */
+  onReached?(cursor: EventCursor): void;
   /** Called when some of the missed events are gone. */
   onGap(): void;
   /** Called when the log ends before the cursor that the subscriber has seen: it is another log. Default: `onGap`. */
@@ -61,7 +66,7 @@ export class CatchUps {
 
   close(): void {
     this.#waiting.clear();
-    for (const catchUp of this.#running) catchUp.subscription?.close();
+    for (const catchUp of this.#running) this.#end(catchUp);
   }
 
   #end(catchUp: CatchUp): void {
@@ -92,7 +97,10 @@ export class CatchUps {
     if (this.#port.readPast === undefined || channel.identity !== undefined) return false;
     catchUp.subscription?.close();
     this.#port.readPast(channel, key, after, {
-      onEvent: (message, position, step) => catchUp.onPastEvent(message, position, step),
+      get isOver() {
+        return catchUp.isOver;
+      },
+      onEvent: (message, position, step, timeUs) => catchUp.onPastEvent(message, position, step, timeUs),
       onEnd: (cursor) => {
         if (!catchUp.isOver) this.#subscribe(catchUp, cursor);
       },
@@ -114,6 +122,7 @@ interface CatchUpOptions {
 }
 
 class CatchUp implements EventListener {
+  readonly isDated = true;
   subscription: Subscription | undefined;
   isOver = false;
   /** Cursor up to which the client has everything. */
@@ -123,33 +132,36 @@ class CatchUp implements EventListener {
     this.#reached = options.from;
   }
 
-  onPastEvent(message: DataView, position: number, step: number): void {
-    const entry = this.options.catalog.eventAt(message, 0);
-    if (this.isOver) return;
-    if (entry === undefined) return this.giveUp(); // The contract no longer has this form of the event.
-    this.#reached = { position, step };
-    const { channel, key } = this.options;
-    if (!entry.carriers.includes(channel) || entry.readKey(message, 0) !== key) return;
-    this.options.listener.onEvent(decodeEvent(entry, message, 0, position, step));
+  onPastEvent(message: DataView, position: number, step: number, timeUs: number | undefined): void {
+    // The contract may no longer have this form of the event.
+    if (this.options.catalog.eventAt(message, 0) === undefined) return this.giveUp();
+    if (this.#take(message, 0, position, step, timeUs)) this.options.listener.onReached?.(this.#reached);
   }
 
-  onEvent(view: DataView, offset: number, _length: number, position: number, step: number): void {
-    if (this.isOver) return;
-    const entry = this.options.catalog.eventAt(view, offset);
-    if (
-      entry?.carriers.includes(this.options.channel) === true &&
-      entry.readKey(view, offset) === this.options.key
-    ) {
-      this.options.listener.onEvent(decodeEvent(entry, view, offset, position, step));
-    }
-    this.onCaughtUp({ position, step });
+  onEvent(
+    view: DataView,
+    offset: number,
+    _length: number,
+    position: number,
+    step: number,
+    timeUs?: number,
+    hasMore?: boolean,
+  ): void {
+    if (!this.#take(view, offset, position, step, timeUs) || hasMore === true) return;
+    const { listener, stream } = this.options;
+    listener.onReached?.(this.#reached);
+    if (listener.lastPosition === undefined && compareCursors(this.#reached, stream.cursor) >= 0) this.#finish();
   }
 
   onCaughtUp(cursor: EventCursor): void {
+    if (this.isOver) return;
+    const { listener, stream } = this.options;
+    const { lastPosition } = listener;
+    if (lastPosition !== undefined && cursor.position >= lastPosition) return this.#finishAt(lastPosition);
     this.#reached = cursor;
-    if (this.isOver || compareCursors(cursor, this.options.stream.cursor) < 0) return;
-    this.options.end();
-    this.options.listener.onCaughtUp();
+    listener.onReached?.(cursor);
+    const isThere = lastPosition === undefined ? compareCursors(cursor, stream.cursor) >= 0 : lastPosition === Infinity;
+    if (isThere) this.#finish();
   }
 
   onResync(cursor: EventCursor): void {
@@ -165,5 +177,29 @@ class CatchUp implements EventListener {
     if (this.isOver) return;
     this.options.end();
     this.options.listener.onGap();
+  }
+
+  /** @returns false if the catch-up is over */
+  #take(view: DataView, offset: number, position: number, step: number, timeUs: number | undefined): boolean {
+    const { catalog, channel, key, listener } = this.options;
+    if (position > (listener.lastPosition ?? Infinity)) this.#finishAt(listener.lastPosition!);
+    if (this.isOver) return false;
+    this.#reached = { position, step };
+    const entry = catalog.eventAt(view, offset);
+    if (entry?.channel === channel && entry.readKey(view, offset) === key) {
+      listener.onEvent(decodeEvent(entry, view, offset, position, step, timeUs));
+    }
+    return !this.isOver;
+  }
+
+  #finishAt(position: number): void {
+    if (!this.isOver) this.options.listener.onReached?.({ position, step: STEP_MAX });
+    this.#finish();
+  }
+
+  #finish(): void {
+    if (this.isOver) return;
+    this.options.end();
+    this.options.listener.onCaughtUp();
   }
 }

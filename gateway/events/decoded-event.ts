@@ -1,8 +1,9 @@
 import type { EventEntry } from "../catalog.ts";
 import type { EventCursor } from "../cluster-port.ts";
+import { sharedText } from "../websocket/text-frames.ts";
 
 /** Clients choose the spelling of a symbol, so an event keeps the messages of only a few. */
-const ADDRESSES_MAX = 4;
+const ADDRESSES_MAX = 8;
 
 /** Event as subscribers get it: decoded once, shared by all of them. */
 export class DecodedEvent implements EventCursor {
@@ -29,31 +30,34 @@ export class DecodedEvent implements EventCursor {
     /** Name such as `order-filled`. */
     readonly event: string,
     readonly body: Readonly<Record<string, unknown>>,
+    /** Cluster time of its command; `undefined` from a node before 0.7. */
+    readonly timeUs?: number,
   ) {
     this.position = position;
     this.step = step;
     this.place = `${position}.${step}`;
   }
 
-  /** Event's part of a message, as JSON: `"event":…,"place":…,"sequence":…,"body":…`. Made for the first reader. */
+  /** Event's part of a message, as JSON: `"event":…,"place":…,"body":…`. Made for the first reader. */
   get content(): string {
-    const { event, place, sequence, body } = this;
+    const { event, place, sequence, timeUs, body } = this;
     return (this.#content ??=
       `"event":"${event}","place":"${place}",` +
       (sequence === undefined ? "" : `"sequence":${sequence},`) +
+      (timeUs === undefined ? "" : `"timeUs":${timeUs},`) +
       `"body":${JSON.stringify(body)}`);
   }
 
   /**
    * Returns the message with this event alone, as UTF-8: made for the first reader, shared by all.
    *
-   * @param address channel and key, as members of the message
+   * @param address first members of the message: channel and key
    */
   messageAt(address: string): Uint8Array {
     const messages = (this.#messages ??= new Map<string, Uint8Array>());
     let message = messages.get(address);
     if (message === undefined) {
-      message = Buffer.from(this.textAt(address));
+      message = sharedText(this.textAt(address));
       if (messages.size < ADDRESSES_MAX) messages.set(address, message);
     }
     return message;
@@ -75,6 +79,7 @@ export function decodeEvent(
   offset: number,
   position: number,
   step: number,
+  timeUs?: number,
 ): DecodedEvent {
   const body = entry.toJson(view, offset);
   const { channel } = entry;
@@ -86,5 +91,6 @@ export function decodeEvent(
     identity === undefined ? undefined : `${entry.name}\n${identity}`,
     entry.name,
     body,
+    timeUs,
   );
 }

@@ -5,7 +5,8 @@ import { type ChannelListener, type ChannelTap, EventStream } from "./event-stre
 import { logIdOf } from "../requests/log-id.ts";
 import type { RecentEvents } from "./recent-events.ts";
 
-const CATCH_UPS_MAX = 8;
+// With a stream for each contract, they must stay within the subscriptions that a node allows a connection.
+const CATCH_UPS_MAX = 4;
 const AHEAD_CATCH_UPS_MAX = 2;
 
 /** Events of the node for all subscribers of this gateway: a stream for each contract with events. */
@@ -14,7 +15,9 @@ export class EventHub {
   readonly #catalog: Catalog;
   /** Most events kept of a key, for readers that are behind. */
   readonly eventsMax: number;
+  /** Anyone can ask for a public channel's whole past, so private channels have a queue of their own. */
   readonly #catchUps: CatchUps;
+  readonly #privateCatchUps: CatchUps;
   /**
    * Catch-ups of clients that have seen more than this node. They may wait for long while the cluster has no leader,
    * and must not delay others.
@@ -28,6 +31,7 @@ export class EventHub {
     this.#catalog = catalog;
     this.eventsMax = eventsMax;
     this.#catchUps = new CatchUps(port, catalog, CATCH_UPS_MAX);
+    this.#privateCatchUps = new CatchUps(port, catalog, CATCH_UPS_MAX);
     this.#aheadCatchUps = new CatchUps(port, catalog, AHEAD_CATCH_UPS_MAX);
   }
 
@@ -56,6 +60,11 @@ export class EventHub {
     return position > this.#port.status().appliedPosition;
   }
 
+  /** Cluster time of the last command that the node has applied. */
+  get timeUs(): number {
+    return this.#port.status().clusterTimeUs;
+  }
+
   listen(channel: ChannelEntry, key: string, listener: ChannelListener): RecentEvents {
     return this.#streamOf(channel).listen(channel, key, listener);
   }
@@ -71,12 +80,14 @@ export class EventHub {
 
   /** Delivers the events that a reader missed after `from`, until it has caught up with the others. */
   catchUp(channel: ChannelEntry, key: string, from: EventCursor, listener: CatchUpListener): Subscription {
-    const catchUps = this.isAhead(from) ? this.#aheadCatchUps : this.#catchUps;
+    const usual = channel.isPrivate ? this.#privateCatchUps : this.#catchUps;
+    const catchUps = this.isAhead(from) ? this.#aheadCatchUps : usual;
     return catchUps.begin(this.#streamOf(channel), channel, key, from, listener);
   }
 
   close(): void {
     this.#catchUps.close();
+    this.#privateCatchUps.close();
     this.#aheadCatchUps.close();
     for (const stream of this.#streams.values()) stream.close();
   }

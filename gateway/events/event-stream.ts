@@ -1,6 +1,6 @@
 import type { Catalog, ChannelEntry, EventEntry } from "../catalog.ts";
 import type { ClusterPort, EventListener, EventCursor, Subscription } from "../cluster-port.ts";
-import { decodeEvent } from "./decoded-event.ts";
+import { compareCursors, type DecodedEvent, decodeEvent } from "./decoded-event.ts";
 import { type EventReader, RecentEvents } from "./recent-events.ts";
 import { STEP_MAX } from "../requests/request-options.ts";
 
@@ -8,7 +8,7 @@ import { STEP_MAX } from "../requests/request-options.ts";
 export interface ChannelListener extends EventReader {
   /** True if it is called with each event; other listeners read events when they have time. */
   readonly isPrompt: boolean;
-  /** Called when there is a new event. */
+  /** Called after each new event; in a conflated channel, after the last one of a command. */
   onEvent(): void;
   /** Called when events are missing: drop the state derived from them. */
   onGap(): void;
@@ -31,6 +31,7 @@ export interface ChannelTap {
  * event costs the gateway nothing. An event with readers is decoded once.
  */
 export class EventStream implements EventListener {
+  readonly isDated = true;
   eventCount = 0;
   gapCount = 0;
   readonly #port: ClusterPort;
@@ -39,6 +40,8 @@ export class EventStream implements EventListener {
   readonly #eventsMax: number;
   readonly #listeners = new Map<ChannelEntry, Map<string, KeyListeners>>();
   readonly #taps: { readonly channel: ChannelEntry; readonly tap: ChannelTap }[] = [];
+  /** Keys with staged events. */
+  #unfinished: KeyListeners[] = [];
   #subscription: Subscription | undefined;
   #position = 0;
   #step = 0;
@@ -92,39 +95,65 @@ export class EventStream implements EventListener {
   close(): void {
     this.#subscription?.close();
     this.#subscription = undefined;
+    this.#unfinished = [];
   }
 
   /** Passes an event to its readers. Hot path: an event without readers costs a look-up. */
-  onEvent(view: DataView, offset: number, _length: number, position: number, step: number): void {
+  onEvent(
+    view: DataView,
+    offset: number,
+    _length: number,
+    position: number,
+    step: number,
+    timeUs?: number,
+    hasMore?: boolean,
+  ): void {
     this.#position = position;
     this.#step = step;
     this.eventCount++;
     const entry = this.#catalog.eventAt(view, offset);
-    if (entry === undefined) return; // The event is from a newer build: it is not for the clients of this one.
-    for (const { channel, tap } of this.#taps) {
-      if (channel === entry.channel) tap.onEvent(entry, view, offset);
+    // An unknown event is from a newer build: it is not for the clients of this one.
+    if (entry !== undefined) {
+      for (const { channel, tap } of this.#taps) {
+        if (channel === entry.channel) tap.onEvent(entry, view, offset);
+      }
+      const listeners = this.#listeners.get(entry.channel)?.get(entry.readKey(view, offset));
+      if (listeners !== undefined) {
+        this.#add(listeners, entry.channel, decodeEvent(entry, view, offset, position, step, timeUs));
+      }
     }
-    for (const channel of entry.carriers) {
-      const keys = this.#listeners.get(channel);
-      if (keys === undefined) continue;
-      const listeners = keys.get(entry.readKey(view, offset));
-      if (listeners === undefined) continue;
-      listeners.events.add(decodeEvent(entry, view, offset, position, step));
-      for (const listener of listeners.prompt) listener.onEvent();
-    }
+    if (hasMore !== true && this.#unfinished.length > 0) this.#endCommand();
+  }
+
+  onCaughtUp(cursor: EventCursor): void {
+    if (compareCursors(cursor, this.cursor) <= 0) return;
+    this.#position = cursor.position;
+    this.#step = cursor.step;
   }
 
   onResync(cursor: EventCursor): void {
     this.#position = cursor.position;
     this.#step = cursor.step;
     this.gapCount++;
+    this.#unfinished = [];
     for (const { tap } of this.#taps) tap.onGap();
-    for (const keys of this.#listeners.values()) {
-      for (const { events, all } of keys.values()) {
-        events.clear(cursor);
-        for (const listener of all) listener.onGap();
-      }
-    }
+    const keys = [...this.#listeners.values()].flatMap((each) => [...each.values()]);
+    // All first: a listener may read other keys, which must not claim to be complete up to the new cursor.
+    for (const { events } of keys) events.clear(cursor);
+    for (const { all } of keys) for (const listener of all) listener.onGap();
+  }
+
+  #add(listeners: KeyListeners, channel: ChannelEntry, event: DecodedEvent): void {
+    if (channel.identity === undefined) {
+      listeners.events.add(event);
+      notify(listeners);
+    } else if (listeners.events.stage(event, channel)) this.#unfinished.push(listeners);
+  }
+
+  #endCommand(): void {
+    const unfinished = this.#unfinished;
+    this.#unfinished = [];
+    for (const listeners of unfinished) listeners.events.commit(() => notify(listeners));
   }
 
   #begin(): void {
@@ -134,4 +163,8 @@ export class EventStream implements EventListener {
     this.#step = cursor.step;
     this.#subscription = this.#port.subscribe(cursor, this, this.#schemaId);
   }
+}
+
+function notify({ prompt }: KeyListeners): void {
+  for (const listener of prompt) listener.onEvent();
 }

@@ -11,8 +11,10 @@ export interface PastEvents {
 }
 
 export interface PastListener {
+  /** True once it needs no further events. */
+  readonly isOver?: boolean;
   /** @param message SBE message from offset 0; messages arrive without a gap and in order */
-  onEvent(message: DataView, position: number, step: number): void;
+  onEvent(message: DataView, position: number, step: number, timeUs?: number): void;
   /** Called when everything up to this cursor was delivered. */
   onEnd(cursor: EventCursor): void;
   /** Called when the history lacks a part of the events. */

@@ -1,4 +1,6 @@
+import type { ChannelEntry } from "../catalog.ts";
 import type { EventCursor } from "../cluster-port.ts";
+import { sharedText } from "../websocket/text-frames.ts";
 import { compareCursors, type DecodedEvent } from "./decoded-event.ts";
 
 export interface EventReader {
@@ -40,6 +42,8 @@ export class RecentEvents {
   readonly #latest = new Map<string, DecodedEvent>();
   /** Messages made last. */
   readonly #messages: EventsMessage[] = [];
+  /** Events of a command that has more to come. */
+  #staged: DecodedEvent[] = [];
   #count = 0;
   #trimAt = 0;
   /** Cursor up to which events may be missing. */
@@ -58,25 +62,40 @@ export class RecentEvents {
     this.lastSequence = undefined;
     this.#latest.clear();
     this.#messages.length = 0;
+    this.#staged = [];
     this.#count = 0;
     this.#trimAt = Math.min(TRIM_MIN, this.#eventsMax);
     this.#gone = gone;
   }
 
   add(event: DecodedEvent): void {
-    if (event.identity !== undefined) {
-      const replaced = this.#latest.get(event.identity);
-      if (replaced !== undefined) this.#remove(replaced);
-      this.#latest.set(event.identity, event);
-    }
-    if (this.#count === this.#trimAt) this.#trim();
-    this.#first ??= event;
-    this.lastSequence = event.sequence;
-    event.older = this.newest;
-    if (this.newest === undefined) this.#oldest = event;
-    else this.newest.newer = event;
-    this.newest = event;
-    this.#count++;
+    this.#dropReplaced(event);
+    if (this.#count >= this.#trimAt) this.#trim();
+    this.#append(event);
+  }
+
+  /**
+   * Holds back an event of a conflated channel until `commit`. Such events describe a state, and the state within a command
+   * never existed for any query.
+   *
+   * @returns true for the command's first one
+   */
+  stage(event: DecodedEvent, { identity }: Pick<ChannelEntry, "identity">): boolean {
+    const isFirst = this.#staged.length === 0;
+    const isWholeState = identity?.length === 0;
+    if (isWholeState) this.#staged = this.#staged.filter((each) => each.identity !== event.identity);
+    this.#staged.push(event);
+    return isFirst;
+  }
+
+  /** Adds the staged events. @param onAdded called before any is dropped, so that a reader can take each of them */
+  commit(onAdded: () => void): void {
+    const staged = this.#staged;
+    this.#staged = [];
+    for (const event of staged) this.#append(event);
+    onAdded();
+    for (const event of staged) this.#dropReplaced(event);
+    if (this.#count > this.#trimAt) this.#trim();
   }
 
   hasAfter(cursor: EventCursor): boolean {
@@ -133,11 +152,29 @@ export class RecentEvents {
     const last = events.at(-1)!;
     const sequences =
       sequence === undefined ? "" : `"firstSequence":${sequence + 1},"lastSequence":${last.sequence},`;
+    const time = last.timeUs === undefined ? "" : `"timeUs":${last.timeUs},`;
     const contents = events.map(({ content }) => `{${content}}`).join(",");
-    const bytes = Buffer.from(`{"type":"events",${address},${sequences}"events":[${contents}]}`);
+    const bytes = sharedText(`{"type":"events",${address},${sequences}${time}"events":[${contents}]}`);
     const message = { after: cursor, sequenceBefore: sequence, address, last, bytes };
     if (this.#messages.push(message) > MESSAGES_MAX) this.#messages.shift();
     return message;
+  }
+
+  #append(event: DecodedEvent): void {
+    this.#first ??= event;
+    this.lastSequence = event.sequence;
+    event.older = this.newest;
+    if (this.newest === undefined) this.#oldest = event;
+    else this.newest.newer = event;
+    this.newest = event;
+    this.#count++;
+  }
+
+  #dropReplaced(event: DecodedEvent): void {
+    if (event.identity === undefined) return;
+    const replaced = this.#latest.get(event.identity);
+    if (replaced !== undefined) this.#remove(replaced);
+    this.#latest.set(event.identity, event);
   }
 
   /** Drops the events that no reader needs, and then those above the limit. */

@@ -99,7 +99,7 @@ test("a subscriber that was cut off while it caught up leaves nothing behind", (
   const hub = new EventHub(node.port, catalog, 10);
   node.position = 5;
   const listeners = Array.from({ length: 20 }, () => new Listener(hub, { position: 1, step: 0 }));
-  expect(node.feeds.size).toBe(9); // The hub's own, and eight that catch up; the others wait.
+  expect(node.feeds.size).toBe(5); // The hub's own, and four that catch up; the others wait.
   for (const { subscription } of listeners.slice(0, 15)) subscription.close();
   node.feedAll();
   expect(node.feeds.size).toBe(1);
@@ -147,7 +147,6 @@ test("a subscriber that begins at any moment, with any place, gets each later ev
 /** Served in intervals, by a socket that may be slow: the events that it received, by number. */
 class IntervalListener {
   heard: number;
-  resyncs = 0;
   readonly socket = {
     isSlow: false,
     sendText: (text: string | Uint8Array): void => this.hear(JSON.parse(text.toString())),
@@ -175,19 +174,14 @@ class IntervalListener {
     lastSequence: number;
     events: object[];
   }): void {
-    if (message.type === "resync") {
-      this.resyncs++;
-      this.heard = -1;
-      return;
-    }
     expect(message.type).toBe("events");
-    if (this.heard >= 0) expect(message.firstSequence).toBe(this.heard + 1);
+    expect(message.firstSequence).toBe(this.heard + 1);
     expect(message.events).toHaveLength(message.lastSequence - message.firstSequence + 1);
     this.heard = message.lastSequence;
   }
 }
 
-test("a subscriber with an interval, or a slow one, gets all events in order, or a resync", () => {
+test("a subscriber with an interval, or a slow one, gets all events in order", () => {
   const action = fc.oneof(
     { arbitrary: fc.constant("publish" as const), weight: 6 },
     { arbitrary: fc.record({ feed: fc.nat(20) }), weight: 8 },
@@ -197,7 +191,6 @@ test("a subscriber with an interval, or a slow one, gets all events in order, or
     { arbitrary: fc.constant("subscribe" as const), weight: 1 },
     { arbitrary: fc.record({ leave: fc.nat(20) }), weight: 1 },
   );
-  let resyncs = 0;
   fc.assert(
     fc.property(fc.array(action, { maxLength: 200, size: "max" }), (actions) => {
       const node = new SteppedNode();
@@ -224,14 +217,12 @@ test("a subscriber with an interval, or a slow one, gets all events in order, or
       }
       node.feedAll();
       for (const { socket } of listeners) socket.isSlow = false;
-      for (let round = 0; round < 10; round++) {
+      for (let round = 0; round < 40; round++) {
         for (const listener of listeners) flush(listener);
         node.feedAll(); // A listener that was too far behind reads on from where it was.
       }
-      for (const { heard } of listeners) expect([node.position, -1]).toContain(heard);
-      resyncs += listeners.reduce((sum, listener) => sum + listener.resyncs, 0);
+      for (const { heard } of listeners) expect(heard).toBe(node.position);
     }),
     { numRuns: 200 },
   );
-  expect(resyncs).toBeGreaterThan(0);
 });

@@ -14,9 +14,12 @@ import {
 } from "../cluster-port.ts";
 import { compareCursors } from "../events/decoded-event.ts";
 
+export const TIME_US = 1_700_000_000_000_000;
+
 interface StoredEvent {
   readonly place: EventCursor;
   readonly bytes: Uint8Array;
+  readonly hasMore: boolean;
 }
 
 /**
@@ -84,8 +87,8 @@ export class MemoryCluster implements ClusterPort {
     const isGone = from !== undefined && from.position < this.#gonePosition;
     if (isOtherLog || isGone) listener.onResync(this.#end);
     else if (from !== undefined) {
-      for (const { place, bytes } of this.#events) {
-        if (compareCursors(place, from) > 0) tell(listener, place, bytes);
+      for (const event of this.#events) {
+        if (compareCursors(event.place, from) > 0) tell(listener, event);
       }
       if (from.position <= this.#position) listener.onCaughtUp?.(this.#end);
     }
@@ -106,7 +109,7 @@ export class MemoryCluster implements ClusterPort {
       lastPosition: this.#position,
       commitPosition: this.#position,
       appliedPosition: this.#position,
-      clusterTimeUs: 1_700_000_000_000_000,
+      clusterTimeUs: TIME_US,
       ingressLoad: 0,
       halted: undefined,
       shortage: undefined,
@@ -175,11 +178,13 @@ export class MemoryCluster implements ClusterPort {
     const stored = events.messages.map((event, step) => ({
       place: { position: this.#position, step },
       bytes: event.copy(),
+      hasMore: step < events.messages.length - 1,
     }));
     this.#events.push(...stored);
-    for (const [subscriber, from] of this.#subscribers) {
-      for (const { place, bytes: event } of stored) {
-        if (from === undefined || compareCursors(place, from) > 0) tell(subscriber, place, event);
+    // A subscription that begins meanwhile has had these events.
+    for (const [subscriber, from] of Array.from(this.#subscribers)) {
+      for (const event of stored) {
+        if (from === undefined || compareCursors(event.place, from) > 0) tell(subscriber, event);
       }
     }
     listener.onAnswer(tag, Outcome.Replied, bytes, this.#position);
@@ -267,8 +272,8 @@ function contextFor(
   };
 }
 
-function tell(listener: EventListener, place: EventCursor, bytes: Uint8Array): void {
-  listener.onEvent(viewOf(bytes), 0, bytes.byteLength, place.position, place.step);
+function tell(listener: EventListener, { place, bytes, hasMore }: StoredEvent): void {
+  listener.onEvent(viewOf(bytes), 0, bytes.byteLength, place.position, place.step, TIME_US, hasMore);
 }
 
 function viewOf(bytes: Uint8Array): DataView {

@@ -66,23 +66,16 @@ test("a reader that stops gets only the last of the events that replace each oth
   });
 });
 
-test("where every event counts, a reader that stops gets a resync, and all missed events when it asks for them", async () => {
+test("where every event counts, a reader that stops gets each one later, also when it resumes", async () => {
   await reader.ask({ id: 1, subscribe: { channel: "kiosk.till-bell" } });
   reader.webSocket.pause();
   await sellMany(SALES);
   reader.webSocket.resume();
-  let message = await reader.next();
-  let last = 0;
-  while (message.type !== "resync") {
-    expect(message.sequence ?? message.firstSequence).toBe(last + 1);
-    last = message.sequence ?? message.lastSequence;
-    message = await reader.next();
-  }
-  expect(last).toBeLessThan(SALES);
+  for (let sequence = 1; sequence <= SALES; sequence++) expect((await reader.next()).sequence).toBe(sequence);
   trader.send({ id: 1, command: "kiosk.sell", body: { shelfId: 1, quantity: 1, reserve: false } });
   expect(await reader.next()).toMatchObject({ type: "event", sequence: SALES + 1 });
 
-  // More than is kept for a key: it is read once more from where the reader was.
+  // More than is kept for a key: it is fetched in parts.
   for (const intervalMs of [0, 50]) {
     reader.send({ id: 2, subscribe: { channel: "kiosk.till-bell", from: "1.0", intervalMs } });
     expect(await reader.next()).toMatchObject({ type: "subscribed" });

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { TIME_US } from "./memory-cluster.ts";
 import { signed, startTestGateway, type TestGateway } from "./test-gateway.ts";
 import { connect, sell, stock, type TestClient } from "./websocket-client.ts";
 
@@ -44,6 +45,7 @@ test("a subscription begins with an image, and the events after it follow withou
     event: "shelf-changed",
     place: "2.0",
     sequence: 2,
+    timeUs: TIME_US,
     body: { shelfId: 1, sequence: 2, quantity: 9, advertisement: "" },
   });
   expect(await client.next()).toMatchObject({ type: "reply", id: 3 });
@@ -234,6 +236,7 @@ test("a channel without an image and without a key begins with the next event", 
     event: "rang",
     place: "2.2",
     sequence: 1,
+    timeUs: TIME_US,
     body: { rings: 1, advertisement: "" },
   });
 });
@@ -260,6 +263,7 @@ test("an interval gathers events, and only the last of its kind is sent", async 
       event: "shelf-changed",
       place: "4.0",
       sequence: 4,
+      timeUs: TIME_US,
       body: { shelfId: 1, sequence: 4, quantity: 7, advertisement: "" },
     },
   ]);
@@ -321,7 +325,7 @@ test("a heartbeat has the position and the sequences", async () => {
     .toEqual({
       type: "heartbeat",
       position: 1,
-      timeUs: 1_700_000_000_000_000,
+      timeUs: TIME_US,
       leaderId: 1,
       channels: [{ channel: "kiosk.shelf", key: "1", sequence: 1 }],
     });

@@ -7,7 +7,7 @@ import { Outcome } from "../cluster-port.ts";
 import { Problem } from "../problem.ts";
 import { LINEARIZABLE } from "../requests/request-options.ts";
 import { outcomeProblem, type ReadOptions } from "../requests/requests.ts";
-import type { FetchSnapshot } from "./channel-subscription.ts";
+import type { FetchSnapshot } from "../events/channel-follower.ts";
 import type { SubscriptionRequest } from "./json-message.ts";
 
 /**
@@ -18,10 +18,10 @@ import type { SubscriptionRequest } from "./json-message.ts";
  */
 export function channelOf(
   catalog: Catalog,
-  { channel: path, key, allEvents }: SubscriptionRequest,
+  { channel: path, key }: Pick<SubscriptionRequest, "channel" | "key">,
   principal: Principal,
 ): ChannelEntry {
-  const channel = allEvents ? catalog.channel(path) : catalog.channelOfFirstEvents(path);
+  const channel = catalog.channel(path);
   if (channel === undefined) {
     throw new Problem(
       "UNKNOWN_CHANNEL",

@@ -1,25 +1,20 @@
 import type { ChannelEntry } from "../catalog.ts";
-import type { EventCursor, Subscription } from "../cluster-port.ts";
-import { compareCursors, type DecodedEvent } from "../events/decoded-event.ts";
-import type { EventHub } from "../events/event-hub.ts";
-import type { ChannelListener } from "../events/event-stream.ts";
+import type { EventCursor } from "../cluster-port.ts";
+import {
+  ChannelFollower,
+  type FetchSnapshot,
+  type FollowedLog,
+  type FollowerListener,
+  type Gap,
+  type Snapshot,
+} from "../events/channel-follower.ts";
+import type { DecodedEvent } from "../events/decoded-event.ts";
+import type { RecentEvents } from "../events/recent-events.ts";
+import type { Join } from "../partitions/partition-rules.ts";
 import type { ProblemBody } from "../problem.ts";
-import { RecentEvents } from "../events/recent-events.ts";
-import { STEP_MAX } from "../requests/request-options.ts";
 import type { SessionSocket } from "./client-socket.ts";
-import type { JointSubscription } from "./joint-subscription.ts";
 
-/** Gets the state that a channel's events change, as the subscriber may see it. */
-export type FetchSnapshot = (
-  channel: ChannelEntry,
-  key: string,
-  /** Position that the snapshot must have reached. */
-  minPosition: number,
-  onSnapshot: (body: Readonly<Record<string, unknown>>, position: number) => void,
-  onProblem: (problem: ProblemBody) => void,
-) => void;
-
-export interface ChannelSubscriptionOptions {
+interface SubscriberOptions {
   readonly channel: ChannelEntry;
   readonly key: string;
   /** Key in messages, if the client gave a name for it: `BTC-USD`. */
@@ -28,35 +23,40 @@ export interface ChannelSubscriptionOptions {
   readonly from: EventCursor | undefined;
   /** Id of the log that `from` belongs to; `undefined` for this one. */
   readonly logId?: string | undefined;
+  /** True if the name is known to have meant the same key at `from`. */
+  readonly wasSameKey?: boolean | undefined;
   /** Interval in which events are sent together; 0 sends each at once. */
   readonly intervalMs: number;
-  /** True if it replaces one of the same stream: the events until the new snapshot are sent, too. */
-  readonly isRenewal?: boolean;
-  readonly hub: EventHub;
+  /** Cursors of the subscription to the same stream that it replaces: the events until the new snapshot are sent, too. */
+  readonly renews?: readonly EventCursor[] | undefined;
   readonly socket: SessionSocket;
   /** No event is sent while the subscriber's key may have lost rights. */
   readonly login?: { readonly isInDoubt: boolean };
-  readonly fetchSnapshot: FetchSnapshot;
   /** Called when the subscription ended by itself: the client has no permission, or there is no snapshot. */
-  readonly onFailed: (subscription: ChannelSubscription | JointSubscription, problem: ProblemBody) => void;
+  readonly onFailed: (subscription: ChannelSubscription, problem: ProblemBody) => void;
+}
+
+export interface ChannelSubscriptionOptions extends SubscriberOptions, FollowedLog {}
+
+/** Options for a key that may have events in several partitions, such as an account's orders. */
+export interface JointSubscriptionOptions extends SubscriberOptions {
+  readonly logs: readonly FollowedLog[];
+  /** Joins the snapshots; `undefined` when they are all alike. */
+  readonly join: Join | undefined;
 }
 
 /**
- * Subscription of one client to one key of one channel: a snapshot, then every event after it, or every event after
- * `from`. The client's stream has no gap and no repetition; where that is impossible the client gets `resync`, drops
- * its state, and gets a snapshot again.
- *
- * Nothing is queued for the client: the subscription knows the cursor up to which events were sent, and reads on from
- * there.
+ * Subscription of one client to one key of a contract's channel, with the events as the log has them: `image`, then `event`
+ * or `events`. After a gap the client gets `resync`, drops its state, and gets a snapshot again.
  */
-export class ChannelSubscription implements ChannelListener {
+export class ChannelSubscription implements FollowerListener {
   readonly channel: ChannelEntry;
   readonly key: string;
   readonly shownKey: string;
   readonly isPrompt: boolean;
-  readonly #options: ChannelSubscriptionOptions;
+  readonly #options: ChannelSubscriptionOptions | JointSubscriptionOptions;
+  readonly #logs: readonly FollowedLog[];
   readonly #socket: SessionSocket;
-  readonly #intervalMs: number;
   /** Channel and key, as members of a message. */
   readonly #address: string;
   /**
@@ -64,271 +64,157 @@ export class ChannelSubscription implements ChannelListener {
    * different keys one after the other.
    */
   readonly #phaseMs: number;
-  /** State of the subscription. Waiting: for a snapshot or a permission. */
-  #state: "waiting" | "catchingUp" | "live" | "closed" = "waiting";
-  /** Cursor up to which everything was sent. */
-  #told: EventCursor;
+  #follower!: ChannelFollower;
   /** Sequence number of the last event that was sent, or of the snapshot; `undefined` when unknown. */
   #sequence: number | undefined;
-  /** Recent events of its key. */
-  #events!: RecentEvents;
-  /** Events that the client missed before it subscribed, until all of them were sent. */
-  #missed: RecentEvents | undefined;
-  #catchUp: Subscription | undefined;
-  /** True if the catch-up ended while events had to wait: another one continues from the last event that was sent. */
-  #mustResume = false;
-  /** Number of the last requested snapshot: earlier ones are ignored. */
-  #snapshotNumber = 0;
   /** Interval of the last sending, counted from a beginning that all subscribers of a key have in common. */
   #lastInterval = 0;
-  /** Id of the log whose events the client expects. */
-  #logId: string | undefined;
+  /** Reason why the first gap is not the usual one. */
+  #gapReason: string | undefined;
 
-  constructor(options: ChannelSubscriptionOptions) {
-    this.channel = options.channel;
-    this.key = options.key;
-    this.shownKey = options.shownKey ?? options.key;
-    this.isPrompt = options.intervalMs === 0;
+  constructor(options: ChannelSubscriptionOptions | JointSubscriptionOptions) {
+    const { channel, key } = options;
+    this.channel = channel;
+    this.key = key;
+    this.shownKey = options.shownKey ?? key;
+    const logs = "logs" in options ? options.logs : [options];
+    const needsNoQuery = channel.key === undefined && channel.image === undefined;
+    this.#logs = needsNoQuery ? logs.map(({ hub }) => ({ hub, fetchSnapshot: noSnapshot })) : logs;
+    this.isPrompt = options.intervalMs === 0 || logs.length > 1;
     this.#options = options;
     this.#socket = options.socket;
-    this.#intervalMs = options.intervalMs;
-    this.#address = `"channel":"${options.channel.path}","key":${JSON.stringify(this.shownKey)}`;
-    this.#phaseMs = phaseOf(options.key);
-    this.#told = options.hub.cursorOf(options.channel);
-    this.#logId = options.hub.logId;
+    this.#address = `"channel":"${channel.path}","key":${JSON.stringify(this.shownKey)}`;
+    this.#phaseMs = phaseOf(key);
   }
 
   /** Last sequence number that was sent, for the heartbeat. */
   get sequence(): number | undefined {
-    return this.#sequence;
+    return this.#logs.length > 1 ? undefined : (this.#sequence ?? this.#follower.readers[0].joinedSequence);
   }
 
-  get cursor(): EventCursor | undefined {
-    return this.#state === "catchingUp" ? undefined : this.#told;
+  get reached(): readonly EventCursor[] {
+    return this.#follower.reached;
+  }
+
+  get isReady(): boolean {
+    return !this.#socket.isSlow && this.#options.login?.isInDoubt !== true;
   }
 
   /** Begins to send. Call it once, after `subscribed` was sent. */
   start(): void {
-    const { hub, channel, key, logId } = this.#options;
-    this.#events = hub.listen(channel, key, this);
+    const { channel, key, from, logId, renews, wasSameKey } = this.#options;
+    const follower = (this.#follower = new ChannelFollower(this.#logs, channel, key, this));
+    const isJoint = this.#logs.length > 1;
     // While the id of this log is unknown, the client's may be another: a snapshot is then safe.
-    const isOtherLog = logId !== undefined && logId !== this.#logId;
-    // The client's cursor may be that of an earlier market with this symbol.
-    const mayBeOtherKey = this.shownKey !== key;
-    const from = isOtherLog || mayBeOtherKey ? undefined : this.#options.from;
-    if (from !== this.#options.from) this.#sendResync(isOtherLog ? OTHER_LOG : BY_NAME, isOtherLog);
-    // The query for the snapshot authorises the subscriber, so no option may skip it.
-    if (channel.key === undefined && channel.image === undefined) this.#resume(from);
-    else this.#requestSnapshot(channel.image === undefined ? (from ?? this.#told) : from);
+    const isOtherLog = !isJoint && logId !== undefined && logId !== this.#logs[0].hub.logId;
+    if (from === undefined) {
+      if (channel.image === undefined) follower.resume(follower.reached);
+      else if (renews !== undefined && channel.identity === undefined) follower.renew(renews);
+      else follower.start();
+      return;
+    }
+    if (isJoint) this.#gapReason = "the events after `from` are in several logs";
+    else if (!isOtherLog && this.shownKey !== key && wasSameKey !== true) this.#gapReason = BY_NAME;
+    if (isOtherLog || this.#gapReason !== undefined) follower.start({ after: [from], isOtherLog });
+    else follower.resume([from]);
   }
 
   close(): void {
-    this.#state = "closed";
-    this.#catchUp?.close();
-    this.#options.hub.unlisten(this.channel, this.key, this);
-  }
-
-  onEvent(): void {
-    if (this.#state === "live") this.#tell();
-  }
-
-  onGap(): void {
-    if (this.#state === "closed" || this.#state === "catchingUp") return; // A catch-up sends its events itself.
-    this.#resync("this node missed events");
+    this.#follower.close();
   }
 
   /** Sends new events when the client can take them. Called several times a second. */
   flush(nowMs: number): void {
-    const interval = this.isPrompt ? nowMs : Math.floor((nowMs + this.#phaseMs) / this.#intervalMs);
-    if (interval === this.#lastInterval || this.#socket.isSlow) return;
-    this.#lastInterval = interval;
-    if (this.#state === "live" || this.#state === "catchingUp") this.#tell();
-  }
-
-  /** Sends all due events, unless the client reads too slowly: then later. */
-  #tell(): void {
-    const events = this.#missed ?? this.#events;
-    if (this.#socket.isSlow || this.#options.login?.isInDoubt === true) return;
-    if (this.#mustResume || events.isGone(this.#told)) {
-      this.#mustResume = false;
-      if (this.#missed === undefined) this.#resync("the connection read too slowly");
-      else this.#resume(this.#told); // The missed events can be read once more.
-      return;
+    if (!this.isPrompt) {
+      const interval = Math.floor((nowMs + this.#phaseMs) / this.#options.intervalMs);
+      if (interval === this.#lastInterval || this.#socket.isSlow) return;
+      this.#lastInterval = interval;
     }
-    if (events.hasAfter(this.#told)) this.#tellOf(events);
+    this.#follower.read();
   }
 
-  #tellOf(events: RecentEvents): void {
-    const socket = this.#socket;
-    if (this.channel.sequence !== undefined) this.#sequence ??= events.sequenceBefore(this.#told);
-    if (this.isPrompt) {
-      const each = events.after(this.#told);
-      const last = each.at(-1)!;
-      const isWhole = this.#sequence === undefined || last.sequence === this.#sequence + each.length;
-      if (isWhole) {
-        this.#sendEach(each);
-        this.#noteTold(last);
-        return;
-      }
-    }
-    const { last, bytes } = events.next(this.#told, this.#sequence, this.#address);
-    socket.sendText(bytes);
-    this.#noteTold(last);
-  }
-
-  #sendEach(events: readonly DecodedEvent[]): void {
-    const socket = this.#socket;
-    const { isPrivate, path } = this.channel;
-    if (isPrivate && socket.sendEvents !== undefined) return socket.sendEvents(path, this.shownKey, events);
-    // Bytes are shared with other readers; a private channel has few, and texts go into one frame.
-    const isJoined = socket.joinsTexts && isPrivate;
-    for (const event of events) {
-      socket.sendText(isJoined ? event.textAt(this.#address) : event.messageAt(this.#address));
-    }
-  }
-
-  #noteTold({ position, step, sequence }: DecodedEvent): void {
-    this.#told = { position, step };
-    this.#sequence = sequence;
-  }
-
-  #resync(reason: string, isOtherLog: boolean = this.#hasOtherLog()): void {
-    const { hub } = this.#options;
-    this.#catchUp?.close();
-    this.#missed = undefined;
-    this.#told = hub.cursorOf(this.channel);
+  onSnapshot({ bodies, cursors, gap }: Snapshot): void {
+    if (gap !== undefined) this.#sendResync(gap, cursors[0]);
+    const { image, sequence: sequenceField } = this.channel;
     this.#sequence = undefined;
-    this.#sendResync(reason, isOtherLog);
-    if (this.channel.image === undefined) this.#resume(undefined);
-    else this.#requestSnapshot(undefined);
-  }
-
-  /** Returns true if the node that the events come from was replaced by one of a restored cluster. */
-  #hasOtherLog(): boolean {
-    const { logId } = this.#options.hub;
-    return this.#logId !== undefined && logId !== undefined && logId !== this.#logId;
-  }
-
-  #sendResync(reason: string, isOtherLog: boolean): void {
-    const { hub, socket } = this.#options;
-    this.#logId = hub.logId;
-    const log = this.#logId === undefined ? "" : `"logId":"${this.#logId}",`;
-    const other = isOtherLog ? `"isOtherLog":true,` : "";
-    const { position, step } = this.#told;
-    const place = this.channel.image === undefined ? `"place":"${position}.${step}",` : "";
-    socket.sendText(
-      `{"type":"resync",${this.#address},${other}${log}${place}"detail":${JSON.stringify(reason)}}`,
-    );
-  }
-
-  /**
-   * @param from set if the client needs only the events after it: the snapshot then only shows that the key exists and the
-   *   client may see it
-   */
-  #requestSnapshot(from: EventCursor | undefined): void {
-    this.#state = "waiting";
-    const snapshotNumber = ++this.#snapshotNumber;
-    const isCurrent = (): boolean => this.#state === "waiting" && this.#snapshotNumber === snapshotNumber;
-    const { hub, fetchSnapshot, onFailed } = this.#options;
-    this.#told = hub.cursorOf(this.channel);
-    fetchSnapshot(
-      this.channel,
-      this.key,
-      this.#told.position,
-      (body, position) => {
-        if (!isCurrent()) return; // A gap in between has caused another request for a snapshot.
-        if (from !== undefined) this.#resume(from);
-        else if (this.#events.isGone({ position, step: STEP_MAX })) this.#requestSnapshot(undefined);
-        else this.#goLive(body, position);
-      },
-      (problem) => {
-        if (isCurrent()) onFailed(this, problem);
-      },
-    );
-  }
-
-  /** Sends the events that a renewal's snapshot includes, because the client may act on each, as on a fill. */
-  #tellUpTo(position: number): void {
-    const isEachNeeded = this.isPrompt && this.channel.identity === undefined;
-    if (this.#options.isRenewal !== true || this.#snapshotNumber > 1 || !isEachNeeded) return;
-    const events = this.#events.after(this.#told).filter((event) => event.position <= position);
-    if (events.length > 0 && this.#options.login?.isInDoubt !== true) this.#sendEach(events);
-  }
-
-  #goLive(body: Readonly<Record<string, unknown>>, position: number): void {
-    this.#tellUpTo(position);
-    const sequence = this.channel.sequence === undefined ? undefined : body[this.channel.sequence];
-    this.#sequence = sequence === undefined ? undefined : Number(sequence);
+    if (image === undefined) return;
+    const join = bodies.length > 1 && "join" in this.#options ? this.#options.join : undefined;
+    const body = join?.(bodies, image.replies[0]) ?? bodies[0];
+    const sequence = sequenceField === undefined || bodies.length > 1 ? undefined : body[sequenceField];
+    if (sequence !== undefined) this.#sequence = Number(sequence);
     this.#socket.sendText(
-      `{"type":"image",${this.#address},"position":${position},` +
+      `{"type":"image",${this.#address},"position":${Math.max(...cursors.map(({ position }) => position))},` +
         (this.#sequence === undefined ? "" : `"sequence":${this.#sequence},`) +
         `"image":${JSON.stringify(body)}}`,
     );
-    this.#told = { position, step: STEP_MAX }; // Events that are part of the snapshot must not be applied to it again.
-    this.#state = "live";
-    if (this.isPrompt) this.#tell();
   }
 
-  /**
-   * Joins the other subscribers: everything that they got was sent, or is in `missed`, and later events are among those
-   * of the key.
-   */
-  #catchUpWithOthers(missed: RecentEvents): void {
-    if (this.#options.login?.isInDoubt === true) {
-      this.#mustResume = true;
-      return;
+  take(events: RecentEvents, after: EventCursor): EventCursor {
+    const isCounted = this.channel.sequence !== undefined && this.#logs.length === 1;
+    const before = isCounted ? (this.sequence ?? events.sequenceBefore(after)) : undefined;
+    const each = this.isPrompt ? events.after(after) : undefined;
+    const isWhole = each !== undefined && (before === undefined || each.at(-1)!.sequence === before + each.length);
+    const last = isWhole ? this.#sendEach(each) : this.#sendTogether(events, after, before);
+    this.#sequence = last.sequence;
+    return last;
+  }
+
+  onFailed(problem: ProblemBody): void {
+    this.#options.onFailed(this, problem);
+  }
+
+  #sendTogether(events: RecentEvents, after: EventCursor, sequence: number | undefined): DecodedEvent {
+    const { last, bytes } = events.next(after, sequence, this.#address);
+    this.#socket.sendText(bytes);
+    return last;
+  }
+
+  /** @returns the last event that was sent */
+  #sendEach(events: readonly DecodedEvent[]): DecodedEvent {
+    const socket = this.#socket;
+    const { isPrivate, path, identity } = this.channel;
+    const last = events.at(-1)!;
+    if (isPrivate && socket.sendEvents !== undefined) {
+      socket.sendEvents(path, this.shownKey, events);
+      return last;
     }
-    if (missed.isGone(this.#told)) return; // The catch-up continues from there when the connection has read the sent events.
-    while (missed.hasAfter(this.#told)) this.#tellOf(missed);
-    this.#missed = undefined;
-    this.#goOnWithOthers();
-  }
-
-  /** Continues with the events of the key, as all other subscribers do. */
-  #goOnWithOthers(): void {
-    this.#state = "live";
-    const here = this.#options.hub.cursorOf(this.channel);
-    if (compareCursors(here, this.#told) < 0) return; // The client saw more at another node.
-    this.#told = here;
-    this.#sequence ??= this.#events.lastSequence;
-  }
-
-  #resume(from: EventCursor | undefined): void {
-    const { hub, channel, key } = this.#options;
-    if (from !== undefined) this.#told = from;
-    if (from === undefined || (compareCursors(from, hub.cursorOf(channel)) >= 0 && !hub.isAhead(from))) {
-      this.#missed = undefined;
-      this.#goOnWithOthers(); // The client missed nothing.
-      return;
+    // Bytes are shared with other readers; a private channel has few, and texts go into one frame.
+    const isJoined = socket.joinsTexts && isPrivate;
+    for (const event of events) {
+      // Only after the last one is a conflated channel's state one that has existed.
+      const address = identity === undefined || event === last ? this.#address : `${this.#address},"more":true`;
+      socket.sendText(isJoined ? event.textAt(address) : event.messageAt(address));
+      if (identity === undefined && socket.isSlow) return event;
     }
-    this.#state = "catchingUp";
-    this.#catchUp?.close();
-    // Many missed events are sent without waiting for the interval: there may be more than are kept.
-    const togetherMax = Math.ceil(hub.eventsMax / 2);
-    let count = 0;
-    const missed = new RecentEvents(new Set([{ cursor: from }]), hub.eventsMax, from);
-    this.#missed = missed;
-    this.#catchUp = hub.catchUp(channel, key, from, {
-      onEvent: (event) => {
-        if (this.#missed !== missed) return;
-        missed.add(event);
-        if (this.isPrompt || ++count % togetherMax === 0) this.#tell();
-      },
-      onGap: () => {
-        if (this.#missed === missed) this.#resync("the events after `from` are no longer in memory");
-      },
-      onOtherLog: () => {
-        if (this.#missed === missed) this.#resync(OTHER_LOG, true);
-      },
-      onCaughtUp: () => {
-        if (this.#missed === missed) this.#catchUpWithOthers(missed);
-      },
-    });
+    return last;
+  }
+
+  #sendResync({ after, isOtherLog }: Gap, upTo: EventCursor): void {
+    const { path, image, identity } = this.channel;
+    const isJoint = this.#logs.length > 1;
+    const usual = identity === undefined ? "this node no longer has the events" : "the subscription fell behind";
+    const namesMissed = identity === undefined && !isJoint && !isOtherLog;
+    const message = {
+      type: "resync",
+      channel: path,
+      key: this.shownKey,
+      isOtherLog: isOtherLog || undefined,
+      logId: isJoint ? undefined : this.#logs[0].hub.logId,
+      place: image === undefined && !isJoint ? placeOf(upTo) : undefined,
+      missed: namesMissed ? { after: placeOf(after[0]), upTo: placeOf(upTo) } : undefined,
+      detail: this.#gapReason ?? (isOtherLog ? OTHER_LOG : usual),
+    };
+    this.#gapReason = undefined;
+    this.#socket.sendText(JSON.stringify(message));
   }
 }
 
-const BY_NAME = "a subscription by name begins anew; subscribe by id to resume after `from`";
+const BY_NAME = "the name may have meant another key at `from`; subscribe by id to resume there";
 const OTHER_LOG = "`from` is of another log: the cluster was restored from a backup, or is another one";
+
+const noSnapshot: FetchSnapshot = (_channel, _key, minPosition, onSnapshot) => onSnapshot({}, minPosition);
+
+const placeOf = ({ position, step }: EventCursor): string => `${position}.${step}`;
 
 /** Returns a number that spreads the keys, the same for the same key. */
 function phaseOf(key: string): number {

@@ -2,7 +2,7 @@ import type { Socket } from "node:net";
 import type { WebSocket } from "@fastify/websocket";
 import type { DecodedEvent } from "../events/decoded-event.ts";
 import type { GatewayLimits } from "../limits.ts";
-import { textFrames } from "./text-frames.ts";
+import { type TextBytes, textFrames } from "./text-frames.ts";
 
 /** Reason why the gateway closes a WebSocket: codes of its own in the range for applications. */
 export const CloseCode = {
@@ -110,7 +110,7 @@ export class ClientSocket implements AtTurnEnd {
    *
    * @param message JSON text, or its UTF-8 bytes shared with other clients
    */
-  sendText(message: string | Uint8Array): void {
+  sendText(message: string | TextBytes): void {
     if (this.#isClosed) return;
     if (!this.#isCorked) {
       this.#isCorked = true;
@@ -123,7 +123,7 @@ export class ClientSocket implements AtTurnEnd {
       if (this.#textsLength < TEXTS_LENGTH_MAX) return;
     }
     this.#writeTexts();
-    if (typeof message !== "string") this.#webSocket.send(message, TEXT);
+    if (typeof message !== "string") this.#writeBytes(message);
     this.#checkQueue();
   }
 
@@ -203,6 +203,11 @@ export class ClientSocket implements AtTurnEnd {
     this.#textsLength = 0;
   }
 
+  #writeBytes(message: TextBytes): void {
+    if (message.frame === undefined) this.#webSocket.send(message, TEXT);
+    else if (this.#webSocket.readyState === this.#webSocket.OPEN) this.#socket.write(message.frame);
+  }
+
   #checkQueue(): void {
     if (!this.isSlow) return;
     if (this.#socket.writableLength > this.#limits.clientQueueBytesMax) {
@@ -216,6 +221,7 @@ export class ClientSocket implements AtTurnEnd {
   }
 
   #resume(): void {
+    this.#slowSinceMs = undefined; // A client that catches up has a full queue at every look, but it does read.
     if (!this.#isPaused) return;
     this.#isPaused = false;
     this.#webSocket.resume();

@@ -100,7 +100,7 @@ export interface SubscriptionRequest {
   /** Id of the log that `from` belongs to; `undefined` for this one. */
   readonly logId: string | undefined;
   readonly intervalMs: number;
-  /** True to send also events that were added to the channel later: the client ignores those that it does not know. */
+  /** Has no effect: released clients send it, because nodes before 0.7 left out a channel's newer events without it. */
   readonly allEvents: boolean;
 }
 

@@ -16,7 +16,6 @@ import { BinaryReplies } from "./binary-replies.ts";
 import { BinaryRun } from "./binary-run.ts";
 import { type SessionSocket, CloseCode, type TurnEnd } from "./client-socket.ts";
 import { channelOf, fetchSnapshot } from "./channel-snapshot.ts";
-import { JointSubscription } from "./joint-subscription.ts";
 import { isBatch, messagesIn } from "./json-batch.ts";
 import {
   type ClientMessage,
@@ -37,11 +36,9 @@ import {
   type WebSocketSession,
 } from "./websocket-session.ts";
 
-type Subscriber = ChannelSubscription | JointSubscription;
-
 /** WebSocket with JSON messages, which gateway/README.md lists. */
 export class JsonSession extends ClientSession implements WebSocketSession {
-  readonly #subscriptions = new Map<string, Subscriber>();
+  readonly #subscriptions = new Map<string, ChannelSubscription>();
   readonly #queue = new RequestQueue();
   readonly #turnEnd: TurnEnd;
   /** Made when the client asks for layouts. */
@@ -435,7 +432,8 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       );
     }
     const replaced = this.#subscriptions.get(name);
-    replaced?.close(); // A second subscription begins anew.
+    const renews = replaced?.key === eventKey ? replaced.reached : undefined;
+    replaced?.close();
     const options = {
       channel: entry,
       key: eventKey,
@@ -445,7 +443,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       intervalMs,
       socket: this.socket,
       login: this.login,
-      onFailed: (failed: Subscriber, problem: ProblemBody) => {
+      onFailed: (failed: ChannelSubscription, problem: ProblemBody) => {
         failed.close();
         this.#subscriptions.delete(name);
         this.#send({ type: "error", id, channel, key, error: problem });
@@ -465,10 +463,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     }));
     const { image } = entry;
     const join = image && cluster.port.joinOf?.(`${image.service}.${image.name}`);
-    const subscription =
-      logs.length === 1
-        ? new ChannelSubscription({ ...options, ...logs[0], isRenewal: replaced?.key === eventKey })
-        : new JointSubscription({ ...options, logs, join });
+    const subscription = new ChannelSubscription({ ...options, logs, join, renews });
     this.#subscriptions.set(name, subscription);
     const { hub } = logs[0];
     const { position, step } = hub.cursorOf(entry);

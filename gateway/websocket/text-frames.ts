@@ -23,6 +23,17 @@ export function textFrames(texts: readonly string[]): Buffer {
   return Buffer.from(memory.subarray(0, end));
 }
 
+/** UTF-8 bytes of a message. `sharedText` adds the frame that contains them. */
+export type TextBytes = Uint8Array & { readonly frame?: Uint8Array };
+
+/** Encodes and frames a message once, so that each of many clients costs only a write. */
+export function sharedText(text: string): TextBytes {
+  const frame = textFrames([text]);
+  const headerBytes =
+    frame[1] === LENGTH_IN_8_BYTES ? HEADER_BYTES_MAX : frame[1] === LENGTH_IN_2_BYTES ? USUAL_HEADER_BYTES : 2;
+  return Object.assign(frame.subarray(headerBytes), { frame });
+}
+
 /** Writes the text first and the header then, because measuring a text costs as much. @returns the end of the frame */
 function writeFrame(memory: Buffer, at: number, text: string): number {
   const payload = at + USUAL_HEADER_BYTES;

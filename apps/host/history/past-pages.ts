@@ -34,10 +34,11 @@ export function ownPages(history: NodeHistory, question: PastQuestion, minPositi
 export function readPages(read: PageReader, after: EventCursor, listener: PastListener): void {
   read(after, (page) => {
     if (page === undefined) return listener.onGap();
-    for (const { message, position, step } of page.events) {
+    for (const { message, position, step, timeUs } of page.events) {
       const view = new DataView(message.buffer, message.byteOffset, message.byteLength);
-      listener.onEvent(view, position, step);
+      listener.onEvent(view, position, step, timeUs);
     }
+    if (listener.isOver === true) return;
     if (page.endPosition === undefined) readPages(read, page.events.at(-1)!, listener);
     else listener.onEnd({ position: page.endPosition, step: LAST_STEP });
   });

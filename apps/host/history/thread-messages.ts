@@ -104,6 +104,8 @@ export interface PastPage {
     readonly message: Uint8Array;
     readonly position: number;
     readonly step: number;
+    /** Absent in the pages of nodes before 0.7. */
+    readonly timeUs?: number;
   }[];
   /** Position that the rows have reached, if this is the last page. */
   readonly endPosition: number | undefined;

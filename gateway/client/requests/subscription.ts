@@ -26,6 +26,8 @@ export type ChannelEvent<Events> = {
     /** `position.step` in the log, the same on every node. */
     readonly place: string;
     readonly sequence?: number;
+    /** Cluster time of its command; absent from a node before 0.7. */
+    readonly timeUs?: number;
   };
 }[keyof Events];
 
@@ -34,13 +36,16 @@ export interface ChannelListener<Channel extends ChannelTypes = ChannelTypes> {
   /** Called with the state; it replaces everything derived from earlier events. */
   onImage?(image: Channel["image"], at: { readonly position: number; readonly sequence?: number }): void;
   onEvent?(event: ChannelEvent<Channel["events"]>): void;
-  /** Called after all events of one message: a good moment to draw. */
+  /** Called after a group of events: a good moment to draw. A conflated channel's group never ends within a command. */
   onBatchEnd?(batch: { readonly firstSequence?: number; readonly lastSequence?: number }): void;
   /** Called when the connection is lost: derived state may be outdated until the next image or event. */
   onInterrupted?(): void;
   /** Called after a reconnect; the missed events, or an image, follow. */
   onResumed?(): void;
-  /** Called when events are missing: drop derived state. An image follows if the channel has one. */
+  /**
+   * Called when events are missing: drop derived state. An image follows if the channel has one. Unless the channel is
+   * conflated, this happens only if the node's history lacks them too.
+   */
   onResync?(reason: string): void;
   /** Called when the subscription was refused and has ended. */
   onError?(error: LockstepError): void;
@@ -70,6 +75,10 @@ export class Subscription {
   /** True from a listener's request for an image until it arrives, whatever events come in between. */
   #needsImage = false;
   #isInterrupted = false;
+  /** True if the last request resumed, although an image is needed: it is requested next. */
+  #defersImage = false;
+  /** Events of a command that has more to come. */
+  #unfinished: ChannelEvent<object>[] = [];
 
   constructor(
     channel: string,
@@ -93,8 +102,10 @@ export class Subscription {
 
   /** Creates the request for the gateway; after a reconnect, it asks for everything since the last event. */
   wish(): object {
-    const from =
-      this.#place === undefined || this.#needsImage ? {} : { from: this.#place, logId: this.#logId };
+    // A node sends the events before a new image only on the connection that has had the earlier ones.
+    this.#defersImage = this.#needsImage && this.#isInterrupted && this.#place !== undefined;
+    const resumes = this.#place !== undefined && (!this.#needsImage || this.#defersImage);
+    const from = resumes ? { from: this.#place, logId: this.#logId } : {};
     return { ...this.address, intervalMs: this.#intervalMs, allEvents: true, ...from };
   }
 
@@ -107,10 +118,15 @@ export class Subscription {
     return true;
   }
 
-  /** Forgets the place, so that the next request asks for an image. */
+  /** True if the gateway needs another request, after it has confirmed one. */
+  get defersImage(): boolean {
+    return this.#defersImage && this.#needsImage;
+  }
+
+  /** Makes the next request ask for an image. */
   forget(): void {
     this.#needsImage = this.#hasImage;
-    this.#place = undefined;
+    if (!this.#hasImage) this.#place = undefined;
   }
 
   /** @returns true if it was the last one */
@@ -128,9 +144,14 @@ export class Subscription {
         for (const listener of this.#listeners) listener.onImage?.(message["image"] as object, at);
         break;
       }
-      case "event":
-        this.#tell([message as unknown as ChannelEvent<object>], message);
+      case "event": {
+        this.#unfinished.push(message as unknown as ChannelEvent<object>);
+        if (message["more"] === true) break;
+        const events = this.#unfinished;
+        this.#unfinished = [];
+        this.#tell(events, { firstSequence: events[0]["sequence" as never], lastSequence: message["sequence"] });
         break;
+      }
       case "events":
         this.#tell(message["events"] as ChannelEvent<object>[], message);
         break;
@@ -161,7 +182,11 @@ export class Subscription {
 
   onInterrupted(): void {
     this.#isInterrupted = true;
-    if (this.imageOnReconnect && this.#hasImage) this.forget();
+    this.#unfinished = [];
+    if (this.imageOnReconnect && this.#hasImage) {
+      this.forget();
+      this.#place = undefined;
+    }
     for (const listener of this.#listeners) listener.onInterrupted?.();
   }
 
@@ -169,17 +194,13 @@ export class Subscription {
     for (const listener of this.#listeners) listener.onError?.(error);
   }
 
-  #tell(events: readonly ChannelEvent<object>[], message: ServerMessage): void {
+  #tell(events: readonly ChannelEvent<object>[], sequences: object): void {
     for (const event of events) {
       this.#place = (event as { place: string }).place;
       for (const listener of this.#listeners) listener.onEvent?.(event);
     }
-    const { firstSequence, lastSequence, sequence } = message as {
-      firstSequence?: number;
-      lastSequence?: number;
-      sequence?: number;
-    };
-    const batch = { firstSequence: firstSequence ?? sequence, lastSequence: lastSequence ?? sequence };
+    const { firstSequence, lastSequence } = sequences as { firstSequence?: number; lastSequence?: number };
+    const batch = { firstSequence, lastSequence };
     for (const listener of this.#listeners) listener.onBatchEnd?.(batch as object);
   }
 }

@@ -64,8 +64,10 @@ export class Subscriptions {
 
   confirm(message: ServerMessage): void {
     const { id } = message;
-    this.#asked.get(id)?.onSubscribed(message);
+    const subscription = this.#asked.get(id);
     this.#asked.delete(id);
+    subscription?.onSubscribed(message);
+    if (subscription?.defersImage === true) this.#ask(subscription);
   }
 
   receive(message: ServerMessage): void {

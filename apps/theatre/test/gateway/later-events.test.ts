@@ -10,9 +10,7 @@ import { ChannelSubscription } from "@lockstep/gateway/websocket/channel-subscri
 import type { ClientSocket } from "@lockstep/gateway/websocket/client-socket";
 
 const catalog = new Catalog([protocol(ticketingContract, ticketingCodecs)]);
-const CUSTOMER = "ticketing.customer";
-const allEvents = catalog.channel(CUSTOMER)!;
-const firstEvents = catalog.channelOfFirstEvents(CUSTOMER)!;
+const channel = catalog.channel("ticketing.customer")!;
 
 /** A purchase as the service publishes it: an event that the channel began with, and one that was added in version 2. */
 function publishPurchase(listener: EventListener): void {
@@ -31,7 +29,7 @@ function publishPurchase(listener: EventListener): void {
 }
 
 /** @param from the subscriber missed the purchase; without it, the subscriber is there when it comes */
-function eventsHeard(channel: typeof allEvents, from?: EventCursor): string[] {
+function eventsHeard(from?: EventCursor): string[] {
   const heard: string[] = [];
   const listeners = new Set<EventListener>();
   const port = {
@@ -60,12 +58,7 @@ function eventsHeard(channel: typeof allEvents, from?: EventCursor): string[] {
   return heard;
 }
 
-test("a program that does not ask for all events gets those that its channel began with", () => {
-  expect(eventsHeard(firstEvents)).toEqual(["tickets-issued"]);
-  expect(eventsHeard(firstEvents, { position: 5, step: 0 })).toEqual(["tickets-issued"]);
-});
-
-test("a program that asks for all events gets those that were added later as well", () => {
-  expect(eventsHeard(allEvents)).toEqual(["tickets-issued", "tickets-paid"]);
-  expect(eventsHeard(allEvents, { position: 5, step: 0 })).toEqual(["tickets-issued", "tickets-paid"]);
+test("a subscriber gets the events that later versions have added to its channel", () => {
+  expect(eventsHeard()).toEqual(["tickets-issued", "tickets-paid"]);
+  expect(eventsHeard({ position: 5, step: 0 })).toEqual(["tickets-issued", "tickets-paid"]);
 });
