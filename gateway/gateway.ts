@@ -7,6 +7,7 @@ import type { DevelopmentKey } from "./access/authenticator.ts";
 import { API_PREFIX } from "./catalog.ts";
 import { clusterPlugin } from "./requests/cluster-plugin.ts";
 import type { ClusterPort, LeaderState } from "./cluster-port.ts";
+import { Feed, type FeedOptions } from "./feed/feed.ts";
 import { type FieldForms, fieldFormsPlugin } from "./http/field-forms.ts";
 import type { GatewayCluster } from "./requests/gateway-cluster.ts";
 import { OwnGuard, type PortGuard } from "./access/port-guard.ts";
@@ -61,7 +62,9 @@ export interface GatewayOptions {
   readonly version?: string;
   /** Makes other forms of the contracts' fields, easier to read and write; `undefined` if no field has one. */
   readonly forms?: (cluster: GatewayCluster) => FieldForms | undefined;
-  /** True to serve OpenAPI and its page at `/docs`. Default true. */
+  /** Channels of the WebSocket that are made for clients, beside those of the contracts. */
+  readonly feed?: FeedOptions;
+  /** True to serve OpenAPI, AsyncAPI and the page at `/docs`. Default true. */
   readonly documentation?: boolean;
   /** Further routes, such as a page or another API. */
   readonly plugins?: readonly GatewayPlugin[];
@@ -96,6 +99,7 @@ export async function createGateway(given: GatewayOptions): Promise<Gateway> {
   await app.register(pageAccess, options);
   await app.register(gracefulClose, options);
   await app.register(clusterPlugin, options);
+  app.decorate("feed", new Feed({ cluster: app.cluster, logger: app.log }, options.feed));
   await app.register(metricsPlugin);
   await app.register(answerHeaders);
   await app.register(loadLimits, options);

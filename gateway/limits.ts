@@ -36,7 +36,10 @@ export interface GatewayLimits {
   readonly frameItemsMax: number;
   /** Requests of one WebSocket without an answer. */
   readonly clientRequestsInFlightMax: number;
+  /** Subscriptions of one WebSocket to the contracts' channels. */
   readonly clientSubscriptionsMax: number;
+  /** Streams of one WebSocket in the feed, or in another API for market data. */
+  readonly clientStreamsMax: number;
   /**
    * Bytes not taken by a client's socket: above the bound, events wait, and only the last of those that replace each
    * other is sent.
@@ -44,11 +47,11 @@ export interface GatewayLimits {
   readonly clientHighWaterBytes: number;
   /** Bytes waiting for a client above which it is disconnected. */
   readonly clientQueueBytesMax: number;
-  /** Events kept of a key for readers that are behind; one that needs older ones gets a resync, and a snapshot. */
+  /** Events kept of a key for readers that are behind. One that needs older ones catches up, or resyncs if its channel is conflated. */
   readonly recentEventsMax: number;
-  /** Longest time for which a client may stay above its high water. */
+  /** Longest time for which a client may stay above its high water without emptying its queue. */
   readonly slowReaderMs: number;
-  /** Longest time for which a WebSocket may stay without a key. */
+  /** Longest time for which a WebSocket may stay without a key, unless it reads a public channel. */
   readonly loginTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
   readonly pingIntervalMs: number;
@@ -77,6 +80,7 @@ export const defaultLimits: GatewayLimits = {
   frameItemsMax: 1_024,
   clientRequestsInFlightMax: 4_096,
   clientSubscriptionsMax: 96,
+  clientStreamsMax: 1_024,
   clientHighWaterBytes: 256 * 1024,
   clientQueueBytesMax: 8 * 1024 * 1024,
   recentEventsMax: 4_096,

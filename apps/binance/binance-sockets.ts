@@ -67,7 +67,7 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
     });
   };
 
-  const streams = new MarketStreams(exchange);
+  const streams = new MarketStreams(exchange, logger);
   const addStreamRoute = (
     url: string,
     namesOf: (request: FastifyRequest) => string,
@@ -75,7 +75,13 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
   ): void => {
     addRoute(url, (socket, request) => {
       const send = (text: string): void => socket.sendText(text);
-      const session = new StreamSession({ streams, send, logger, isCombined });
+      const session = new StreamSession({
+        streams,
+        send,
+        logger,
+        isCombined,
+        streamsMax: limits.clientStreamsMax,
+      });
       const names = namesOf(request).split("/");
       session.open(names.filter((name) => !/^\d*$/.test(name))); // A number alone is not a stream.
       return session;

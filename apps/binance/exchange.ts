@@ -115,8 +115,9 @@ export class Exchange {
     }
   }
 
-  markets(): Promise<Markets> {
-    return this.#source.markets();
+  /** @param has false for a list that is too old */
+  markets(has?: (markets: Markets) => boolean): Promise<Markets> {
+    return this.#source.markets(has);
   }
 
   async symbols(): Promise<Symbols> {

@@ -4,6 +4,8 @@ import { defineFeature, type Feature } from "@lockstep/host/feature";
 export const binance: Feature<unknown, never> = defineFeature({
   name: "binance",
   needs: ["trading", "access"],
+  // This API serves the same data without a key.
+  publicChannels: ["book", "trades", "ticker", "candles"],
   async plugins() {
     const { ReferenceData } = await import("@lockstep/trading/markets/reference-data");
     const { binancePlugin } = await import("./binance-plugin.ts");

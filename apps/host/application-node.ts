@@ -23,6 +23,7 @@ import { createLogger, type LogFile, openLogFile } from "@lockstep/gateway/logge
 import { type KeySource } from "@lockstep/gateway/access/key-cache";
 import {
   allProtocolsOf,
+  feedOf,
   type Application,
   fingerprintsOf,
   hasKeys,
@@ -318,6 +319,7 @@ function gatewayOptionsOf(started: Started): GatewayOptions {
       ...(history === undefined ? [] : [historyPlugin(history, node.secretPath)]),
     ],
     forms: readableFormsOf(application.units),
+    feed: feedOf(application),
     // Gateway processes name the client whose request they pass on.
     ...(gateways && { guard: gateways.guard, trustProxy: [...forClients.trustProxy, "127.0.0.1"] }),
     ...(options.rateLimit === undefined ? {} : { limits: { requestsPerSecondMax: options.rateLimit } }),

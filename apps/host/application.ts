@@ -8,6 +8,7 @@ import { keptEvents, type Projection } from "@lockstep/domain/contract/projectio
 import type { MessageTypes, Protocol } from "@lockstep/domain/contract/protocol";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
 import type { Service } from "@lockstep/domain/contract/context";
+import type { FeedOptions } from "@lockstep/gateway/feed/feed";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { HistoryDefinition } from "@lockstep/cluster/history/history";
 import { fingerprintOf, shapeOf } from "./node/versions/contract-fingerprint.ts";
@@ -185,6 +186,14 @@ export function allProtocolsOf({ protocols, projections = [] }: Application): re
     };
   });
   return [...protocols, ...ofHistory];
+}
+
+/** Collects what the application's features add to the WebSocket feed. */
+export function feedOf({ features = [] }: Pick<Application, "features">): FeedOptions {
+  return {
+    loaders: features.flatMap(({ feed }) => feed ?? []),
+    publicChannels: features.flatMap(({ publicChannels = [] }) => publicChannels),
+  };
 }
 
 export function historyOf({

@@ -17,6 +17,7 @@ import { Extensions } from "@lockstep/domain/contract/services/extensions/extens
 import type { Projection } from "@lockstep/domain/contract/projection";
 import type { MessageTypes, Protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
+import type { FeedLoader } from "@lockstep/gateway/feed/feed";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
 import type { FastifyInstance } from "fastify";
@@ -88,6 +89,10 @@ export interface Feature<
   readonly commands?: CommandGroup;
   /** Kinds of things whose names and decimals its requests may have. */
   readonly units?: readonly (Unit | WordingUnit)[];
+  /** Loads its channels of the WebSocket feed. */
+  readonly feed?: FeedLoader;
+  /** Names of the feed's channels that it opens to clients without a key, such as `book`. */
+  readonly publicChannels?: readonly string[];
   /** Makes the mailer that sends people their codes to sign in; without it, they sign in by other ways. */
   readonly mailer?: (options: NodeOptions, siteName?: string) => Promise<Mailer>;
   /** Adds to the demo data. */

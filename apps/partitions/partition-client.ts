@@ -60,7 +60,8 @@ export class PartitionClient extends ClusterClient implements PastEvents {
   }
 
   readPast({ path }: ChannelEntry, key: string, after: EventCursor, listener: PastListener): void {
-    const readerAt = (url: string): PageReader => pagesOf(url, this.#secret, { channel: path, key: Number(key) });
+    const readerAt = (url: string): PageReader =>
+      pagesOf(url, this.#secret, { channel: path, key: Number(key) });
     const pageOfAnyNode = async (cursor: EventCursor): Promise<PastPage | undefined> => {
       if (this.#gatewayUrls.length === 0) await this.#findGateways();
       for (const url of this.#gatewayUrls) {

@@ -4,7 +4,7 @@ import { accessKeySource } from "@lockstep/gateway/access/access-keys";
 import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
 import { createLogger } from "@lockstep/gateway/logger";
 import { PartitionedPort } from "@lockstep/gateway/partitions/partitioned-port";
-import { allProtocolsOf } from "@lockstep/host/application";
+import { allProtocolsOf, feedOf } from "@lockstep/host/application";
 import { DEVELOPER } from "@lockstep/host/node/developer";
 import { readableFormsOf } from "@lockstep/host/node/forms/readable-forms";
 import type { LinkOption } from "@lockstep/host/node/options/links";
@@ -66,6 +66,7 @@ export async function startPartitionGateway(options: PartitionGatewayOptions): P
     corsOrigins: allowOrigin,
     logger: createLogger(logLevel),
     forms: readableFormsOf(whole.units),
+    feed: feedOf(whole),
     plugins: [partitionRoutes(clients, secretBox, whole.plugins ?? [])],
   });
   return {

@@ -52,6 +52,7 @@ export const trading: Feature<
   extensible: exchangeExtensible,
   statementLines: exchangeStatementLines,
   units: [marketUnit],
+  feed: async (setup) => (await import("./feed/trading-feed.ts")).tradingFeed(setup),
   screens: "trading",
   commands: {
     heading: TRADING_COMMANDS,

@@ -8,7 +8,12 @@ import { frames, type Subscribe } from "./frame-codec.ts";
 import { DATED_EVENTS_OFFSET, EVENTS_OFFSET, FrameType, writeFrameHeader } from "./frame.ts";
 import { limits } from "../limits.ts";
 import type { PersonalData } from "../personal/personal-data.ts";
-import { type Outputs, recordLength, recordPosition, REPLIES_FRAME_HEADER_BYTES } from "../state-machine/tables/outputs.ts";
+import {
+  type Outputs,
+  recordLength,
+  recordPosition,
+  REPLIES_FRAME_HEADER_BYTES,
+} from "../state-machine/tables/outputs.ts";
 import type { ServedClient, Subscriber } from "./served-client.ts";
 
 /** Most bytes of events in one frame to a subscriber; a longer event has a frame of its own. */
@@ -167,7 +172,8 @@ export class Egress {
       for (; to < records.length && recordPosition(view, to) <= lastPosition; to += recordLength(view, to)) {
         last = to;
       }
-      const hasMore = to === records.length && this.events.continues(cursor, recordPosition(view, last), schemaId);
+      const hasMore =
+        to === records.length && this.events.continues(cursor, recordPosition(view, last), schemaId);
       writeFrameHeader(header, 0, FrameType.DatedEvents, DATED_EVENTS_OFFSET + to - from);
       header.setUint32(8, id, true);
       header.setUint32(12, Number(hasMore), true);

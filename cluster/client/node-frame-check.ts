@@ -1,6 +1,11 @@
 import { Outcome } from "@lockstep/domain/contract/cluster-port";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
-import { DATED_EVENTS_OFFSET, EVENTS_OFFSET, FrameType, QUERY_REPLY_OFFSET } from "../client-protocol/frame.ts";
+import {
+  DATED_EVENTS_OFFSET,
+  EVENTS_OFFSET,
+  FrameType,
+  QUERY_REPLY_OFFSET,
+} from "../client-protocol/frame.ts";
 import {
   RECORD_HEADER_BYTES,
   recordLength,

@@ -153,7 +153,10 @@ export class ReadChannel {
     this.link.send(query.frame);
   }
 
-  private sendSubscribe(subscriptionId: number, { listener, schemaId, cursor, isOfOtherLog }: EventStream): void {
+  private sendSubscribe(
+    subscriptionId: number,
+    { listener, schemaId, cursor, isOfOtherLog }: EventStream,
+  ): void {
     const encode = listener.isDated === true ? encodeDatedSubscribe : frames.Subscribe.encode;
     this.link.send(encode({ subscriptionId, schemaId, from: isOfOtherLog ? undefined : cursor }));
   }

@@ -150,7 +150,8 @@ class CatchUp implements EventListener {
     if (!this.#take(view, offset, position, step, timeUs) || hasMore === true) return;
     const { listener, stream } = this.options;
     listener.onReached?.(this.#reached);
-    if (listener.lastPosition === undefined && compareCursors(this.#reached, stream.cursor) >= 0) this.#finish();
+    if (listener.lastPosition === undefined && compareCursors(this.#reached, stream.cursor) >= 0)
+      this.#finish();
   }
 
   onCaughtUp(cursor: EventCursor): void {
@@ -160,7 +161,8 @@ class CatchUp implements EventListener {
     if (lastPosition !== undefined && cursor.position >= lastPosition) return this.#finishAt(lastPosition);
     this.#reached = cursor;
     listener.onReached?.(cursor);
-    const isThere = lastPosition === undefined ? compareCursors(cursor, stream.cursor) >= 0 : lastPosition === Infinity;
+    const isThere =
+      lastPosition === undefined ? compareCursors(cursor, stream.cursor) >= 0 : lastPosition === Infinity;
     if (isThere) this.#finish();
   }
 

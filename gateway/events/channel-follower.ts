@@ -42,6 +42,8 @@ export interface Gap {
 export interface FollowerListener {
   readonly isPrompt: boolean;
   readonly isReady: boolean;
+  /** If set, a snapshot is requested again this long after a transient error, and `onFailed` is not called. */
+  readonly retryMs?: number;
   onSnapshot(snapshot: Snapshot): void;
   /** As in `EventConsumer`. @param log index of the events' log */
   take(events: RecentEvents, after: EventCursor, log: number): EventCursor;
@@ -55,6 +57,8 @@ export interface FollowerListener {
  */
 export class ChannelFollower {
   readonly readers: readonly ChannelReader[];
+  /** True from a gap until the snapshot that names it. */
+  hasGap = false;
   readonly #logs: readonly FollowedLog[];
   readonly #channel: ChannelEntry;
   readonly #key: string;
@@ -87,8 +91,10 @@ export class ChannelFollower {
 
   /** Begins with a snapshot. */
   start(gap?: Gap): void {
+    this.hasGap = gap !== undefined;
     this.#fetch(this.reached, [], (bodies, cursors) => {
-      if (this.readers.every((reader, log) => reader.canGoOn(cursors[log]))) this.#goOn({ bodies, cursors, gap });
+      if (this.readers.every((reader, log) => reader.canGoOn(cursors[log])))
+        this.#goOn({ bodies, cursors, gap });
       else this.start(gap);
     });
   }
@@ -147,14 +153,19 @@ export class ChannelFollower {
       const minPosition = Math.max(hub.cursorOf(this.#channel).position, included.at(log)?.position ?? 0);
       fetchSnapshot(this.#channel, this.#key, minPosition, onSnapshot, (problem) => {
         if (this.#requestNumber !== requestNumber) return;
-        this.#requestNumber++;
-        this.#listener.onFailed(problem);
+        const failedNumber = ++this.#requestNumber;
+        const { retryMs } = this.#listener;
+        if (retryMs === undefined || problem.status <= 500) return this.#listener.onFailed(problem);
+        const retry = (): void =>
+          void (this.#requestNumber === failedNumber && this.#fetch(taken, included, onFetched));
+        setTimeout(retry, retryMs).unref();
       });
     }
   }
 
   #goOn(snapshot: Snapshot): void {
     this.#forEachReader((reader, log) => reader.hold(snapshot.cursors[log]));
+    this.hasGap = false;
     this.#listener.onSnapshot(snapshot);
     this.#forEachReader((reader, log) => reader.goOn(snapshot.cursors[log]));
   }

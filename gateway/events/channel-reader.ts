@@ -1,6 +1,6 @@
 import type { ChannelEntry } from "../catalog.ts";
 import type { EventCursor, Subscription } from "../cluster-port.ts";
-import { compareCursors } from "./decoded-event.ts";
+import { compareCursors, laterCursor } from "./decoded-event.ts";
 import type { EventHub } from "./event-hub.ts";
 import type { ChannelListener } from "./event-stream.ts";
 import { RecentEvents } from "./recent-events.ts";
@@ -85,7 +85,7 @@ export class ChannelReader implements ChannelListener {
   get reached(): EventCursor {
     const isIdle = this.#state === "reading" && this.#backlog === undefined && this.#dueGap === undefined;
     if (!isIdle || this.#shared.isGone(this.#taken) || this.#shared.hasAfter(this.#taken)) return this.#taken;
-    return later(this.#taken, this.#hub.cursorOf(this.#channel));
+    return laterCursor(this.#taken, this.#hub.cursorOf(this.#channel));
   }
 
   /** Stops offering events. @param taken cursor up to which the consumer has everything */
@@ -195,7 +195,7 @@ export class ChannelReader implements ChannelListener {
     if (backlog.state === "paused") return this.#fetch(backlog);
     if (backlog.state === "fetching") return;
     this.#backlog = undefined;
-    this.#taken = later(this.#taken, backlog.reached);
+    this.#taken = laterCursor(this.#taken, backlog.reached);
     this.#noteJoined();
     if (backlog.limit === undefined) return this.read();
     this.#state = "held";
@@ -254,6 +254,3 @@ export class ChannelReader implements ChannelListener {
     this.#consumer.onGap(isOtherLog);
   }
 }
-
-const later = (one: EventCursor, other: EventCursor): EventCursor =>
-  compareCursors(one, other) < 0 ? other : one;

@@ -73,6 +73,10 @@ export function compareCursors(a: EventCursor, b: EventCursor): number {
   return a.position - b.position || a.step - b.step;
 }
 
+export function laterCursor(one: EventCursor, other: EventCursor): EventCursor {
+  return compareCursors(one, other) < 0 ? other : one;
+}
+
 export function decodeEvent(
   entry: EventEntry,
   view: DataView,

@@ -11,9 +11,9 @@ const FLUSH_INTERVAL_MS = 50;
 /** Adds `app.openLocalLink`. The links outlive the WebSockets, so that a plugin can use them in its `preClose` hook. */
 export const localLinks: FastifyPluginAsync<WebSocketOptions> = sharedPlugin(
   async (app, { limits, monotonicNow, forms }) => {
-    const { authenticator, cluster, log: logger } = app;
+    const { authenticator, cluster, feed, log: logger } = app;
     const { catalog, requests } = cluster;
-    const services = { forms, authenticator, catalog, cluster, limits, requests, monotonicNow, logger };
+    const services = { forms, feed, authenticator, catalog, cluster, limits, requests, monotonicNow, logger };
     const turnEnd = new TurnEnd();
     const links = new Set<LocalLink>();
     let timers: NodeJS.Timeout[] = [];

@@ -3,11 +3,12 @@ import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Principal } from "../access/authenticator.ts";
 import { ACCOUNT_FIELD } from "../access/request-rights.ts";
 import type { Catalog, ChannelEntry, RequestEntry } from "../catalog.ts";
-import { Outcome } from "../cluster-port.ts";
+import type { GatewayCluster } from "../requests/gateway-cluster.ts";
+import { type Caller, Outcome } from "../cluster-port.ts";
 import { Problem } from "../problem.ts";
 import { LINEARIZABLE } from "../requests/request-options.ts";
 import { outcomeProblem, type ReadOptions } from "../requests/requests.ts";
-import type { FetchSnapshot } from "../events/channel-follower.ts";
+import type { FetchSnapshot, FollowedLog } from "../events/channel-follower.ts";
 import type { SubscriptionRequest } from "./json-message.ts";
 
 /**
@@ -90,6 +91,21 @@ export function fetchSnapshot(
       });
     ask({ consistency: "local", minPosition });
   };
+}
+
+/** Returns the logs with events of a key, for a follower whose snapshots this caller asks for. */
+export function followedLogs(
+  cluster: GatewayCluster,
+  channel: ChannelEntry,
+  key: string,
+  caller: Caller,
+): FollowedLog[] {
+  return cluster.logsOf(channel, key).map(({ hub, requests }) => ({
+    hub,
+    fetchSnapshot: fetchSnapshot(cluster.catalog, (message, read, handler) =>
+      requests.query(caller, message, read, handler),
+    ),
+  }));
 }
 
 /**

@@ -153,7 +153,8 @@ export class ChannelSubscription implements FollowerListener {
     const isCounted = this.channel.sequence !== undefined && this.#logs.length === 1;
     const before = isCounted ? (this.sequence ?? events.sequenceBefore(after)) : undefined;
     const each = this.isPrompt ? events.after(after) : undefined;
-    const isWhole = each !== undefined && (before === undefined || each.at(-1)!.sequence === before + each.length);
+    const isWhole =
+      each !== undefined && (before === undefined || each.at(-1)!.sequence === before + each.length);
     const last = isWhole ? this.#sendEach(each) : this.#sendTogether(events, after, before);
     this.#sequence = last.sequence;
     return last;
@@ -182,7 +183,8 @@ export class ChannelSubscription implements FollowerListener {
     const isJoined = socket.joinsTexts && isPrivate;
     for (const event of events) {
       // Only after the last one is a conflated channel's state one that has existed.
-      const address = identity === undefined || event === last ? this.#address : `${this.#address},"more":true`;
+      const address =
+        identity === undefined || event === last ? this.#address : `${this.#address},"more":true`;
       socket.sendText(isJoined ? event.textAt(address) : event.messageAt(address));
       if (identity === undefined && socket.isSlow) return event;
     }
@@ -192,7 +194,8 @@ export class ChannelSubscription implements FollowerListener {
   #sendResync({ after, isOtherLog }: Gap, upTo: EventCursor): void {
     const { path, image, identity } = this.channel;
     const isJoint = this.#logs.length > 1;
-    const usual = identity === undefined ? "this node no longer has the events" : "the subscription fell behind";
+    const usual =
+      identity === undefined ? "this node no longer has the events" : "the subscription fell behind";
     const namesMissed = identity === undefined && !isJoint && !isOtherLog;
     const message = {
       type: "resync",

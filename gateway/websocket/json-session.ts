@@ -2,6 +2,8 @@ import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Principal } from "../access/authenticator.ts";
 import type { Answer, RequestEntry } from "../catalog.ts";
 import { Outcome, type RunListener } from "../cluster-port.ts";
+import { type FeedRequest, isFeedRequest } from "../feed/feed-request.ts";
+import { type CheckedRequest, FeedSubscriptions } from "../feed/feed-subscriptions.ts";
 import { logIdOf } from "../requests/log-id.ts";
 import { checkIdempotencyKey, type CommandIdentity, holdPlace } from "../requests/idempotency.ts";
 import { type Fields, hasOtherForms, readForms, type Translation } from "../http/field-forms.ts";
@@ -39,6 +41,8 @@ import {
 /** WebSocket with JSON messages, which gateway/README.md lists. */
 export class JsonSession extends ClientSession implements WebSocketSession {
   readonly #subscriptions = new Map<string, ChannelSubscription>();
+  /** Made for the first request that names a channel of the feed. */
+  #streams: FeedSubscriptions | undefined;
   readonly #queue = new RequestQueue();
   readonly #turnEnd: TurnEnd;
   /** Made when the client asks for layouts. */
@@ -82,11 +86,13 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       key: shownKey,
       sequence,
     }));
-    this.#send({ type: "heartbeat", position, timeUs, leaderId, channels, ...this.#abilities });
+    const streams = this.#streams?.list();
+    this.#send({ type: "heartbeat", position, timeUs, leaderId, channels, streams, ...this.#abilities });
   }
 
   flush(nowMs: number): void {
     for (const subscription of this.#subscriptions.values()) subscription.flush(nowMs);
+    this.#streams?.flush(nowMs);
     this.socket.checkPace(nowMs);
   }
 
@@ -97,6 +103,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   override onClose(): void {
     for (const subscription of this.#subscriptions.values()) subscription.close();
     this.#subscriptions.clear();
+    this.#streams?.close();
     this.socket.closed();
     // In turn: a cancel on disconnect must not overtake the orders that are still waiting.
     this.#inTurn(null, undefined, undefined, () => super.onClose());
@@ -235,9 +242,12 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         this.#requestInTurn(message, this.services.catalog.request("query", message.query));
         break;
       case "subscribe":
-        this.#subscribeInTurn(message.id, message.subscribe);
+        if (this.#isOfFeed(message.subscribe)) this.#changeStreams(message.id, message.subscribe, true);
+        else this.#subscribeInTurn(message.id, message.subscribe);
         break;
       case "unsubscribe":
+        if (this.#isOfFeed(message.unsubscribe))
+          return this.#changeStreams(message.id, message.unsubscribe, false);
         if (!this.#queue.isEmpty) this.admit();
         this.#inTurn(message.id, undefined, undefined, () =>
           this.#unsubscribe(message.id, message.unsubscribe),
@@ -404,6 +414,26 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         }
       },
     };
+  }
+
+  #isOfFeed(request: unknown): request is FeedRequest {
+    return this.services.feed !== undefined && isFeedRequest(request);
+  }
+
+  /** In turn, so that a stream has the events of all commands that the client sends after its request. */
+  #changeStreams(id: RequestId, request: FeedRequest, isSubscribe: boolean): void {
+    const { feed, limits } = this.services;
+    if (!feed!.isPublic(request.channel)) void this.login.principal;
+    const streams = (this.#streams ??= new FeedSubscriptions(
+      feed!,
+      this.socket,
+      this.login,
+      limits.clientStreamsMax,
+    ));
+    this.admit();
+    const check = (): Promise<CheckedRequest> =>
+      isSubscribe ? streams.checkSubscribe(request) : streams.checkUnsubscribe(request);
+    this.#inTurn(id, undefined, check, (checked) => checked!.carryOut(id));
   }
 
   #subscribeInTurn(id: RequestId, request: unknown): void {

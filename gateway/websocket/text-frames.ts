@@ -30,7 +30,11 @@ export type TextBytes = Uint8Array & { readonly frame?: Uint8Array };
 export function sharedText(text: string): TextBytes {
   const frame = textFrames([text]);
   const headerBytes =
-    frame[1] === LENGTH_IN_8_BYTES ? HEADER_BYTES_MAX : frame[1] === LENGTH_IN_2_BYTES ? USUAL_HEADER_BYTES : 2;
+    frame[1] === LENGTH_IN_8_BYTES
+      ? HEADER_BYTES_MAX
+      : frame[1] === LENGTH_IN_2_BYTES
+        ? USUAL_HEADER_BYTES
+        : 2;
   return Object.assign(frame.subarray(headerBytes), { frame });
 }
 

@@ -22,9 +22,9 @@ export const webSocketRoute: FastifyPluginAsync<WebSocketOptions> = async (
   { limits, monotonicNow, forms },
 ) => {
   const { authenticator, metrics, log: logger } = app;
-  const { cluster } = app;
+  const { cluster, feed } = app;
   const { port, catalog, requests } = cluster;
-  const services = { forms, authenticator, catalog, cluster, limits, requests, monotonicNow, logger };
+  const services = { forms, feed, authenticator, catalog, cluster, limits, requests, monotonicNow, logger };
   const clients = new WebSocketClients(services, port, metrics);
   metrics.countClientsWith(() => clients.count);
   await app.register(websocket, {

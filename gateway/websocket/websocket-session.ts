@@ -2,6 +2,7 @@ import type { Authenticator, Principal } from "../access/authenticator.ts";
 import type { KeyWatch } from "../access/key-watches.ts";
 import type { FastifyRequest } from "fastify";
 import type { Catalog } from "../catalog.ts";
+import type { Feed } from "../feed/feed.ts";
 import type { FieldForms } from "../http/field-forms.ts";
 import type { GatewayCluster } from "../requests/gateway-cluster.ts";
 import type { GatewayLimits } from "../limits.ts";
@@ -18,6 +19,7 @@ export interface WebSocketServices {
   readonly authenticator: Authenticator;
   readonly catalog: Catalog;
   readonly forms?: FieldForms | undefined;
+  readonly feed?: Feed | undefined;
   readonly cluster: Pick<GatewayCluster, "logsOf" | "port" | "rejectionTexts">;
   readonly limits: GatewayLimits;
   readonly requests: Requests;
@@ -152,6 +154,11 @@ export class WebSocketPrincipal {
     if (this.#principal === undefined) this.#become(principal);
     clearTimeout(this.#timeout);
     return principal;
+  }
+
+  /** Lets the connection stay without a key, because it reads a public channel. */
+  waiveLogin(): void {
+    clearTimeout(this.#timeout);
   }
 
   /** True while the key may have lost rights. */

@@ -1,10 +1,7 @@
 import type { LockstepApi } from "@lockstep/trading/client";
-import type { ChannelEntry } from "@lockstep/gateway/catalog";
 import type { EventCursor } from "@lockstep/gateway/cluster-port";
-import type { EventHub } from "@lockstep/gateway/events/event-hub";
-import type { ChannelListener } from "@lockstep/gateway/events/event-stream";
+import { ChannelReader } from "@lockstep/gateway/events/channel-reader";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
-import type { RecentEvents } from "@lockstep/gateway/events/recent-events";
 
 type Channels = LockstepApi["channels"];
 
@@ -20,11 +17,12 @@ export type EventOf<Path extends keyof Channels> = {
 
 /** Receives the events of one key of a channel, from all logs that have some. */
 export class ChannelFeed<Path extends keyof Channels> {
-  readonly #feeds: readonly LogFeed<Path>[];
+  readonly #readers: readonly ChannelReader[];
 
   /**
    * @param key empty for a channel without keys
    * @param onGap called when events are missing
+   * @param from cursor after which it begins, for a key with one log; by default the present one
    */
   constructor(
     cluster: GatewayCluster,
@@ -32,19 +30,36 @@ export class ChannelFeed<Path extends keyof Channels> {
     key: number | "",
     read: (event: EventOf<Path>) => void,
     onGap: () => void = () => undefined,
+    from?: EventCursor,
   ) {
     const channel = cluster.catalog.channel(path)!;
-    const logs = cluster.logsOf(channel, String(key));
-    this.#feeds = logs.map(({ hub }) => new LogFeed(hub, channel, String(key), read, onGap));
+    this.#readers = cluster.logsOf(channel, String(key)).map(({ hub }) => {
+      const reader: ChannelReader = new ChannelReader(hub, channel, String(key), {
+        isPrompt: true,
+        isReady: true,
+        take(events, after) {
+          const each = events.after(after);
+          for (const { event, body, position, step } of each)
+            read({ event, body, position, step } as EventOf<Path>);
+          return each.at(-1)!;
+        },
+        onGap() {
+          reader.goOn(hub.cursorOf(channel));
+          onGap();
+        },
+      });
+      reader.resume(from ?? reader.reached);
+      return reader;
+    });
   }
 
   /** Place in the first log up to which events were read. */
   get cursor(): EventCursor {
-    return this.#feeds[0]!.cursor;
+    return this.#readers[0]!.reached;
   }
 
   close(): void {
-    for (const feed of this.#feeds) feed.close();
+    for (const reader of this.#readers) reader.close();
   }
 }
 
@@ -71,7 +86,7 @@ export async function readPast(
           String(key),
           { position, step: 0 },
           {
-            onEvent: ({ content }) => read(JSON.parse(`{${content}}`) as never),
+            onEvent: ({ event, body }) => read({ event, body } as never),
             onGap: resolve, // Without a history, the oldest events are lost.
             onCaughtUp: resolve,
           },
@@ -79,48 +94,4 @@ export async function readPast(
       }),
   );
   await Promise.all(reading);
-}
-
-class LogFeed<Path extends keyof Channels> implements ChannelListener {
-  readonly isPrompt = true;
-  cursor: EventCursor;
-  readonly #hub: EventHub;
-  readonly #channel: ChannelEntry;
-  readonly #key: string;
-  readonly #events: RecentEvents;
-  readonly #read: (event: EventOf<Path>) => void;
-  readonly #onGap: () => void;
-
-  constructor(
-    hub: EventHub,
-    channel: ChannelEntry,
-    key: string,
-    read: (event: EventOf<Path>) => void,
-    onGap: () => void,
-  ) {
-    this.#hub = hub;
-    this.#channel = channel;
-    this.#key = key;
-    this.#read = read;
-    this.#onGap = onGap;
-    this.#events = hub.listen(channel, key, this);
-    this.cursor = hub.cursorOf(channel);
-  }
-
-  onEvent(): void {
-    for (const { content, position, step } of this.#events.after(this.cursor)) {
-      this.cursor = { position, step };
-      const { event, body } = JSON.parse(`{${content}}`) as EventOf<Path>;
-      this.#read({ event, body, position, step } as EventOf<Path>);
-    }
-  }
-
-  onGap(): void {
-    this.cursor = this.#hub.cursorOf(this.#channel);
-    this.#onGap();
-  }
-
-  close(): void {
-    this.#hub.unlisten(this.#channel, this.#key, this);
-  }
 }

@@ -1,9 +1,14 @@
+import type { EventCursor } from "@lockstep/gateway/cluster-port";
+import type { FeedSetup } from "@lockstep/gateway/feed/feed";
+import type { Market } from "@lockstep/trading/client";
+import { type Listing, Listings } from "@lockstep/trading/feed/listings";
+import { SymbolFollower } from "@lockstep/trading/feed/symbol-follower";
 import type { Exchange } from "../exchange.ts";
 import { KLINE_INTERVALS } from "../markets/kline-intervals.ts";
 import { readOffset } from "../markets/klines.ts";
 import { readAverage, readDepth } from "../markets/market-data.ts";
 import { BinanceError } from "../requests/binance-error.ts";
-import { ChannelFeed } from "./channel-feed.ts";
+import { ChannelFeed, type EventOf } from "./channel-feed.ts";
 import { aggregateStream, bookTickerStream, tradeStream } from "./event-streams.ts";
 import { klineStream } from "./kline-stream.ts";
 import { PolledStream, type StreamOptions, type StreamSource } from "./polled-stream.ts";
@@ -29,10 +34,12 @@ interface OpenStream {
 /** Streams of market data by name, such as `btcusd@depth@100ms`. Each exists once, while it has readers. */
 export class MarketStreams {
   readonly #exchange: Exchange;
+  readonly #listings: Listings;
   readonly #open = new Map<string, OpenStream>();
 
-  constructor(exchange: Exchange) {
+  constructor(exchange: Exchange, logger: FeedSetup["logger"] = console) {
     this.#exchange = exchange;
+    this.#listings = new Listings({ cluster: exchange.cluster, logger });
   }
 
   /** @throws BinanceError if there is no such stream */
@@ -69,8 +76,40 @@ export class MarketStreams {
       throw new BinanceError(2, `Invalid request: there is no stream ${name.slice(0, 60)}`);
     }
     const market = await exchange.marketOf(symbol);
-    return (send) => start({ exchange, symbol: symbol.toUpperCase(), market, send });
+    const listing = await this.#listings.locate(market.symbol, market);
+    return (send) =>
+      followSymbol(this.#listings, listing, (next = market, from) =>
+        start({ exchange, symbol: symbol.toUpperCase(), market: next, from, send }),
+      );
   }
+}
+
+/** Keeps a stream on the market that has its symbol. A delisted market's stream stays until the next listing. */
+function followSymbol(
+  listings: Listings,
+  first: Listing,
+  start: (market: Market | undefined, from?: EventCursor) => StreamSource,
+): StreamSource {
+  let { marketId } = first;
+  let source = start(first.market);
+  const follower = new SymbolFollower(listings, (listing) => {
+    if (listing.market !== undefined && listing.marketId !== marketId) {
+      source.close();
+      marketId = listing.marketId;
+      source = start(listing.market, listing.cursor);
+    }
+    follower.follow(listing);
+  });
+  follower.follow(first);
+  return {
+    get state() {
+      return source.state;
+    },
+    close() {
+      follower.close();
+      source.close();
+    },
+  };
 }
 
 /** @param name `!ticker@arr` */
@@ -139,26 +178,31 @@ export function averagePriceStream({ exchange, symbol, market, send }: StreamOpt
  * it, so that a client that started with `GET depth` detects missing changes.
  */
 export function depthStream(
-  { exchange, symbol, market, send }: StreamOptions,
+  { exchange, symbol, market, from, send }: StreamOptions,
   intervalMs: number,
 ): StreamSource {
   /** Changed quantities by price; a later one replaces an earlier one. */
   const changes = { buy: new Map<number, number>(), sell: new Map<number, number>() };
   let [U, u] = [0, 0];
-  const feed = new ChannelFeed(exchange.cluster, "exchange.book", market.marketId, ({ body }) => {
+  const add = ({ body }: EventOf<"exchange.book">): void => {
     changes[body.side].set(body.priceTicks, body.quantityLots);
     if (U === 0) U = body.sequence;
     u = body.sequence;
-  });
+  };
+  // After missed events too: the next message then has a gap, which tells clients to load the book again.
+  const forget = (): void => {
+    changes.buy.clear();
+    changes.sell.clear();
+    U = 0;
+  };
+  const feed = new ChannelFeed(exchange.cluster, "exchange.book", market.marketId, add, forget, from);
   const flush = (): void => {
     if (U === 0) return;
     const [b, a] = [changes.buy, changes.sell].map((levels) =>
       Array.from(levels, ([ticks, lots]) => [market.price(ticks), market.quantity(lots)]),
     );
     send({ e: "depthUpdate", E: Math.floor(exchange.nowMs()), s: symbol, U, u, b, a });
-    changes.buy.clear();
-    changes.sell.clear();
-    U = 0;
+    forget();
   };
   const timer = setInterval(flush, intervalMs).unref();
   return {

@@ -1,4 +1,5 @@
 import type { Market } from "@lockstep/trading/client";
+import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import type { Exchange } from "../exchange.ts";
 
 export interface PolledStreamOptions {
@@ -66,5 +67,7 @@ export interface StreamOptions {
   readonly exchange: Exchange;
   readonly symbol: string;
   readonly market: Market;
+  /** Cursor of the market's listing, for a stream whose symbol has just passed to it. */
+  readonly from?: EventCursor | undefined;
   readonly send: (data: object) => void;
 }

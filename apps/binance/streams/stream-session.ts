@@ -1,9 +1,8 @@
 import { parseJson } from "@lockstep/domain/contract/wire/json/parse-json";
+import { defaultLimits } from "@lockstep/gateway/limits";
 import { BinanceError } from "../requests/binance-error.ts";
 import { toBinanceError } from "../requests/to-binance-error.ts";
 import type { MarketStreams, StreamReader } from "./market-streams.ts";
-
-const STREAMS_MAX = 1_024;
 
 export interface StreamSessionOptions {
   readonly streams: MarketStreams;
@@ -11,6 +10,7 @@ export interface StreamSessionOptions {
   readonly logger: { warn(details: object, message: string): void };
   /** True if each message names its stream: `{"stream": …, "data": …}`. */
   readonly isCombined: boolean;
+  readonly streamsMax?: number;
 }
 
 /** A connection for market data: it reads streams by name, and accepts requests to add and remove some. */
@@ -106,8 +106,9 @@ export class StreamSession implements StreamReader {
   }
 
   async #subscribe(names: readonly string[]): Promise<void> {
-    if (this.#names.size + names.length > STREAMS_MAX) {
-      throw new BinanceError(2, `Invalid request: a connection has at most ${STREAMS_MAX} streams`);
+    const { streamsMax = defaultLimits.clientStreamsMax } = this.#options;
+    if (this.#names.size + names.length > streamsMax) {
+      throw new BinanceError(2, `Invalid request: a connection has at most ${streamsMax} streams`);
     }
     let refusal: unknown;
     for (const name of names) {

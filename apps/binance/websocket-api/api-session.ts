@@ -189,7 +189,7 @@ export class ApiSession {
   }
 
   async #subscribe(principal: Principal, isOfSession: boolean): Promise<object> {
-    const { exchange, authenticator, send } = this.#options;
+    const { exchange, authenticator, send, logger } = this.#options;
     const accountId = await exchange.accountOf(principal);
     const { cluster } = exchange;
     const orders = cluster.catalog.channel("exchange.orders")!;
@@ -202,6 +202,7 @@ export class ApiSession {
       authenticator,
       principal,
       accountId,
+      logger,
       send: (event) => send({ subscriptionId, event }),
       onEnd: () => this.#terminate(subscriptionId),
     });

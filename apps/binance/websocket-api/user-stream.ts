@@ -1,11 +1,12 @@
-import { type accounts, writeAmount } from "@lockstep/trading/client";
+import { writeAmount } from "@lockstep/trading/client";
 import type { Authenticator, Principal } from "@lockstep/gateway/access/authenticator";
 import type { KeyWatch } from "@lockstep/gateway/access/key-watches";
+import type { FeedSetup } from "@lockstep/gateway/feed/feed";
+import { type Balance, BalanceWatch } from "@lockstep/host/features/balances/balance-watch";
 import type { Exchange } from "../exchange.ts";
 import { withPending } from "../orders/order-queries.ts";
 import { ChannelFeed, type EventOf } from "../streams/channel-feed.ts";
 import { OrderReports } from "./order-reports.ts";
-import { allBalances } from "@lockstep/gateway/client/units/all-rows";
 
 export interface UserStreamOptions {
   readonly exchange: Exchange;
@@ -15,29 +16,22 @@ export interface UserStreamOptions {
   readonly send: (event: object) => void;
   /** Called when the stream cannot continue; the client has to subscribe again. */
   readonly onEnd: () => void;
+  readonly logger?: FeedSetup["logger"];
 }
-
-/** Pause between two checks for money that no event of the account announces, such as fees and payments for tickets. */
-const CHECK_INTERVAL_MS = 3_000;
-
-type Balance = accounts.BalanceList["balances"][number];
 
 /** Sends an account's owner the changes of its orders and balances. */
 export class UserStream {
   readonly #options: UserStreamOptions;
   readonly #orderFeed: ChannelFeed<"exchange.orders">;
   readonly #balanceFeed: ChannelFeed<"accounts.balances">;
-  readonly #withdrawalFeed: ChannelFeed<"accounts.withdrawals">;
   readonly #reports: OrderReports;
   readonly #watch: KeyWatch;
-  readonly #timer: NodeJS.Timeout;
   /** Events are sent in order. */
   #turn: Promise<void>;
-  #balances = new Map<number, Balance>();
+  #balances: BalanceWatch | undefined;
+  /** Ends the wait for the first balances. */
+  #onBalancesKnown = (): void => {};
   #isClosed = false;
-  /** Position of the newest event that may have moved money. */
-  #movedPosition = 0;
-  #isAsking = false;
 
   constructor(options: UserStreamOptions) {
     this.#options = options;
@@ -66,18 +60,9 @@ export class UserStream {
       (event) => this.#enqueue(() => this.#tellTransfer(event)),
       onGap,
     );
-    this.#withdrawalFeed = new ChannelFeed(
-      cluster,
-      "accounts.withdrawals",
-      accountId,
-      ({ position }) => this.#enqueue(async () => this.#tellBalances(position)),
-      onGap,
-    );
     this.#turn = this.#begin().then((position) => {
       imagePosition = position;
     });
-    const check = async (): Promise<void> => this.#tellBalances(cluster.port.status().appliedPosition);
-    this.#timer = setInterval(() => this.#enqueue(check), CHECK_INTERVAL_MS).unref();
   }
 
   /** Resolves when the stream reports all further events. */
@@ -87,11 +72,11 @@ export class UserStream {
 
   close(): void {
     this.#isClosed = true;
-    clearInterval(this.#timer);
     this.#watch.close();
     this.#orderFeed.close();
     this.#balanceFeed.close();
-    this.#withdrawalFeed.close();
+    this.#balances?.close();
+    this.#onBalancesKnown();
   }
 
   /** @returns position of the state that the known open orders belong to */
@@ -103,7 +88,7 @@ export class UserStream {
     const image = await exchange.queryAt(principal, "exchange.open-orders", { accountId }, read);
     const open = await exchange.clientOrderIds.named(accountId, image.body.orders);
     await this.#reports.begin(withPending(exchange, open), principal);
-    this.#balances = await this.#readBalances(image.position);
+    await this.#watchBalances();
     return image.position;
   }
 
@@ -116,12 +101,10 @@ export class UserStream {
 
   async #tellOrder(event: EventOf<"exchange.orders">, imagePosition: number): Promise<void> {
     if (this.#isClosed) return;
-    const isNews = event.position > imagePosition;
-    await this.#reports.tell(event, isNews);
-    if (isNews) this.#tellBalances(event.position);
+    await this.#reports.tell(event, event.position > imagePosition);
   }
 
-  async #tellTransfer({ body, position }: EventOf<"accounts.balances">): Promise<void> {
+  async #tellTransfer({ body }: EventOf<"accounts.balances">): Promise<void> {
     const { exchange, send } = this.#options;
     const asset = (await exchange.markets()).assets.find(({ assetId }) => assetId === body.assetId);
     if (asset === undefined || this.#isClosed) return;
@@ -129,50 +112,35 @@ export class UserStream {
     const E = Math.floor(exchange.nowMs());
     const d = writeAmount(asset, isOut ? -body.amount : body.amount);
     if (body.reason !== "hold") send({ e: "balanceUpdate", E, a: asset.code, d, T: E });
-    this.#tellBalances(position);
   }
 
-  /** Queries the balances once for all events that arrive meanwhile, and sends those that have changed. */
-  #tellBalances(position: number): void {
-    // The balances at a position have all of its events.
-    if (position <= this.#movedPosition) return;
-    this.#movedPosition = position;
-    if (this.#isAsking) return;
-    this.#isAsking = true;
-    const ask = async (): Promise<void> => {
-      let asked = 0;
-      while (asked < this.#movedPosition && !this.#isClosed) {
-        asked = this.#movedPosition;
-        await this.#tellChanged(await this.#readBalances(asked));
-      }
-      this.#isAsking = false;
-    };
-    ask().catch(() => this.#end());
+  /** Resolves when the present balances are known. Each later change follows the reports that came before it. */
+  #watchBalances(): Promise<void> {
+    const { exchange, principal, accountId, logger = console } = this.#options;
+    if (this.#isClosed) return Promise.resolve();
+    return new Promise((resolve) => {
+      this.#onBalancesKnown = resolve;
+      this.#balances = new BalanceWatch({ cluster: exchange.cluster, logger }, principal, accountId, {
+        onBalances: async (changed, _position, isFirst) =>
+          isFirst ? resolve() : this.#enqueue(() => this.#tellBalances(changed)),
+        onFailed: () => this.#end(),
+      });
+    });
   }
 
-  async #tellChanged(balances: Map<number, Balance>): Promise<void> {
+  async #tellBalances(changed: readonly Balance[]): Promise<void> {
     const { exchange, send } = this.#options;
-    const { assets } = await exchange.markets();
-    await this.#watch.settled();
-    const before = this.#balances;
-    this.#balances = balances;
-    const B = assets.flatMap((asset) => {
-      const { free = 0, held = 0 } = balances.get(asset.assetId) ?? {};
-      const last = before.get(asset.assetId);
-      if (free === (last?.free ?? 0) && held === (last?.held ?? 0)) return [];
-      return [{ a: asset.code, f: writeAmount(asset, free), l: writeAmount(asset, held) }];
+    const { assets } = await exchange.markets((known) =>
+      changed.every(({ assetId }) => known.assets.some((asset) => asset.assetId === assetId)),
+    );
+    const B = changed.flatMap(({ assetId, free, held }) => {
+      const asset = assets.find((each) => each.assetId === assetId);
+      return asset === undefined
+        ? []
+        : [{ a: asset.code, f: writeAmount(asset, free), l: writeAmount(asset, held) }];
     });
     const E = Math.floor(exchange.nowMs());
     if (B.length > 0 && !this.#isClosed) send({ e: "outboundAccountPosition", E, u: E, B });
-  }
-
-  async #readBalances(minPosition: number): Promise<Map<number, Balance>> {
-    const { exchange, principal, accountId } = this.#options;
-    const read = { consistency: "local", minPosition } as const;
-    const balances = await allBalances((page) =>
-      exchange.query(principal, "accounts.balances", { accountId, ...page }, read),
-    );
-    return new Map(balances.map((balance) => [balance.assetId, balance]));
   }
 
   #end(): void {

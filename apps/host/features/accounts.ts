@@ -24,6 +24,7 @@ export const accounts: Feature<unknown, AccountsMessages> = defineFeature({
   services: ({ ledger, extensions }) => [createAccounts(ledger, extensions)],
   protocols: [protocol(accountsContract, accountsCodecs)],
   plugins: async () => [(await import("./funding/default-provider.ts")).defaultProviderPlugin],
+  feed: async (setup) => [(await import("./balances/balances-channel.ts")).balancesChannel(setup)],
   subjects: [accountSubject],
   // The key of a balance combines two numbers.
   labelOf: ({ kind, key }) =>

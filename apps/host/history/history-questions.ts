@@ -65,7 +65,9 @@ export class HistoryQuestions {
   private readPage({ channel, key, after }: Question & { kind: "read" }, history: History): PastPage {
     const list = this.sharedChannels.has(channel) ? 0 : key;
     const events: PastPage["events"][number][] = [];
-    for (const { view, offset, length, position, step, timeUs } of history.events(channel).oldest(list, after)) {
+    for (const { view, offset, length, position, step, timeUs } of history
+      .events(channel)
+      .oldest(list, after)) {
       if (events.length === PAGE_EVENTS) return { events, endPosition: undefined };
       const message = new Uint8Array(view.buffer, view.byteOffset + offset, length).slice();
       events.push({ message, position, step, timeUs });

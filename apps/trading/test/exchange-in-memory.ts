@@ -5,7 +5,7 @@ import { readableFormsOf } from "@lockstep/host/node/forms/readable-forms";
 import { marketUnit } from "../markets/market-unit.ts";
 import { createGateway, type Gateway, type GatewayOptions } from "@lockstep/gateway/gateway";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { allProtocolsOf, type Application } from "@lockstep/host/application";
+import { allProtocolsOf, type Application, feedOf } from "@lockstep/host/application";
 import { MachineRun } from "@lockstep/test-kit/machine/machine-run";
 import type { Tested } from "@lockstep/test-kit/machine/tested";
 import type { Step } from "@lockstep/test-kit/step";
@@ -54,7 +54,11 @@ export async function startExchangeInMemory(
     plugins,
     now: () => run.nowUs / 1_000,
   };
-  const gateway = await createGateway({ forms: readableFormsOf([marketUnit]), ...options });
+  const gateway = await createGateway({
+    forms: readableFormsOf([marketUnit]),
+    feed: feedOf(application),
+    ...options,
+  });
   await fill(gateway);
   return { gateway, options, cluster, run };
 }

@@ -149,7 +149,10 @@ export class Subscription {
         if (message["more"] === true) break;
         const events = this.#unfinished;
         this.#unfinished = [];
-        this.#tell(events, { firstSequence: events[0]["sequence" as never], lastSequence: message["sequence"] });
+        this.#tell(events, {
+          firstSequence: events[0]["sequence" as never],
+          lastSequence: message["sequence"],
+        });
         break;
       }
       case "events":

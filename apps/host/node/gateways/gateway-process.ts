@@ -4,7 +4,7 @@ import { accessKeySource } from "@lockstep/gateway/access/access-keys";
 import type { ClusterStatus } from "@lockstep/domain/contract/cluster-port";
 import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
 import { createLogger, type LogFile, openLogFile } from "@lockstep/gateway/logger";
-import { allProtocolsOf, type Application, hasKeys } from "../../application.ts";
+import { allProtocolsOf, type Application, feedOf, hasKeys } from "../../application.ts";
 import { keepTicksFast } from "../fast-ticks.ts";
 import { openSecretBox } from "../files/key-file.ts";
 import { withImpliedFeatures } from "../../node-features.ts";
@@ -38,6 +38,7 @@ function send(message: FromGateway): void {
 async function open(settings: GatewaySettings): Promise<void> {
   const { hasHistory, developmentKeys, production, forward = false, corsOrigins, trustProxy = [] } = settings;
   logFile = settings.logFile === undefined ? undefined : openLogFile(settings.logFile);
+  const whole = await withImpliedFeatures(application);
   gateway = await createGateway({
     version: RELEASE,
     protocols: hasHistory ? allProtocolsOf(application) : application.protocols,
@@ -54,7 +55,8 @@ async function open(settings: GatewaySettings): Promise<void> {
     trustProxy,
     guard,
     logger: createLogger(settings.logLevel, logFile),
-    forms: readableFormsOf((await withImpliedFeatures(application)).units),
+    forms: readableFormsOf(whole.units),
+    feed: feedOf(whole),
     documentation: false,
     ...(settings.rateLimit === undefined ? {} : { limits: { requestsPerSecondMax: settings.rateLimit } }),
   });

@@ -1,0 +1,126 @@
+import type { EventCursor } from "@lockstep/gateway/cluster-port";
+import {
+  ChannelFollower,
+  type FollowerListener,
+  type Snapshot,
+} from "@lockstep/gateway/events/channel-follower";
+import type { EventHub } from "@lockstep/gateway/events/event-hub";
+import type { RecentEvents } from "@lockstep/gateway/events/recent-events";
+import { RETRY_MS } from "@lockstep/gateway/feed/feed";
+import type { ProblemBody } from "@lockstep/gateway/problem";
+import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
+import { followedLogs } from "@lockstep/gateway/websocket/channel-snapshot";
+import type { exchange } from "../client/trading-api.ts";
+
+/** A change of its quantity replaces the object, so equal objects are equal levels. */
+export interface Level {
+  readonly ticks: number;
+  readonly lots: number;
+  /** Price and quantity in decimals, written for the first message that has the level. */
+  decimals: readonly [price: string, quantity: string] | undefined;
+}
+
+export interface BookListener {
+  /** Called after each command that has changed the book. */
+  onChange(): void;
+  /** Called when the book was loaded, at first and after missed changes. */
+  onLoaded(): void;
+  onFailed(problem: ProblemBody): void;
+}
+
+/** Most levels of a side that a listener reads. */
+export const DEPTH_MAX = 1_000;
+
+/** A gateway's copy of a market's book. It is always as it was between two commands. */
+export class LiveBook implements FollowerListener {
+  readonly isPrompt = true;
+  readonly isReady = true;
+  readonly retryMs: number = RETRY_MS;
+  readonly listeners: Set<BookListener> = new Set();
+  readonly bids: Side = new Side(-1);
+  readonly asks: Side = new Side(1);
+  /** Number of the last change; undefined until the book is loaded. */
+  sequence: number | undefined;
+  timeUs = 0;
+  readonly #hub: EventHub;
+  readonly #follower: ChannelFollower;
+
+  constructor(cluster: GatewayCluster, marketId: number) {
+    const channel = cluster.catalog.channel("exchange.book")!;
+    const logs = followedLogs(cluster, channel, String(marketId), ANONYMOUS);
+    this.#hub = logs[0].hub;
+    this.#follower = new ChannelFollower(logs, channel, String(marketId), this);
+    this.#follower.start();
+  }
+
+  close(): void {
+    this.#follower.close();
+  }
+
+  onSnapshot({ bodies }: Snapshot): void {
+    const { bids, offers, sequence, isCut } = bodies[0] as unknown as exchange.BookImage;
+    const longest = Math.max(bids.length, offers.length);
+    this.bids.load(bids, isCut && bids.length === longest);
+    this.asks.load(offers, isCut && offers.length === longest);
+    this.sequence = sequence;
+    this.timeUs = this.#hub.timeUs;
+    for (const listener of this.listeners) listener.onLoaded();
+  }
+
+  take(events: RecentEvents, after: EventCursor): EventCursor {
+    for (const { body } of events.after(after)) {
+      const { side, priceTicks, quantityLots } = body as unknown as exchange.BookLevelChanged;
+      (side === "buy" ? this.bids : this.asks).set(priceTicks, quantityLots);
+    }
+    const last = events.newest!;
+    this.sequence = last.sequence;
+    this.timeUs = last.timeUs ?? this.#hub.timeUs;
+    if (this.bids.runsOut || this.asks.runsOut) {
+      this.sequence = undefined;
+      this.#follower.start();
+    } else for (const listener of this.listeners) listener.onChange();
+    return last;
+  }
+
+  onFailed(problem: ProblemBody): void {
+    for (const listener of this.listeners) listener.onFailed(problem);
+  }
+}
+
+/** Levels of one side, best first. */
+export class Side {
+  levels: Level[] = [];
+  /** Price of the last known level of a side that the snapshot has cut off. */
+  #lastKnownTicks: number | undefined;
+
+  /** @param direction 1 if prices rise from the best, -1 if they fall */
+  constructor(readonly direction: 1 | -1) {}
+
+  /** True if unknown levels have come within a listener's depth. */
+  get runsOut(): boolean {
+    return this.#lastKnownTicks !== undefined && this.levels.length < DEPTH_MAX;
+  }
+
+  load(levels: exchange.BookImage["bids"], isCut: boolean): void {
+    this.levels = levels.map(({ priceTicks, quantityLots }) => levelOf(priceTicks, quantityLots));
+    this.#lastKnownTicks = isCut ? this.levels.at(-1)?.ticks : undefined;
+  }
+
+  /** @param lots 0 removes the level */
+  set(ticks: number, lots: number): void {
+    const { levels, direction } = this;
+    if (this.#lastKnownTicks !== undefined && (ticks - this.#lastKnownTicks) * direction > 0) return;
+    let [at, end] = [0, levels.length];
+    while (at < end) {
+      const middle = (at + end) >> 1;
+      if ((levels[middle].ticks - ticks) * direction < 0) at = middle + 1;
+      else end = middle;
+    }
+    if (levels.at(at)?.ticks !== ticks) {
+      if (lots > 0) levels.splice(at, 0, levelOf(ticks, lots));
+    } else if (lots > 0) levels[at] = levelOf(ticks, lots);
+    else levels.splice(at, 1);
+  }
+}
+
+const levelOf = (ticks: number, lots: number): Level => ({ ticks, lots, decimals: undefined });
