@@ -19,7 +19,7 @@ export type {
   ChannelSubscription,
   SubscriptionOptions,
 } from "./requests/subscription.ts";
-export { type Asset, Assets, readAmount, writeAmount } from "./units/assets.ts";
+export { type Asset, Assets, readAmount, readTypedAmount, writeAmount } from "./units/assets.ts";
 export { plainDecimal } from "./units/decimals.ts";
 export { UnitError } from "./units/grid.ts";
 export { type InDecimals, inDecimals } from "./units/in-decimals.ts";

@@ -111,3 +111,13 @@ test("a list is cancelled by two ids only if both are its own", async () => {
   expect(await cancel("other")).toMatchObject({ code: -2039 });
   expect(await cancel("mine")).toMatchObject({ listOrderStatus: "ALL_DONE" });
 });
+
+test("a point is the decimal point, also before three digits", async () => {
+  const order = await send("POST order", {
+    ...ORDER,
+    quantity: "1.500",
+    price: "150.000",
+    newOrderRespType: "RESULT",
+  });
+  expect([Number(order.origQty), Number(order.price)]).toEqual([1.5, 150]);
+});

@@ -36,7 +36,7 @@ describe.skipIf(!hasBrowser)("the page of an auction", () => {
     await events.getByRole("button", { name: "Subscribe" }).click();
     await page.getByRole("button", { name: "Place bid", exact: true }).click();
     await form.getByLabel("Lot id").fill("1");
-    await form.getByLabel("Amount").fill("12.505");
+    await form.getByLabel("Amount").fill("12.500");
     await form.getByRole("button", { name: "Place bid" }).click();
     await answer.getByText("can be either").waitFor();
     await form.getByLabel("Amount").fill("13");

@@ -268,7 +268,7 @@ test("prices of tickets are said in decimals, also in a list, and 45.00 is never
   expect(refused).toMatchObject({ code: "OUT_OF_RANGE", value: "45.00" });
   expect(refused["expected"]).toContain("4500 for 45.00, or give priceDecimal instead");
   expect(await askText("ticketing/create-show", show('"priceDecimal":45.00'))).toHaveProperty("phase");
-  const priceDecimal = "50,50 USD";
+  const priceDecimal = "50.500";
   const prices = [1, 2, 3, 4].map((category) => ({ category, priceDecimal }));
   expect((await ask("ticketing/change-prices", { showId: 700, prices })).status).toBe(200);
   const { body } = await ask("ticketing/show?showId=700&decimals=true");

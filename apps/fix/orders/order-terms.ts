@@ -1,5 +1,4 @@
 import { type exchange, type Market, readAmount } from "@lockstep/trading/client";
-import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { orderNumberOf } from "@lockstep/trading/adapters/order-numbers";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields } from "../codec/message.ts";
@@ -81,7 +80,7 @@ export function readTerms(message: Fields, market: Market): Terms {
   readLifetime(message, terms);
   const prevention = message.get(Tag.SelfTradePrevention);
   const amount = message.get(Tag.CashOrderQty);
-  if (amount !== undefined) terms.quoteAmount = readAmount(market.quote, decimalOf(amount));
+  if (amount !== undefined) terms.quoteAmount = readAmount(market.quote, amount);
   put(terms, "visibleLots", readLots(message, Tag.MaxFloor, market));
   put(terms, "triggerSide", TRIGGER_SIDES[message.get(Tag.TriggerPriceType) ?? LAST_TRADE]);
   put(terms, "customFields", readCustomFields(message));
@@ -187,7 +186,7 @@ export function readChanges(
   put(changes, "trailsFromPriceTicks", readTicks(message, Tag.TrailsFromPx, market));
   const [distance, expiryMs] = [message.get(Tag.PegOffsetValue), readExpiry(message)];
   // Below the price for a sell, which some clients write as a negative distance.
-  if (distance !== undefined) changes.trailingTicks = market.ticks(decimalOf(distance.replace("-", "")));
+  if (distance !== undefined) changes.trailingTicks = market.ticks(distance.replace("-", ""));
   if (expiryMs !== undefined) changes.expiresAtUs = expiryMs * 1_000;
   return changes;
 }
@@ -210,14 +209,14 @@ function hasPrice(message: Fields, tag: number): boolean {
 /** @throws UnitError */
 export function readTicks(message: Fields, tag: number, market: Market): number | undefined {
   const text = message.get(tag);
-  return text === undefined ? undefined : market.ticks(decimalOf(text));
+  return text === undefined ? undefined : market.ticks(text);
 }
 
 /** @throws OrderRefusal */
 export function readLots(message: Fields, tag: number, market: Market): number | undefined {
   const text = message.get(tag);
   try {
-    return text === undefined ? undefined : market.lots(decimalOf(text));
+    return text === undefined ? undefined : market.lots(text);
   } catch (error) {
     throw new OrderRefusal(WRONG_QUANTITY, (error as Error).message);
   }
@@ -341,12 +340,6 @@ function readKind(message: Fields): Kind {
     default:
       throw new OrderRefusal(UNSUPPORTED, `OrdType takes ${Object.values(OrdType).join(", ")}`);
   }
-}
-
-/** Prepares a decimal for a market, which refuses the text `1.205`: people may mean thousands by it, and FIX does not. */
-function decimalOf(text: string): string | number {
-  const short = withoutTrailingZeros(text) || "0";
-  return short.length <= 7 && short.at(-4) === "." ? Number(short) : short;
 }
 
 const missing = (name: string): OrderRefusal => new OrderRefusal(UNSUPPORTED, `this OrdType needs ${name}`);

@@ -69,9 +69,9 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
             : "goodTillCancelled",
         selfTradePrevention: "cancelNewest",
         postOnly: options.postOnly ?? false,
-        quantityLots: market.lots(quantity),
+        quantityLots: market.quantityGrid.readTyped(quantity),
         ...triggerOf(market, options),
-        ...(options.price === undefined ? {} : { priceTicks: market.ticks(options.price) }),
+        ...(options.price === undefined ? {} : { priceTicks: market.priceGrid.readTyped(options.price) }),
         ...(options.clientOrderId === undefined ? {} : { clientOrderId: options.clientOrderId }),
         ...(options.customFields === undefined ? {} : { customFields: options.customFields }),
       });
@@ -131,13 +131,16 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
       const client = await cluster.gatewayClient();
       const accountId = options.account ?? (await firstAccount(client));
       const order = { accountId, orderId };
-      const { quantityLots } = await client.query("exchange.order", order);
+      const { marketId, quantityLots } = await client.query("exchange.order", order);
+      const { priceGrid, quantityGrid } = (await Markets.load(client)).market(marketId);
+      const ticksOf = (typed: string | undefined): number | undefined =>
+        typed === undefined ? undefined : priceGrid.readTyped(typed);
       const amended = await inDecimals(client).command("exchange.amend-order", {
         ...order,
-        price,
-        triggerPrice: trigger,
-        trailing: trail,
-        ...(quantity === undefined ? { quantityLots } : { quantity }),
+        priceTicks: ticksOf(price),
+        triggerPriceTicks: ticksOf(trigger),
+        trailingTicks: ticksOf(trail),
+        quantityLots: quantity === undefined ? quantityLots : quantityGrid.readTyped(quantity),
       });
       const { keptPriority, status, remaining, triggerPrice } = amended;
       const place = keptPriority ? "kept its place" : "has a new place in the queue";
@@ -149,9 +152,9 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
 }
 
 function triggerOf(market: Market, { stop, takeProfit }: OrderOptions): object {
-  if (stop !== undefined) return { trigger: "stop", triggerPriceTicks: market.ticks(stop) };
+  if (stop !== undefined) return { trigger: "stop", triggerPriceTicks: market.priceGrid.readTyped(stop) };
   if (takeProfit === undefined) return {};
-  return { trigger: "takeProfit", triggerPriceTicks: market.ticks(takeProfit) };
+  return { trigger: "takeProfit", triggerPriceTicks: market.priceGrid.readTyped(takeProfit) };
 }
 
 /** Writes `noLiquidity` as `no liquidity`. */

@@ -1,4 +1,4 @@
-import { type Asset, Market, type MarketTerms, readAmount } from "../client/index.ts";
+import { type Asset, Market, type MarketTerms, readTypedAmount } from "../client/index.ts";
 import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
 import { amountText, groupedText } from "@lockstep/web/page/units/decimal.ts";
 
@@ -39,17 +39,17 @@ export class MarketUnits {
 
   /** @throws RangeError that names the nearest prices if this one is between two ticks */
   ticksOf(text: string): number {
-    return stepsOf(text, (decimal) => this.market.ticks(decimal));
+    return stepsOf(text, (decimal) => this.market.priceGrid.readTyped(decimal));
   }
 
   /** @throws RangeError */
   lotsOf(text: string): number {
-    return stepsOf(text, (decimal) => this.market.lots(decimal));
+    return stepsOf(text, (decimal) => this.market.quantityGrid.readTyped(decimal));
   }
 
   /** Parses an amount of the quote asset. @throws RangeError */
   minorUnitsOf(text: string): number {
-    return stepsOf(text, (decimal) => readAmount(this.market.quote, decimal), Number.MAX_SAFE_INTEGER);
+    return stepsOf(text, (decimal) => readTypedAmount(this.market.quote, decimal), Number.MAX_SAFE_INTEGER);
   }
 
   /** Price times quantity, in minor units of the quote asset. */

@@ -1,4 +1,4 @@
-import { type Asset, readAmount } from "@lockstep/gateway/client";
+import { type Asset, readTypedAmount } from "@lockstep/gateway/client";
 import { accountId, assets, isOperator, roles } from "@lockstep/web/page/session/reference-data.ts";
 import { shortAmountText } from "@lockstep/web/page/units/decimal.ts";
 import { momentText } from "@lockstep/web/page/units/time.ts";
@@ -31,7 +31,7 @@ export function formatAmount(minorUnits: number, assetId: number): string {
 export function parseAmount(text: string, assetId: number): number {
   const asset = assets.peek().get(assetId);
   if (asset === undefined) throw new RangeError(`There is no asset ${assetId}.`);
-  return readAmount(asset, text);
+  return readTypedAmount(asset, text);
 }
 
 /** Formats cluster time as local time or UTC, as the user has chosen. */

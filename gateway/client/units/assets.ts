@@ -27,10 +27,21 @@ export function writeAmount(asset: Pick<Asset, "decimals">, minorUnits: number):
   return writeDecimal(minorUnits, asset.decimals);
 }
 
-/** @throws UnitError */
+/** Reads a program's decimal, such as `10.50`, as minor units. @throws UnitError */
 export function readAmount(
   asset: Pick<Asset, "code" | "decimals"> & Partial<Asset>,
   text: string | number,
 ): number {
-  return new Grid("amount", 1n, 1n, asset.decimals, asset.code).read(text);
+  return gridOf(asset).read(text);
 }
+
+/** Reads what a person has typed, such as `1 250,50 EUR`, as minor units. @throws UnitError, also if it is ambiguous */
+export function readTypedAmount(
+  asset: Pick<Asset, "code" | "decimals"> & Partial<Asset>,
+  text: string,
+): number {
+  return gridOf(asset).readTyped(text);
+}
+
+const gridOf = ({ decimals, code }: Pick<Asset, "code" | "decimals">): Grid =>
+  new Grid("amount", 1n, 1n, decimals, code);

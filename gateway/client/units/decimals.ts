@@ -10,7 +10,7 @@ export interface Decimal {
  * @returns undefined if the text is not such a decimal
  */
 export function readDecimal(text: string | number): Decimal | undefined {
-  const match = /^(\d*)(?:\.(\d*))?(?:e([-+]?\d{1,2}))?$/i.exec(String(text).trim());
+  const match = /^\+?(\d*)(?:\.(\d*))?(?:e([-+]?\d{1,2}))?$/i.exec(String(text).trim());
   if (match === null) return undefined;
   const [, whole = "", fraction = "", exponent = "0"] = match;
   const places = fraction.length - Number(exponent);
@@ -30,7 +30,7 @@ export function readDecimal(text: string | number): Decimal | undefined {
 export function plainDecimal(input: string): string {
   const typed = input.trim();
   if (typed === "") throw new RangeError("is missing");
-  const text = typed.replaceAll(/\s/g, " ").replaceAll("’", "'").replace("+", "");
+  const text = typed.replaceAll(/\s/g, " ").replaceAll("’", "'").replace(/^\+/, "");
   if (/\de/i.test(text)) {
     const decimal = readDecimal(text);
     if (decimal !== undefined) return writeDecimal(decimal.digits, decimal.places);

@@ -45,30 +45,25 @@ export class Grid {
     return writeDecimal((BigInt(count) * this.#step) / this.#divisor, this.places);
   }
 
+  /**
+   * Reads a program's number: a point is always the decimal point, and nothing else separates digits.
+   *
+   * @throws UnitError
+   */
   read(text: string | number): number {
     const units = readUnits(text, this.places) / this.#wholeStep;
-    return Number.isSafeInteger(units) ? units : this.#readExactly(text);
+    if (Number.isSafeInteger(units)) return units;
+    const decimal = readDecimal(text);
+    if (decimal === undefined) throw new UnitError(this.#what, text, `${EXPECTED}${mistakeIn(String(text))}`);
+    return this.#countOf(decimal, text);
   }
 
-  /** Reads numbers with any count of digits, and refuses those that are not multiples. */
-  #readExactly(text: string | number): number {
-    const decimal = typeof text === "number" ? readDecimal(text) : this.#readText(text);
-    if (decimal === undefined) throw new UnitError(this.#what, text, EXPECTED);
-    const value = decimal.digits * 10n ** BigInt(this.places) * this.#divisor;
-    const step = this.#step * 10n ** BigInt(decimal.places);
-    const below = Number(value / step);
-    if (value % step === 0n && Number.isSafeInteger(below)) return below;
-    if (!Number.isSafeInteger(below)) throw new UnitError(this.#what, text, "less");
-    const first = Math.max(1, below); // A price or quantity is above zero.
-    const nearest = `${this.write(first)} or ${this.write(first + 1)}`;
-    const unit = this.write(1);
-    const expected = unit === "1" ? "a whole number" : `a multiple of ${unit}`;
-    throw new UnitError(this.#what, text, `${expected}, such as ${nearest}`);
-  }
   /**
+   * Reads what a person has typed or pasted: `0,25`, `65 200.50`, `45 USD`.
+   *
    * @throws UnitError, also for `1.200`: it may be thousands, or have a third decimal that the asset does not support
    */
-  #readText(text: string): Decimal | undefined {
+  readTyped(text: string): number {
     let plain: string;
     try {
       plain = plainDecimal(withoutCode(text.trim(), this.#code));
@@ -80,11 +75,38 @@ export class Grid {
       const either = `${plain.replace(".", "")} or ${Number(plain)}`;
       throw new UnitError(this.#what, text, `${either}: ${plain} can be either`);
     }
-    return readDecimal(plain);
+    const decimal = readDecimal(plain);
+    if (decimal === undefined) throw new UnitError(this.#what, text, EXPECTED);
+    return this.#countOf(decimal, text);
+  }
+
+  /** Counts the steps in a number with any count of digits, and refuses one that is not a multiple. */
+  #countOf(decimal: Decimal, text: string | number): number {
+    const value = decimal.digits * 10n ** BigInt(this.places) * this.#divisor;
+    const step = this.#step * 10n ** BigInt(decimal.places);
+    const below = Number(value / step);
+    if (value % step === 0n && Number.isSafeInteger(below)) return below;
+    if (!Number.isSafeInteger(below)) throw new UnitError(this.#what, text, "less");
+    const first = Math.max(1, below); // A price or quantity is above zero.
+    const nearest = `${this.write(first)} or ${this.write(first + 1)}`;
+    const unit = this.write(1);
+    const expected = unit === "1" ? "a whole number" : `a multiple of ${unit}`;
+    throw new UnitError(this.#what, text, `${expected}, such as ${nearest}`);
   }
 }
 
 const EXPECTED = "a decimal such as 585.33";
+
+/** Names the reason why `readDecimal` refuses a text, as the end of a sentence. */
+function mistakeIn(text: string): string {
+  const number = text.trim();
+  if (number === "") return "";
+  if (number.startsWith("-")) return ", and not a negative one";
+  const [stray] = /[^\d.]/u.exec(number.replace(/^\+|(?<=\d)e[-+]?(?=\d+$)/gi, "")) ?? [];
+  if (stray !== undefined)
+    return `, with digits and a decimal point only: ${JSON.stringify(stray)} is neither`;
+  return /\..*\./.test(number) ? ", with one point at most" : ", with 1 to 40 digits";
+}
 
 /**
  * Removes the asset's own code or sign from `45 USD`, `USD 45` or `$45`; that of another asset stays and is refused.

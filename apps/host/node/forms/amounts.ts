@@ -19,7 +19,7 @@ export function amountForm<Thing>(
     read(text, { thing }) {
       const currency = currencyOf(thing);
       if (currency === undefined) return undefined;
-      const [, sign = "", size = text] = (isSigned && /^\s*([-\u2212])(.*)$/.exec(String(text))) || [];
+      const [, sign = "", size = text] = (isSigned && /^\s*(-)([\d.].*)$/.exec(String(text))) || [];
       const minorUnits = readAmount(currency, size);
       return sign === "" ? minorUnits : 0 - minorUnits;
     },

@@ -136,7 +136,8 @@ class ReadableForms implements FieldForms {
   describe(fields: Readonly<Record<string, FieldDefinition>>, of: "request" | "reply"): FieldForm[] {
     const forms = otherFormsOf(fields, this.#units).map(({ field, name, example }) => {
       const description = `${fields[field]!.doc}, such as ${example}`;
-      return { field, name, schema: { type: "string", description } };
+      const format = /^\d+\.\d+$/.test(example) ? { format: "decimal" } : {};
+      return { field, name, schema: { type: "string", ...format, description } };
     });
     return of === "reply" || DECIMALS_OPTION in fields
       ? forms

@@ -6,7 +6,7 @@ import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
 import { assets } from "@lockstep/web/page/session/reference-data.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
-import { type Asset, readAmount, type ticketing } from "../../client/index.ts";
+import { type Asset, readTypedAmount, type ticketing } from "../../client/index.ts";
 import { showFeed } from "../box-office/show-feed.ts";
 import { money } from "../orders/order-texts.ts";
 import { GIFT_CARD_HALL, halls, loadHalls } from "../theatre/halls.ts";
@@ -59,7 +59,7 @@ function readValues(text: string, asset: Asset): number[] {
     .filter((each) => each.trim() !== "")
     .map((each) => {
       try {
-        return readTyped(each.trim(), (decimal) => readAmount(asset, decimal));
+        return readTyped(each.trim(), (decimal) => readTypedAmount(asset, decimal));
       } catch (cause) {
         throw new Error(`“${each.trim()}” ${(cause as Error).message}. Separate values with semicolons.`, {
           cause,

@@ -2,7 +2,7 @@ import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { assets } from "@lockstep/web/page/session/reference-data.ts";
 import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
-import { readAmount, type ticketing } from "../../client/index.ts";
+import { readTypedAmount, type ticketing } from "../../client/index.ts";
 import type { JSX } from "preact";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { act, isBusy } from "./open-order.ts";
@@ -126,7 +126,7 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
 function typedAmount(text: string, assetId = 0): number | undefined {
   const asset = assets.value.get(assetId);
   try {
-    return asset && readTyped(text, (decimal) => readAmount(asset, decimal));
+    return asset && readTyped(text, (decimal) => readTypedAmount(asset, decimal));
   } catch (error) {
     if (error instanceof RangeError) return undefined;
     throw error;

@@ -1,4 +1,4 @@
-import { type LockstepClient, readAmount } from "../../client/index.ts";
+import { type LockstepClient, readTypedAmount } from "../../client/index.ts";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { typedInto } from "@lockstep/web/page/controls/bound.ts";
@@ -228,7 +228,7 @@ function readFee(typed: string, assetId: number | undefined): number {
   const asset = assets.peek().get(assetId ?? 0);
   if (typed.trim() === "" || asset === undefined) return 0;
   try {
-    return readTyped(typed, (text) => readAmount(asset, text));
+    return readTyped(typed, (text) => readTypedAmount(asset, text));
   } catch (error) {
     throw new Error(`The cancellation fee ${(error as Error).message}.`, { cause: error });
   }

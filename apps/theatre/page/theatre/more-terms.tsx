@@ -1,4 +1,4 @@
-import { type Asset, readAmount } from "../../client/index.ts";
+import { type Asset, readTypedAmount } from "../../client/index.ts";
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { typedInto } from "@lockstep/web/page/controls/bound.ts";
@@ -77,7 +77,7 @@ export function readMoreTerms(currency: Asset): MoreTerms | string {
   }
   try {
     return {
-      feeAmount: readTyped(fee.peek().trim() || "0", (decimal) => readAmount(currency, decimal)),
+      feeAmount: readTyped(fee.peek().trim() || "0", (decimal) => readTypedAmount(currency, decimal)),
       accountSeatsMax: Number(seatsMax.peek()),
       proofUs: needsProof.peek() ? PROOF_US : 0,
       companyId: isOwn ? undefined : companyId.peek(),

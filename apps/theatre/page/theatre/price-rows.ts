@@ -1,4 +1,4 @@
-import { type Asset, readAmount, type ticketing, writeAmount } from "../../client/index.ts";
+import { type Asset, readTypedAmount, type ticketing, writeAmount } from "../../client/index.ts";
 import { isFixedUtf8Text } from "@lockstep/domain/contract/values/text";
 import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
 
@@ -51,7 +51,7 @@ export function readPrices(
       const typed = amounts[category]?.trim() ?? "";
       if (typed === "" && priceType > 1) continue;
       try {
-        const price = readTyped(typed, (decimal) => readAmount(asset, decimal));
+        const price = readTyped(typed, (decimal) => readTypedAmount(asset, decimal));
         prices.push({ category, price, priceType, priceName });
       } catch (error) {
         const place = categories.length > 1 ? ` for category ${category}` : "";

@@ -1,4 +1,4 @@
-import { type Asset, readAmount } from "../../client/index.ts";
+import { type Asset, readTypedAmount } from "../../client/index.ts";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
@@ -97,8 +97,8 @@ function sizesOf(baseAsset: Asset | undefined, quoteAsset: Asset | undefined): S
     return "Choose two assets.";
   }
   try {
-    const lotSize = readAmount(baseAsset, lot.value);
-    const tickSize = (readAmount(quoteAsset, step.value) * lotSize) / 10 ** baseAsset.decimals;
+    const lotSize = readTypedAmount(baseAsset, lot.value);
+    const tickSize = (readTypedAmount(quoteAsset, step.value) * lotSize) / 10 ** baseAsset.decimals;
     if (lotSize > 0 && tickSize > 0 && Number.isInteger(tickSize)) return { lotSize, tickSize };
   } catch {
     return "Enter a lot size and a tick size, such as 0.01.";

@@ -1,5 +1,12 @@
 import { expect, test } from "vitest";
-import { type Asset, Market, type MarketTerms, readAmount, writeAmount } from "../../client/index.ts";
+import {
+  type Asset,
+  Market,
+  type MarketTerms,
+  readAmount,
+  readTypedAmount,
+  writeAmount,
+} from "../../client/index.ts";
 
 const USD: Asset = { assetId: 1, code: "USD", decimals: 2 };
 const BTC: Asset = { assetId: 3, code: "BTC", decimals: 8 };
@@ -23,29 +30,58 @@ test.each([
   [" 64500. ", 64_500],
   [64_500, 64_500],
   ["064500.000", 64_500],
+  ["6.45e4", 64_500],
+  ["+64500", 64_500],
+])("%j is a price, from a program and from a person", (text, ticks) => {
+  expect([bitcoin.ticks(text), bitcoin.priceGrid.readTyped(String(text))]).toEqual([ticks, ticks]);
+});
+
+test.each([
   ["64,500.00", 64_500],
   ["64.500,00", 64_500],
   ["64 500", 64_500],
   ["64'500", 64_500],
-  ["6.45e4", 64_500],
   ["64500 USD", 64_500],
   ["$64500", 64_500],
   ["usd 64,500.00", 64_500],
-])("%j is a price", (text, ticks) => expect(bitcoin.ticks(text)).toBe(ticks));
+])("%j is a price only from a person", (text, ticks) => {
+  expect(bitcoin.priceGrid.readTyped(text)).toBe(ticks);
+  expect(() => bitcoin.ticks(text)).toThrow("with digits and a decimal point only");
+});
 
-test.each(["64,500", "€64500", "64500 EUR", "6 4500", "-1", "", ".", "NaN", "٣"])("%j is none", (text) => {
-  expect(() => bitcoin.ticks(text)).toThrow("it takes a decimal such as 585.33");
+test.each(["64,500", "€64500", "64500 EUR", "6 4500", "1+2", "1k", "-1", "", ".", "NaN", "٣"])(
+  "%j is no price from anyone",
+  (text) => {
+    expect(() => bitcoin.ticks(text)).toThrow("it takes a decimal such as 585.33");
+    expect(() => bitcoin.priceGrid.readTyped(text)).toThrow("it takes a decimal such as 585.33");
+  },
+);
+
+test.each([
+  ["1+2", '"+" is neither'],
+  ["1,5", '"," is neither'],
+  ["1k", '"k" is neither'],
+  ["0x10", '"x" is neither'],
+  ["1.500.000", "one point at most"],
+  ["-1", "not a negative one"],
+  ["1e99", "1 to 40 digits"],
+])("a program that sends %j is told the cause", (text, cause) => {
+  expect(() => readAmount(USD, text)).toThrow(cause);
 });
 
 test("an amount is read from what JavaScript and Python make of a small one", () => {
-  expect([1e-7, "1e-07", "0.0000001", "0,0000001"].map((text) => readAmount(BTC, text))).toEqual([
-    10, 10, 10, 10,
+  expect([1e-7, "1e-07", "0.0000001"].map((text) => readAmount(BTC, text))).toEqual([10, 10, 10]);
+});
+
+test("a program's 1.500 is one and a half", () => {
+  expect([readAmount(USD, "1.500"), bitcoin.lots("1.500"), bitcoin.ticks("150.000")]).toEqual([
+    150, 150, 150,
   ]);
 });
 
-test("1.200 is asked back for an asset without such decimals, and read for others", () => {
-  expect(() => readAmount(USD, "1.200")).toThrow("it takes 1200 or 1.2: 1.200 can be either");
-  expect([readAmount(USD, 1.2), readAmount(BTC, "1.200")]).toEqual([120, 120_000_000]);
+test("a person's 1.200 is asked back for an asset without such decimals, and read for others", () => {
+  expect(() => readTypedAmount(USD, "1.200")).toThrow("it takes 1200 or 1.2: 1.200 can be either");
+  expect(readTypedAmount(BTC, "1.200")).toBe(120_000_000);
 });
 
 test("a decimal between two ticks or lots is refused with the nearest ones", () => {

@@ -32,6 +32,8 @@ export interface ContractChannel {
 export interface Schema {
   readonly type?: string | readonly string[];
   readonly description?: string;
+  /** `decimal` for an amount, a price or a quantity. */
+  readonly format?: string;
   /** Label of a field whose readable form has another name. */
   readonly title?: string;
   readonly enum?: readonly (string | null)[];

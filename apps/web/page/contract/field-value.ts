@@ -1,3 +1,4 @@
+import { plainDecimal } from "@lockstep/gateway/client";
 import { readCount } from "../controls/typed-number.ts";
 import { readDateTime } from "../units/time.ts";
 import type { Schema } from "./contract.ts";
@@ -30,6 +31,7 @@ export function valueOf(schema: Schema, typed: Typed, isRequired: boolean): unkn
   }
   // The cluster accepts dates, for fields with a time only.
   if (form === "number") return /^\d{4}-\d\d-\d\d/.test(typed.trim()) ? typed.trim() : wholeNumber(typed);
+  if (schema.format === "decimal") return decimal(typed.trim());
   if (form === "text") return schema.title === undefined ? typed : withZone(typed);
   if (form !== "list") return typed;
   try {
@@ -43,6 +45,14 @@ export function valueOf(schema: Schema, typed: Typed, isRequired: boolean): unkn
 function withZone(typed: string): string {
   const [, day, time] = /^\s*(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)\s*$/.exec(typed) ?? [];
   return day === undefined ? typed : new Date(readDateTime(`${day}T${time}`) / 1_000).toISOString();
+}
+
+/** Writes a typed number as the API takes it. The form does not know the asset, so `1.200` may be meant as thousands. */
+function decimal(typed: string): string {
+  if (/^[-\u2212]/.test(typed)) return `-${decimal(typed.slice(1))}`;
+  const plain = plainDecimal(typed);
+  if (!/^[1-9]\d{0,2}\.\d\d0$/.test(plain)) return plain;
+  throw new RangeError(`must be ${plain.replace(".", "")} or ${Number(plain)}: ${plain} can be either`);
 }
 
 function wholeNumber(typed: string): number {

@@ -1,8 +1,8 @@
-import { readAmount, UnitError } from "@lockstep/gateway/client";
+import { readTypedAmount, UnitError } from "@lockstep/gateway/client";
 
 /** Parses a whole number, such as a count of orders. @throws RangeError */
 export function readCount(text: string): number {
-  return readTyped(text, (typed) => readAmount({ assetId: 0, code: "", decimals: 0 }, typed));
+  return readTyped(text, (typed) => readTypedAmount({ assetId: 0, code: "", decimals: 0 }, typed));
 }
 
 /** @throws RangeError whose text ends a sentence about the input */

@@ -13,7 +13,7 @@ import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { amountText } from "@lockstep/web/page/units/decimal.ts";
 import { momentText } from "@lockstep/web/page/units/time.ts";
-import { readAmount } from "../../../client/index.ts";
+import { readTypedAmount } from "../../../client/index.ts";
 import { balances } from "../../own-account.ts";
 import "./list-forms.css";
 
@@ -116,7 +116,7 @@ function request(assetId: number): Promise<void> {
     await client.peek()!.command("accounts.request-withdrawal", {
       accountId: accountId.peek(),
       assetId,
-      amount: readTyped(amount.peek(), (decimal) => readAmount(assets.peek().get(assetId)!, decimal)),
+      amount: readTyped(amount.peek(), (decimal) => readTypedAmount(assets.peek().get(assetId)!, decimal)),
       destination: destination.peek(),
     });
     amount.value = "";
