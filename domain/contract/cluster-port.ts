@@ -122,6 +122,8 @@ export interface QueryOptions {
   readonly consistency: "linearizable" | "local";
   /** Position that must be applied before the answer (read your own writes on any node). */
   readonly minPosition?: number;
+  /** True to take the service's own rejection for a thing that it has forgotten, and not to ask the history. */
+  readonly skipsHistory?: boolean;
   readonly timeoutMs: number;
 }
 
@@ -254,6 +256,8 @@ export interface ClusterStatus {
   readonly hasClientSessions?: boolean | undefined;
   /** True if the log has activated `Sequence.after`. */
   readonly keepsOrder?: boolean | undefined;
+  /** Active versions of the running services, by schema id; absent in a process that has no node. */
+  readonly activeVersions?: Readonly<Record<number, number>> | undefined;
   /** Active versions, by schema id, of the extensions of which the node's build has a higher one. */
   readonly olderVersions?: Readonly<Record<number, number>> | undefined;
   /** Number of batches that this node had lost, and got from others when it started. */

@@ -85,7 +85,7 @@ export function withHistory(
     if (!schemaIds.has(schemaId)) {
       const rejection = remembered.get(schemaId * TEMPLATES + view.getUint16(2, true));
       const whole =
-        rejection === undefined
+        rejection === undefined || options.skipsHistory === true
           ? listener
           : remembering(caller, message.slice(), options, listener, rejection);
       return port.query(caller, message, options, whole, tag);

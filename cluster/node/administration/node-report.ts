@@ -83,6 +83,7 @@ export class NodeReport {
       isPaused: this.isPaused,
       hasClientSessions: applier.machine.hasShares,
       keepsOrder: applier.machine.keepsOrder(),
+      activeVersions: applier.machine.services.activeVersions,
       olderVersions: applier.machine.services.olderVersions,
       repairedBatches: options.repairedBatches ?? 0,
       clockOffsetMs: nodeState.clockOffsetMs,

@@ -35,6 +35,8 @@ export class ServiceTable {
   readonly bySchemaId: (ServedService | undefined)[];
   /** True if a running extension sends requests to other services. */
   hasActors = false;
+  /** See `ClusterStatus.activeVersions`. */
+  activeVersions: Readonly<Record<number, number>>;
   /** See `ClusterStatus.olderVersions`. */
   olderVersions: Readonly<Record<number, number>> | undefined;
   /** Schema ids of removed services that the build no longer has. */
@@ -64,6 +66,7 @@ export class ServiceTable {
       if (served.isRunning) this.bySchemaId[schemaId] = served;
     }
     this.served = this.all.filter(({ isRunning }) => isRunning);
+    this.activeVersions = versionsOf(this.served);
   }
 
   /** Running services in the order of their schema ids. */
@@ -96,15 +99,13 @@ export class ServiceTable {
     served.version = version;
     this.bySchemaId[schemaId] = served.isRunning ? served : undefined;
     this.served = this.all.filter(({ isRunning }) => isRunning);
+    this.activeVersions = versionsOf(this.served);
     served.service.optional?.switchTo(served.isRunning ? version : 0);
     this.hasActors = this.served.some(({ service }) => service.optional?.acts === true);
     const older = this.served.filter(
       (each) => each.service.optional !== undefined && each.version < each.supported.version,
     );
-    this.olderVersions =
-      older.length === 0
-        ? undefined
-        : Object.fromEntries(older.map((each) => [each.service.schemaId, each.version]));
+    this.olderVersions = older.length === 0 ? undefined : versionsOf(older);
   }
 
   /**
@@ -144,3 +145,6 @@ export class ServiceTable {
     return service.validate(view, offset, length, version);
   }
 }
+
+const versionsOf = (services: readonly ServedService[]): Record<number, number> =>
+  Object.fromEntries(services.map(({ service, version }) => [service.schemaId, version]));
