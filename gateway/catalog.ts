@@ -11,6 +11,7 @@ import { rejectionSentence } from "@lockstep/domain/contract/errors/rejection-se
 import type { Layouts } from "./client/binary/layouts.ts";
 import { layoutsOf } from "./websocket/message-layouts.ts";
 import { clusterRejections } from "./requests/cluster-rejections.ts";
+import { type ProblemWriter, problemWriter } from "./requests/embedded-rejections.ts";
 import { fieldReader, isValueOf } from "./http/field-reader.ts";
 import { exampleOf } from "./documentation/example.ts";
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
@@ -88,7 +89,13 @@ export interface EventEntry {
 
 /** Answer of the cluster, in the form of JSON. */
 export type Answer<Body = Readonly<Record<string, unknown>>> =
-  | { readonly kind: "reply"; readonly name: string; readonly body: Body }
+  | {
+      readonly kind: "reply";
+      readonly name: string;
+      readonly body: Body;
+      /** Members of the body that explain a rejection, such as `bidProblem`; absent if it has none. */
+      readonly problemMembers?: readonly string[];
+    }
   | { readonly kind: "rejection"; readonly problem: ProblemBody };
 
 /** Contracts of a gateway, by the names and numbers that requests and messages carry. */
@@ -100,6 +107,8 @@ export class Catalog {
   readonly commandWords: Words<RequestEntry>;
   readonly #protocols = new Map<number, Protocol>();
   readonly #replyNames = new Map<MessageProtocol, string>();
+  /** Only for the replies that can hold a rejection. */
+  readonly #problemWriters = new Map<MessageProtocol, ProblemWriter>();
   /** Commands by path, such as `exchange.place-order`. */
   readonly #commands = new Map<string, RequestEntry>();
   readonly #queries = new Map<string, RequestEntry>();
@@ -120,7 +129,7 @@ export class Catalog {
         throw new RangeError(`${name} and ${other.contract.name} both have schema id ${schemaId}`);
       }
       this.#protocols.set(schemaId, protocol);
-      for (const message of protocol.messages) this.#replyNames.set(message, kebab(message.name));
+      this.#addReplies(protocol);
       this.#addRequests(protocol, requests);
       this.#addChannels(protocol);
     }
@@ -234,7 +243,13 @@ export class Catalog {
     if (message.kind === "rejection") {
       return { kind: "rejection", problem: rejectionProblem(protocol, message.toJson(view, 0)) };
     }
-    return { kind: "reply", name: this.#replyNames.get(message) ?? "", body: read(message, view) };
+    const name = this.#replyNames.get(message) ?? "";
+    const body = read(message, view);
+    const problemMembers =
+      typeof body === "object" ? this.#problemWriters.get(message)?.(body as never) : undefined;
+    return problemMembers?.length
+      ? { kind: "reply", name, body, problemMembers }
+      : { kind: "reply", name, body };
   }
 
   /** Makes the JSON Schema of the answers to the request; if there are several, each has its name in it. */
@@ -248,9 +263,21 @@ export class Catalog {
     return this.rejections(service).map(({ label }) => label);
   }
 
+  /** Lists the rejections of a service and of its history. */
   rejections(service: string): readonly Rejection[] {
-    const protocol = this.protocol(service);
-    return protocol === undefined ? [] : rejectionsOf(protocol);
+    const all = [...this.#protocols.values()]
+      .filter(({ contract }) => contract.name === service)
+      .flatMap(rejectionsOf);
+    return all.filter((each) => all.find(({ label }) => label === each.label) === each);
+  }
+
+  #addReplies(protocol: Protocol): void {
+    for (const message of protocol.messages) {
+      this.#replyNames.set(message, kebab(message.name));
+      if (message.kind !== "reply") continue;
+      const write = problemWriter(message.definition.fields, (body) => rejectionProblem(protocol, body));
+      if (write !== undefined) this.#problemWriters.set(message, write);
+    }
   }
 
   #addRequests(protocol: Protocol, requests: RequestEntry[]): void {
@@ -372,7 +399,7 @@ function invalidMessage(reason: string): Problem {
  * Derives the HTTP status from the rejection's name, so that a contract need not know HTTP: `Forbidden` and `Not…Owner`
  * 403, `Unknown…` for a thing 404, `…Taken` 409, everything else 422.
  */
-function statusOf(name: string): number {
+export function statusOf(name: string): number {
   if (name === "Forbidden" || /^Not.*Owner$/.test(name)) return 403;
   if (name.startsWith("Unknown")) return 404;
   return name.endsWith("Taken") ? 409 : 422;

@@ -1,14 +1,23 @@
 import swagger from "@fastify/swagger";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
+import { rejectionReference } from "@lockstep/domain/contract/errors/rejection-sentence";
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import apiReference from "@scalar/fastify-api-reference";
 import Fastify, { type FastifyInstance, type RouteOptions } from "fastify";
 import type { FastifySchema } from "fastify";
 import { WELL_KNOWN_KEY } from "../access/authenticator.ts";
 import { KEY_HEADER, SIGNATURE_HEADER, TIMESTAMP_HEADER } from "../access/request-signature.ts";
-import type { Catalog, ChannelEntry, RequestEntry } from "../catalog.ts";
+import { type Catalog, type ChannelEntry, type RequestEntry, statusOf } from "../catalog.ts";
 import type { FieldForm, FieldForms } from "../http/field-forms.ts";
-import { commandSchema, type DocumentationOptions, querySchema } from "./openapi.ts";
+import { embeddedRejectionsOf } from "../requests/embedded-rejections.ts";
+import {
+  commandSchema,
+  type DocumentationOptions,
+  isTable,
+  PROBLEM_CONTENT,
+  PROBLEM_SCHEMA,
+  querySchema,
+} from "./openapi.ts";
 
 /** Makes a server without a socket that has the page at `/docs`, and the OpenAPI document of a gateway's routes. */
 export async function documentationServer(
@@ -28,7 +37,7 @@ export async function documentationServer(
       info: { title: "Lockstep", version, description: DESCRIPTION },
       tags: catalog.services.map(({ name, doc }) => ({
         name,
-        description: `${doc}${channelsText(catalog, name)}`,
+        description: `${doc}${rejectionsText(catalog, name)}${channelsText(catalog, name)}`,
       })),
       components: {
         schemas: eventSchemas(catalog),
@@ -45,10 +54,7 @@ export async function documentationServer(
   const entries = new Map(catalog.requests.map((entry) => [entry.url, entry]));
   for (const route of routes) {
     const entry = entries.get(route.url);
-    const schema =
-      entry === undefined
-        ? { operationId: operationIdOf(route), ...route.schema }
-        : requestSchema(catalog, entry, forms);
+    const schema = entry === undefined ? routeSchema(route) : requestSchema(catalog, entry, forms);
     app.route({ ...route, schema, handler: () => undefined });
   }
   await app.register(apiReference, {
@@ -70,7 +76,18 @@ export async function documentationServer(
 
 function requestSchema(catalog: Catalog, entry: RequestEntry, forms: FieldForms | undefined): FastifySchema {
   const schema = entry.kind === "command" ? commandSchema(catalog, entry) : querySchema(catalog, entry);
-  return forms === undefined ? schema : withOtherForms(schema, entry, forms);
+  return withOtherForms(schema, entry, forms);
+}
+
+/** Completes the schema of a route that is not derived from a contract: any route can answer with an error. */
+function routeSchema(route: RouteOptions): FastifySchema {
+  const { response = { 200: { description: "Success." } } } = route.schema ?? {};
+  const errors = { default: { description: "An error.", content: PROBLEM_CONTENT } };
+  return {
+    operationId: operationIdOf(route),
+    ...route.schema,
+    response: { ...errors, ...(response as object) },
+  };
 }
 
 /** Makes an operation id for routes without one: generated clients name their functions after it. */
@@ -82,6 +99,26 @@ function operationIdOf({ method, url }: RouteOptions): string {
 const DESCRIPTION =
   "Commands change the state and respond once they are committed; queries read it. " +
   "Errors are RFC 9457 problems with a stable `code`. Every response includes its position in the log.";
+
+/** Lists a service's rejections in Markdown, once for all of its operations. */
+function rejectionsText(catalog: Catalog, service: string): string {
+  const rows = catalog
+    .rejections(service)
+    .map(
+      (each) =>
+        `| \`${each.label}\` | ${statusOf(each.name)} | ${rejectionReference(each).replaceAll("|", "\\|")} |`,
+    );
+  if (rows.length === 0) return "";
+  return [
+    "",
+    "",
+    "Rejections of this service:",
+    "",
+    "| code | status | detail |",
+    "|--|--|--|",
+    ...rows,
+  ].join("\n");
+}
 
 /** Describes a service's channels in Markdown, as part of the service's description: OpenAPI has no WebSockets. */
 function channelsText(catalog: Catalog, service: string): string {
@@ -117,49 +154,67 @@ const channelsOf = (catalog: Catalog): ChannelEntry[] =>
 type Definitions = Readonly<Record<string, FieldDefinition>>;
 type Schema = Readonly<Record<string, unknown>>;
 
-/** Adds the other forms of fields to the schema of a request's route, for requests and answers. */
-function withOtherForms(route: FastifySchema, entry: RequestEntry, forms: FieldForms): FastifySchema {
+/** Adds the members that the gateway reads and writes beside the contract's fields to the schema of a request's route. */
+function withOtherForms(
+  route: FastifySchema,
+  entry: RequestEntry,
+  forms: FieldForms | undefined,
+): FastifySchema {
   const member = entry.kind === "command" ? "body" : "querystring";
   const { 200: reply, ...others } = route.response as Readonly<Record<string, Schema>>;
   const { oneOf } = reply as { readonly oneOf?: readonly Schema[] };
+
+  /** A request does not require a field with several forms, because any of them is enough. */
+  const withForms = (schema: Schema, fields: Definitions, isRequest: boolean, hasOptions = false): Schema => {
+    const added = [
+      ...(forms?.describe(fields, hasOptions ? "request" : "reply") ?? []),
+      ...(isRequest ? [] : problemsOf(fields)),
+    ];
+    const wide = widened(schema, added);
+    const properties = { ...(wide["properties"] as object), ...forms?.widen?.(entry, fields) } as Record<
+      string,
+      Schema
+    >;
+    for (const [name, field] of Object.entries(fields)) {
+      if (field.kind !== "group") continue;
+      const items = properties[name]!["items"] as Schema;
+      properties[name] = { ...properties[name], items: withForms(items, field.fields, isRequest) };
+    }
+    if (!isRequest) return { ...wide, properties };
+    const required = (schema["required"] ?? []) as readonly string[];
+    for (const { field, name } of added) {
+      if (field === undefined || !required.includes(field)) continue;
+      const description = `${String(properties[name]["description"])}. Give this or ${field}`;
+      properties[name] = { ...properties[name], description };
+    }
+    const needed = required.filter((name) => !added.some(({ field }) => field === name));
+    return { ...wide, properties, required: needed };
+  };
+
   const told = entry.replies.map(({ definition }, at) =>
-    withForms(oneOf?.[at] ?? reply!, definition.fields, forms, false),
+    withForms(oneOf?.[at] ?? reply!, definition.fields, false),
   );
+  const { description, headers, ...schema } = oneOf === undefined ? told[0] : { ...reply, oneOf: told };
+  const content = {
+    "application/json": { schema },
+    ...(isTable(entry) && { "text/csv": { schema: { type: "string" } } }),
+  };
   return {
     ...route,
-    [member]: withForms(
-      route[member] as Schema,
-      entry.fields,
-      forms,
-      true,
-      forms.describe(entry.fields, "request"),
-    ),
-    response: { ...others, 200: oneOf === undefined ? told[0] : { ...reply, oneOf: told } },
+    [member]: withForms(route[member] as Schema, entry.fields, true, true),
+    response: { ...others, 200: { description, headers, content } },
   };
 }
 
-/**
- * Adds the other forms of fields to a schema. A request does not require a field with several forms, because any of them
- * is enough.
- */
-function withForms(
-  schema: Schema,
-  fields: Definitions,
-  forms: FieldForms,
-  isRequest: boolean,
-  others: readonly FieldForm[] = forms.describe(fields, "reply"),
-): Schema {
-  const wide = widened(schema, others);
-  const properties = { ...(wide["properties"] as Readonly<Record<string, Schema>>) };
-  for (const [name, field] of Object.entries(fields)) {
-    if (field.kind !== "group") continue;
-    const items = properties[name]!["items"] as Schema;
-    properties[name] = { ...properties[name], items: withForms(items, field.fields, forms, isRequest) };
-  }
-  if (!isRequest) return { ...wide, properties };
-  const required = (schema["required"] ?? []) as readonly string[];
-  const needed = required.filter((name) => !others.some(({ field }) => field === name));
-  return { ...wide, properties, required: needed };
+function problemsOf(fields: Definitions): FieldForm[] {
+  return embeddedRejectionsOf(fields).map(({ field, member }) => ({
+    field,
+    name: member,
+    schema: {
+      ...PROBLEM_SCHEMA,
+      description: `${field} as an error, with code and sentence; absent if that is 0`,
+    },
+  }));
 }
 
 /** Puts each other form behind its field; options come last. */

@@ -3,6 +3,7 @@ import type { FastifyInstance, FastifyPluginAsync, FastifySchema, RouteOptions }
 import { sharedPlugin } from "../shared-plugin.ts";
 import type { Catalog, RequestEntry } from "../catalog.ts";
 import type { DevelopmentKey } from "../access/authenticator.ts";
+import { columnsOf } from "../http/csv.ts";
 import { UNLIMITED } from "../http/load-limits.ts";
 
 export interface DocumentationOptions {
@@ -87,12 +88,7 @@ export function querySchema(catalog: Catalog, entry: RequestEntry): FastifySchem
           enum: ["linearizable", "local"],
           description: "local responds immediately from this node's state, which may be stale.",
         },
-        format: {
-          type: "string",
-          enum: ["json", "csv"],
-          description:
-            "csv: the rows of the response as a table; the X-Cursor header has the cursor of the next page.",
-        },
+        ...(isTable(entry) && { format: FORMAT_SCHEMA }),
         minPosition: {
           type: "integer",
           minimum: 0,
@@ -105,6 +101,17 @@ export function querySchema(catalog: Catalog, entry: RequestEntry): FastifySchem
     response: responses(catalog, entry),
   };
 }
+
+/** True if the request takes `format=csv`. */
+export const isTable = (entry: RequestEntry): boolean =>
+  entry.kind === "query" && !("format" in entry.fields) && columnsOf(entry) !== undefined;
+
+const FORMAT_SCHEMA = {
+  type: "string",
+  enum: ["json", "csv"],
+  description:
+    "csv: the rows of the response as text/csv; the X-Cursor header has the cursor of the next page.",
+};
 
 /** Gives each parameter its own example, because parameters are tried one by one. */
 function withExamples(properties: object, example: Readonly<Record<string, unknown>>): object {
@@ -127,10 +134,15 @@ function operation(entry: RequestEntry): FastifySchema {
 
 function responses(catalog: Catalog, entry: RequestEntry): object {
   return {
-    200: { description: "Applied.", headers: POSITION_HEADERS, ...catalog.replySchema(entry) },
+    200: {
+      description: entry.kind === "command" ? "Applied." : "The answer.",
+      headers: POSITION_HEADERS,
+      ...catalog.replySchema(entry),
+    },
     default: {
-      description: `An error, or a rejection by the service: ${catalog.rejectionNames(entry.service).join(", ")}.`,
-      content: { "application/problem+json": { schema: PROBLEM_SCHEMA } },
+      // Handlers do not declare their rejections, so a list for each operation could only be a guess.
+      description: `An error, or one of the rejections in the description of ${entry.service}.`,
+      content: PROBLEM_CONTENT,
     },
   };
 }
@@ -142,7 +154,7 @@ const POSITION_HEADERS = {
   "X-Cluster-Leader": { type: "integer", description: "The leader; 0 when there is none." },
 };
 
-const PROBLEM_SCHEMA = {
+export const PROBLEM_SCHEMA: object = {
   type: "object",
   description: "RFC 9457",
   properties: {
@@ -157,6 +169,8 @@ const PROBLEM_SCHEMA = {
   },
   required: ["type", "title", "status", "code", "detail"],
 };
+
+export const PROBLEM_CONTENT: object = { "application/problem+json": { schema: PROBLEM_SCHEMA } };
 
 /**
  * Policy of the documentation page. Scalar's page builds styles and code at run time; all its files must come from the

@@ -32,6 +32,11 @@ export interface FieldForms {
   ): Awaitable<Translation>;
   /** Returns the function that finds a channel's key by a name, if the key's field has names: `marketId` does. */
   keyReader?(field: string): ((name: string) => Promise<NamedKey>) | undefined;
+  /** Returns JSON Schemas that replace those of the contract, for the fields of a message or group that take more values. */
+  widen?(
+    entry: RequestEntry,
+    fields: Readonly<Record<string, FieldDefinition>>,
+  ): Readonly<Record<string, object>>;
   /** Describes the other forms of the fields of a message or group, for the documentation and for tables. */
   describe(fields: Readonly<Record<string, FieldDefinition>>, of: "request" | "reply"): readonly FieldForm[];
 }
@@ -74,6 +79,10 @@ export interface NamedKey extends LookedUp {
 export interface Translation extends LookedUp {
   /** Fields of the contract. */
   readonly fields: Fields;
+  /** True if the reply gets no further members. */
+  readonly isPlain?: boolean;
+  /** The request as its client wrote it, if a retry may be translated into other fields. It counts for an idempotency key. */
+  readonly content?: Uint8Array | undefined;
   /**
    * Adds the other forms to the reply's fields; in a table, dates have a form that spreadsheets recognise.
    *

@@ -4,7 +4,7 @@ import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Catalog, RequestEntry } from "../catalog.ts";
 import { Outcome } from "../cluster-port.ts";
 import { columnsOf, csvTable, hasNames, rowsIn } from "./csv.ts";
-import { hasOtherForms, readForms } from "./field-forms.ts";
+import { type Fields, hasOtherForms, readForms } from "./field-forms.ts";
 import { andThen } from "../requests/awaitable.ts";
 import { checkIdempotencyKey } from "../requests/idempotency.ts";
 import { redirectToLeader } from "./leader-redirect.ts";
@@ -42,7 +42,7 @@ function addCommand(app: FastifyInstance, entry: RequestEntry): void {
       const answer = new HttpAnswer(catalog, entry, reply, key !== undefined);
       const signature = key === undefined ? expiringSignatureKey(request) : undefined;
       if (signature === undefined) {
-        requests.submit(principal, message, key, answer);
+        requests.submit(principal, message, key, answer, request.translation?.content);
         return;
       }
       const sendWithoutKey = (): void =>
@@ -142,7 +142,19 @@ class HttpAnswer implements AnswerHandler {
   #sendJson(bytes: Uint8Array): void {
     const answer = this.#catalog.answer(bytes);
     if (answer.kind === "rejection") return this.#sendRejection(answer.problem);
-    const { name, body } = answer;
+    const { name, body, problemMembers } = answer;
+    if (problemMembers === undefined) return this.#sendReply(name, body);
+    const { request, server } = this.#reply;
+    server.cluster.rejectionTexts.explainWithin(
+      answer,
+      this.#entry,
+      this.#fields,
+      principalOf(request),
+      (explained) => this.#sendReply(name, explained),
+    );
+  }
+
+  #sendReply(name: string, body: Fields): void {
     // If there are several replies, the body names the one that it is.
     const fields = this.#entry.replies.length > 1 ? { reply: name, ...body } : body;
     const text = JSON.stringify(this.#reply.request.translation?.answer(fields) ?? fields);
@@ -151,10 +163,18 @@ class HttpAnswer implements AnswerHandler {
 
   #sendRejection(problem: ProblemBody): void {
     const { request, server } = this.#reply;
-    const fields = (): unknown => (this.#entry.kind === "command" ? request.body : request.query);
-    server.cluster.rejectionTexts.explain(problem, this.#entry, fields, principalOf(request), (explained) =>
-      sendProblemBody(this.#reply, explained),
+    server.cluster.rejectionTexts.explain(
+      problem,
+      this.#entry,
+      this.#fields,
+      principalOf(request),
+      (explained) => sendProblemBody(this.#reply, explained),
     );
+  }
+
+  get #fields(): Fields {
+    const { body, query } = this.#reply.request;
+    return ((this.#entry.kind === "command" ? body : query) ?? {}) as Fields;
   }
 
   #sendTable(bytes: Uint8Array): void {
@@ -186,7 +206,10 @@ function sendTable(reply: FastifyReply, entry: RequestEntry, body: Readonly<Reco
   const { request, server } = reply;
   const { translation } = request;
   const rows = rowsIn(translation?.answer(body, true) ?? body);
-  const columns = columnsOf(entry, translation && server.fieldForms);
+  const columns = columnsOf(
+    entry,
+    translation?.isPlain === true ? undefined : translation && server.fieldForms,
+  );
   if (rows === undefined || columns === undefined) {
     const detail = `${entry.name} does not return a list of rows: omit format=csv.`;
     return sendProblem(reply, new Problem("INVALID_PARAMETER", detail, { field: "format", value: "csv" }));

@@ -56,7 +56,8 @@ export class GatewayCluster {
     this.requests = requests;
     this.rejectionTexts = new RejectionTexts(
       async (caller, path, fields) =>
-        (await this.query(caller ?? ANONYMOUS, path, fields, { consistency: "local" })).body,
+        (await this.query(caller ?? ANONYMOUS, path, fields, { consistency: "local", skipsHistory: true }))
+          .body,
       options.logger,
     );
   }

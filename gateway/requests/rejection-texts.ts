@@ -1,11 +1,12 @@
 /**
  * Puts rejections into the caller's units, for every transport.
  *
- * Invariants: nothing here runs for an accepted request. A rejection is always delivered, at worst in the units of the wire.
+ * Invariants: nothing here runs for a request that is accepted in full, and no look-up waits for the history.
+ * A rejection is always delivered, at worst in the units of the wire.
  * Reference data is read with no rights or with the caller's own, and only the former is shared between callers.
  */
 import { rejectionSentence } from "@lockstep/domain/contract/errors/rejection-sentence";
-import type { RequestEntry } from "../catalog.ts";
+import type { Answer, RequestEntry } from "../catalog.ts";
 import type { Caller } from "../cluster-port.ts";
 import type { Fields } from "../http/field-forms.ts";
 import { type ProblemBody, RejectedError } from "../problem.ts";
@@ -17,6 +18,8 @@ export interface RejectedRequest {
   readonly entry: RequestEntry;
   /** Fields in JSON; those from a URL are texts. */
   readonly fields: Fields;
+  /** Member of the reply that has the rejection, if only a part of the request was rejected: `bidProblem`. */
+  readonly member?: string | undefined;
   /** The rejection's value; 0 if it has none. */
   readonly value: number;
   /**
@@ -60,6 +63,7 @@ export class RejectionTexts {
     source: RequestSource,
     caller: Caller,
     deliver: (problem: ProblemBody) => void,
+    member?: string,
   ): void {
     const doc = entry.rejection(problem.code)?.doc;
     if (doc?.includes("{") !== true) return deliver(problem);
@@ -85,6 +89,7 @@ export class RejectionTexts {
         const rejected: RejectedRequest = {
           entry,
           fields,
+          member,
           value: value ?? 0,
           lookUp: (path, asked = {}, wanted) => read(shared, undefined, path, asked, wanted),
           lookUpOwn: (path, asked) => read(own, caller, path, asked),
@@ -108,6 +113,26 @@ export class RejectionTexts {
       deliver(written);
     };
     again().catch(this.#warn);
+  }
+
+  /** Like `explain`, for the rejections within a reply. */
+  explainWithin(
+    { body, problemMembers = [] }: Answer & { kind: "reply" },
+    entry: RequestEntry,
+    source: RequestSource,
+    caller: Caller,
+    deliver: (body: Fields) => void,
+  ): void {
+    if (problemMembers.length === 0) return deliver(body);
+    const explained = { ...body };
+    let missing = problemMembers.length;
+    for (const member of problemMembers) {
+      const take = (problem: ProblemBody): void => {
+        explained[member] = problem;
+        if (--missing === 0) deliver(explained);
+      };
+      this.explain(body[member] as ProblemBody, entry, source, caller, take, member);
+    }
   }
 
   #word(term: string, rejected: RejectedRequest): string | undefined {

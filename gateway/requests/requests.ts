@@ -78,19 +78,21 @@ export class Requests {
    *
    * @param message copied before this returns
    * @param identity a key that `checkIdempotencyKey` has checked, a signature, or a sequence number
+   * @param content what a retry with the same key must repeat; by default the message
    */
   submit(
     caller: LimitedCaller,
     message: Uint8Array,
     identity: CommandIdentity | undefined,
     handler: AnswerHandler,
+    content: Uint8Array = message,
   ): void {
     const { limits, principalId } = caller;
     if (limits !== undefined) {
       const refusal = this.#rights.refusal(limits, message);
       if (refusal?.isForRoles === false) return this.#refuse(caller, refusal.reason, handler);
       if (refusal === undefined) {
-        return this.submit({ principalId, roles: limits.roles }, message, identity, handler);
+        return this.submit({ principalId, roles: limits.roles }, message, identity, handler, content);
       }
       // Without its identity: a key that may only read must not use up the share of its principal.
       return this.submit(
@@ -102,7 +104,7 @@ export class Requests {
     }
     const tag = this.#open(principalId, handler);
     if (tag === undefined) return holdPlace(identity);
-    const options = this.#optionsOf(principalId, message, identity);
+    const options = this.#optionsOf(principalId, content, identity);
     this.#port.submit(caller, message, options, this.#pendingAnswers, tag);
   }
 
@@ -183,20 +185,20 @@ export class Requests {
     return this.#options.monotonicNow() + this.#answerTimeoutMs;
   }
 
-  #optionsOf(principalId: number, message: Uint8Array, identity: CommandIdentity | undefined): SubmitOptions {
+  #optionsOf(principalId: number, content: Uint8Array, identity: CommandIdentity | undefined): SubmitOptions {
     if (identity === undefined) return this.#plainOptions;
     const { timeoutMs } = this.#plainOptions;
     if (typeof identity === "string") {
-      return { timeoutMs, idempotency: idempotencyHashes(principalId, identity, message) };
+      return { timeoutMs, idempotency: idempotencyHashes(principalId, identity, content) };
     }
     if ("sessionHash" in identity) {
       const { sessionHash, number, acknowledged, chain, idempotencyKey } = identity;
       if (chain === undefined) return { timeoutMs, sequence: identity };
       const sequence = { sessionHash, number, acknowledged, after: chain.add(number), chain };
       if (idempotencyKey === undefined) return { timeoutMs, sequence };
-      return { timeoutMs, sequence, idempotency: idempotencyHashes(principalId, idempotencyKey, message) };
+      return { timeoutMs, sequence, idempotency: idempotencyHashes(principalId, idempotencyKey, content) };
     }
-    const { keyHash, contentHash } = idempotencyHashes(principalId, identity.key, message);
+    const { keyHash, contentHash } = idempotencyHashes(principalId, identity.key, content);
     if (this.#port.status().hasClientSessions !== true) {
       return { timeoutMs, idempotency: { keyHash, contentHash } };
     }

@@ -35,7 +35,9 @@ test("the document describes every command and query with its replies", async ()
     { enum: ["sold"] },
     { enum: ["reserved"] },
   ]);
-  expect(post.responses.default.description).toContain("SOLD_OUT");
+  // Rejections are listed once for a service, and not claimed for an operation.
+  expect(document.tags[0].description).toContain("| `SOLD_OUT` | 422 |");
+  expect(JSON.stringify(document.paths)).not.toContain("SOLD_OUT");
   const { get } = document.paths["/v1/kiosk/search"];
   expect(get.parameters.map(({ name }: { name: string }) => name)).toEqual([
     "size",

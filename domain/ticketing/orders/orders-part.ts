@@ -97,7 +97,7 @@ export const ordersPart = addedIn(ORDERS, {
     ChangeOrder: {
       id: 400,
       doc: "Corrects the name and email address of an order. Links in emails to the former address stop working.",
-      example: { orderId: 1, name: "Ann Lee", mail: "ann@example.org" },
+      example: { orderId: "1", name: "Ann Lee", mail: "ann@example.org" },
       roles: office,
       reply: "OrderUpdated",
       fields: { orderId, ...buyer },
@@ -112,7 +112,7 @@ export const ordersPart = addedIn(ORDERS, {
     PayOrder: {
       id: 402,
       doc: "Records a payment of an unpaid order, and issues its tickets once nothing is due. Before version 5, it takes only the whole amount, and cash or the terminal cancels the order's invoice.",
-      example: { orderId: 1, way: "cash", amount: 6000 },
+      example: { orderId: "1", way: "cash", amount: 6000 },
       roles: office,
       reply: "OrderUpdated",
       fields: {
@@ -141,7 +141,7 @@ export const ordersPart = addedIn(ORDERS, {
       id: 800,
       since: ORDER_LEDGER,
       doc: "Sets the bank account to which one payer of an order gets refunds: the payer of the named refund, or else one whose refund waits for an account.",
-      example: { orderId: 1, iban: "DE02120300000000202051", holder: "Riverside School" },
+      example: { orderId: "1", iban: "DE02120300000000202051", holder: "Riverside School" },
       roles: office,
       movesMoney: true,
       reply: "OrderUpdated",
