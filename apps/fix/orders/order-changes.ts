@@ -1,3 +1,4 @@
+import { numberOfListed } from "@lockstep/trading/adapters/order-numbers";
 import { type CommandListener, LockstepError, type Market, type Markets } from "@lockstep/trading/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { FixMessage } from "../codec/message.ts";
@@ -144,7 +145,8 @@ class OrderChange implements PendingRequest, PendingChange, CommandListener {
   /** Repeats a command in the form in which the gateway before has sent it. */
   async #sendByOtherId(): Promise<void> {
     const { client, accountId } = this.#account;
-    const { clientOrderId, orderId } = await client.query("exchange.order", { accountId, ...this.order });
+    const state = await client.query("exchange.order", { accountId, ...this.order });
+    const [orderId, clientOrderId] = [state.orderId, numberOfListed(state)];
     const other =
       this.order.orderId === undefined || clientOrderId === undefined ? { orderId } : { clientOrderId };
     await new Promise<void>((onApplied, onFailed) => this.#dispatch(other, { onApplied, onFailed }));

@@ -1,3 +1,4 @@
+import { numberOfListed } from "@lockstep/trading/adapters/order-numbers";
 import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { type exchange, type LockstepClient, type Market, writeAmount } from "@lockstep/trading/client";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
@@ -143,7 +144,7 @@ export class OrderReports {
     const known = this.known(state.orderId);
     if (known !== undefined && isClosed(known)) return known;
     const market = await markets.byId(state.marketId);
-    const found = market && reportedOrder(state, market, clientId ?? ids.textOf(state.clientOrderId));
+    const found = market && reportedOrder(state, market, clientId ?? ids.textOf(numberOfListed(state)));
     const present = found && this.#withKnown(state.reason === "amended" ? replacedDown(found) : found);
     if (present !== undefined && known === undefined && isClosed(present)) {
       this.#closed.set(present.orderId, present);
@@ -231,7 +232,7 @@ export class OrderReports {
     for (const state of open) {
       const market = await markets.byId(state.marketId);
       if (market !== undefined) {
-        orders.push(this.#withKnown(reportedOrder(state, market, ids.textOf(state.clientOrderId))));
+        orders.push(this.#withKnown(reportedOrder(state, market, ids.textOf(numberOfListed(state)))));
       }
     }
     for (const order of orders) {

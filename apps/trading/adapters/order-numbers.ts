@@ -19,3 +19,12 @@ export function orderNumberOf(text: string): string {
 /** True if the number stands for a text, which an event of the channel `exchange.order-names` reports. */
 export const standsForText = (number: string | undefined): number is string =>
   Number(number ?? 0) >= TEXTS_FROM;
+
+/** Returns the number of an order from the reply to a JSON query, which shows the text in its place. */
+export function numberOfListed(order: {
+  clientOrderId?: string;
+  clientOrderName?: string;
+}): string | undefined {
+  const { clientOrderId: id, clientOrderName: name } = order;
+  return id !== undefined && id === name ? orderNumberOf(id) : id;
+}

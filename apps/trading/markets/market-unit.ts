@@ -2,15 +2,17 @@ import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { MarketPhase } from "@lockstep/domain/exchange/exchange-messages";
 import { ruleFields } from "@lockstep/domain/exchange/markets/market-rules";
 import { amountForm } from "@lockstep/host/node/forms/amounts";
-import type { Conversion, Unit, UnitList } from "@lockstep/host/node/forms/units";
+import type { Conversion, DerivedMember, Unit, UnitList } from "@lockstep/host/node/forms/units";
 import { assetOf, moneyText } from "@lockstep/host/node/forms/asset-unit";
 import { findById } from "@lockstep/gateway/client/units/names";
+import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { andThen } from "@lockstep/gateway/requests/awaitable";
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
 import { Market, type MarketTerms } from "../client/market.ts";
 import { marketsOf } from "../client/market-lists.ts";
 import type { Markets } from "../client/markets.ts";
 import type { exchange, exchangeHistory } from "../client/trading-api.ts";
+import { clientOrderIdsOf } from "./client-order-ids.ts";
 import { ReferenceData } from "./reference-data.ts";
 
 const symbol: Conversion<Market> = {
@@ -32,6 +34,23 @@ const quantity: Conversion<Market> = {
   write: (lots, { thing }) => thing?.quantity(lots),
 };
 
+const STEPS: readonly DerivedMember<Market>[] = [
+  {
+    name: "priceStep",
+    field: "tickSize",
+    doc: "step of prices: one tick, as the price of one unit of the base asset",
+    example: "0.10",
+    write: (market) => market.price(1),
+  },
+  {
+    name: "quantityStep",
+    field: "lotSize",
+    doc: "step of quantities: one lot, in the base asset",
+    example: "0.01",
+    write: (market) => market.quantity(1),
+  },
+];
+
 /** Symbols in place of market ids, and decimal prices and quantities in place of ticks and lots. */
 export const marketUnit: Unit<Market> = {
   name: "market",
@@ -40,6 +59,13 @@ export const marketUnit: Unit<Market> = {
   changedBy: ["exchange.create-market", "exchange.delist-market", "exchange.change-market"],
   formOf(field, definition) {
     if (field === "marketId") return ["market", symbol];
+    if (field === "tickSize") {
+      const [name, conversion] = amountForm<Market>(field, definition, (market) => market?.quote);
+      return [
+        name,
+        { ...conversion, doc: "value of one tick for one lot, which is not the step of prices (priceStep)" },
+      ];
+    }
     switch (definition.unit) {
       case "ticks":
         return [field.replace(/Ticks$/, ""), price];
@@ -53,11 +79,18 @@ export const marketUnit: Unit<Market> = {
         return undefined;
     }
   },
+  derivedOf: (fields) =>
+    ["marketId", "symbol", "tickSize", "lotSize"].every((name) => name in fields) ? STEPS : [],
   open(cluster) {
     const data = new ReferenceData(cluster);
     return {
       named: (name, consistency) => data.currentMarket(name, consistency),
       list: () => andThen(data.cachedMarkets(), (markets) => new MarketList(markets)),
+      catchUp: (consistency) => data.catchUp(consistency),
+      withoutHistory: {
+        named: (name, consistency) => data.listedMarket(name, consistency),
+        list: () => andThen(data.listedMarkets(), (markets) => new MarketList(markets)),
+      },
     };
   },
   // The contract requires a quantity also of an order by amount.
@@ -65,6 +98,10 @@ export const marketUnit: Unit<Market> = {
     "quantityLots" in entry.fields && fields["quoteAmountDecimal"] !== undefined
       ? { quantityLots: 0 }
       : undefined,
+  // No order can be amended to nothing, and the exchange looks for the order before it checks that.
+  standInsOf: ({ service, name }) =>
+    service === "exchange" && name === "amend-order" ? { quantityLots: 0 } : undefined,
+  textIdsOf: clientOrderIdsOf,
   exactTextsOf: tradedTerms,
   wording,
 };
@@ -108,7 +145,9 @@ function wording(term: string, rejected: RejectedRequest): string | undefined {
     case "amount":
       return order.side && moneyText(order.side === "buy" ? quote : base, value);
     default:
-      return entry.name === "place-order" ? costOf(order, market) : undefined;
+      return entry.name === "place-order" || rejected.member !== undefined
+        ? costOf(order, market)
+        : undefined;
   }
 }
 
@@ -123,16 +162,40 @@ interface Subject {
 let last: Subject | undefined;
 
 function subjectOf(rejected: RejectedRequest): Subject | undefined {
-  const { entry, fields, lookUp, lookUpOwn } = rejected;
-  const { accountId, orderId, clientOrderId } = fields;
-  const order = (
-    entry.name === "amend-order" ? lookUpOwn("exchange.order", { accountId, orderId, clientOrderId }) : fields
-  ) as Partial<exchange.PlaceOrder> | undefined;
-  if (order?.marketId === undefined) return undefined;
+  const { lookUp } = rejected;
+  const order = orderOf(rejected) as Partial<exchange.PlaceOrder>;
+  if (order.marketId === undefined) return undefined;
   const terms = lookUp<MarketTerms>("exchange.market", { marketId: Number(order.marketId) });
   const [base, quote] = [assetOf(rejected, terms?.baseAssetId), assetOf(rejected, terms?.quoteAssetId)];
   if (terms === undefined || base === undefined || quote === undefined) return undefined;
   return { rejected, order, market: marketsOf([terms], [base, quote])[0] };
+}
+
+/** Returns the terms of the rejected order, as far as the request and the exchange's state tell them. */
+function orderOf({ entry, fields, member, lookUpOwn }: RejectedRequest): Fields {
+  const { accountId, orderId, clientOrderId, marketId } = fields;
+  if (entry.name === "amend-order") {
+    const order = lookUpOwn<Fields>("exchange.order", { accountId, orderId, clientOrderId });
+    return { ...order, marketId: marketId ?? order?.["marketId"] };
+  }
+  switch (member) {
+    case "bidProblem":
+      return {
+        marketId,
+        side: "buy",
+        priceTicks: fields["bidPriceTicks"],
+        quantityLots: fields["bidQuantityLots"],
+      };
+    case "offerProblem":
+      return { marketId, side: "sell", quantityLots: fields["offerQuantityLots"] };
+    case "takeProfitProblem":
+    case "stopProblem":
+      return { marketId, side: fields["side"] === "buy" ? "sell" : "buy" };
+    case "problem": // It is about one child of an algo order, whose quantity is unknown.
+      return { marketId, side: fields["side"] };
+    default:
+      return fields;
+  }
 }
 
 const TERMS: readonly string[] = ["market", "price", "quantity", "notional", "amount", "cost"];

@@ -13,16 +13,25 @@ import { type Asset, type exchangeHistory, Market, Markets, type MarketTerms } f
 import { formerMarketsOf } from "../client/market-lists.ts";
 
 const LOCAL: ReadOptions = { consistency: "local" };
+/** Number of delisted markets in a list, as in a page of the history. */
+const GONE_MAX = 1_000;
 
 interface KnownMarkets extends Markets {
   /** Highest id of a listed market. */
   readonly lastId: number;
 }
 
-/** Markets and assets by name, as the gateway's node knows them. */
+/**
+ * Markets and assets by name, as the gateway's node knows them.
+ *
+ * Invariant: finding a listed market never waits for the history. Only that knows all delisted ones.
+ */
 export class ReferenceData {
   readonly #cluster: GatewayCluster;
-  readonly #cache: CachedList<KnownMarkets>;
+  /** Listed markets, and the delisted ones that are at hand. */
+  readonly #listed: CachedList<KnownMarkets>;
+  /** The same, after the history has told its last delisted ones. */
+  readonly #all: CachedList<KnownMarkets>;
   readonly #names: NameResolver<KnownMarkets, Market>;
   readonly #terms: CurrentQuery;
   /** Each market of a list with the terms that were read last. */
@@ -34,10 +43,20 @@ export class ReferenceData {
   #last: { readonly sources: readonly unknown[]; readonly markets: KnownMarkets } | undefined;
   /** Ids of delisted markets. */
   #goneIds: ReadonlySet<number> = new Set();
+  /** Last answer of the history. */
+  #formerList: Partial<exchangeHistory.FormerMarketList> = {};
 
   constructor(cluster: GatewayCluster) {
     this.#cluster = cluster;
-    this.#cache = new CachedList(cluster, () => this.#load(), "exchange.markets");
+    this.#listed = new CachedList(cluster, () => this.#load(), "exchange.markets");
+    this.#all = new CachedList(
+      cluster,
+      async () => {
+        this.#formerList = await this.#former();
+        return this.#load();
+      },
+      "exchange.markets",
+    );
     this.#assets = assetListOf(cluster);
     this.#markets = new GrowingList<MarketTerms>(
       async (page) =>
@@ -47,7 +66,7 @@ export class ReferenceData {
     this.#assetNames = assetUnit.open(cluster);
     this.#terms = new CurrentQuery(cluster, "exchange.market", (marketId) => ({ marketId }));
     const pages = new CurrentQuery(cluster, "exchange.markets", (afterId) => ({ afterId, pageSize: 1 }));
-    this.#names = new NameResolver(this.#cache, {
+    this.#names = new NameResolver(this.#listed, {
       field: "market",
       search: (markets, name) => markets.market(name),
       nameOf: ({ symbol }) => symbol,
@@ -65,31 +84,45 @@ export class ReferenceData {
    *
    * @param has false for a list that lacks what the caller looks for: it may be newer than the list, which is loaded again
    */
-  markets(has: (markets: Markets) => boolean = () => true): Promise<Markets> {
-    return this.#cache.passing(has);
+  async markets(has?: (markets: Markets) => boolean): Promise<Markets> {
+    const listed = has && (await this.listedMarkets());
+    return listed !== undefined && has!(listed) ? listed : this.#all.passing(has ?? (() => true));
   }
 
   /** Like `markets`, without a promise while the list is at hand. */
   cachedMarkets(): Awaitable<Markets> {
-    return this.#cache.from("cache");
+    return this.#all.from("cache");
+  }
+
+  /** Like `cachedMarkets`, without the history: of the delisted markets it has those that this gateway has seen. */
+  listedMarkets(): Awaitable<Markets> {
+    return this.#listed.from("cache");
+  }
+
+  /** Brings a market that was just created into the lists. */
+  catchUp(consistency: Consistency): Awaitable<unknown> {
+    return this.#names.catchUp(consistency);
   }
 
   async #load(): Promise<KnownMarkets> {
-    const [markets, assets, former] = await Promise.all([
-      this.#markets.load(),
-      this.#assets.load(),
-      this.#former(),
-    ]);
+    const [markets, assets] = await Promise.all([this.#markets.load(), this.#assets.load()]);
     // An asset never changes, and its id is higher than all before it.
-    const sources = [markets, assets.length, assets.at(-1)?.assetId, JSON.stringify(former)];
+    const sources = [markets, assets.length, assets.at(-1)?.assetId, JSON.stringify(this.#formerList)];
     if (this.#last?.sources.every((source, at) => source === sources[at]) !== true) {
-      this.#last = { sources, markets: this.#withFormer(Markets.of(markets, assets), former) };
+      this.#last = { sources, markets: this.#withFormer(Markets.of(markets, assets)) };
     }
     return this.#last.markets;
   }
 
-  #withFormer(live: Markets, former: Partial<exchangeHistory.FormerMarketList>): KnownMarkets {
-    const gone = formerMarketsOf(former, live.assets);
+  /** A market that has left the list stays known: the retry of a command that names it must get the first reply. */
+  #withFormer(live: Markets): KnownMarkets {
+    const known = [...(this.#last?.markets.all ?? []), ...formerMarketsOf(this.#formerList, live.assets)];
+    const byId = new Map(known.map((market) => [market.marketId, market]));
+    for (const { marketId } of live.all) byId.delete(marketId);
+    const gone = [...byId.values()]
+      .toSorted((one, other) => one.marketId - other.marketId)
+      .slice(-GONE_MAX)
+      .map(withoutRules);
     this.#goneIds = new Set(gone.map(({ marketId }) => marketId));
     return {
       lastId: live.all.reduce((last, { marketId }) => Math.max(last, marketId), 0),
@@ -97,8 +130,7 @@ export class ReferenceData {
       assets: live.assets,
       asset: (name) => live.asset(name),
       market(name) {
-        const isMeant = ({ marketId, symbol }: Market): boolean =>
-          symbol === String(name).toUpperCase() || String(marketId) === String(name);
+        const isMeant = (market: Market): boolean => hasName(market, name);
         const former = gone.findLast(isMeant);
         return former === undefined || live.all.some(isMeant) ? live.market(name) : former;
       },
@@ -125,18 +157,32 @@ export class ReferenceData {
 
   /** Like `market`, without a promise on the leader. */
   currentMarket(name: string | number, consistency: Consistency = "linearizable"): Awaitable<Market> {
-    const market = this.#names.find(name, consistency);
-    return market instanceof Promise ? market.catch((error: unknown) => this.#longGone(name, error)) : market;
+    const orLater = (found: Market): Awaitable<Market> =>
+      this.#goneIds.has(found.marketId) && String(found.marketId) !== String(name)
+        ? this.#delisted(name).then((last) =>
+            last !== undefined && last.marketId > found.marketId ? last : found,
+          )
+        : found;
+    const market = this.listedMarket(name, consistency);
+    if (!(market instanceof Promise)) return orLater(market);
+    return market.then(orLater, async (error: unknown) => {
+      const delisted = error instanceof RejectedError ? await this.#delisted(name) : undefined;
+      if (delisted === undefined) throw error;
+      return delisted;
+    });
   }
 
-  /** The list has only the last delisted markets. Earlier ones are found by their ids. */
-  async #longGone(name: string | number, error: unknown): Promise<Market> {
+  /** Like `currentMarket`, among `listedMarkets`. */
+  listedMarket(name: string | number, consistency: Consistency = "linearizable"): Awaitable<Market> {
+    return this.#names.find(name, consistency);
+  }
+
+  /** Asks the history. A symbol finds one of the last delisted markets, and an id any. */
+  async #delisted(name: string | number): Promise<Market | undefined> {
     const id = Number(name);
-    if (!(error instanceof RejectedError && Number.isInteger(id))) throw error;
-    const [former, { assets }] = await Promise.all([this.#former({ beforeId: id + 1 }), this.markets()]);
-    const market = formerMarketsOf(former, assets).at(-1);
-    if (market?.marketId !== id) throw error;
-    return market;
+    const page = Number.isInteger(id) ? { beforeId: id + 1 } : {};
+    const [former, { assets }] = await Promise.all([this.#former(page), this.listedMarkets()]);
+    return formerMarketsOf(former, assets).findLast((market) => hasName(market, name));
   }
 
   #confirm(listed: Market, name: string | number, consistency: Consistency): Awaitable<Market | undefined> {
@@ -162,4 +208,15 @@ export class ReferenceData {
   async asset(name: string | number): Promise<Asset> {
     return this.#assetNames.named(name);
   }
+}
+
+const hasName = ({ marketId, symbol }: Market, name: string | number): boolean =>
+  symbol === String(name).toUpperCase() || String(marketId) === String(name);
+
+/** Gives a delisted market the terms that the history has of it. Callers tell it from a listed one by these. */
+function withoutRules(market: Market): Market {
+  if (!("openOrdersMax" in (market.terms as object))) return market;
+  const { marketId, symbol, baseAssetId, quoteAssetId, lotSize, tickSize } = market.terms;
+  const terms = { marketId, symbol, baseAssetId, quoteAssetId, lotSize, tickSize };
+  return new Market(terms as MarketTerms, market.base, market.quote);
 }

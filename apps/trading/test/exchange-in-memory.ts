@@ -23,6 +23,8 @@ export interface ExchangeInMemory {
   readonly gateway: Gateway;
   /** Options for another gateway of the same cluster. */
   readonly options: GatewayOptions;
+  /** Starts another gateway like the first. */
+  startGateway(): Promise<Gateway>;
   readonly cluster: MemoryCluster;
   readonly run: MachineRun;
 }
@@ -54,13 +56,11 @@ export async function startExchangeInMemory(
     plugins,
     now: () => run.nowUs / 1_000,
   };
-  const gateway = await createGateway({
-    forms: readableFormsOf([marketUnit]),
-    feed: feedOf(application),
-    ...options,
-  });
+  const startGateway = (): Promise<Gateway> =>
+    createGateway({ forms: readableFormsOf([marketUnit]), feed: feedOf(application), ...options });
+  const gateway = await startGateway();
   await fill(gateway);
-  return { gateway, options, cluster, run };
+  return { gateway, options, startGateway, cluster, run };
 }
 
 async function fill({ app }: Gateway): Promise<void> {

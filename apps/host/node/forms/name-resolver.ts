@@ -63,6 +63,15 @@ export class NameResolver<List, Thing> {
     });
   }
 
+  /** Loads the cached list again if a thing was added since. */
+  catchUp(consistency: Consistency): Awaitable<unknown> {
+    const hasGrown = andThen(this.#lists.from("cache"), (list) => this.#rules.hasGrown(list, consistency));
+    return andThen(
+      hasGrown,
+      (isOld) => isOld && this.#lists.from(consistency === "local" ? "node" : "cluster"),
+    );
+  }
+
   #confirm(list: List, listed: Thing, name: Name, consistency: Consistency): Awaitable<Thing | undefined> {
     const rules = this.#rules;
     if (typeof name === "number" || name === rules.nameOf(listed)) {

@@ -6,6 +6,9 @@ import { camel, kebab, pascal } from "@lockstep/domain/contract/wire/schema/name
 import { hasPersonalFields } from "@lockstep/domain/contract/wire/schema/personal-rules";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 
+/** Number of things whose units a gateway remembers at least. */
+const REMEMBERED_MIN = 50_000;
+
 /**
  * Finds the unit of a request that names none, but a thing that has one: `bidId` names a bid, the query `bid` of the same
  * service returns its lot, and the query `lot` the asset.
@@ -19,6 +22,9 @@ export class NamedThings {
   /** Those that the state answers without the history or the keyring. */
   readonly #readable = new Set<RequestEntry>();
   readonly #idFields: readonly string[];
+  /** Ids of the units of the things that commands have named lately, in two generations. */
+  #remembered = new Map<string, Fields>();
+  #rememberedBefore = new Map<string, Fields>();
 
   constructor(cluster: GatewayCluster, unitNames: readonly string[]) {
     this.#cluster = cluster;
@@ -53,19 +59,58 @@ export class NamedThings {
     );
   }
 
+  /** True if the request is the query for the thing that it names, and its reply names the unit. */
+  isAnsweredBy(entry: RequestEntry, fields: Fields): boolean {
+    return (
+      this.#firstOf(entry.service, fields) === entry && this.#hasUnits(entry.replies[0].definition.fields)
+    );
+  }
+
   /**
-   * @returns fields with the id of a unit, such as `assetId`; `undefined` if the request names nothing that has them
+   * @returns fields with the id of a unit, such as `assetId`; `undefined` if the request names nothing that has them, or
+   *   only the history could tell and is to be skipped
    * @throws RejectedError if there is no such thing
    */
-  async unitIdsOf(service: string, fields: Fields, caller: Caller): Promise<Fields | undefined> {
+  async unitIdsOf(
+    service: string,
+    fields: Fields,
+    caller: Caller,
+    skipsHistory = false,
+  ): Promise<Fields | undefined> {
     const query = this.#firstOf(service, fields);
-    if (query === undefined) return undefined;
+    if (query === undefined || (skipsHistory && query.isOfHistory)) return undefined;
     const { body } = await this.#cluster.query(
       caller,
       `${service}.${query.name}`,
       referenceOf(query, fields),
+      { consistency: "linearizable", skipsHistory },
     );
-    return this.#hasUnits(body) ? body : this.unitIdsOf(service, withoutThing(body, query.name), caller);
+    return this.#hasUnits(body)
+      ? body
+      : this.unitIdsOf(service, withoutThing(body, query.name), caller, skipsHistory);
+  }
+
+  /** Keeps the units of a command's thing. The command may end the thing, and its retry must be read in the same way. */
+  remember(service: string, fields: Fields, caller: Caller, thing: Fields): void {
+    if (this.#remembered.size >= REMEMBERED_MIN) {
+      [this.#rememberedBefore, this.#remembered] = [this.#remembered, new Map<string, Fields>()];
+    }
+    const unitIds: Record<string, unknown> = {};
+    for (const name of this.#idFields) if (thing[name] !== undefined) unitIds[name] = thing[name];
+    this.#remembered.set(this.#keyOf(service, fields, caller), unitIds);
+  }
+
+  recall(service: string, fields: Fields, caller: Caller): Fields | undefined {
+    const key = this.#keyOf(service, fields, caller);
+    return this.#remembered.get(key) ?? this.#rememberedBefore.get(key);
+  }
+
+  /** Has the principal, because only a caller who could see the thing may learn its units. */
+  #keyOf(service: string, fields: Fields, { principalId }: Caller): string {
+    const query = this.#firstOf(service, fields)!;
+    let key = `${principalId} ${query.url}`;
+    for (const name in query.fields) key += ` ${String(fields[name])}`;
+    return key;
   }
 
   /** Like `unitIdsOf`, from the state of the leader in this process. @returns undefined if that is not enough */

@@ -59,11 +59,20 @@ export function otherFormsOf(
   fields: Readonly<Record<string, FieldDefinition>>,
   units: readonly Unit[],
 ): OtherForm[] {
-  return Object.entries(fields).flatMap(([field, definition]) => {
+  const forms = Object.entries(fields).flatMap(([field, definition]) => {
     const unit = units.find((each) => each.formOf(field, definition) !== undefined);
     const [name, conversion] = unit?.formOf(field, definition) ?? ownFormOf(field, definition) ?? [field];
     return name in fields || conversion === undefined ? [] : [{ field, name, unit, ...conversion }];
   });
+  const derived = units.flatMap((unit) =>
+    (unit.derivedOf?.(fields) ?? []).map((member): OtherForm => ({
+      ...member,
+      unit,
+      read: () => undefined,
+      write: (_value, { thing }) => (thing === undefined ? undefined : member.write(thing)),
+    })),
+  );
+  return [...forms, ...derived];
 }
 
 /** Returns the form of a date, or of an amount in a currency that the contract names. */

@@ -1,5 +1,6 @@
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
+import { embeddedRejectionsOf } from "@lockstep/gateway/requests/embedded-rejections";
 import { otherFormsOf } from "./other-forms.ts";
 import { NO_SCOPE, type Scope, type Unit } from "./units.ts";
 
@@ -15,6 +16,7 @@ export function replyWriter(
   const constant = (value: unknown): string => `c${constants.push(value) - 1}`;
   const member = (name: string): string => `[${JSON.stringify(name)}]`;
   const forms = otherFormsOf(fields, units);
+  const rejections = embeddedRejectionsOf(fields);
 
   const enter = units.map((unit, at) => {
     const id = `${unit.name}Id`;
@@ -29,19 +31,25 @@ export function replyWriter(
       const writeRow = constant(replyWriter(definition.fields, units));
       return `json${member(name)} = value.map((row) => ${writeRow}(row, scopes, isTable));`;
     }
-    const copy = `json${member(name)} = value;`;
-    const form = forms.find(({ field }) => field === name);
-    if (form === undefined) return copy;
-    const scope = form.unit === undefined ? constant(NO_SCOPE) : `scopes[${units.indexOf(form.unit)}]`;
-    return `${copy} value = exact?.${member(name)} ?? ${constant(form)}.write(value, ${scope}, isTable);
-      if (value !== undefined) json${member(form.name)} = value;`;
+    const others = forms
+      .filter(({ field }) => field === name)
+      .map((form) => {
+        const scope = form.unit === undefined ? constant(NO_SCOPE) : `scopes[${units.indexOf(form.unit)}]`;
+        return `text = exact?.${member(name)} ?? ${constant(form)}.write(value, ${scope}, isTable);
+          if (text !== undefined) json${member(form.name)} = text;`;
+      });
+    const problems = rejections
+      .filter(({ field }) => field === name)
+      .map((rejection) => member(rejection.member))
+      .map((problem) => `if (reply${problem} !== undefined) json${problem} = reply${problem};`);
+    return [`json${member(name)} = value;`, ...others, ...problems].join(" ");
   };
   const statements = Object.entries(fields).map(
     ([name, definition]) =>
       `value = reply${member(name)}; if (value !== undefined) { ${write(name, definition)} }`,
   );
 
-  const body = `const json = {}; let value, exact; ${[...enter, ...statements].join("\n")} return json;`;
+  const body = `const json = {}; let value, text, exact; ${[...enter, ...statements].join("\n")} return json;`;
   const names = constants.map((_, at) => `c${at}`);
   // oxlint-disable-next-line typescript/no-implied-eval -- The text has only numbers and quoted names of the contract.
   const make = new Function(...names, `return (reply, scopes, isTable) => { ${body} };`);

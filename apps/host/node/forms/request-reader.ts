@@ -7,7 +7,7 @@ import { Problem } from "@lockstep/gateway/problem";
 import { andThen, type Awaitable, mapAll } from "@lockstep/gateway/requests/awaitable";
 import { areOtherForms, type FormTree, formTreeOf, type OtherForm } from "./other-forms.ts";
 import { isName, type KnownUnits, type UnitLookup } from "./unit-lookup.ts";
-import { NO_SCOPE, type Unit } from "./units.ts";
+import { NO_SCOPE, type TextIds, type Unit } from "./units.ts";
 
 /** Request member that asks for the other forms in the reply, for requests without such a form themselves. */
 export const DECIMALS_OPTION = "decimals";
@@ -16,6 +16,11 @@ export const DECIMALS_OPTION = "decimals";
 export class RequestReader {
   /** Forms that name a thing beside the one that the request is about: `baseAsset`. */
   readonly references: readonly OtherForm[];
+  readonly textIds: TextIds | undefined;
+  /** See `Unit.standInsOf`. */
+  readonly standIns: Fields | undefined;
+  /** Id of a unit that a later version has added to a command, to check the thing that it names: `marketId` of a cancel. */
+  readonly guard: { readonly form: OtherForm; readonly since: number } | undefined;
   readonly #entry: RequestEntry;
   readonly #units: readonly Unit[];
   readonly #tree: FormTree;
@@ -32,6 +37,12 @@ export class RequestReader {
     this.references = [...this.#tree.forms.values()].filter(
       ({ field, name, unit }) => unit !== undefined && field === `${name}Id` && name !== unit.name,
     );
+    this.textIds = units.map((unit) => unit.textIdsOf?.(entry)).find(Boolean);
+    this.standIns = units.map((unit) => unit.standInsOf?.(entry)).find(Boolean);
+    const form = units.map(({ name }) => this.#tree.forms.get(name)).find(Boolean);
+    const { since, optional } =
+      form === undefined || entry.kind === "query" ? NO_FIELD : entry.fields[form.field];
+    this.guard = optional === true && since !== undefined ? { form: form!, since } : undefined;
   }
 
   hasOtherForms(given: Fields): boolean {
@@ -42,12 +53,48 @@ export class RequestReader {
     return this.#option !== undefined && this.#option in given;
   }
 
+  /** True if the reply is to have the other forms: as the option says, or else if the request has one. */
+  wantsOtherForms(given: Fields, hasOtherForms: boolean): boolean {
+    const option = this.#option && given[this.#option];
+    if (option === undefined || option === null) return hasOtherForms;
+    if (option === true || option === "true") return true;
+    if (option === false || option === "false") return false;
+    throw invalid(DECIMALS_OPTION, option, "true or false");
+  }
+
+  /** Returns the request with the contract's numbers in place of its text ids. @throws Problem */
+  withNumberIds(given: Fields): Fields {
+    if (this.textIds?.areIn(given) !== true) return given;
+    const fields = copyOf(given, () => true);
+    this.textIds.read(fields);
+    return fields;
+  }
+
+  /** Returns only the members that are in the contract's own form. */
+  withoutOtherForms(given: Fields): Fields {
+    return copyOf(given, (name) => name !== this.#option && !this.#tree.forms.has(name));
+  }
+
+  withoutGuard(given: Fields): Fields {
+    const { name, field } = this.guard!.form;
+    return copyOf(given, (each) => each !== name && each !== field);
+  }
+
+  /** Does the check of `guard` in the service's place. @throws Problem */
+  checkGuard(given: Fields, { scopes }: KnownUnits, named: unknown): void {
+    const { name, field, unit } = this.guard!.form;
+    const { list, thing } = scopes[this.#units.indexOf(unit!)];
+    if (thing === undefined || list.idOf(thing) === list.idOf(named)) return;
+    const member = isName(given[name]) ? name : field;
+    throw invalid(
+      member,
+      given[member],
+      `the ${name} of what the command names, which is ${list.idOf(thing)}`,
+    );
+  }
+
   /** @throws Problem. Otherwise an amount would be refused because its asset has a misspelt name */
   checkMembers(given: Fields): void {
-    const option = this.#option && given[this.#option];
-    if (option !== undefined && option !== true && option !== "true") {
-      throw invalid(DECIMALS_OPTION, option, "true, or to be left out");
-    }
     if (this.#entry.kind === "query") return; // Queries have options beside their fields.
     for (const name in given) {
       if (this.#members.has(name) || name === this.#option) continue;
@@ -121,6 +168,13 @@ export class RequestReader {
 }
 
 const SHOWN_MAX = 60;
+const NO_FIELD: { readonly since?: number; readonly optional?: boolean } = {};
+
+function copyOf(given: Fields, isKept: (name: string) => boolean): Record<string, unknown> {
+  const copy = Object.fromEntries(Object.entries(given).filter(([name]) => isKept(name)));
+  keepDecimals(given, copy);
+  return copy;
+}
 
 function invalid(field: string, value: unknown, expected: string): Problem {
   const shown = typeof value === "string" ? value.slice(0, SHOWN_MAX) : value;

@@ -1,3 +1,4 @@
+import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Caller } from "@lockstep/gateway/cluster-port";
 import type { Consistency, Fields } from "@lockstep/gateway/http/field-forms";
 import { RejectedError } from "@lockstep/gateway/problem";
@@ -27,18 +28,25 @@ const NOTHING: Fields = {};
 export const isName = (value: unknown): value is string | number =>
   typeof value === "string" || typeof value === "number";
 
-/** Finds the units of one request: named by the request itself, or by a thing that it names, such as an order. */
+/**
+ * Finds the units of one request: named by the request itself, or by a thing that it names, such as an order.
+ *
+ * Invariant: a command never waits for the history, which may be seconds behind, or absent. Its look-ups ask only the
+ * services' state.
+ */
 export class UnitLookup {
   /** True if such a thing was not found. */
   hasMissed = false;
   /** True if one was named by the client's own id, which a later thing can take over. */
   isByClientId = false;
+  /** True if the units come from such a thing. */
+  isByThing = false;
   #thing: Fields = NOTHING;
 
   constructor(
     private readonly units: readonly OpenUnit[],
     private readonly things: NamedThings,
-    private readonly service: string,
+    private readonly entry: RequestEntry,
     private readonly caller: Caller,
     private readonly consistency: Consistency,
   ) {}
@@ -55,7 +63,7 @@ export class UnitLookup {
 
   /** A row of a list has the units of the object around it, unless it names its own. */
   ofRow(row: Fields, outer: Fields, known: KnownUnits): Awaitable<KnownUnits> {
-    if (!this.#namesUnits(row) && !this.things.haveUnits(this.service, row)) return known;
+    if (!this.#namesUnits(row) && !this.things.haveUnits(this.entry.service, row)) return known;
     const inherited = { ...outer };
     for (const { name, idField } of this.units) if (idField in row) delete inherited[name];
     return this.#find({ ...inherited, ...row });
@@ -76,17 +84,27 @@ export class UnitLookup {
     const lists = Object.values(given).filter(Array.isArray);
     const fields =
       lists.length === 0 ? given : (Object.assign({}, ...lists.map(([row]) => row), given) as Fields);
-    if (!this.things.haveUnits(this.service, fields)) return this.#named(NOTHING, undefined);
-    this.isByClientId ||= this.things.haveClientId(this.service, fields);
-    // An id keeps its unit for good, so even a replaced leader's state is right about it.
-    const atHand = this.isByClientId
-      ? undefined
-      : this.things.unitIdsAtHand(this.service, fields, this.caller);
-    if (atHand !== undefined) return this.#named(atHand, undefined);
-    return this.things.unitIdsOf(this.service, fields, this.caller).then(
-      (thing = NOTHING) => this.#named((this.#thing = thing), undefined),
+    const { things, caller } = this;
+    const { service, kind } = this.entry;
+    if (!things.haveUnits(service, fields) || things.isAnsweredBy(this.entry, fields)) {
+      return this.#named(NOTHING, undefined);
+    }
+    this.isByThing = true;
+    this.isByClientId ||= things.haveClientId(service, fields);
+    // An id keeps its unit for good, so even a replaced leader's state is right about it, and so is the gateway's memory.
+    const isRemembered = kind === "command" && !this.isByClientId;
+    const found = (thing: Fields): Awaitable<KnownUnits> => {
+      if (isRemembered) things.remember(service, fields, caller, thing);
+      return this.#named(thing, undefined);
+    };
+    const atHand = this.isByClientId ? undefined : things.unitIdsAtHand(service, fields, caller);
+    if (atHand !== undefined) return found(atHand);
+    return things.unitIdsOf(service, fields, caller, kind === "command").then(
+      (thing = NOTHING) => found((this.#thing = thing)),
       (error: unknown) => {
         if (!(error instanceof RejectedError)) throw error;
+        const remembered = isRemembered ? things.recall(service, fields, caller) : undefined;
+        if (remembered !== undefined) return this.#named(remembered, undefined);
         this.hasMissed = true;
         return this.#named(NOTHING, error);
       },

@@ -21,11 +21,41 @@ export interface Unit<Thing = unknown> extends Partial<WordingUnit> {
     field: string,
     definition: FieldDefinition,
   ): readonly [name: string, how: Conversion<Thing>] | undefined;
+  /** Returns members that replies get behind a field, though they are no form of it: what follows from the thing's terms. */
+  derivedOf?(fields: Readonly<Record<string, FieldDefinition>>): readonly DerivedMember<Thing>[];
   open(cluster: GatewayCluster): UnitSource<Thing>;
   /** Returns fields that the contract requires, and that a request in other forms may leave out. */
   defaultsOf?(entry: RequestEntry, fields: Fields): Fields | undefined;
+  /**
+   * Returns fields with which the service rejects a command whatever its state. If the service has forgotten the thing that
+   * gives the command its unit, they take the place of the decimals, so that the answer is the service's own.
+   */
+  standInsOf?(entry: RequestEntry): Fields | undefined;
+  /** Returns the conversion of the ids that a request or its replies may have as texts. */
+  textIdsOf?(entry: RequestEntry): TextIds | undefined;
   /** Writes fields of a reply that the thing's present terms would not give exactly. */
   exactTextsOf?(reply: Fields, thing: Thing): Readonly<Record<string, string | undefined>> | undefined;
+}
+
+export interface DerivedMember<Thing = unknown> {
+  readonly name: string;
+  /** Field that it follows. */
+  readonly field: string;
+  readonly doc: string;
+  readonly example: string;
+  write(thing: Thing): string;
+}
+
+/** Converts between the texts that clients choose as ids and the contract's numbers, for one kind of request. No look-ups. */
+export interface TextIds {
+  /** True if the request has such a text, or its reply may have. Called for every request. */
+  areIn(given: Fields): boolean;
+  /** Replaces the texts among `fields`. @throws Problem */
+  read(fields: Record<string, unknown>): void;
+  /** Returns the reply with texts in place of the numbers that stand for them. */
+  write(reply: Fields, given: Fields): Fields;
+  /** Returns the JSON Schemas of those among the fields of a message or group that can be texts. */
+  describe(fields: Readonly<Record<string, FieldDefinition>>): Readonly<Record<string, object>>;
 }
 
 /** A unit that only rejections use, such as the name of a seat. */
@@ -39,6 +69,10 @@ export interface UnitSource<Thing> {
   named(name: string | number, consistency?: Consistency): Awaitable<Thing>;
   /** Returns all things; the list may be a second old. */
   list(): Awaitable<UnitList<Thing>>;
+  /** Brings the newest things into `list`, so that the reply to `listedBy` has the other forms of each. */
+  catchUp?(consistency: Consistency): Awaitable<unknown>;
+  /** For a source that asks the history for removed things: the same source with only those that are at hand. */
+  readonly withoutHistory?: UnitSource<Thing>;
 }
 
 export interface UnitList<Thing> {
@@ -64,6 +98,8 @@ export const NO_SCOPE: Scope = {} as Scope;
 export interface Conversion<Thing = unknown> {
   /** Sample value: `10.50`. */
   readonly example: string;
+  /** Meaning, if that of the field would mislead. */
+  readonly doc?: string;
   /**
    * @returns undefined if the message names no thing
    * @throws UnitError for an invalid value

@@ -1,0 +1,78 @@
+import type { ApplicationNode } from "@lockstep/host/application-node";
+import { Ajv2020 } from "ajv/dist/2020.js";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import type { Message } from "../../../gateway/test/websocket-client.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { application } from "../application.ts";
+
+let node: ApplicationNode;
+let document: Message;
+const ajv = new Ajv2020({ strict: false, validateFormats: false });
+const headers = { "x-lockstep-key": DEVELOPMENT_KEY, "content-type": "application/json" };
+
+beforeAll(async () => {
+  node = await startNodeInProcess(application);
+  document = (await (await fetch(`${node.url}/docs/openapi.json`)).json()) as Message;
+});
+afterAll(() => node.stop());
+
+const errorsOf = (schema: object, value: unknown): unknown => (ajv.validate(schema, value) ? [] : ajv.errors);
+
+/** Sends a request that the document allows. @returns the answer, which the document must describe */
+async function ask(path: string, fields: Message): Promise<Message> {
+  const { get, post } = document.paths[path];
+  if (post !== undefined) {
+    expect(errorsOf(post.requestBody.content["application/json"].schema, fields), path).toEqual([]);
+  }
+  const response = await (post === undefined
+    ? fetch(`${node.url}${path}?${new URLSearchParams(fields).toString()}`, { headers })
+    : fetch(node.url + path, { method: "POST", headers, body: JSON.stringify(fields) }));
+  const { responses, tags } = post ?? get;
+  const type = response.headers.get("content-type")!.split(";")[0];
+  const { content } = responses[response.status] ?? responses.default;
+  expect(Object.keys(content), path).toContain(type);
+  if (type === "text/csv") return {};
+  const answer = (await response.json()) as Message;
+  expect(errorsOf(content[type].schema, answer), path).toEqual([]);
+  expect(response.status === 400 ? answer : undefined, path).toBeUndefined();
+  if (answer.title === "The service refused the request") {
+    const { description } = document.tags.find(({ name }: Message) => name === tags[0]);
+    expect(description, path).toContain(`| \`${answer.code}\` | ${response.status} |`);
+  }
+  return answer;
+}
+
+/** Lists the operations that are derived from contracts. */
+function operations(method: "get" | "post"): [path: string, operation: Message][] {
+  return Object.entries<Message>(document.paths).flatMap(([path, { [method]: operation }]) =>
+    operation?.responses[200]?.headers?.["X-Log-Position"] !== undefined ? [[path, operation]] : [],
+  );
+}
+
+test("orders in every form, and their partly rejected replies, match the document", async () => {
+  const own = { accountId: 1, market: "BTC-USD" };
+  const bid = { ...own, side: "buy", price: "64500.00", quantity: "0.25" };
+  expect(await ask("/v1/exchange/place-order", { ...bid, clientOrderId: "a-1" })).toHaveProperty("orderId");
+  const replacement = { ...bid, cancelClientOrderId: "a-1", ifCancelFails: "stop", quantity: "9000000" };
+  expect(await ask("/v1/exchange/replace-order", replacement)).toHaveProperty("placedProblem");
+  await ask("/v1/exchange/place-order", { ...bid, clientOrderId: "a-2", decimals: false });
+  await ask("/v1/exchange/amend-order", { ...own, clientOrderId: "a-2", quantity: "0.20" });
+});
+
+test("every query takes its documented parameters, and answers as documented", async () => {
+  expect(operations("get").length).toBeGreaterThan(50);
+  for (const [path, { parameters }] of operations("get")) {
+    const examples = (parameters as Message[]).filter(({ schema }) => "example" in schema);
+    const fields = Object.fromEntries(examples.map(({ name, schema }) => [name, schema.example]));
+    const offers = (wanted: string): boolean => (parameters as Message[]).some(({ name }) => name === wanted);
+    for (const decimals of [true, false]) await ask(path, { ...fields, decimals });
+    if (offers("format")) await ask(path, { format: "csv", ...fields });
+  }
+});
+
+test("every command takes its documented example, and answers as documented", async () => {
+  for (const [path, { requestBody }] of operations("post")) {
+    const { example = {} } = requestBody.content["application/json"];
+    await ask(path, "decimals" in example ? example : { ...example, decimals: true });
+  }
+});
