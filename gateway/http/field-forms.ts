@@ -81,8 +81,8 @@ export interface Translation extends LookedUp {
   readonly fields: Fields;
   /** True if the reply gets no further members. */
   readonly isPlain?: boolean;
-  /** The request as its client wrote it, if a retry may be translated into other fields. It counts for an idempotency key. */
-  readonly content?: Uint8Array | undefined;
+  /** Returns the request as its client wrote it, if a retry may be translated into other fields. It counts for an idempotency key. */
+  readonly content?: (() => Uint8Array) | undefined;
   /**
    * Adds the other forms to the reply's fields; in a table, dates have a form that spreadsheets recognise.
    *

@@ -42,7 +42,8 @@ function addCommand(app: FastifyInstance, entry: RequestEntry): void {
       const answer = new HttpAnswer(catalog, entry, reply, key !== undefined);
       const signature = key === undefined ? expiringSignatureKey(request) : undefined;
       if (signature === undefined) {
-        requests.submit(principal, message, key, answer, request.translation?.content);
+        const content = key === undefined ? undefined : request.translation?.content?.();
+        requests.submit(principal, message, key, answer, content);
         return;
       }
       const sendWithoutKey = (): void =>

@@ -147,7 +147,7 @@ class ReadableForms implements FieldForms {
         return {
           fields,
           isPlain,
-          content: standIns && contentOf(entry, asked),
+          content: standIns && (() => contentOf(entry, asked)),
           answer: (reply, isTable = false) => {
             if (isPlain) return withTexts(reply);
             const name = reply["reply"];

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import type { Message } from "../../../../gateway/test/websocket-client.ts";
 import { orderNumberOf } from "../../adapters/order-numbers.ts";
 import { type ExchangeInMemory, OPERATOR, startExchangeInMemory } from "../exchange-in-memory.ts";
 import { type Ask, askOver, TRANSPORTS } from "./orders-over-json.ts";
@@ -55,7 +56,7 @@ describe.each(TRANSPORTS)("over %s", (transport) => {
     const { stopOrderId } = await ask("place-bracket", { ...BID, ...legs, ...ids });
     expect(await ask("order", { ...own, clientOrderId: "stop" })).toMatchObject({ orderId: stopOrderId });
     const { orders } = await ask("open-orders", own);
-    expect(orders).toMatchObject(Object.values(ids).map((clientOrderId) => ({ clientOrderId })));
+    expect(orders.map(({ clientOrderId }: Message) => clientOrderId).toSorted()).toEqual(Object.values(ids));
   });
 
   test.each([7, "7", "9007199254740991"])(
