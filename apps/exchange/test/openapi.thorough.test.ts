@@ -21,9 +21,7 @@ const errorsOf = (schema: object, value: unknown): unknown => (ajv.validate(sche
 /** Sends a request that the document allows. @returns the answer, which the document must describe */
 async function ask(path: string, fields: Message): Promise<Message> {
   const { get, post } = document.paths[path];
-  if (post !== undefined) {
-    expect(errorsOf(post.requestBody.content["application/json"].schema, fields), path).toEqual([]);
-  }
+  expect(errorsOf(post?.requestBody.content["application/json"].schema ?? {}, fields), path).toEqual([]);
   const response = await (post === undefined
     ? fetch(`${node.url}${path}?${new URLSearchParams(fields).toString()}`, { headers })
     : fetch(node.url + path, { method: "POST", headers, body: JSON.stringify(fields) }));
@@ -35,10 +33,9 @@ async function ask(path: string, fields: Message): Promise<Message> {
   const answer = (await response.json()) as Message;
   expect(errorsOf(content[type].schema, answer), path).toEqual([]);
   expect(response.status === 400 ? answer : undefined, path).toBeUndefined();
-  if (answer.title === "The service refused the request") {
-    const { description } = document.tags.find(({ name }: Message) => name === tags[0]);
-    expect(description, path).toContain(`| \`${answer.code}\` | ${response.status} |`);
-  }
+  const { description } = document.tags.find(({ name }: Message) => name === tags[0]);
+  const isRejection = answer.title === "The service refused the request";
+  expect(description, path).toContain(isRejection ? `| \`${answer.code}\` | ${response.status} |` : "");
   return answer;
 }
 
@@ -71,6 +68,7 @@ test("every query takes its documented parameters, and answers as documented", a
 });
 
 test("every command takes its documented example, and answers as documented", async () => {
+  expect(operations("post").length).toBeGreaterThan(50);
   for (const [path, { requestBody }] of operations("post")) {
     const { example = {} } = requestBody.content["application/json"];
     await ask(path, "decimals" in example ? example : { ...example, decimals: true });

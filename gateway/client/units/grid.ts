@@ -103,8 +103,9 @@ function mistakeIn(text: string): string {
   if (number === "") return "";
   if (number.startsWith("-")) return ", and not a negative one";
   const [stray] = /[^\d.]/u.exec(number.replace(/^\+|(?<=\d)e[-+]?(?=\d+$)/gi, "")) ?? [];
-  if (stray !== undefined)
+  if (stray !== undefined) {
     return `, with digits and a decimal point only: ${JSON.stringify(stray)} is neither`;
+  }
   return /\..*\./.test(number) ? ", with one point at most" : ", with 1 to 40 digits";
 }
 

@@ -120,8 +120,9 @@ class ReadableForms implements FieldForms {
     reader.checkMembers(given);
     const numbered = reader.withNumberIds(given);
     const withTexts = (reply: Fields): Fields => reader.textIds?.write(reply, given) ?? reply;
-    if (isPlain && !hasOtherForms)
+    if (isPlain && !hasOtherForms) {
       return { fields: reader.withoutOtherForms(numbered), isPlain, answer: withTexts };
+    }
 
     // A WebSocket's commands wait for the look-ups of the queries before them, so those of the state skip the history too.
     const isOfPast =

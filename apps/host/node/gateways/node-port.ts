@@ -72,8 +72,9 @@ export class NodePort extends ClusterClient implements Partial<PastEvents> {
       return void this.#askNode(caller, message.slice(), options, listener, tag);
     }
     const rejection = this.#remembered.get(schemaId * TEMPLATES + view.getUint16(2, true));
-    if (rejection === undefined || options.skipsHistory === true)
+    if (rejection === undefined || options.skipsHistory === true) {
       return super.query(caller, message, options, listener, tag);
+    }
     const question = message.slice();
     const remembering: AnswerListener = {
       onAnswer: (_tag, outcome, bytes, position) => {
