@@ -85,13 +85,15 @@ export class ReferenceData {
    * @param has false for a list that lacks what the caller looks for: it may be newer than the list, which is loaded again
    */
   async markets(has?: (markets: Markets) => boolean): Promise<Markets> {
-    const listed = has && (await this.listedMarkets());
-    return listed !== undefined && has!(listed) ? listed : this.#all.passing(has ?? (() => true));
+    if (has === undefined) return this.cachedMarkets();
+    const listed = await this.listedMarkets();
+    return has(listed) ? listed : this.#all.passing(has);
   }
 
   /** Like `markets`, without a promise while the list is at hand. */
   cachedMarkets(): Awaitable<Markets> {
-    return this.#all.from("cache");
+    // `#listed` may have been loaded later, and a market that it has shown must not be missing here.
+    return andThen(this.#all.from("cache"), () => this.#last!.markets);
   }
 
   /** Like `cachedMarkets`, without the history: of the delisted markets it has those that this gateway has seen. */
