@@ -62,7 +62,7 @@ test("a custom field is typed, and comes back in events, the history and its CSV
   expect((await http.query("exchange.fills", { accountId: 3 })).fills[0]).not.toHaveProperty("customFields");
   await expect.poll(() => seen).toEqual([7]);
   const table = await (await get("/v1/exchange/fills?accountId=2&format=csv")).text();
-  expect(table).toMatch(/,customFields\.strategyId\r\n.*,7\r\n$/);
+  expect(table).toMatch(/,customFields\.strategyId,clientOrderName\r\n.*,7,\r\n$/);
 });
 
 test("the channel of an extension is typed", () => {
@@ -87,8 +87,11 @@ test("forms and OpenAPI know the field and the rejections", async () => {
   expect(fields).toMatchObject([
     { name: "strategyId", label: "Strategy", type: "integer", isRequired: false },
   ]);
-  const { paths } = (await (await get("/docs/openapi.json")).json()) as { paths: Record<string, object> };
+  const { paths, tags } = (await (await get("/docs/openapi.json")).json()) as {
+    paths: Record<string, object>;
+    tags: object[];
+  };
   const route = JSON.stringify(paths["/v1/exchange/place-order"]);
   expect(route).toContain('"strategyId":{"type":"integer"');
-  expect(route).toContain("DAILY_LIMIT_EXCEEDED");
+  expect(JSON.stringify(tags)).toContain("DAILY_LIMIT_EXCEEDED");
 });
