@@ -38,7 +38,7 @@ describe.skipIf(!hasBrowser)("the page of an auction", () => {
     await form.getByLabel("Lot id").fill("1");
     await form.getByLabel("Amount").fill("12.500");
     await form.getByRole("button", { name: "Place bid" }).click();
-    await answer.getByText("can be either").waitFor();
+    await form.getByText("can be either").waitFor();
     await form.getByLabel("Amount").fill("13");
     await form.getByRole("button", { name: "Place bid" }).click();
     await events.getByRole("listitem").getByText("13.00").waitFor();
