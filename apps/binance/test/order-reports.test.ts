@@ -13,7 +13,7 @@ let events: Json[] = [];
 const nowMs = (): number => Math.floor(exchange.run.nowUs / 1_000);
 
 beforeAll(async () => {
-  exchange = await startBinanceInMemory();
+  exchange = await startBinanceInMemory(7);
   client = new BinanceClient(exchange.gateway, nowMs);
   const url = (await exchange.gateway.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws");
   const webSocket = new WebSocket(`${url}/ws-api/v3`);
@@ -179,6 +179,7 @@ test.each([
         pl: "0.04",
         pL: `${price}.00`,
       });
+      expect(reportsOf(orderId).map(({ x }) => x)).toEqual(["NEW", "TRADE_PREVENTION"]);
     }
   },
 );

@@ -5,7 +5,7 @@ import { Tag } from "../dictionary/fields.ts";
 import { alice, connected, fixExchange, order } from "./fix-exchange.ts";
 
 // Two equal exchanges get the same requests, one by FIX and one by HTTP.
-const [byFix, byHttp] = [fixExchange(4), fixExchange(4)];
+const [byFix, byHttp] = [fixExchange(7), fixExchange(7)];
 const STEPS = 150;
 
 interface State {
