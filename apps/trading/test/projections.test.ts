@@ -382,6 +382,22 @@ test("an order's terms are read as they were, and so are prevented trades with i
     { variants: ["twice"] },
   ));
 
+test("the history has an order's name, and the quantity that self-trade prevention has left of it", () =>
+  scenario((play) => {
+    const { given, ask } = play;
+    market(play);
+    const { accountId } = alice;
+    const ids = { clientOrderId: 5, clientOrderName: "my-offer" };
+    const { orderId } = given(alice, "PlaceOrder", { ...order(alice, Side.Sell, 10, 100), ...ids });
+    const selfTradePrevention = SelfTradePrevention.Decrement;
+    given(alice, "PlaceOrder", { ...order(alice, Side.Buy, 4, 100), selfTradePrevention });
+    given(bob, "PlaceOrder", order(bob, Side.Buy, 6, 100));
+    const filled = { ...ids, status: OrderStatus.Filled, quantityLots: 6, executedLots: 6 };
+    ask(alice, "ClosedOrders", { accountId, orderId }).expect("ClosedOrderList", { orders: [filled] });
+    ask(alice, "PlacedOrders", { accountId, marketId }).expect("PlacedOrderList", { orders: [{}, filled] });
+    ask(alice, "Fills", { accountId }).expect("FillList", { fills: [ids] });
+  }));
+
 test("a market that never was is refused by name", () =>
   scenario((play) => {
     market(play);

@@ -8,6 +8,7 @@ import { type FollowedOrder, followOrders } from "./followed-orders.ts";
 interface Closing {
   readonly orderId: number;
   readonly clientOrderId?: number | undefined;
+  readonly clientOrderName?: string | undefined;
   readonly marketId: number;
   readonly closedAtUs: number;
 }
@@ -133,5 +134,5 @@ function closedBy(
     (marketId ?? closing.marketId) === closing.marketId &&
     (orderId ?? closing.orderId) === closing.orderId &&
     (clientOrderId ?? closing.clientOrderId) === closing.clientOrderId;
-  return isWanted ? closing : undefined;
+  return isWanted ? { ...closing, clientOrderName: event.clientOrderName } : undefined;
 }
