@@ -77,8 +77,9 @@ export class OrderReports {
     }
     if (event.event === "self-trade-prevented") return this.#reportMatch(event);
     // The prevented match has reported it, unless that was with another account of the group.
-    if (event.event === "order-amended" && event.body.reason === "selfTrade" && this.#matches.has(orderId))
+    if (event.event === "order-amended" && event.body.reason === "selfTrade" && this.#matches.has(orderId)) {
       return;
+    }
     const { clientOrderIds, cancelIds } = this.#exchange;
     const numbered: OrderEvent["body"] & { readonly clientOrderId?: string } = event.body;
     const [body] = await clientOrderIds.named(this.#accountId, [numbered]);

@@ -126,8 +126,9 @@ export function reportOf(
     case "order-amended": {
       // The cancellation that follows, or the self-trade prevention before, has the report of this change.
       const { reason, remainingLots } = event.body;
-      if (reason === "amended" || (reason === "selfTrade" && remainingLots === before.remainingLots))
+      if (reason === "amended" || (reason === "selfTrade" && remainingLots === before.remainingLots)) {
         return undefined;
+      }
       const after = evolved(before, event);
       const expiresAtUs = request?.changes?.expiresAtUs;
       const changes = { ...conditions, ...(expiresAtUs && { expiresAtUs }) };

@@ -36,8 +36,9 @@ function writerOf(contract: Contract, message: Message, version: number, suffix:
   const [verb, output] = name in contract.events ? ["publish", "events"] : ["reply", "replies"];
   const group = groups.at(0);
   const end = HEADER_BYTES + blockLength;
-  if (group && data.length > 0)
+  if (group && data.length > 0) {
     throw new Error(`a generated writer has no texts after a group, as in ${name}`);
+  }
   const textsEnd = end + TEXT_HEADER_BYTES * data.length;
   const length = group ? `${end + GROUP_HEADER_BYTES} + ${group.blockLength} * entries.length` : textsEnd;
   const encode = `new encoders.${name}().${verb}(context).set(message as Message<"${name}">)`;

@@ -38,8 +38,9 @@ export class RequestStorage {
   copy(slot: number, from: RequestStorage, source: number): void {
     if (!from.has(source)) return this.clear(slot);
     this.beforeWrite(slot);
-    for (let word = 0; word < WORDS; word++)
+    for (let word = 0; word < WORDS; word++) {
       this.ints[slot * WORDS + word] = from.ints[source * WORDS + word];
+    }
   }
 
   /** 0 if the order has no name. */

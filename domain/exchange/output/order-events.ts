@@ -20,7 +20,8 @@ import type { Match } from "../trading/settlement.ts";
 
 /**
  * Publishes the events of orders, which only their accounts receive. Each tells its order's state, as `stateAfter` in
- * order-life.ts reads it. The generated writers know the fields that most events have; an event with others takes the ordinary encoder.
+ * order-life.ts reads it. The generated writers know the fields that most events have; an event with others
+ * takes the ordinary encoder.
  */
 export class OrderEvents {
   private readonly orderNamed = new encoders.OrderNamed();

@@ -14,8 +14,9 @@ const codePath = join(core, "core-code.ts");
 
 const versions: Record<string, number> = {};
 const laterVersions: Record<string, number> = {};
-for (const { message, version } of exchangeLayouts)
+for (const { message, version } of exchangeLayouts) {
   (message in versions ? laterVersions : versions)[message] = version;
+}
 const compilerOptions = [
   "-O3",
   "--converge",

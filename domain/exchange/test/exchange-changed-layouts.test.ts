@@ -45,8 +45,9 @@ function* breakingEdits(fields: Fields, version: number): Generator<readonly [st
     yield [name, spliced(at, 1, [name, { ...field, kind: "i32" }])];
     yield [name, spliced(at, 1, [name, { ...field, optional: field.optional !== true }])];
     // A contract lists fixed fields, groups and texts in any order among each other.
-    if (at > 0 && bytesPartOf(field) === bytesPartOf(entries[at - 1]![1]))
+    if (at > 0 && bytesPartOf(field) === bytesPartOf(entries[at - 1]![1])) {
       yield [name, spliced(at - 1, 2, entries[at]!, entries[at - 1]!)];
+    }
   }
 }
 

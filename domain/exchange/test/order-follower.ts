@@ -72,8 +72,9 @@ export class OrderFollower {
     same(stated, { status, executedLots: order.executedLots, remainingLots: remainingOf(order) });
     const { clientOrderId, clientOrderName } = before ?? order;
     same([fields["clientOrderId"], fields["clientOrderName"]], [clientOrderId, clientOrderName]);
-    if (!isClosed(order) || status === "filled")
+    if (!isClosed(order) || status === "filled") {
       same(order.executedLots + remainingOf(order), order.quantityLots);
+    }
   }
 
   private compare(state: Message): void {

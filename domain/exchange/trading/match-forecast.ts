@@ -13,7 +13,10 @@ export interface Forecast {
 
 const { CancelOldest, Decrement, None } = SelfTradePrevention;
 
-/** Computes what `OrderExecution` would trade of the lots that the book shows, and changes nothing. A property test compares the two. */
+/**
+ * Computes what `OrderExecution` would trade of the lots that the book shows, and changes nothing. A property test compares the
+ * two where no iceberg hides any.
+ */
 export function forecastMatch(
   trading: Trading,
   taker: Taker,

@@ -42,8 +42,9 @@ export function cancelInMarket(message: CancelOrderV7, command: Command): bool {
 /** Does the same for an amendment. */
 export function amendInMarket(message: AmendOrderV7, command: Command): bool {
   if (turn().version < GUARDED_MARKETS || message.hasExpiresAtUs) return false;
-  if (message.hasTriggerPriceTicks || message.hasTrailingTicks || message.hasTrailsFromPriceTicks)
+  if (message.hasTriggerPriceTicks || message.hasTrailingTicks || message.hasTrailsFromPriceTicks) {
     return false;
+  }
   return amend(changetype<AmendOrder>(message), command, message.marketId);
 }
 

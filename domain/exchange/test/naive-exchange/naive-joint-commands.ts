@@ -31,8 +31,9 @@ export class NaiveJointCommands extends NaiveOrderCommands {
     if (failed !== undefined) return failed.reply;
     const reply = this.replaceOnce(fields, principal, roles, now);
     if (reply["cancelledLots"] !== 0) {
-      if (fields["clientOrderId"] !== undefined)
+      if (fields["clientOrderId"] !== undefined) {
         this.jointCommands.push({ name: "ReplaceOrder", fields, reply, at: now });
+      }
       return reply;
     }
     const first = this.jointCommands.find(
@@ -162,8 +163,9 @@ export class NaiveJointCommands extends NaiveOrderCommands {
       const legs =
         (isNew || isKnown) && !isNothing ? { takeProfitOrderId: entry + 1, stopOrderId: entry + 2 } : {};
       const reply = { ...placed, takeProfitRejection: 0, stopRejection: 0, ...legs };
-      if (isNew && fields["clientOrderId"] !== undefined)
+      if (isNew && fields["clientOrderId"] !== undefined) {
         this.jointCommands.push({ name: "PlaceBracket", fields, reply, at: now });
+      }
       return reply;
     }
     const isKnown = this.isKnownByClient(order);

@@ -198,8 +198,9 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
   private toChange(fields: Fields, principal: number, roles: number): NaiveOrder {
     const order = this.referred(fields, principal, roles);
     if (order.closed) throw new Refusal("OrderClosed", order.serial);
-    if ((fields["marketId"] ?? order.marketId) !== order.marketId)
+    if ((fields["marketId"] ?? order.marketId) !== order.marketId) {
       throw new Refusal("OrderInOtherMarket", order.marketId);
+    }
     return order;
   }
 
