@@ -122,11 +122,10 @@ describe.each([
     return exchange;
   }
 
-  test("an order has its name in replies and events, after a restart, and when it is closed", () => {
+  test("an order has its name in replies and events, and once it is closed, also after a restart", () => {
     const exchange = started();
     const place = (): Outcome => exchange.sell(alice, 10, 100, ids).replies("OrderPlaced", ids);
     const orderId = orderIdOf(place().publishes("OrderAccepted", ids));
-    exchange.restart();
     exchange.buy(bob, 4, 100).publishes("OrderFilled", { ...ids, executedLots: 4 });
     exchange.by(alice, "AmendOrder", { orderId, quantityLots: 9 }).publishes("OrderAmended", ids);
     expect(exchange.ask(alice, "OpenOrders").reply!["orders"]).toMatchObject([{ clientOrderName: "" }, ids]);
@@ -147,6 +146,7 @@ describe.each([
   test("an order with the same number and another name, or none, is no retry", () => {
     const exchange = started();
     exchange.sell(alice, 1, 100, ids);
+    exchange.restart();
     exchange.sell(alice, 1, 100, { ...ids, clientOrderName: "other" }).isRejected("ClientOrderIdTaken");
     exchange.sell(alice, 1, 100, { clientOrderId: 5 }).isRejected("ClientOrderIdTaken");
     exchange.sell(alice, 1, 100, { clientOrderId: 6, clientOrderNote: "note" });
