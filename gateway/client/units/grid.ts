@@ -46,7 +46,8 @@ export class Grid {
   }
 
   /**
-   * Reads a program's number: a point is always the decimal point, and nothing else separates digits.
+   * Reads a program's number, in which a single point is always the decimal point. Separators and the asset's code are
+   * accepted only where they leave one reading.
    *
    * @throws UnitError
    */
@@ -54,8 +55,7 @@ export class Grid {
     const units = readUnits(text, this.places) / this.#wholeStep;
     if (Number.isSafeInteger(units)) return units;
     const decimal = readDecimal(text);
-    if (decimal === undefined) throw new UnitError(this.#what, text, `${EXPECTED}${mistakeIn(String(text))}`);
-    return this.#countOf(decimal, text);
+    return decimal === undefined ? this.readTyped(String(text)) : this.#countOf(decimal, text);
   }
 
   /**
@@ -96,18 +96,6 @@ export class Grid {
 }
 
 const EXPECTED = "a decimal such as 585.33";
-
-/** Names the reason why `readDecimal` refuses a text, as the end of a sentence. */
-function mistakeIn(text: string): string {
-  const number = text.trim();
-  if (number === "") return "";
-  if (number.startsWith("-")) return ", and not a negative one";
-  const [stray] = /[^\d.]/u.exec(number.replace(/^\+|(?<=\d)e[-+]?(?=\d+$)/gi, "")) ?? [];
-  if (stray !== undefined) {
-    return `, with digits and a decimal point only: ${JSON.stringify(stray)} is neither`;
-  }
-  return /\..*\./.test(number) ? ", with one point at most" : ", with 1 to 40 digits";
-}
 
 /**
  * Removes the asset's own code or sign from `45 USD`, `USD 45` or `$45`; that of another asset stays and is refused.

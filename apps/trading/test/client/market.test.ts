@@ -32,11 +32,6 @@ test.each([
   ["064500.000", 64_500],
   ["6.45e4", 64_500],
   ["+64500", 64_500],
-])("%j is a price, from a program and from a person", (text, ticks) => {
-  expect([bitcoin.ticks(text), bitcoin.priceGrid.readTyped(String(text))]).toEqual([ticks, ticks]);
-});
-
-test.each([
   ["64,500.00", 64_500],
   ["64.500,00", 64_500],
   ["64 500", 64_500],
@@ -44,9 +39,8 @@ test.each([
   ["64500 USD", 64_500],
   ["$64500", 64_500],
   ["usd 64,500.00", 64_500],
-])("%j is a price only from a person", (text, ticks) => {
-  expect(bitcoin.priceGrid.readTyped(text)).toBe(ticks);
-  expect(() => bitcoin.ticks(text)).toThrow("with digits and a decimal point only");
+])("%j is a price, from a program and from a person", (text, ticks) => {
+  expect([bitcoin.ticks(text), bitcoin.priceGrid.readTyped(String(text))]).toEqual([ticks, ticks]);
 });
 
 test.each(["64,500", "€64500", "64500 EUR", "6 4500", "1+2", "1k", "-1", "", ".", "NaN", "٣"])(
@@ -58,13 +52,11 @@ test.each(["64,500", "€64500", "64500 EUR", "6 4500", "1+2", "1k", "-1", "", "
 );
 
 test.each([
-  ["1+2", '"+" is neither'],
-  ["1,5", '"," is neither'],
-  ["1k", '"k" is neither'],
-  ["0x10", '"x" is neither'],
-  ["1.500.000", "one point at most"],
-  ["-1", "not a negative one"],
-  ["1e99", "1 to 40 digits"],
+  ["1+2", "is not an amount"],
+  ["1,500", "can be 1.500 or 1500"],
+  ["1.500 USD", "1.500 can be either"],
+  ["0x10", "is not an amount"],
+  ["1.50.000", "has misplaced separators"],
 ])("a program that sends %j is told the cause", (text, cause) => {
   expect(() => readAmount(USD, text)).toThrow(cause);
 });
