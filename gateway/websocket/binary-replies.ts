@@ -2,13 +2,14 @@ import type { Catalog } from "../catalog.ts";
 import type { Layouts } from "../client/binary/layouts.ts";
 import { AnswerFrame } from "./binary-frame.ts";
 import type { AtTurnEnd, SessionSocket, TurnEnd } from "./client-socket.ts";
+import { plainReplyTest } from "./message-layouts.ts";
 
 /** Sends the replies to binary commands of a JSON connection as they are, if the client has asked for their layouts. */
 export class BinaryReplies implements AtTurnEnd {
   readonly #socket: SessionSocket;
   readonly #turnEnd: TurnEnd;
-  /** Lowest version that the client can decode, by schema id x 65,536 + template id. */
-  readonly #versions = new Map<number, number>();
+  /** Tells whether the client can decode a reply, by schema id x 65,536 + template id. */
+  readonly #isPlain = new Map<number, (view: DataView, offset: number) => boolean>();
   readonly #frame = new AnswerFrame();
 
   constructor(socket: SessionSocket, turnEnd: TurnEnd) {
@@ -21,14 +22,17 @@ export class BinaryReplies implements AtTurnEnd {
     const entry = catalog.request("command", path);
     if (entry.whenGone() !== undefined) return { replies: [] }; // The client keeps its JSON, to renew it.
     const layouts = entry.layouts();
-    for (const { type, version } of layouts.replies) this.#versions.set(type, version);
+    for (const layout of layouts.replies) {
+      const reply = entry.replies.find(({ templateId }) => templateId === layout.type % 65_536)!;
+      this.#isPlain.set(layout.type, plainReplyTest(reply, layout));
+    }
     return layouts;
   }
 
   /** Adds a reply to the message of this turn. Hot path. @returns false if the client needs it as JSON */
   add(id: number, position: number, view: DataView, offset: number, length: number): boolean {
     const type = view.getUint16(offset + 4, true) * 65_536 + view.getUint16(offset + 2, true);
-    if (view.getUint16(offset + 6, true) < (this.#versions.get(type) ?? Infinity)) return false;
+    if (this.#isPlain.get(type)?.(view, offset) !== true) return false;
     if (this.#frame.isEmpty) this.#turnEnd.add(this);
     this.#frame.addReply(id, position, view, offset, length);
     return true;

@@ -1,6 +1,7 @@
 import { copyEmpty, emptyMessage } from "@lockstep/domain/contract/wire/codec/empty-message";
 import {
   fieldSize,
+  findGrowth,
   firstVersion,
   messageShape,
   type Shape,
@@ -12,6 +13,10 @@ import { contractSchema } from "@lockstep/domain/contract/wire/schema/contract-s
 import { integerRange } from "@lockstep/domain/contract/values/integer-kinds";
 import { MOMENT } from "@lockstep/domain/contract/values/moment";
 import type { CommandLayout, FieldLayout, Layouts, Plain, ReplyLayout } from "../client/binary/layouts.ts";
+import { embeddedRejectionsOf } from "../requests/embedded-rejections.ts";
+
+const HEADER_BYTES = 8;
+const GROUP_HEADER_BYTES = 4;
 
 type Definitions = Readonly<Record<string, FieldDefinition>>;
 
@@ -52,16 +57,49 @@ function replyLayout(contract: Contract, message: MessageProtocol): ReplyLayout 
   const shape = shapeOf(contract, message);
   const definitions = message.definition.fields;
   const groups: ReplyLayout["groups"][number][] = [];
-  for (const part of shape.parts) {
+  const parts = omittedTextSince(definitions) === Infinity ? shape.parts : shape.parts.slice(0, -1);
+  for (const part of parts) {
     if (part.kind !== "group" || part.entry.parts.length > 0) return undefined;
     const { fields: ofEntry } = definitions[part.plainName] as { readonly fields: Definitions };
+    if (embeddedRejectionsOf(ofEntry).length > 0) return undefined;
     const fields = blockLayout(contract, part.entry, ofEntry);
     if (fields === undefined) return undefined;
     groups.push({ name: part.plainName, fields });
   }
   const fields = blockLayout(contract, shape, definitions);
-  const version = Math.max(firstVersion(shape), ...shape.growth);
+  const version = Math.max(firstVersion(shape), ...findGrowth({ ...shape, parts }));
   return fields && { type: contract.schemaId * 65_536 + message.templateId, version, fields, groups };
+}
+
+/** Returns the version that added a text at the end, if JSON omits it while it is empty; so do layouts. Otherwise Infinity. */
+function omittedTextSince(definitions: Definitions): number {
+  const last = Object.values(definitions).at(-1);
+  return last !== undefined && "omitsEmpty" in last ? (last.since ?? 0) : Infinity;
+}
+
+/**
+ * Returns the test of whether a reply's layout gives all that its JSON would. It does not if the reply lacks fields, has
+ * a text that the layout omits, or holds a rejection, which JSON explains.
+ */
+export function plainReplyTest(
+  { definition }: MessageProtocol,
+  layout: ReplyLayout,
+): (view: DataView, offset: number) => boolean {
+  const textSince = omittedTextSince(definition.fields);
+  const rejectionsAt = embeddedRejectionsOf(definition.fields).map(
+    ({ field }) => HEADER_BYTES + layout.fields.find(({ name }) => name === field)!.at,
+  );
+  return (view, offset) => {
+    const version = view.getUint16(offset + 6, true);
+    if (version < layout.version) return false;
+    for (const at of rejectionsAt) if (view.getUint16(offset + at, true) !== 0) return false;
+    if (version < textSince) return true;
+    let at = offset + HEADER_BYTES + view.getUint16(offset, true);
+    for (let left = layout.groups.length; left > 0; left--) {
+      at += GROUP_HEADER_BYTES + view.getUint16(at, true) * view.getUint16(at + 2, true);
+    }
+    return view.getUint32(at, true) === 0;
+  };
 }
 
 /** @returns undefined unless all fields of the block are plain */

@@ -7,6 +7,7 @@ import { Catalog } from "@lockstep/gateway/catalog";
 import { BinaryCommands } from "@lockstep/gateway/client/binary/binary-commands";
 import { commandEncoder, replyDecoder } from "@lockstep/gateway/client/binary/layout-codec";
 import type { Layouts } from "@lockstep/gateway/client/binary/layouts";
+import { plainReplyTest } from "@lockstep/gateway/websocket/message-layouts";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { AnyRequest } from "@lockstep/test-kit/drawing/any-request";
 import { Random } from "@lockstep/test-kit/drawing/random";
@@ -79,17 +80,24 @@ test("every reply that the client decodes is the one that a node sends as JSON",
     for (const layout of sent(entry.layouts()).replies) {
       const message = entry.replies.find(({ templateId }) => templateId === layout.type % 65_536)!;
       const decode = replyDecoder(layout);
-      for (let nth = 0; nth < 20; nth++) {
-        message.encode(replies.of(undefined, message.name, random), buffer);
-        if (buffer.view.getUint16(6, true) < layout.version) continue;
+      const isPlain = plainReplyTest(message, layout);
+      for (let nth = 0; nth < 40; nth++) {
+        const drawn = Object.entries(replies.of(undefined, message.name, random));
+        // Most real replies have neither a name nor a rejection.
+        const usual = drawn
+          .filter(([name]) => name !== "clientOrderName")
+          .map(([name, value]) => [name, /rejection$/i.test(name) ? 0 : value]);
+        message.encode(Object.fromEntries(nth % 2 === 0 ? usual : drawn), buffer);
+        if (!isPlain(buffer.view, 0)) continue;
         decoded.add(message.name);
+        expect(catalog.answer(buffer.message()), message.name).not.toHaveProperty("problemMembers");
         expect(decode(buffer.view, 0), message.name).toStrictEqual(
           JSON.parse(message.toJsonText(buffer.view, 0)),
         );
       }
     }
   }
-  expect([...decoded]).toEqual(expect.arrayContaining(["OrderPlaced", "CancelConfirmed"]));
+  expect([...decoded]).toEqual(expect.arrayContaining(["OrderPlaced", "OrderReplaced", "CancelConfirmed"]));
 });
 
 test("no text in a layout becomes code", () => {
