@@ -74,6 +74,8 @@ export function readForms(
 export interface NamedKey extends LookedUp {
   /** Key as events have it. */
   readonly key: string;
+  /** Event that adds things of its kind, in a channel without a key. */
+  readonly addedBy?: { readonly channel: string; readonly event: string } | undefined;
 }
 
 export interface Translation extends LookedUp {

@@ -4,7 +4,8 @@ import type { Principal } from "../access/authenticator.ts";
 import { ACCOUNT_FIELD } from "../access/request-rights.ts";
 import type { Catalog, ChannelEntry, RequestEntry } from "../catalog.ts";
 import type { GatewayCluster } from "../requests/gateway-cluster.ts";
-import { type Caller, Outcome } from "../cluster-port.ts";
+import type { NamedKey } from "../http/field-forms.ts";
+import { type Caller, type EventCursor, Outcome } from "../cluster-port.ts";
 import { Problem } from "../problem.ts";
 import { LINEARIZABLE } from "../requests/request-options.ts";
 import { outcomeProblem, type ReadOptions } from "../requests/requests.ts";
@@ -91,6 +92,29 @@ export function fetchSnapshot(
       });
     ask({ consistency: "local", minPosition });
   };
+}
+
+/** True if the log shows that a key existed at a cursor. A name stays with its key, so it has meant the same since. */
+export async function existedAt(
+  cluster: Pick<GatewayCluster, "logsOf">,
+  catalog: Catalog,
+  channel: ChannelEntry,
+  { key, addedBy }: NamedKey,
+  from: EventCursor,
+): Promise<boolean> {
+  if (addedBy === undefined) return false;
+  const [{ hub }] = cluster.logsOf(channel, key);
+  if (hub.isAhead(from)) return true;
+  let isNewer = false;
+  return new Promise((resolve) => {
+    hub.catchUp(catalog.channel(addedBy.channel)!, "", from, {
+      lastPosition: Infinity,
+      onEvent: ({ event, body }) =>
+        (isNewer ||= event === addedBy.event && String(body[channel.key!]) === key),
+      onGap: () => resolve(false),
+      onCaughtUp: () => resolve(!isNewer),
+    });
+  });
 }
 
 /** Returns the logs with events of a key, for a follower whose snapshots this caller asks for. */

@@ -6,7 +6,13 @@ import { type FeedRequest, isFeedRequest } from "../feed/feed-request.ts";
 import { type CheckedRequest, FeedSubscriptions } from "../feed/feed-subscriptions.ts";
 import { logIdOf } from "../requests/log-id.ts";
 import { checkIdempotencyKey, type CommandIdentity, holdPlace } from "../requests/idempotency.ts";
-import { type Fields, hasOtherForms, readForms, type Translation } from "../http/field-forms.ts";
+import {
+  type Fields,
+  hasOtherForms,
+  type NamedKey,
+  readForms,
+  type Translation,
+} from "../http/field-forms.ts";
 import { Problem, type ProblemBody } from "../problem.ts";
 import { invalidParameter, parseReadOptions } from "../requests/request-options.ts";
 import { bytesAt, outcomeProblem } from "../requests/requests.ts";
@@ -17,7 +23,7 @@ import { RequestItem, RequestKind } from "./binary-frame.ts";
 import { BinaryReplies } from "./binary-replies.ts";
 import { BinaryRun } from "./binary-run.ts";
 import { type SessionSocket, CloseCode, type TurnEnd } from "./client-socket.ts";
-import { channelOf, fetchSnapshot } from "./channel-snapshot.ts";
+import { channelOf, existedAt, fetchSnapshot } from "./channel-snapshot.ts";
 import { isBatch, messagesIn } from "./json-batch.ts";
 import {
   type ClientMessage,
@@ -355,7 +361,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     const read = entry.kind === "query" ? parseReadOptions({ consistency, minPosition }) : undefined;
     const handler = this.#handler(id, entry, fields, principal, identity !== undefined, translation);
     this.#noteSent(entry);
-    if (read === undefined) requests.submit(principal, bytes, identity, handler);
+    if (read === undefined) requests.submit(principal, bytes, identity, handler, translation?.content?.());
     else requests.query(principal, bytes, read, handler);
   }
 
@@ -408,6 +414,22 @@ export class JsonSession extends ClientSession implements WebSocketSession {
               (rejection) => this.#send({ type: "rejection", id, position, rejection }),
             );
           }
+          if (answer.problemMembers !== undefined) {
+            return this.services.cluster.rejectionTexts.explainWithin(
+              answer,
+              entry,
+              request,
+              principal,
+              (body) =>
+                this.#sendReply(
+                  id,
+                  position,
+                  answer.name,
+                  replyText(entry, { ...answer, body }, translation),
+                  watch,
+                ),
+            );
+          }
           this.#sendReply(id, position, answer.name, replyText(entry, answer, translation), watch);
         } catch (error) {
           this.#sendProblem(id, error);
@@ -437,19 +459,31 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   }
 
   #subscribeInTurn(id: RequestId, request: unknown): void {
-    const { catalog, forms } = this.services;
+    const { catalog, cluster, forms } = this.services;
     void this.login.principal;
     const asked = parseSubscription(request);
-    const field = catalog.channel(asked.channel)?.key;
-    const readKey = field === undefined || NUMBER.test(asked.key) ? undefined : forms?.keyReader?.(field);
+    const { key, from } = asked;
+    const channel = catalog.channel(asked.channel);
+    const readKey =
+      channel?.key === undefined || NUMBER.test(key) ? undefined : forms?.keyReader?.(channel.key);
+    const lookUp = async (): Promise<NamedKey & { readonly wasSameKey: boolean }> => {
+      const named = await readKey!(key);
+      const resumes = from !== undefined && channel!.identity === undefined;
+      return { ...named, wasSameKey: resumes && (await existedAt(cluster, catalog, channel!, named, from)) };
+    };
     this.admit();
-    this.#inTurn(id, undefined, readKey && (() => readKey(asked.key)), (named) => {
-      if (!this.socket.isClosed) this.#subscribe(id, asked, named?.key ?? asked.key);
+    this.#inTurn(id, undefined, readKey && lookUp, (named) => {
+      if (!this.socket.isClosed) this.#subscribe(id, asked, named?.key ?? key, named?.wasSameKey);
     });
   }
 
   /** @param eventKey key as events have it; messages show the client's own */
-  #subscribe(id: RequestId, asked: SubscriptionRequest, eventKey: string): void {
+  #subscribe(
+    id: RequestId,
+    asked: SubscriptionRequest,
+    eventKey: string,
+    wasSameKey: boolean | undefined,
+  ): void {
     const { catalog, cluster, limits } = this.services;
     const { principal } = this.login;
     const { channel, key, from, logId, intervalMs } = asked;
@@ -470,6 +504,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       shownKey: key,
       from,
       logId,
+      wasSameKey,
       intervalMs,
       socket: this.socket,
       login: this.login,

@@ -57,6 +57,7 @@ export const marketUnit: Unit<Market> = {
   listedBy: "exchange.markets",
   // Before version 4, `change-market` can change ticks and lots.
   changedBy: ["exchange.create-market", "exchange.delist-market", "exchange.change-market"],
+  addedBy: { channel: "exchange.markets", event: "market-added" },
   formOf(field, definition) {
     if (field === "marketId") return ["market", symbol];
     if (field === "tickSize") {

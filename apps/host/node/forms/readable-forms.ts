@@ -171,9 +171,10 @@ class ReadableForms implements FieldForms {
   keyReader(field: string): ((name: string) => Promise<NamedKey>) | undefined {
     const source = this.#openUnits.find(({ idField }) => idField === field)?.source;
     if (source === undefined) return undefined;
+    const { addedBy } = this.#units.find(({ name }) => `${name}Id` === field)!;
     return async (name) => {
       const thing = await source.named(name, "linearizable");
-      return { key: String((await source.list()).idOf(thing)), dependsOn: this.#changesNames };
+      return { key: String((await source.list()).idOf(thing)), addedBy, dependsOn: this.#changesNames };
     };
   }
 

@@ -1,6 +1,6 @@
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
-import type { Consistency, Fields } from "@lockstep/gateway/http/field-forms";
+import type { Consistency, Fields, NamedKey } from "@lockstep/gateway/http/field-forms";
 import type { Awaitable } from "@lockstep/gateway/requests/awaitable";
 import type { Wording } from "@lockstep/gateway/requests/rejection-texts";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
@@ -16,6 +16,8 @@ export interface Unit<Thing = unknown> extends Partial<WordingUnit> {
   readonly listedBy: string;
   /** Commands that change what a name means. A connection's later requests by name wait for their answers. */
   readonly changedBy?: readonly string[];
+  /** Event that adds a thing. With it, a subscription by name can tell whether the name meant the same at its cursor. */
+  readonly addedBy?: NamedKey["addedBy"];
   /** Returns the name and the conversion of a field's other form, if this unit gives it one. */
   formOf(
     field: string,
