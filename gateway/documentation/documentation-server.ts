@@ -8,8 +8,10 @@ import type { FastifySchema } from "fastify";
 import { WELL_KNOWN_KEY } from "../access/authenticator.ts";
 import { KEY_HEADER, SIGNATURE_HEADER, TIMESTAMP_HEADER } from "../access/request-signature.ts";
 import { type Catalog, type ChannelEntry, type RequestEntry, statusOf } from "../catalog.ts";
+import type { Feed } from "../feed/feed.ts";
 import type { FieldForm, FieldForms } from "../http/field-forms.ts";
 import { embeddedRejectionsOf } from "../requests/embedded-rejections.ts";
+import { asyncApiDocument, type RequestSchemas } from "./asyncapi.ts";
 import {
   commandSchema,
   type DocumentationOptions,
@@ -19,12 +21,13 @@ import {
   querySchema,
 } from "./openapi.ts";
 
-/** Makes a server without a socket that has the page at `/docs`, and the OpenAPI document of a gateway's routes. */
+/** Makes a server without a socket that has the page at `/docs`, and the OpenAPI and AsyncAPI documents of a gateway. */
 export async function documentationServer(
   routes: readonly RouteOptions[],
   catalog: Catalog,
   { version, developmentKeys }: DocumentationOptions,
   forms?: FieldForms,
+  feed?: Feed,
 ): Promise<FastifyInstance> {
   const isOpen = developmentKeys.some(({ key }) => key === WELL_KNOWN_KEY);
   const app = Fastify({ exposeHeadRoutes: false });
@@ -57,6 +60,22 @@ export async function documentationServer(
     const schema = entry === undefined ? routeSchema(route) : requestSchema(catalog, entry, forms);
     app.route({ ...route, schema, handler: () => undefined });
   }
+  if (feed !== undefined) {
+    const schemasOf = (entry: RequestEntry): RequestSchemas => socketSchemas(entry, forms);
+    let document: Promise<object> | undefined;
+    app.get(
+      "/docs/asyncapi.json",
+      { schema: { hide: true } },
+      () =>
+        (document ??= asyncApiDocument({
+          version,
+          catalog,
+          feed,
+          problem: PROBLEM_SCHEMA as Schema,
+          schemasOf,
+        })),
+    );
+  }
   await app.register(apiReference, {
     routePrefix: "/docs",
     configuration: {
@@ -79,6 +98,22 @@ function requestSchema(catalog: Catalog, entry: RequestEntry, forms: FieldForms 
   return withOtherForms(schema, entry, forms);
 }
 
+/** Returns the schemas of a request on the WebSocket, where the message around it has a query's options and the reply's name. */
+function socketSchemas(entry: RequestEntry, forms: FieldForms | undefined): RequestSchemas {
+  const replies = entry.replies.map(({ jsonSchema }) => jsonSchema);
+  const member = entry.kind === "command" ? "body" : "querystring";
+  const plain = {
+    [member]: entry.schema,
+    response: { 200: replies.length === 1 ? replies[0] : { oneOf: replies } },
+  };
+  const route = withOtherForms(plain, entry, forms);
+  const { content } = (
+    route.response as Record<number, { content: Record<string, { schema: Schema }> }>
+  )[200];
+  const { oneOf, ...reply } = content["application/json"].schema;
+  return { body: route[member] as Schema, reply: oneOf === undefined ? reply : { anyOf: oneOf } };
+}
+
 /** Completes the schema of a route that is not derived from a contract: any route can answer with an error. */
 function routeSchema(route: RouteOptions): FastifySchema {
   const { response = { 200: { description: "Success." } } } = route.schema ?? {};
@@ -98,7 +133,8 @@ function operationIdOf({ method, url }: RouteOptions): string {
 
 const DESCRIPTION =
   "Commands change the state and respond once they are committed; queries read it. " +
-  "Errors are RFC 9457 problems with a stable `code`. Every response includes its position in the log.";
+  "Errors are RFC 9457 problems with a stable `code`. Every response includes its position in the log. " +
+  "The WebSocket and its feed are in the [AsyncAPI document](/docs/asyncapi.json).";
 
 /** Lists a service's rejections in Markdown, once for all of its operations. */
 function rejectionsText(catalog: Catalog, service: string): string {

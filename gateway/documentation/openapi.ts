@@ -25,7 +25,7 @@ export const documentation: FastifyPluginAsync<DocumentationOptions> = sharedPlu
   let server: Promise<FastifyInstance> | undefined;
   const makeServer = async (): Promise<FastifyInstance> => {
     const { documentationServer } = await import("./documentation-server.ts");
-    return documentationServer(routes, app.cluster.catalog, options, app.fieldForms);
+    return documentationServer(routes, app.cluster.catalog, options, app.fieldForms, app.feed);
   };
   for (const url of ["/docs", "/docs/*"]) {
     app.get(

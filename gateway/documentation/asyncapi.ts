@@ -1,0 +1,374 @@
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
+import { API_PREFIX, type Catalog, type ChannelEntry, type RequestEntry } from "../catalog.ts";
+import type { Feed, FeedChannel, JsonSchema, MessageShape } from "../feed/feed.ts";
+
+/** JSON Schemas of a request, as the OpenAPI document has them. */
+export interface RequestSchemas {
+  readonly body: JsonSchema;
+  readonly reply: JsonSchema;
+}
+
+export interface AsyncApiSources {
+  readonly version: string;
+  readonly catalog: Catalog;
+  readonly feed: Feed;
+  readonly problem: JsonSchema;
+  schemasOf(entry: RequestEntry): RequestSchemas;
+}
+
+interface Message {
+  readonly summary: string;
+  readonly payload: JsonSchema;
+}
+
+type Messages = Readonly<Record<string, Message>>;
+
+/** Messages that belong together. An operation's action is the gateway's, so it receives what clients send. */
+interface Operation {
+  readonly name: string;
+  readonly action: "receive" | "send";
+  readonly summary: string;
+  readonly messages: Messages;
+  readonly replies?: Messages;
+}
+
+/** Makes the AsyncAPI 3.0 document of the JSON WebSocket, from the contracts and the feed's channels. */
+export async function asyncApiDocument(sources: AsyncApiSources): Promise<object> {
+  const { version, catalog, feed, problem } = sources;
+  const failures = failureMessages(problem);
+  const operations = [
+    ...connectionOperations(failures),
+    ...(await feed.channels()).flatMap((channel) =>
+      feedOperations(channel, feed.isPublic(channel.name), failures),
+    ),
+    ...catalog.requests.map((entry) => requestOperation(entry, sources.schemasOf(entry), failures)),
+    ...eventOperations(
+      catalog.channelPaths.map((path) => catalog.channel(path)!),
+      failures,
+    ),
+  ];
+  const channel = { $ref: "#/channels/ws" };
+  const references = (messages: Messages): object[] =>
+    Object.keys(messages).map((name) => ({ $ref: `#/channels/ws/messages/${name}` }));
+  const messages = Object.assign(
+    {},
+    ...operations.flatMap((each) => [each.messages, each.replies]),
+  ) as Messages;
+  return {
+    asyncapi: "3.0.0",
+    info: { title: "Lockstep", version, description: DESCRIPTION },
+    defaultContentType: "application/json",
+    channels: { ws: { address: `${API_PREFIX}/ws`, messages } },
+    operations: Object.fromEntries(
+      operations.map(({ name, action, summary, messages: own, replies }) => [
+        name,
+        {
+          action,
+          summary,
+          channel,
+          messages: references(own),
+          reply: replies && { channel, messages: references(replies) },
+        },
+      ]),
+    ),
+  };
+}
+
+const DESCRIPTION =
+  "The WebSocket of the node that serves this document. Each text frame is one JSON message. A request has an `id`, which its " +
+  "answer repeats. Ignore message types, events and members that you do not know: later versions add some. Close codes: 1001, the " +
+  "node is stopping; 4001, after a redirect; 4002, no login within 5 s, or the key has changed; 4003, the client has not read for 10 s.";
+
+const ID: JsonSchema = { type: ["integer", "string"], maxLength: 64, description: "chosen by the client" };
+const text = (description: string): JsonSchema => ({ type: "string", description });
+const integer = (description: string): JsonSchema => ({ type: "integer", description });
+const flag = (description: string): JsonSchema => ({ type: "boolean", description });
+const POSITION = integer("position in the log");
+
+function object(properties: MessageShape["properties"], optional: readonly string[] = []): JsonSchema {
+  return {
+    type: "object",
+    properties,
+    required: Object.keys(properties).filter((name) => !optional.includes(name)),
+  };
+}
+
+/** Describes a message of the gateway. */
+function typed(type: string, { doc, properties, optional }: MessageShape): Message {
+  return { summary: doc, payload: object({ type: { const: type }, ...properties }, optional) };
+}
+
+/** Describes a request whose one member beside the id names its kind. */
+function request(summary: string, member: string, schema: JsonSchema): Message {
+  return { summary, payload: object({ id: ID, [member]: schema }) };
+}
+
+function failureMessages(problem: JsonSchema): Readonly<Record<"error" | "rejection" | "redirect", Message>> {
+  return {
+    error: typed("error", {
+      doc: "A request has failed. With `channel`, that subscription has ended. A status above 500 may pass: retry, perhaps on another node.",
+      properties: {
+        id: { ...ID, type: ["integer", "string", "null"] },
+        channel: { type: "string" },
+        error: problem,
+      },
+      optional: ["channel"],
+    }),
+    rejection: typed("rejection", {
+      doc: "The service has rejected the request, and nothing has changed.",
+      properties: { id: ID, position: POSITION, rejection: problem },
+    }),
+    redirect: typed("redirect", {
+      doc: "A command without `forward` has reached a follower, and was not applied. The connection closes.",
+      properties: { id: ID, url: text("the leader's WebSocket") },
+    }),
+  };
+}
+
+function connectionOperations({ error }: Messages): Operation[] {
+  const login = object(
+    {
+      key: text("id of an API key, or a development key"),
+      timestamp: text("milliseconds since 1970, within 5 s of the node's clock"),
+      signature: text(
+        'hex HMAC-SHA256 of timestamp + "\\nGET\\n/v1/ws\\n\\n", keyed with the text of the secret',
+      ),
+    },
+    ["timestamp", "signature"],
+  );
+  const session = object(
+    {
+      name: text("16 to 255 random characters"),
+      acknowledged: integer("last sequence that you will not resend"),
+    },
+    ["acknowledged"],
+  );
+  const answer = (type: string, doc: string): Message => typed(type, { doc, properties: { id: ID } });
+  const stream = object(
+    {
+      channel: { type: "string" },
+      symbol: { type: "string" },
+      accountId: { type: "integer" },
+      cursor: text("newest cursor to resume from"),
+    },
+    ["symbol", "accountId", "cursor"],
+  );
+  const heartbeat = typed("heartbeat", {
+    doc: "Sent every second. Reconnect, to another node if you can, when none comes, or when `leaderId` stays 0.",
+    properties: {
+      position: POSITION,
+      timeUs: integer("cluster time, in microseconds since 1970"),
+      leaderId: integer("0 while the node knows no leader, and its data may be stale"),
+      streams: { type: "array", items: stream, description: "subscriptions to the feed" },
+    },
+    optional: ["streams"],
+  });
+  const serverShutdown = typed("serverShutdown", {
+    doc: "The node is stopping. Connect to another one.",
+    properties: {},
+  });
+  return [
+    {
+      name: "login",
+      action: "receive",
+      summary:
+        "Log in, unless the upgrade had a key in its headers. Wait for the answer before other requests.",
+      messages: { login: request("Logs in.", "login", login) },
+      replies: { loggedIn: answer("loggedIn", "The key is accepted."), error },
+    },
+    {
+      name: "session",
+      action: "receive",
+      summary:
+        "Name a session, so that commands with a `sequence` are applied once however often they are sent.",
+      messages: { session: request("Names a session.", "session", session) },
+      replies: { sessionNamed: answer("session", "The session is named."), error },
+    },
+    {
+      name: "ping",
+      action: "receive",
+      summary: "Check the connection.",
+      messages: { ping: request("Asks for a pong.", "ping", { const: true }) },
+      replies: { pong: answer("pong", "Answers a ping.") },
+    },
+    {
+      name: "status",
+      action: "send",
+      summary: "The state of the node.",
+      messages: { heartbeat, serverShutdown },
+    },
+  ];
+}
+
+function feedOperations(channel: FeedChannel, isPublic: boolean, { error }: Messages): Operation[] {
+  const { name, doc, subject, options = {}, resumes } = channel;
+  const isBySymbol = subject === "symbols";
+  const named = { channel: { const: name } };
+  const subjects = isBySymbol
+    ? { symbols: { type: "array", items: { type: "string" }, minItems: 1, examples: [["BTC-USD"]] } }
+    : { accountId: { type: "integer" } };
+  const optionSchemas = Object.entries(options).map(
+    ([option, { doc: description, values, default: usual }]) =>
+      [option, { description, enum: values, default: usual }] as const,
+  );
+  const selecting = Object.fromEntries(optionSchemas.filter(([option]) => options[option].selectsStream));
+  const cursor = text("the last cursor that you have");
+  const from = isBySymbol
+    ? { oneOf: [cursor, { type: "object", additionalProperties: cursor, description: "by symbol" }] }
+    : cursor;
+  const further = { ...Object.fromEntries(optionSchemas), ...(resumes && { from }) };
+  const confirmation = (type: string): Messages => ({
+    [`${name}.${type}`]: typed(type, {
+      doc: "Confirms the request for all of its streams.",
+      properties: { id: ID, ...named, ...subjects, ...selecting },
+    }),
+    error,
+  });
+  const address = { ...named, ...(isBySymbol ? { symbol: { type: "string" } } : subjects), ...selecting };
+  const messages = Object.entries(channel.messages()).map(([type, shape]) => [
+    `${name}.${type}`,
+    typed(type, { ...shape, properties: { ...address, ...shape.properties } }),
+  ]);
+  const change = (verb: string, summary: string, members: MessageShape["properties"]): Operation => ({
+    name: `${name}.${verb}`,
+    action: "receive",
+    summary,
+    messages: {
+      [`${name}.${verb}`]: request(
+        summary,
+        verb,
+        object({ ...named, ...subjects, ...members }, Object.keys(members)),
+      ),
+    },
+    replies: confirmation(`${verb}d`),
+  });
+  return [
+    change(
+      "subscribe",
+      `Subscribe to ${name}${isPublic ? "; it needs no key" : ""}. A second request replaces the first.`,
+      further,
+    ),
+    change("unsubscribe", `Unsubscribe from ${name}.`, selecting),
+    ...(messages.length === 0
+      ? []
+      : [{ name, action: "send", summary: doc, messages: Object.fromEntries(messages) } as const]),
+  ];
+}
+
+function requestOperation(
+  entry: RequestEntry,
+  { body, reply }: RequestSchemas,
+  failures: Messages,
+): Operation {
+  const { kind, service, doc } = entry;
+  const path = `${service}.${entry.name}`;
+  const options = kind === "command" ? COMMAND_OPTIONS : QUERY_OPTIONS;
+  const payload = object({ id: ID, [kind]: { const: path }, body, ...options }, [
+    "body",
+    ...Object.keys(options),
+  ]);
+  const name = { type: "string", enum: entry.replies.map((each) => kebab(each.name)) };
+  const { redirect, ...always } = failures;
+  return {
+    name: `${kind}.${path}`,
+    action: "receive",
+    summary: doc,
+    messages: { [`${kind}.${path}`]: { summary: doc, payload } },
+    replies: {
+      [`reply.${path}`]: typed("reply", {
+        doc: `Answers ${path}.`,
+        properties: { id: ID, position: POSITION, name, reply },
+      }),
+      ...always,
+      ...(kind === "command" && { redirect }),
+    },
+  };
+}
+
+const COMMAND_OPTIONS = {
+  forward: flag("true: a follower passes the command on to the leader, and does not redirect"),
+  idempotencyKey: text(
+    "a retry with the same key within ten minutes is applied once, and gets the first answer",
+  ),
+  sequence: integer("number of the command in the connection's session"),
+};
+const QUERY_OPTIONS = {
+  consistency: { enum: ["linearizable", "local"], default: "linearizable" },
+  minPosition: integer("position that the state must have reached"),
+};
+
+/** Describes the contracts' own channels, whose events are as the log has them. */
+function eventOperations(channels: readonly ChannelEntry[], { error }: Messages): Operation[] {
+  if (channels.length === 0) return [];
+  const stream = {
+    channel: { enum: channels.map(({ path }) => path) },
+    key: { type: ["string", "integer"] },
+  };
+  const options = {
+    from: text("`place` of the last event that you have"),
+    logId: text("from `subscribed`"),
+    intervalMs: integer("sends events together, as `events`"),
+  };
+  const answer = (type: string): Message =>
+    typed(type, { doc: "Confirms the request.", properties: { id: ID, ...stream } });
+  const change = (verb: string, members: MessageShape["properties"]): Operation => {
+    const summary = `Send ${verb} for a channel of a contract.`;
+    const schema = object({ ...stream, ...members }, ["key", ...Object.keys(members)]);
+    return {
+      name: verb,
+      action: "receive",
+      summary,
+      messages: { [verb]: request(summary, verb, schema) },
+      replies: { [`${verb}d`]: answer(`${verb}d`), error },
+    };
+  };
+  const events = typed("events", {
+    doc: "Several events, for a slow reader or with `intervalMs`. Each has the members of an `event` message.",
+    properties: { ...stream, events: { type: "array", items: { type: "object" } } },
+  });
+  const resync = typed("resync", {
+    doc: "Events are missing: drop your state. An image follows if the channel has one.",
+    properties: {
+      ...stream,
+      missed: object({ after: { type: "string" }, upTo: { type: "string" } }),
+      detail: { type: "string" },
+    },
+    optional: ["missed"],
+  });
+  const ofChannel = ({ path, doc, key, image, events: all }: ChannelEntry): Operation => {
+    const address = { channel: { const: path }, key: text(key ?? "empty") };
+    const each = all.map((event) => [
+      `${path}.${kebab(event.name)}`,
+      typed("event", {
+        doc: event.definition.doc,
+        properties: {
+          ...address,
+          event: { const: kebab(event.name) },
+          place: text("cursor"),
+          timeUs: integer("cluster time"),
+          more: flag("true if the state is complete only with a later event"),
+          body: event.jsonSchema,
+        },
+        optional: ["more", "timeUs"],
+      }),
+    ]);
+    const snapshot =
+      image &&
+      typed("image", {
+        doc: image.doc,
+        properties: { ...address, position: POSITION, image: image.replies[0].jsonSchema },
+      });
+    return {
+      name: path,
+      action: "send",
+      summary: doc,
+      messages: {
+        ...(snapshot && { [`${path}.image`]: snapshot }),
+        ...Object.fromEntries(each),
+        events,
+        resync,
+      },
+    };
+  };
+  return [change("subscribe", options), change("unsubscribe", {}), ...channels.map(ofChannel)];
+}
