@@ -13,6 +13,21 @@ const PAUSE_MS = 100;
 const TICKER_AGE_MS_MAX = 10_000;
 const CANDLES_MAX = 100;
 
+/** The history has no ticker of a market before its first order. */
+const NO_TICKER: Omit<exchangeHistory.TickerList["tickers"][number], "marketId"> = {
+  lastTicks: 0,
+  openTicks: 0,
+  highTicks: 0,
+  lowTicks: 0,
+  volumeLots: 0,
+  quoteAmount: 0,
+  tradeCount: 0,
+  bidPriceTicks: 0,
+  offerPriceTicks: 0,
+  bidQuantityLots: 0,
+  offerQuantityLots: 0,
+};
+
 const INTERVALS: Readonly<Record<string, exchangeHistory.Candles["interval"]>> = {
   "1s": "second",
   "1m": "minute",
@@ -66,8 +81,8 @@ function tickerChannel(listings: Listings): FeedChannel {
             { marketId: market.marketId },
             read,
           );
-          const [row] = body["tickers"] as readonly Fields[];
-          if (refresher.isClosed || row === undefined || JSON.stringify(row) === text) return;
+          const [row = NO_TICKER] = body["tickers"] as readonly Fields[];
+          if (refresher.isClosed || JSON.stringify(row) === text) return;
           const isFirst = ticker === undefined;
           text = JSON.stringify(row);
           ticker = { timeUs: listings.hubOf(market.marketId).timeUs, ...shape.write(row, market) };
