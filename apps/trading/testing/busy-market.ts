@@ -21,13 +21,17 @@ export const MARKET_RULES = {
 
 /** A market in which an operator changes orders and balances in every way that views have to follow. */
 export class BusyMarket {
+  /** False between a delisting and the next listing. */
+  isListed = true;
+
   private constructor(
     private readonly operator: HttpClient<AnyApi>,
     private readonly random: Random,
-    readonly marketId: number,
+    public marketId: number,
     private readonly euro: number,
     /** The first one gets the fees, and sends no order. */
     readonly accountIds: readonly number[],
+    private readonly terms: object,
   ) {}
 
   /** @param ownerIds principals that get an account each */
@@ -48,23 +52,67 @@ export class BusyMarket {
         await operator.command("accounts.deposit", { accountId, assetId, amount: FUNDS });
       }
     }
-    const { marketId } = await operator.command("exchange.create-market", {
+    const terms = {
       symbol,
       baseAssetId: gold,
       quoteAssetId: euro,
       feeAccountId: accountIds[0],
       ...MARKET_RULES,
-    });
+    };
+    const { marketId } = await operator.command("exchange.create-market", terms);
     // Every withdrawal waits for an approval, so its money stays held.
     await operator.command("accounts.set-withdrawal-limit", { assetId: euro, amount: 1 });
-    return new BusyMarket(operator, random, marketId, euro, accountIds);
+    return new BusyMarket(operator, random, marketId, euro, accountIds, terms);
   }
 
   /** Sends one command. A rejection is an answer like any other. */
   async act(): Promise<void> {
-    await this.#sendOne().catch((error: unknown) => {
-      if (!(error instanceof LockstepError)) throw error;
-    });
+    await this.#sendOne().catch(unlessRejection);
+  }
+
+  /** Moves both sides of an account's quote in one command. */
+  async quote(): Promise<void> {
+    const { operator, random, marketId } = this;
+    const prices = { bidPriceTicks: random.between(97, 99), offerPriceTicks: random.between(101, 103) };
+    const quote = {
+      accountId: this.accountIds[1],
+      marketId,
+      ...prices,
+      bidQuantityLots: 5,
+      offerQuantityLots: 5,
+    };
+    await operator.command("exchange.place-quote", quote).catch(unlessRejection);
+  }
+
+  /** Makes about this many trades in a few commands. @param between called after each command */
+  async sweep(lots: number, between: () => Promise<void>): Promise<void> {
+    const { operator, marketId, accountIds } = this;
+    const order = { marketId, priceTicks: 100, quantityLots: MARKET_RULES.maximumQuantityLots };
+    const sides = [
+      { accountId: accountIds[1], side: "sell", visibleLots: 1 },
+      { accountId: accountIds[2], side: "buy" },
+    ];
+    for (const { accountId } of sides) {
+      await operator.command("exchange.cancel-all-orders", { accountId }); // They would cause self-trades.
+      await between();
+    }
+    for (let done = 0; done < lots; done += order.quantityLots) {
+      for (const side of sides) {
+        await operator.command("exchange.place-order", { ...order, ...side });
+        await between();
+      }
+    }
+  }
+
+  /** Gives the symbol to a new market with other steps. @param between called while it has none */
+  async relist(between: () => Promise<void>): Promise<void> {
+    const { operator, random, marketId } = this;
+    await operator.command("exchange.delist-market", { marketId });
+    this.isListed = false;
+    await between();
+    const terms = { ...this.terms, tickSize: random.pick([1, 10, 100]) };
+    this.marketId = (await operator.command("exchange.create-market", terms)).marketId;
+    this.isListed = true;
   }
 
   async #sendOne(): Promise<unknown> {
@@ -131,4 +179,8 @@ export class BusyMarket {
       }
     }
   }
+}
+
+function unlessRejection(error: unknown): void {
+  if (!(error instanceof LockstepError)) throw error;
 }

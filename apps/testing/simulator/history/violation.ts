@@ -50,6 +50,8 @@ export type Invariant =
   | "pairs equal collateral"
   | "no account stays below its maintenance margin"
   | "a view equals a fresh query"
+  | "a subscriber sees only states between two commands"
+  | "a subscriber gets each event once, or is told what it missed"
   | "every node knows what was created"
   | "what a client set up survives a reconnect"
   | "a principal receives only what it may ask for"

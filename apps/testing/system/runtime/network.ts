@@ -29,6 +29,8 @@ export const OUTSIDE_HOST = "127.0.9.1";
 /** Host of the operator's tools. Their answers have figures of the real machine, so the trace leaves out their sizes. */
 export const TOOLS_HOST = "127.0.9.2";
 
+const RECEIVE_WINDOW_BYTES = 65_536;
+
 const networks = new WeakMap<EventLoop, VirtualNetwork>();
 const listening = new WeakMap<net.Server, Listener>();
 
@@ -85,6 +87,8 @@ export class VirtualSocket extends Duplex {
   /** Deliveries that a fault holds back. */
   readonly #held: (() => void)[] = [];
   #lastArrivalUs = 0;
+  /** Completes the other end's write that waits for this one to read. */
+  #onRoom: (() => void) | undefined;
   #idleTimer: NodeJS.Timeout | undefined;
   /** Arrivals that this end has not handled yet, and the function that handles the first in this socket's context. */
   readonly #inbox: (() => void)[] = [];
@@ -167,7 +171,9 @@ export class VirtualSocket extends Duplex {
   readonly ref = (): this => this;
   readonly unref = (): this => this;
 
-  override _read(): void {}
+  override _read(): void {
+    this.#makeRoom();
+  }
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
     this.#send(Buffer.from(chunk), done);
@@ -186,6 +192,7 @@ export class VirtualSocket extends Duplex {
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     clearTimeout(this.#idleTimer);
     this.process.resources.delete(this.#drop);
+    this.#makeRoom();
     this.#hangUp();
     done(error);
   }
@@ -200,7 +207,20 @@ export class VirtualSocket extends Duplex {
     this.bytesWritten += bytes.length;
     this.#idleTimer?.refresh();
     if (!this.process.isDead) this.#toOther((other) => other.#onBytes(bytes));
-    done();
+    const reader = this.#other;
+    if (reader === undefined || !reader.#isFull) done();
+    else reader.#onRoom = () => this.#arrive(done);
+  }
+
+  /** Flow control, for users only: a client that has stopped reading holds up whoever writes to it. */
+  get #isFull(): boolean {
+    const isStalled = this.localAddress === OUTSIDE_HOST && this.isPaused() && !this.destroyed;
+    return isStalled && this.readableLength > RECEIVE_WINDOW_BYTES;
+  }
+
+  #makeRoom(): void {
+    this.#onRoom?.();
+    this.#onRoom = undefined;
   }
 
   /** Runs at the listener's machine, whose kernel accepts the connection even while the process is paused. */

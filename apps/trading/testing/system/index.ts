@@ -2,6 +2,7 @@ import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
 import { demoTraders } from "./demo.ts";
 import { exchangeScenario } from "./exchange.ts";
 import { marginScenario, predictionScenario } from "./extensions.ts";
+import { feedScenario } from "./feed.ts";
 import { listingsScenario } from "./listings.ts";
 import { orderHooks } from "./order-hooks.ts";
 import { viewsScenario } from "./views.ts";
@@ -11,6 +12,7 @@ export const system: SystemSimulation = {
     exchangeScenario,
     viewsScenario,
     listingsScenario,
+    feedScenario,
     predictionScenario,
     marginScenario,
     orderHooks,
@@ -92,6 +94,36 @@ export const system: SystemSimulation = {
       foundBy: 2,
       invariant: "every node knows what was created",
       edits: [{ module: "/forms/current-query.js", from: 'isAtLeader ? "local" : wanted', to: '"local"' }],
+    },
+    {
+      name: "a feed that shows the book within a command",
+      scenario: "feed",
+      invariant: "a subscriber sees only states between two commands",
+      edits: [{ module: "/events/event-stream.js", from: "hasMore !== true && ", to: "" }],
+    },
+    {
+      name: "a gateway that drops the events of a stalled reader without a word",
+      scenario: "feed",
+      invariant: "a subscriber gets each event once, or is told what it missed",
+      edits: [
+        {
+          module: "/events/recent-events.js",
+          from: "this.#gone = { position, step };",
+          to: "if (!isNeeded) this.#gone = { position, step };",
+        },
+      ],
+    },
+    {
+      name: "a resumed stream that reports a delisting before the market's last trades",
+      scenario: "feed",
+      invariant: "a subscriber gets each event once, or is told what it missed",
+      edits: [
+        {
+          module: "/feed/trades-channel.js",
+          from: "gap !== undefined || this.#trades === undefined",
+          to: "true",
+        },
+      ],
     },
     {
       name: "a follower that calls a new key unknown",

@@ -1,0 +1,129 @@
+import { crc32 } from "node:zlib";
+import { Signer } from "@lockstep/gateway/client/requests/credentials";
+import type { Random } from "@lockstep/test-kit/drawing/random";
+import type { Key } from "@lockstep/test-kit/system/system-cluster";
+import { WebSocket } from "ws";
+
+// oxlint-disable-next-line typescript/no-explicit-any -- checks look into JSON of any form
+export type FeedMessage = Readonly<Record<string, any>>;
+
+export interface FeedReaderOptions {
+  readonly urls: readonly string[];
+  readonly random: Random;
+  readonly key: Key;
+  readonly subscriptions: readonly FeedMessage[];
+  /** Gets each message of a channel. */
+  readonly onMessage: (message: FeedMessage) => void;
+}
+
+const RECONNECT_MS = 300;
+/** Three heartbeats. */
+const SILENCE_MS_MAX = 3_000;
+
+/** Reads the feed as the manual says: on any node, and from the last cursors after a lost connection. */
+export class FeedReader {
+  resumeCount = 0;
+  readonly #options: FeedReaderOptions;
+  /** Last cursor of each channel. */
+  readonly #cursors = new Map<string, string>();
+  #socket!: WebSocket;
+  #isClosed = false;
+
+  constructor(options: FeedReaderOptions) {
+    this.#options = options;
+    this.#connect();
+  }
+
+  /** Stops reading for a while, as a bot does that computes. */
+  async stall(durationMs: number): Promise<void> {
+    const socket = this.#socket;
+    if (socket.readyState === socket.OPEN) socket.pause();
+    await new Promise((resolve) => setTimeout(resolve, durationMs));
+    if (socket.isPaused) socket.resume();
+  }
+
+  /** Drops the connection, with whatever is on its way, and stays away for a while. */
+  async disconnect(durationMs: number): Promise<void> {
+    this.close();
+    await new Promise((resolve) => setTimeout(resolve, durationMs));
+    this.#isClosed = false;
+    this.#connect();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#socket.terminate();
+  }
+
+  #connect(): void {
+    const { urls, random, key, subscriptions, onMessage } = this.#options;
+    const socket = (this.#socket = new WebSocket(`${random.pick(urls).replace("http", "ws")}/v1/ws`));
+    const isCurrent = (): boolean => !this.#isClosed && this.#socket === socket;
+    const silence = setTimeout(
+      () => (socket.isPaused ? silence.refresh() : socket.terminate()),
+      SILENCE_MS_MAX,
+    ).unref();
+    const logIn = async (): Promise<void> => {
+      const login = { key: key.key, ...(await new Signer(key).sign({ method: "GET", path: "/v1/ws" })) };
+      socket.send(JSON.stringify({ id: "login", login }));
+    };
+    socket.on("open", () => void logIn());
+    socket.on("error", () => socket.terminate());
+    socket.on("close", () => {
+      clearTimeout(silence);
+      setTimeout(() => isCurrent() && this.#connect(), RECONNECT_MS).unref();
+    });
+    socket.on("message", (data: Buffer) => {
+      if (!isCurrent()) return;
+      silence.refresh();
+      const message = JSON.parse(data.toString()) as FeedMessage;
+      const { type, streams = [], leaderId, channel } = message;
+      for (const each of [message, ...streams])
+        if (each.cursor !== undefined) this.#cursors.set(each.channel, each.cursor);
+      if (type === "loggedIn") {
+        if (this.#cursors.size > 0) this.resumeCount++;
+        for (const [id, subscribe] of subscriptions.entries()) {
+          socket.send(
+            JSON.stringify({
+              id,
+              subscribe: { ...subscribe, from: this.#cursors.get(subscribe["channel"]) },
+            }),
+          );
+        }
+      } else if (type === "error" || leaderId === 0) socket.terminate();
+      else if (channel !== undefined) onMessage(message);
+    });
+  }
+}
+
+type Level = readonly [price: string, quantity: string];
+
+/** A client's copy of a book. */
+export class BookCopy {
+  sequence = 0;
+  readonly #sides = { bids: new Map<string, string>(), asks: new Map<string, string>() };
+
+  get bids(): Level[] {
+    return [...this.#sides.bids].toSorted(([one], [other]) => Number(other) - Number(one));
+  }
+
+  get asks(): Level[] {
+    return [...this.#sides.asks].toSorted(([one], [other]) => Number(one) - Number(other));
+  }
+
+  /** Applies a snapshot or an update. @returns false if its sequence or checksum shows a fault */
+  apply(message: FeedMessage): boolean {
+    const isSnapshot = message["type"] === "snapshot";
+    const follows = isSnapshot || message["previousSequence"] === this.sequence;
+    this.sequence = message["sequence"];
+    for (const [name, levels] of Object.entries(this.#sides)) {
+      if (isSnapshot) levels.clear();
+      for (const [price, quantity] of message[name] as Level[]) {
+        if (quantity === "0") levels.delete(price);
+        else levels.set(price, quantity);
+      }
+    }
+    const best = [...this.bids.slice(0, 10), ...this.asks.slice(0, 10)];
+    return follows && crc32(best.map((level) => level.join(":")).join(",")) === message["checksum"];
+  }
+}

@@ -1,0 +1,338 @@
+import { isDeepStrictEqual } from "node:util";
+import { access, accounts } from "@lockstep/host/features";
+import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
+import { checkView } from "@lockstep/test-kit/system/checkers/views";
+import type { Key, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
+import { trading } from "../../feature.ts";
+import { BusyMarket } from "../busy-market.ts";
+import { BookCopy, type FeedMessage, FeedReader } from "../feed-reader.ts";
+
+const WHOLE_STATES = "a subscriber sees only states between two commands";
+const EXACTLY_ONCE = "a subscriber gets each event once, or is told what it missed";
+const SYMBOL = "ZINC-SEK";
+
+/**
+ * Bots read the feed while they stall, reconnect and resume, and while their symbol passes from market to market. One operator
+ * sends all commands, one at a time, and records the state after each.
+ */
+export const feedScenario: Actor = defineActor({
+  name: "feed",
+  features: [accounts, trading, access],
+  needsFiles: true,
+  mustSee: ["feed: states compared", "feed: trades compared", "feed: fills compared", "feed: resumes"],
+  async act(stage) {
+    const cluster = await stage.start();
+    const { world, operator } = cluster;
+    const ownerIds = [1, 2, 3].map(() => cluster.newPrincipalId());
+    const market = await BusyMarket.open(operator, world.newRandom(), ownerIds, SYMBOL);
+    const record = new Recorder(cluster, market);
+    await record.note();
+    const bots: Bot[] = [];
+    for (const [at, accountId] of market.accountIds.entries()) {
+      bots.push(new Bot(cluster, await cluster.addUser(ownerIds[at]!, ["trader"]), accountId));
+    }
+    await checkView({
+      name: "the first snapshots",
+      kept: () => bots.every(({ isReady }) => isReady),
+      fresh: async () => true,
+    });
+
+    const random = world.newRandom();
+    // More events than a gateway keeps for a reader that is behind. They take long to simulate, so only some runs without other actors have them.
+    let burstCount = random.chance(0.3) && world.features.length === 2 ? 1 : 0;
+    const act = async (): Promise<void> => {
+      await world.sleep(random.exponential(100));
+      if (random.chance(0.04)) await market.relist(() => record.note());
+      else if (random.chance(0.2)) await market.quote();
+      else if (random.chance(0.1) && burstCount-- > 0) {
+        const stalls = bots.map(({ reader }) => reader.stall(2_000));
+        await market.sweep(6_000, () => record.note());
+        await Promise.all(stalls);
+        world.count("feed: bursts");
+      } else await market.act();
+      await record.note();
+    };
+    const disturbers = bots.map(({ reader }) => {
+      const own = world.newRandom();
+      return async (): Promise<void> => {
+        await world.sleep(own.exponential(2_000));
+        await (own.chance(0.5)
+          ? reader.stall(own.exponential(1_000))
+          : reader.disconnect(own.exponential(1_500)));
+      };
+    });
+    await stage.trouble({ seconds: 12, users: [act, ...disturbers] });
+
+    for (const bot of bots) {
+      await bot.settle(market);
+      bot.reader.close();
+      await record.judge(bot);
+      world.count("feed: resumes", bot.reader.resumeCount);
+    }
+  },
+});
+
+/** A reader with its copies, and a list of all that it saw. */
+class Bot {
+  readonly reader: FeedReader;
+  readonly depth: number;
+  readonly book = new BookCopy();
+  /** Messages of the channels in which each one counts. */
+  readonly trades: FeedMessage[] = [];
+  readonly orderMessages: FeedMessage[] = [];
+  readonly books: { readonly marketId: number; readonly sequence: number; readonly levels: Levels }[] = [];
+  readonly balanceTexts = new Set<string>();
+  readonly #orders = new Map<string, FeedMessage>();
+  readonly #balances = new Map<number, FeedMessage>();
+  #marketId = 0;
+
+  constructor(
+    private readonly cluster: SystemCluster,
+    key: Key,
+    readonly accountId: number,
+  ) {
+    const random = cluster.world.newRandom();
+    const symbols = [SYMBOL];
+    this.depth = random.pick([1, 5, 100]);
+    this.reader = new FeedReader({
+      urls: cluster.urls,
+      random,
+      key,
+      subscriptions: [
+        { channel: "book", symbols, depth: this.depth, intervalMs: random.pick([0, 0, 100]) },
+        { channel: "trades", symbols },
+        { channel: "orders", accountId },
+        { channel: "balances", accountId },
+      ],
+      onMessage: (message) => message["type"] === "subscribed" || this.#hear(message),
+    });
+  }
+
+  get isReady(): boolean {
+    return this.trades.length > 0 && this.orderMessages.length > 0;
+  }
+
+  /** Waits until its copies equal fresh queries. */
+  async settle({ marketId }: BusyMarket): Promise<void> {
+    const { accountId, cluster, depth } = this;
+    const ask = (path: string, fields: object): Promise<FeedMessage> =>
+      cluster.operator.query(path, { ...fields, decimals: true });
+    const lastTradeOf = (): string => {
+      const last = this.trades.at(-1)!;
+      return `${this.trades.findLast((each) => each["marketId"] !== undefined)!["marketId"]} ${last["tradeId"] ?? last["lastTradeId"]}`;
+    };
+    const views = {
+      book: [
+        () => [this.#marketId, this.book.bids, this.book.asks],
+        async () => [marketId, ...levelsOf(await ask("exchange.book", { marketId }), depth)],
+      ],
+      "last trade": [
+        lastTradeOf,
+        async () => `${marketId} ${(await ask("exchange.market", { marketId }))["tradeCount"]}`,
+      ],
+      balances: [
+        () => this.#balanceText(),
+        async () => balanceTextOf(await ask("accounts.balances", { accountId })),
+      ],
+      orders: [
+        () =>
+          Array.from(this.#orders.values(), (each) =>
+            orderText(each, each["executedQuantity"], each["remainingQuantity"]),
+          ).toSorted(),
+        async () =>
+          (await ask("exchange.open-orders", { accountId }))["orders"]
+            .map((each: FeedMessage) => orderText(each, each["executed"], each["remaining"]))
+            .toSorted(),
+      ],
+    } as const;
+    for (const [name, [kept, fresh]] of Object.entries(views)) {
+      await checkView({ name: `the feed's ${name} of account ${accountId}`, kept, fresh }, 60_000);
+    }
+  }
+
+  #hear(message: FeedMessage): void {
+    const { type, channel } = message;
+    if (channel === "trades") this.trades.push(message);
+    else if (channel === "orders") this.#hearOrders(message);
+    else if (channel === "balances") {
+      if (type === "snapshot") this.#balances.clear();
+      for (const row of message["balances"]) this.#balances.set(row.assetId, row);
+      this.balanceTexts.add(this.#balanceText());
+    } else if (type !== "delisted") {
+      const { book } = this;
+      this.#marketId = message["marketId"] ?? this.#marketId;
+      this.cluster.world.check(
+        WHOLE_STATES,
+        book.apply(message),
+        () => `a copy does not match ${JSON.stringify(message)}`,
+      );
+      this.books.push({ marketId: this.#marketId, sequence: book.sequence, levels: [book.bids, book.asks] });
+    }
+  }
+
+  #hearOrders(message: FeedMessage): void {
+    this.orderMessages.push(message);
+    const { type, order, orders = [] } = message;
+    if (type === "snapshot") this.#orders.clear();
+    for (const each of type === "update" ? [order] : orders) {
+      if (["open", "waiting", "partlyFilled"].includes(each.status)) {
+        this.#orders.set(each.orderId, { ...this.#orders.get(each.orderId), ...each });
+      } else this.#orders.delete(each.orderId);
+    }
+  }
+
+  #balanceText(): string {
+    return balanceText([...this.#balances.values()].map(({ assetId, free, held }) => [assetId, free, held]));
+  }
+}
+
+type Levels = readonly (readonly (readonly string[])[])[];
+
+function levelsOf({ bids, offers }: FeedMessage, depth: number): Levels {
+  return [bids, offers].map((side: FeedMessage[]) =>
+    side.slice(0, depth).map(({ price, quantity }) => [price, quantity]),
+  );
+}
+
+const orderText = (
+  { orderId, status, price, quantity }: FeedMessage,
+  executed: string,
+  remaining: string,
+): string => [orderId, status, price, quantity, executed, remaining].join();
+
+const balanceText = (rows: readonly unknown[][]): string => rows.map(String).toSorted().join(" ");
+
+const balanceTextOf = ({ balances }: FeedMessage): string =>
+  balanceText(balances.map((row: FeedMessage) => [row["assetId"], row["freeDecimal"], row["heldDecimal"]]));
+
+/** The states between the operator's commands, against which bots are judged. */
+class Recorder {
+  /** Books by market and sequence. */
+  readonly #books = new Map<string, FeedMessage>();
+  readonly #balanceTexts = new Set<string>();
+  readonly #marketIds = new Set<number>();
+
+  constructor(
+    private readonly cluster: SystemCluster,
+    private readonly market: BusyMarket,
+  ) {}
+
+  async note(): Promise<void> {
+    const { operator } = this.cluster;
+    const { marketId, accountIds, isListed } = this.market;
+    this.#marketIds.add(marketId);
+    if (isListed) {
+      const book = await operator.query("exchange.book", { marketId, decimals: true });
+      this.#books.set(`${marketId} ${book.sequence}`, book);
+    }
+    for (const accountId of accountIds) {
+      const balances = await operator.query("accounts.balances", { accountId, decimals: true });
+      this.#balanceTexts.add(`${accountId} ${balanceTextOf(balances)}`);
+    }
+  }
+
+  async judge(bot: Bot): Promise<void> {
+    const { world } = this.cluster;
+    for (const { marketId, sequence, levels } of bot.books) {
+      const book = this.#books.get(`${marketId} ${sequence}`);
+      // A delisting empties the book, and no query can see that any more.
+      const isRight =
+        book === undefined
+          ? marketId !== this.market.marketId && levels.flat().length === 0
+          : isDeepStrictEqual(levels, levelsOf(book, bot.depth));
+      world.check(
+        WHOLE_STATES,
+        isRight,
+        () => `market ${marketId} never had ${JSON.stringify(levels)} at ${sequence}`,
+      );
+    }
+    for (const text of bot.balanceTexts) {
+      world.check(
+        WHOLE_STATES,
+        this.#balanceTexts.has(`${bot.accountId} ${text}`),
+        () => `account ${bot.accountId} never had ${text}`,
+      );
+    }
+    world.count("feed: states compared", bot.books.length + bot.balanceTexts.size);
+    await this.#judgeTrades(bot.trades);
+    await this.#judgeFills(bot);
+  }
+
+  /** Up to each gap, the bot must have had every market from its first trade to its last. */
+  async #judgeTrades(messages: readonly FeedMessage[]): Promise<void> {
+    const { world } = this.cluster;
+    const expected: string[] = [];
+    for (const marketId of this.#marketIds) {
+      const trades = await this.#allRows("exchange.trades", "trades", { marketId, decimals: true });
+      if (trades === undefined) return;
+      if (expected.length > 0)
+        expected.push(`delisted ${expected.findLast((each) => each.startsWith("listed"))!.slice(7)}`);
+      expected.push(
+        `listed ${marketId}`,
+        ...trades.map(({ tradeId, price, quantity }) => `${marketId} ${tradeId} ${price} ${quantity}`),
+      );
+    }
+    let [at, marketId, isAfterGap] = [0, 0, false];
+    for (const { type, tradeId, price, quantity, lastTradeId, ...rest } of messages) {
+      marketId = rest["marketId"] ?? marketId;
+      const seen =
+        type === "update"
+          ? `${marketId} ${tradeId} ${price} ${quantity}`
+          : `${type === "snapshot" ? "listed" : type} ${marketId}`;
+      if (type === "gap") world.count("feed: gaps");
+      else if (isAfterGap) at = expected.indexOf(seen) + 1 + Number(lastTradeId ?? 0);
+      else
+        world.check(
+          EXACTLY_ONCE,
+          expected[at++] === seen,
+          () => `a bot got "${seen}" in place of "${expected[at - 1]}"`,
+        );
+      isAfterGap = type === "gap";
+    }
+    world.check(EXACTLY_ONCE, at === expected.length, () => `a bot never got "${expected[at]}"`);
+    world.count("feed: trades compared", at);
+  }
+
+  /** The bot must have had exactly the fills outside of its gaps. */
+  async #judgeFills({ accountId, orderMessages }: Bot): Promise<void> {
+    const { world } = this.cluster;
+    const fills = await this.#allRows("exchange.fills", "fills", { accountId });
+    if (fills === undefined) return;
+    const positionOf = (cursor: string): number => Number(cursor.split(".")[1]);
+    const gaps = orderMessages.filter(({ type }) => type === "gap");
+    const isOutside = (position: number): boolean =>
+      !gaps.some(({ after, upTo }) => position >= positionOf(after) && position <= positionOf(upTo));
+    const expected = fills
+      .filter(({ position }) => isOutside(position))
+      .map(({ orderId, tradeId }) => `${orderId} ${tradeId}`);
+    const seen = orderMessages
+      .filter(({ event, cursor }) => event === "order-filled" && isOutside(positionOf(cursor)))
+      .map(({ order, fill }) => `${order.orderId} ${fill.tradeId}`);
+    world.check(
+      EXACTLY_ONCE,
+      isDeepStrictEqual(seen, expected),
+      () => `account ${accountId} got ${seen.length} fills, or others than its ${expected.length}`,
+    );
+    const cursors = orderMessages.flatMap(({ type, cursor }) => (type === "update" ? cursor : []));
+    world.check(
+      EXACTLY_ONCE,
+      new Set(cursors).size === cursors.length,
+      () => `account ${accountId} got an event twice`,
+    );
+    world.count("feed: fills compared", seen.length);
+    world.count("feed: gaps", gaps.length);
+  }
+
+  /** Reads a list of the history, oldest first. @returns undefined if the node that answers lacks its beginning */
+  async #allRows(path: string, list: string, fields: object): Promise<FeedMessage[] | undefined> {
+    const rows: FeedMessage[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await this.cluster.operator.query(path, { ...fields, pageSize: 1_000, cursor });
+      if (page.completeSinceUs !== undefined) return undefined;
+      rows.push(...page[list]);
+      cursor = page.cursor;
+    } while (cursor !== undefined);
+    return rows.reverse();
+  }
+}
