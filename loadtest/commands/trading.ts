@@ -162,6 +162,7 @@ timed(load("market-data", measureMarketData, marketDataText))
   )
   .option("--subscribers <n...>", "subscriber counts, one run each", integers(1, 10_000), [1_000])
   .option("--rate <commands>", "order commands a second, open loop", integer(1, 1_000_000), 10_000)
+  .addOption(formOption("the subscribers' messages"))
   .option("--interval-ms <n>", "interval between updates to each subscriber", integer(0, 60_000), 100)
   .option("--markets <n>", "markets; each subscriber listens to one of them", integer(1, 200), 100)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(2, 10_000), 1_000);

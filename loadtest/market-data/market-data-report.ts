@@ -3,10 +3,11 @@ import { latencyCells, milliseconds, thousands } from "../bench/report.ts";
 import type { ProcessUsage } from "../bench/process-usage.ts";
 import { table } from "../bench/table.ts";
 import type { MarketDataMeasurement, MarketDataReport } from "./market-data.ts";
+import { DELAY_ORDERS_PER_SECOND } from "./update-delay.ts";
 
 /** Formats the report of market data for many subscribers. */
-export function marketDataText({ machine, options, measurements }: MarketDataReport): string {
-  const { rate, intervalMs, markets, seconds, warmupSeconds } = options;
+export function marketDataText({ machine, options, measurements, delay }: MarketDataReport): string {
+  const { form, rate, intervalMs, markets, seconds, warmupSeconds } = options;
   return [
     `machine    ${machineLine(machine)}`,
     `method     one node with its gateway in one process, the subscribers in another, a WebSocket each, and the generator in a`,
@@ -14,6 +15,7 @@ export function marketDataText({ machine, options, measurements }: MarketDataRep
     `           ${intervalMs} ms, keeps a copy, and checks that the sequence numbers have no gap. After the load, each copy`,
     `           is compared with the book. ${thousands(rate)} order commands are offered a second, open loop. Meanwhile transfers between accounts, which`,
     `           change no book, run in a closed loop: their lost throughput is what the subscribers cost the core.`,
+    `channel    ${form === "decimals" ? "book, to a depth that has all levels" : "exchange.book"}`,
     "",
     table(
       [
@@ -59,6 +61,21 @@ export function marketDataText({ machine, options, measurements }: MarketDataRep
     ),
     "",
     "changes: book changes covered by the messages, over all subscribers; levels: sent after conflation. CPU: cores busy",
+    "",
+    table(
+      [
+        `from an order, at ${thousands(DELAY_ORDERS_PER_SECOND)} a second`,
+        "p50",
+        "p90",
+        "p99",
+        "p99.9",
+        "max",
+      ],
+      [
+        ["to its reply", ...latencyCells(delay.replyUs)],
+        ["to its book update", ...latencyCells(delay.updateUs)],
+      ],
+    ),
   ].join("\n");
 }
 

@@ -2,7 +2,7 @@ import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { pause } from "@lockstep/test-kit/until";
 import { startCluster } from "../bench/cluster-processes.ts";
-import { type OpenedVenue, setUpVenue } from "../orders/venue-setup.ts";
+import { type OpenedVenue, setUpVenue, symbolOf } from "../orders/venue-setup.ts";
 import type { LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
@@ -12,6 +12,8 @@ import { measuredPeriod } from "../bench/measured-period.ts";
 import { RunGenerator, type CommandFlow } from "../orders/run-generator.ts";
 import type { Book } from "./book-copy.ts";
 import { Subscribers, type SubscribersTally } from "./subscribers.ts";
+import { measureUpdateDelay, type UpdateDelay } from "./update-delay.ts";
+import type { Form } from "../orders/place-order.ts";
 import { encoders } from "@lockstep/domain/accounts/accounts-messages";
 import type { Output } from "@lockstep/domain/contract/context";
 
@@ -22,6 +24,8 @@ export interface MarketDataOptions {
   readonly subscribers: readonly number[];
   /** Order commands a second, open loop; most of them change a price level. */
   readonly rate: number;
+  /** `decimals` subscribes to the feed's `book`, `integers` to `exchange.book`. */
+  readonly form: Form;
   readonly intervalMs: number;
   readonly markets: number;
   readonly accounts: number;
@@ -52,6 +56,8 @@ export interface MarketDataMeasurement {
 
 export interface MarketDataReport extends Report<MarketDataOptions> {
   readonly measurements: readonly MarketDataMeasurement[];
+  /** Measured afterwards, without other load. */
+  readonly delay: UpdateDelay;
 }
 
 const LIVE_ORDERS = 100;
@@ -69,7 +75,9 @@ export async function measureMarketData(
   tell(`a node, ${options.markets} markets, ${options.accounts} accounts`);
   const cluster = await startCluster(workplace, 1, options.nodeFlags);
   const clients = [cluster.client(), cluster.client()] as const;
-  const venue = await setUpVenue(clients[0], options);
+  // The last market is for the delay alone.
+  const opened = await setUpVenue(clients[0], { ...options, markets: options.markets + 1 });
+  const venue = { ...opened, marketIds: opened.marketIds.slice(0, -1) };
   const lap = drawLap(LIVE_ORDERS, LAP_COMMANDS);
   const orders = new RunGenerator({
     client: clients[0],
@@ -97,8 +105,15 @@ export async function measureMarketData(
     measurements.push(await measure(load, count, measurements[0], options));
   }
   for (const client of clients) client.stop();
-  return { measurements };
+  tell("from an order to its book update");
+  const quiet = { url: socketUrlOf(cluster), headers: HEADERS, symbol: symbolOf(options.markets) };
+  return {
+    measurements,
+    delay: await measureUpdateDelay({ ...options, ...quiet, accountIds: venue.accountIds }),
+  };
 }
+
+const socketUrlOf = (cluster: ClusterProcesses): string => `${cluster.urlOf(1).replace("http", "ws")}/v1/ws`;
 
 interface Load {
   readonly cluster: ClusterProcesses;
@@ -115,10 +130,12 @@ async function measure(
 ): Promise<MarketDataMeasurement> {
   const { marketIds } = venue;
   const gateway = cluster.urlOf(1);
-  const url = `${gateway.replace("http", "ws")}/v1/ws`;
-  const { intervalMs } = options;
+  const url = socketUrlOf(cluster);
+  const { form, intervalMs } = options;
   const subscribers =
-    count === 0 ? undefined : await Subscribers.open({ url, headers: HEADERS, count, marketIds, intervalMs });
+    count === 0
+      ? undefined
+      : await Subscribers.open({ url, headers: HEADERS, count, form, marketIds, intervalMs });
   try {
     const changesBefore = sequencesOf(await booksOf(gateway, marketIds));
     const beganMs = performance.now();
@@ -170,7 +187,9 @@ async function wrongCopies(subscribers: Subscribers, books: Readonly<Record<numb
 async function booksOf(url: string, marketIds: readonly number[]): Promise<Readonly<Record<number, Book>>> {
   const books: Record<number, Book> = {};
   for (const marketId of marketIds) {
-    const response = await fetch(`${url}/v1/exchange/book?marketId=${marketId}`, { headers: HEADERS });
+    const response = await fetch(`${url}/v1/exchange/book?marketId=${marketId}&decimals=true`, {
+      headers: HEADERS,
+    });
     if (!response.ok) throw new Error(`no book of market ${marketId}: ${await response.text()}`);
     books[marketId] = (await response.json()) as Book;
   }

@@ -1,5 +1,6 @@
 import { WebSocket } from "ws";
 import { LatencyRecorder } from "../bench/latency.ts";
+import { symbolOf } from "../orders/venue-setup.ts";
 import { type Book, BookCopy, type BookMessage } from "./book-copy.ts";
 import type { SubscribersAnswer, SubscribersRequest, SubscribersTally } from "./subscribers.ts";
 
@@ -8,6 +9,8 @@ import type { SubscribersAnswer, SubscribersRequest, SubscribersTally } from "./
  * does.
  */
 const OPENING_AT_ONCE = 50;
+/** More levels than the load makes, so that both forms carry every change. */
+const WHOLE_BOOK = 1_000;
 
 interface Subscriber {
   readonly marketId: number;
@@ -40,31 +43,36 @@ async function open({
   url,
   headers,
   count,
+  form,
   marketIds,
   intervalMs,
 }: SubscribersRequest & { do: "open" }): Promise<void> {
   for (let opened = 0; opened < count; opened += OPENING_AT_ONCE) {
     const some = Array.from({ length: Math.min(OPENING_AT_ONCE, count - opened) }, (_, nth) => {
-      const marketId = marketIds[(opened + nth) % marketIds.length]!;
-      return subscribe(url, headers, marketId, intervalMs);
+      const market = (opened + nth) % marketIds.length;
+      const marketId = marketIds[market]!;
+      const book =
+        form === "decimals"
+          ? { channel: "book", symbols: [symbolOf(market)], depth: WHOLE_BOOK }
+          : { channel: "exchange.book", key: `${marketId}` };
+      return subscribe(url, headers, marketId, { ...book, intervalMs });
     });
     await Promise.all(some);
   }
 }
 
-/** Subscribes to a book. Resolves when the first image has arrived. */
+/** Subscribes to a book. Resolves when the first snapshot has arrived. */
 function subscribe(
   url: string,
   headers: Readonly<Record<string, string>>,
   marketId: number,
-  intervalMs: number,
+  request: object,
 ): Promise<void> {
   const subscriber = { marketId, copy: new BookCopy(), heardMs: 0 };
   subscribers.push(subscriber);
   return new Promise((resolve, reject) => {
     const socket = new WebSocket(url, { headers, perMessageDeflate: false });
-    const wish = { channel: "exchange.book", key: `${marketId}`, intervalMs };
-    socket.once("open", () => socket.send(JSON.stringify({ id: 1, subscribe: wish })));
+    socket.once("open", () => socket.send(JSON.stringify({ id: 1, subscribe: request })));
     socket.on("error", reject);
     socket.on("close", (code) => {
       closed++;
@@ -73,7 +81,8 @@ function subscribe(
     socket.on("message", (data: Buffer) => {
       const message = JSON.parse(data.toString()) as BookMessage;
       hear(subscriber, message, data.byteLength);
-      if (message.type === "image") resolve();
+      if (message.type === "image" || message.type === "snapshot") resolve();
+      else if (message.type === "error") reject(new Error(data.toString()));
     });
   });
 }
@@ -83,7 +92,7 @@ function hear(subscriber: Subscriber, message: BookMessage, size: number): void 
   bytes += size;
   if (message.type === "error") errors++;
   subscriber.copy.hear(message);
-  if (message.type !== "events" && message.type !== "event") return;
+  if (message.type !== "update" && message.type !== "events" && message.type !== "event") return;
   const nowMs = performance.now();
   if (subscriber.heardMs > 0) intervals.record((nowMs - subscriber.heardMs) * 1_000, 1);
   subscriber.heardMs = nowMs;

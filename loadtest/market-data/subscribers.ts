@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
 import type { LatencySummary } from "../bench/latency.ts";
+import type { Form } from "../orders/place-order.ts";
 import { PROJECT } from "../workplace.ts";
 import type { Book } from "./book-copy.ts";
 
@@ -10,7 +11,8 @@ export type SubscribersRequest =
       readonly url: string;
       readonly headers: Readonly<Record<string, string>>;
       readonly count: number;
-      /** Markets of the books; each subscriber listens to one, in turn. */
+      readonly form: Form;
+      /** The venue's first markets; each subscriber listens to the book of one, in turn. */
       readonly marketIds: readonly number[];
       readonly intervalMs: number;
     }

@@ -9,6 +9,7 @@ import { measureLatency } from "../../latency/latency.ts";
 import { latencyText } from "../../latency/latency-report.ts";
 import { marketDataText } from "../../market-data/market-data-report.ts";
 import { measureMarketData } from "../../market-data/market-data.ts";
+import { FORMS } from "../../orders/place-order.ts";
 import { fixText, measureFix } from "../../fix/fix.ts";
 import { wsText } from "../../gateway/ws-report.ts";
 import { httpText } from "../../gateway/http-report.ts";
@@ -123,14 +124,15 @@ test("the FIX load, beside as many WebSockets with the same orders", async () =>
   expect(fixText(report)).toContain("3 sessions: ratio to WebSockets");
 });
 
-test("every subscriber to market data has the right book in the end", async () => {
-  const options = { ...short, ...venue, subscribers: [20], rate: 2_000, intervalMs: 50 };
+test.for(FORMS)("every subscriber to market data in %s has the right book in the end", async (form) => {
+  const options = { ...short, ...venue, form, subscribers: [20], rate: 2_000, intervalMs: 50 };
   const report = await reportOf(measureMarketData, options, quiet);
   const [none, some] = report.measurements;
   expect(none!.heard).toBeUndefined();
   expect(some).toMatchObject({ subscribers: 20, refused: 0, wrongCopies: 0 });
   expect(some!.heard).toMatchObject({ gaps: 0, resyncs: 0, closed: 0, errors: 0 });
   expect(some!.heard!.changes).toBeGreaterThan(0);
+  expect(report.delay.updateUs.count).toBeGreaterThan(0);
   expect(marketDataText(report)).toContain("ratio to none");
 });
 
