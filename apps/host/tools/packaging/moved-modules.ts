@@ -599,7 +599,12 @@ export const movedModules: Moves = {
   "gateway/events/decoded-event#comparePlaces": "#compareCursors",
   "gateway/requests/answer-desk#AnswerDesk": "#PendingAnswers",
   "gateway/requests/request-options#parsePlace": "#parseEventCursor",
-  "gateway/websocket/channel-subscription#FetchImage": "#FetchSnapshot",
+  "gateway/websocket/channel-subscription#{FetchImage, FetchSnapshot}":
+    "gateway/events/channel-follower#FetchSnapshot",
+  "gateway/websocket/joint-subscription": "gateway/websocket/channel-subscription",
+  "gateway/websocket/joint-subscription#JointSubscription":
+    "gateway/websocket/channel-subscription#ChannelSubscription",
+  "gateway/websocket/joint-subscription#JointLog": "gateway/events/channel-follower#FollowedLog",
   "gateway/websocket/image#fetchImage": "#fetchSnapshot",
 
   // Exports that follow from present ones.
