@@ -2,7 +2,8 @@ import type { Api, ChannelPath, CommandPath, FieldsOf, QueryPath } from "./api.t
 import { type ClientOptions, nodeUrls, retryDelayMs, TIMEOUT_MS } from "./client-options.ts";
 import { Connection, type Link, type OpenLink, type ServerMessage } from "./requests/connection.ts";
 import { Signer } from "./requests/credentials.ts";
-import type { LockstepApi } from "./lockstep-api.ts";
+import type { FeedListener, FeedSubscription } from "./feed-types.ts";
+import type { FeedChannels, LockstepApi } from "./lockstep-api.ts";
 import { isTransient, LockstepError } from "./lockstep-error.ts";
 import type { CommandListener, CommandOptions, QueryOptions, Requester } from "./requests/requester.ts";
 import { RequestsInFlight } from "./requests/requests-in-flight.ts";
@@ -144,6 +145,22 @@ export class LockstepClient<A extends Api = LockstepApi> implements Requester<A>
     return { refresh: () => undefined, close: () => undefined };
   }
 
+  /**
+   * Receives a channel of the feed, in decimals, across reconnects. `trades` and `orders` resume after their last cursor; the
+   * other channels get a new snapshot.
+   *
+   * @throws RangeError if `from` names a symbol that `symbols` lacks
+   */
+  feed<Name extends keyof FeedChannels>(
+    options: { readonly channel: Name } & FeedChannels[Name]["options"],
+    listener: FeedListener<FeedChannels[Name]>,
+  ): FeedSubscription {
+    const end = this.#end;
+    if (end === undefined) return this.#subscriptions.addFeed(options, listener as FeedListener);
+    queueMicrotask(() => listener.onError?.(end));
+    return { refresh: () => undefined, close: () => undefined };
+  }
+
   /** Closes the connection. Open requests fail, and subscriptions end. */
   close(): void {
     this.#end = CLOSED;
@@ -245,6 +262,7 @@ export class LockstepClient<A extends Api = LockstepApi> implements Requester<A>
         break;
       case "heartbeat":
         this.#heartbeat = { timeUs: Number(message["timeUs"]), atMs: performance.now() };
+        this.#subscriptions.noteCursors(message);
         // The cluster takes a node that it does not hear from for gone, with all its connections.
         if (message["leaderId"] === 0) this.#requests.watches.lose();
         else this.#requests.watches.renew();

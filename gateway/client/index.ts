@@ -2,7 +2,14 @@ export type { Api, ChannelTypes, FieldsOf, RequestTypes } from "./api.ts";
 export { LockstepClient, type ClientState, type LockstepClientOptions } from "./client.ts";
 export type { ClientOptions } from "./client-options.ts";
 export type { ExtendedApi } from "./extended-api.ts";
-export type { access, accounts, LockstepApi, statement } from "./lockstep-api.ts";
+export type {
+  FeedBalances,
+  FeedChannelTypes,
+  FeedGap,
+  FeedListener,
+  FeedSubscription,
+} from "./feed-types.ts";
+export type { access, accounts, FeedChannels, LockstepApi, statement } from "./lockstep-api.ts";
 export { isTransient, LockstepError } from "./lockstep-error.ts";
 export type { Credentials } from "./requests/credentials.ts";
 export { HttpClient } from "./requests/http-client.ts";

@@ -1,3 +1,4 @@
+import type { FeedBalances } from "./feed-types.ts";
 import type * as access from "./messages/access.ts";
 import type * as accounts from "./messages/accounts.ts";
 import type * as statement from "./messages/statement.ts";
@@ -15,6 +16,17 @@ export interface KnownApis {
   readonly access: access.Api;
   readonly accounts: accounts.Api;
   readonly statement: statement.Api;
+}
+
+/** The channels of the feed, by name. A business adds its own in the same way. */
+export interface FeedChannels {
+  readonly balances: {
+    readonly options: { readonly accountId: number };
+    readonly snapshot: FeedBalances;
+    readonly update: FeedBalances;
+    readonly delisted: never;
+    readonly gap: never;
+  };
 }
 
 /** Requests, replies and events of the framework's services, and of each business whose client is imported. */

@@ -36,6 +36,11 @@ export function outcomeUnknown({ code, message }: LockstepError): LockstepError 
   return new LockstepError("OUTCOME_UNKNOWN", detail, { cause: code });
 }
 
+/** Makes the error that reports a gap to a listener without a callback for it. The subscription goes on. */
+export function eventsMissed(reason: string, problem: LockstepError["problem"] = {}): LockstepError {
+  return new LockstepError("EVENTS_MISSED", `Events are missing: ${reason}`, problem);
+}
+
 /**
  * True if the error is a service's rejection, which a command gets however often it is sent. Any other error may be about
  * the last sending alone: its key was revoked meanwhile, or the cluster had no room for it.

@@ -3,4 +3,4 @@ export { Market, type MarketTerms } from "./market.ts";
 export { Markets } from "./markets.ts";
 export { type BookState, OrderBook, type OrderBookOptions, type PriceLevel } from "./order-book.ts";
 export { type Balance, type OpenOrder, OwnAccount, type OwnAccountOptions } from "./own-account.ts";
-export type { exchange, exchangeHistory, positions } from "./trading-api.ts";
+export type { exchange, exchangeHistory, feed, positions } from "./trading-api.ts";

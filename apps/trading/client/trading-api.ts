@@ -1,3 +1,4 @@
+import type * as feed from "./feed.ts";
 import type * as exchange from "./messages/exchange.ts";
 import type * as exchangeHistory from "./messages/exchange-history.ts";
 import type * as positions from "./messages/positions.ts";
@@ -9,6 +10,7 @@ declare module "@lockstep/gateway/client/lockstep-api" {
     readonly exchangeHistory: exchangeHistory.Api;
     readonly positions: positions.Api;
   }
+  interface FeedChannels extends feed.Channels {}
 }
 
-export type { exchange, exchangeHistory, positions };
+export type { exchange, exchangeHistory, feed, positions };

@@ -1,5 +1,6 @@
 import type { ChannelTypes } from "../api.ts";
 import type { ServerMessage } from "./connection.ts";
+import { streamName } from "./feed-stream.ts";
 import type { LockstepError } from "../lockstep-error.ts";
 
 export interface SubscriptionOptions<Path, Key> {
@@ -67,6 +68,7 @@ export class Subscription {
   readonly #listeners = new Set<ChannelListener>();
   /** True if a listener prefers an image to the missed events. */
   imageOnReconnect = false;
+  requestId: number | undefined;
   /** Place of the last event, position of the image, or the place at which a channel without one began. */
   #place: string | undefined;
   /** Identifies the log of the place; undefined for a node of an earlier build. */
@@ -75,8 +77,10 @@ export class Subscription {
   /** True from a listener's request for an image until it arrives, whatever events come in between. */
   #needsImage = false;
   #isInterrupted = false;
-  /** True if the last request resumed, although an image is needed: it is requested next. */
-  #defersImage = false;
+  /** True if the node has no stream that has sent the events so far: the connection was lost, or the node ended the stream. */
+  #isDetached = false;
+  /** True from a request that resumes to its confirmation: messages in between are of an earlier one, and will be repeated. */
+  #isResuming = false;
   /** Events of a command that has more to come. */
   #unfinished: ChannelEvent<object>[] = [];
 
@@ -96,16 +100,20 @@ export class Subscription {
     return this.#logId;
   }
 
+  get name(): string {
+    return streamName(this.address);
+  }
+
   get address(): { readonly channel: string; readonly key: string } {
     return { channel: this.#channel, key: this.#key };
   }
 
   /** Creates the request for the gateway; after a reconnect, it asks for everything since the last event. */
   wish(): object {
-    // A node sends the events before a new image only on the connection that has had the earlier ones.
-    this.#defersImage = this.#needsImage && this.#isInterrupted && this.#place !== undefined;
-    const resumes = this.#place !== undefined && (!this.#needsImage || this.#defersImage);
-    const from = resumes ? { from: this.#place, logId: this.#logId } : {};
+    // Only the stream that has sent the earlier events sends those before a new image. Without it, the image is requested next.
+    this.#isResuming = this.#place !== undefined && (!this.#needsImage || this.#isDetached);
+    if (this.#isResuming) this.#unfinished = [];
+    const from = this.#isResuming ? { from: this.#place, logId: this.#logId } : {};
     return { ...this.address, intervalMs: this.#intervalMs, allEvents: true, ...from };
   }
 
@@ -116,11 +124,6 @@ export class Subscription {
     if (!this.#hasImage) return false;
     this.forget();
     return true;
-  }
-
-  /** True if the gateway needs another request, after it has confirmed one. */
-  get defersImage(): boolean {
-    return this.#defersImage && this.#needsImage;
   }
 
   /** Makes the next request ask for an image. */
@@ -135,6 +138,7 @@ export class Subscription {
   }
 
   receive(message: ServerMessage): void {
+    if (this.#isResuming) return;
     switch (message.type) {
       case "image": {
         this.#hasImage = true;
@@ -175,17 +179,28 @@ export class Subscription {
     return hadOne;
   }
 
-  onSubscribed(message: ServerMessage): void {
+  /** @returns true if the gateway needs another request, for the image */
+  onSubscribed(message: ServerMessage): boolean {
+    const defersImage = this.#isResuming && this.#needsImage;
+    this.#isResuming = this.#isDetached = false;
     this.#logId = message["logId"] as string | undefined;
     this.#place ??= message["place"] as string | undefined;
-    if (!this.#isInterrupted) return;
-    this.#isInterrupted = false;
-    for (const listener of this.#listeners) listener.onResumed?.();
+    if (this.#isInterrupted) {
+      this.#isInterrupted = false;
+      for (const listener of this.#listeners) listener.onResumed?.();
+    }
+    return defersImage;
+  }
+
+  /** Notes that the node's stream has ended. */
+  detach(): void {
+    this.#isDetached = true;
+    this.#unfinished = [];
   }
 
   onInterrupted(): void {
     this.#isInterrupted = true;
-    this.#unfinished = [];
+    this.detach();
     if (this.imageOnReconnect && this.#hasImage) {
       this.forget();
       this.#place = undefined;

@@ -1,5 +1,7 @@
 import type { ServerMessage } from "./connection.ts";
-import { isTransient, type LockstepError } from "../lockstep-error.ts";
+import { type FeedRequest, FeedStream, streamName } from "./feed-stream.ts";
+import type { FeedListener, FeedSubscription } from "../feed-types.ts";
+import { isTransient, LockstepError } from "../lockstep-error.ts";
 import {
   type ChannelListener,
   type ChannelSubscription,
@@ -7,13 +9,15 @@ import {
   type SubscriptionOptions,
 } from "./subscription.ts";
 
+type Stream = Subscription | FeedStream;
+
 /** All subscriptions of a client. They survive a lost connection, and are requested again on the next one. */
 export class Subscriptions {
   /** @returns the id of the message; undefined without a connection */
   readonly #send: (content: object) => number | undefined;
-  readonly #all = new Map<string, Subscription>();
-  /** Subscriptions that this connection has not confirmed, by the id of their request. */
-  readonly #asked = new Map<unknown, Subscription>();
+  readonly #all = new Map<string, Stream>();
+  /** Subscriptions that this connection has not confirmed, by the id of their last request. */
+  readonly #asked = new Map<unknown, Stream>();
 
   constructor(send: (content: object) => number | undefined) {
     this.#send = send;
@@ -25,8 +29,10 @@ export class Subscriptions {
     listener: ChannelListener,
   ): ChannelSubscription {
     const { channel, key = "", imageOnReconnect = false } = options;
-    const name = nameOf({ channel, key });
-    const subscription = this.#all.get(name) ?? new Subscription(channel, String(key), options);
+    const name = streamName({ channel, key });
+    const known = this.#all.get(name);
+    const subscription =
+      known instanceof Subscription ? known : new Subscription(channel, String(key), options);
     this.#all.set(name, subscription);
     subscription.imageOnReconnect ||= imageOnReconnect;
     if (subscription.add(listener)) this.#ask(subscription);
@@ -39,16 +45,34 @@ export class Subscriptions {
         this.#ask(subscription);
       },
       close: () => {
-        if (!subscription.remove(listener) || this.#all.get(name) !== subscription) return;
-        this.#all.delete(name);
-        this.#send({ unsubscribe: subscription.address });
+        if (subscription.remove(listener)) this.#end(subscription);
       },
+    };
+  }
+
+  /** Adds a listener of the feed. @throws RangeError */
+  addFeed(request: FeedRequest, listener: FeedListener): FeedSubscription {
+    const byRequest = new Map(Array.from(this.#all.values(), (each) => [streamName(each.address), each]));
+    const streams = FeedStream.allOf(request).flatMap((wanted) => {
+      const stream = this.#all.get(wanted.name) ?? byRequest.get(wanted.name) ?? wanted;
+      if (stream !== wanted && !(stream instanceof FeedStream && stream.canServe(wanted))) {
+        queueMicrotask(() => listener.onError?.(alreadySubscribed(wanted.name)));
+        return [];
+      }
+      this.#all.set(stream.name, stream);
+      stream.add(listener);
+      this.#ask(stream);
+      return [stream];
+    });
+    return {
+      refresh: () => streams.forEach((stream) => this.#ask(stream)),
+      close: () => streams.filter((stream) => stream.remove(listener)).forEach((stream) => this.#end(stream)),
     };
   }
 
   /** True if a subscription is for drawing: a new image is then better than all missed events. */
   get areDrawn(): boolean {
-    return [...this.#all.values()].some(({ imageOnReconnect }) => imageOnReconnect);
+    return [...this.#all.values()].some((each) => each instanceof Subscription && each.imageOnReconnect);
   }
 
   /** Requests all subscriptions on a new connection. */
@@ -66,26 +90,33 @@ export class Subscriptions {
     const { id } = message;
     const subscription = this.#asked.get(id);
     this.#asked.delete(id);
-    subscription?.onSubscribed(message);
-    if (subscription?.defersImage === true) this.#ask(subscription);
+    if (subscription instanceof FeedStream) this.#confirmFeed(subscription, streamName(message));
+    else if (subscription?.onSubscribed(message) === true) this.#ask(subscription);
   }
 
   receive(message: ServerMessage): void {
-    this.#all.get(nameOf(message))?.receive(message);
+    this.#all.get(streamName(message))?.receive(message);
+  }
+
+  /** Advances the cursors of quiet streams, so that they can resume from a node's memory. */
+  noteCursors({ streams = [] }: ServerMessage): void {
+    for (const stream of streams as readonly ServerMessage[]) this.receive(stream);
   }
 
   /** @returns false if the message does not concern a subscription */
   fail(message: ServerMessage, error: LockstepError): boolean {
     const { id } = message;
-    const subscription = this.#asked.get(id) ?? this.#all.get(nameOf(message));
+    const subscription = this.#asked.get(id) ?? this.#all.get(streamName(message));
     if (subscription === undefined) return false;
     this.#asked.delete(id);
-    if (error.code === "UNKNOWN_FIELD" && subscription.forgetLog()) {
+    if (error.code === "UNKNOWN_FIELD" && subscription instanceof Subscription && subscription.forgetLog()) {
       this.#ask(subscription);
     } else if (isTransient(error.code)) {
+      // An error that names no channel has refused a request, and left the stream before it running.
+      if (subscription instanceof Subscription && "channel" in message) subscription.detach();
       setTimeout(() => this.#ask(subscription), RETRY_MS);
-    } else {
-      this.#all.delete(nameOf(subscription.address));
+    } else if (this.#isOpen(subscription)) {
+      this.#all.delete(subscription.name);
       subscription.onFailed(error);
     }
     return true;
@@ -100,15 +131,38 @@ export class Subscriptions {
     this.#all.clear();
   }
 
-  #ask(subscription: Subscription): void {
-    if (this.#all.get(nameOf(subscription.address)) !== subscription) return; // The subscription was closed meanwhile.
-    const id = this.#send({ subscribe: subscription.wish() });
-    if (id !== undefined) this.#asked.set(id, subscription);
+  /** @param name the node's name for it, with the market's own spelling of the symbol and the options' defaults */
+  #confirmFeed(stream: FeedStream, name: string): void {
+    const other = name === stream.name ? undefined : this.#all.get(name);
+    if (other !== undefined) this.#ask(other); // The node has replaced its stream.
+    if (!this.#isOpen(stream)) return;
+    this.#all.delete(stream.name);
+    if (other !== undefined) return stream.onFailed(alreadySubscribed(name));
+    this.#all.set((stream.name = name), stream);
+    stream.onSubscribed();
+  }
+
+  #isOpen(subscription: Stream): boolean {
+    return this.#all.get(subscription.name) === subscription;
+  }
+
+  #ask(subscription: Stream): void {
+    if (!this.#isOpen(subscription)) return;
+    this.#asked.delete(subscription.requestId);
+    subscription.requestId = this.#send({ subscribe: subscription.wish() });
+    if (subscription.requestId !== undefined) this.#asked.set(subscription.requestId, subscription);
+  }
+
+  #end(subscription: Stream): void {
+    if (!this.#isOpen(subscription)) return;
+    this.#all.delete(subscription.name);
+    this.#send({ unsubscribe: subscription.address });
   }
 }
 
-function nameOf({ channel, key }: { readonly [member: string]: unknown }): string {
-  return `${String(channel)} ${String(key)}`;
+function alreadySubscribed(name: string): LockstepError {
+  const advice = "Only the same request for a conflated channel can share a stream; use another client.";
+  return new LockstepError("ALREADY_SUBSCRIBED", `This client already reads ${name}. ${advice}`);
 }
 
 const RETRY_MS = 500;
