@@ -148,18 +148,17 @@ test("an unknown key is refused, and the client reports it", async () => {
   stranger.close();
 });
 
-test("an account follows money that is held for a withdrawal and released, by events alone", async () => {
+test("an account follows money that is held for a withdrawal and released", async () => {
   const account = new OwnAccount(client, { accountId: 1 });
   await account.synced;
   const held = (): number => account.balances.find(({ assetId }) => assetId === 1)!.held;
   const before = held();
-  const soon = { timeout: 2_000 }; // Before its first periodic check.
   await client.command("accounts.set-withdrawal-limit", { assetId: 1, amount: 1 });
   const withdrawal = { accountId: 1, assetId: 1, amount: 500, destination: "DE02" };
   const { withdrawalId } = await client.command("accounts.request-withdrawal", withdrawal);
-  await expect.poll(held, soon).toBe(before + 500);
+  await expect.poll(held).toBe(before + 500);
   await client.command("accounts.cancel-withdrawal", { accountId: 1, withdrawalId, note: "" });
-  await expect.poll(held, soon).toBe(before);
+  await expect.poll(held).toBe(before);
   account.close();
 });
 

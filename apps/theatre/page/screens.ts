@@ -51,6 +51,5 @@ addFeature({
   loadPastView: () => import("./past-hall.tsx").then((module) => module.pastHall),
   staffRoles: ["clerk", "usher", "organiser"],
   accessLabels: ACCESS_LABELS,
-  paymentChannels: ["ticketing.customer"],
   holdsMoneyFor: "seats",
 });

@@ -4,10 +4,13 @@ import type {
   accounts,
   ChannelEvent,
   ChannelSubscription,
+  FeedBalances,
+  FeedSubscription,
   LockstepApi,
   LockstepClient,
   LockstepError,
 } from "@lockstep/gateway/client";
+import { eventsMissed } from "@lockstep/gateway/client/lockstep-error";
 import { settledFromOutside } from "@lockstep/gateway/client/requests/promise";
 import { allBalances } from "@lockstep/gateway/client/units/all-rows";
 
@@ -21,11 +24,7 @@ const WHOLE: ReadonlySet<string> = new Set([
   "order-expired",
 ]);
 
-const MONEY_CHANNELS = ["accounts.balances", "accounts.withdrawals"];
-/**
- * Pause between two checks for changes that no event of the account announces: fees and ticket money that it receives,
- * payments of other services, the moving trigger of a trailing stop, and the visible part of an iceberg.
- */
+/** Pause between two checks for what no event tells: the moving trigger of a trailing stop, and the visible part of an iceberg. */
 const CHECK_INTERVAL_MS = 3_000;
 const CONDITIONS = ["triggerPriceTicks", "trailsFromPriceTicks", "visibleLots"] as const;
 
@@ -59,7 +58,7 @@ export type Balance = accounts.BalanceList["balances"][number];
 
 export interface OwnAccountOptions {
   readonly accountId: number;
-  /** Channels of other services, keyed by account, whose events move the account's money. Without them it shows a few seconds later. */
+  /** @deprecated It has no effect: the feed reports every change of a balance. */
   readonly paymentChannels?: readonly string[] | undefined;
   /** Called after each change of orders, balances or `isStale`. */
   readonly onChange?: ((account: OwnAccount) => void) | undefined;
@@ -69,6 +68,11 @@ export interface OwnAccountOptions {
    * @param order as it is after the event, also if the event closed it; `undefined` if its beginning is not known here
    */
   readonly onOrderEvent?: ((event: OrderEvent, order: OpenOrder | undefined) => void) | undefined;
+  /**
+   * Called when order events are missing, as after a restore. The orders are then loaded again. Without it, `onError` gets
+   * EVENTS_MISSED.
+   */
+  readonly onResync?: ((reason: string) => void) | undefined;
   readonly onError?: ((error: LockstepError) => void) | undefined;
 }
 
@@ -84,12 +88,14 @@ export class OwnAccount {
   readonly synced: Promise<void>;
   readonly #client: LockstepClient<LockstepApi>;
   readonly #options: OwnAccountOptions;
-  readonly #subscriptions: readonly ChannelSubscription[];
-  /** Position of the newest event that may have moved money. */
-  #movedPosition = 0;
-  #asking: Promise<void> | undefined;
+  readonly #orderEvents: ChannelSubscription;
+  /** Undefined after a node before 0.7 has refused it: each check then tries again, and so queries the balances. */
+  #balanceFeed: FeedSubscription | undefined;
+  readonly #synced = settledFromOutside();
+  readonly #awaited = new Set(["orders", "balances"]);
   /** True if an order was accepted since the conditions were last compared. */
   #hasNewOrders = false;
+  #failure: string | undefined;
   /** Undefined once closed. */
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -97,21 +103,16 @@ export class OwnAccount {
     this.#client = client;
     this.#options = options;
     this.accountId = options.accountId;
-    const { promise, resolve, reject } = settledFromOutside();
-    this.synced = promise;
-    const onError = (error: LockstepError): void => {
-      reject(error);
-      options.onError?.(error);
-    };
-    const key = options.accountId;
-    const orders = client.subscribe(
-      { channel: "exchange.orders", key },
+    this.synced = this.#synced.promise;
+    const { onResync = (reason) => options.onError?.(eventsMissed(reason)) } = options;
+    this.#orderEvents = client.subscribe(
+      { channel: "exchange.orders", key: options.accountId },
       {
-        onImage: ({ orders: open }, { position }) => {
+        onImage: ({ orders: open }) => {
           this.orders.clear();
           for (const order of open) this.orders.set(order.orderId, order);
           this.isStale = false;
-          this.#askBalances(position).then(() => (this.#changed(), resolve()), onError);
+          this.#loaded("orders");
         },
         onEvent: (event) => {
           const order = this.#apply(event);
@@ -124,20 +125,13 @@ export class OwnAccount {
         },
         onResumed: () => {
           this.isStale = false;
-          this.#refreshBalances();
           this.#changed();
         },
-        onResync: () => (this.#movedPosition = 0), // The log may be another one; the image has its position.
-        onError,
+        onResync,
+        onError: (error) => this.#fail(error),
       },
     );
-    const onEvent = ({ place }: { readonly place: string }): void => this.#refreshBalances(place);
-    this.#subscriptions = [
-      orders,
-      ...[...new Set([...MONEY_CHANNELS, ...(options.paymentChannels ?? [])])].map((channel) =>
-        client.subscribe({ channel: channel as "accounts.balances", key }, { onEvent }),
-      ),
-    ];
+    this.#followBalances();
     this.#planCheck();
   }
 
@@ -149,14 +143,17 @@ export class OwnAccount {
     const { accountId } = this;
     // A local answer waits until the node has applied the commands, and arrives after their events.
     const options = { consistency: "local" } as const;
-    this.balances = await allBalances((page) =>
+    const balances = await allBalances((page) =>
       this.#client.query("accounts.balances", { accountId, ...page }, options),
     );
-    this.#changed();
+    // The feed may skip this state, and then sends no update for a balance that changes back.
+    if (JSON.stringify(balances) !== JSON.stringify(this.balances)) this.#balanceFeed?.refresh();
+    this.#setBalances(balances);
   }
 
   close(): void {
-    for (const subscription of this.#subscriptions) subscription.close();
+    this.#orderEvents.close();
+    this.#balanceFeed?.close();
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.isStale = true;
@@ -170,8 +167,9 @@ export class OwnAccount {
   async #check(): Promise<void> {
     const { state } = this.#client;
     if (state === "closed" || state === "refused") return;
+    if (this.#balanceFeed === undefined) this.#followBalances();
     try {
-      if (!this.isStale) await Promise.all([this.#askBalances(0), this.#readConditions()]);
+      if (!this.isStale) await this.#readConditions();
     } catch {
       this.#hasNewOrders = true; // The client's state has the reason, and the next check asks again.
     }
@@ -185,9 +183,8 @@ export class OwnAccount {
     if (!this.#hasNewOrders && ![...this.orders.values()].some(isTrailing)) return;
     this.#hasNewOrders = false;
     const { accountId } = this;
-    const options = { consistency: "local", minPosition: this.#movedPosition } as const;
     let hasChanged = false;
-    for (const fresh of (await this.#client.query("exchange.open-orders", { accountId }, options)).orders) {
+    for (const fresh of (await this.#client.query("exchange.open-orders", { accountId })).orders) {
       const order = this.orders.get(fresh.orderId);
       if (order === undefined || CONDITIONS.every((name) => order[name] === fresh[name])) continue;
       const conditions = Object.fromEntries(CONDITIONS.map((name) => [name, fresh[name]]));
@@ -204,43 +201,62 @@ export class OwnAccount {
   /** Follows an order through one of its events. @returns the order after the event */
   #apply(event: OrderEvent): OpenOrder | undefined {
     const { orderId } = event.body;
-    this.#refreshBalances(event.place);
     const order = evolve(this.orders.get(orderId), event);
     if (event.event === "order-accepted") {
       this.#hasNewOrders = true;
       const { clusterTimeUs } = this.#client;
       if (clusterTimeUs !== 0) order!.placedAtUs = clusterTimeUs;
     } else if (!WHOLE.has(event.event)) {
-      this.#subscriptions[0]?.refresh();
+      this.#orderEvents.refresh();
     }
     if (order === undefined || isClosed(order)) this.orders.delete(orderId);
     else this.orders.set(orderId, order);
     return order;
   }
 
-  /** @param place of an event that may have moved money */
-  #refreshBalances(place = "0"): void {
-    this.#askBalances(parseInt(place)).catch(() => undefined); // The next check repeats the query.
+  #followBalances(): void {
+    this.#balanceFeed = this.#client.feed(
+      { channel: "balances", accountId: this.accountId },
+      {
+        onSnapshot: (snapshot) => this.#setBalances(merged([], snapshot)),
+        onUpdate: (update) => this.#setBalances(merged(this.balances, update)),
+        onError: (error) => {
+          if (error.code !== "UNKNOWN_FIELD" && error.code !== "UNKNOWN_CHANNEL") return this.#fail(error);
+          this.#balanceFeed = undefined;
+          this.caughtUp().catch((failure: LockstepError) => this.#fail(failure));
+        },
+      },
+    );
   }
 
-  /** Queries the balances once for all events that arrive meanwhile. */
-  #askBalances(position: number): Promise<void> {
-    this.#movedPosition = Math.max(this.#movedPosition, position);
-    this.#asking ??= this.#readBalances().finally(() => (this.#asking = undefined));
-    return this.#asking;
+  #setBalances(balances: readonly Balance[]): void {
+    this.balances = balances;
+    this.#loaded("balances");
   }
 
-  async #readBalances(): Promise<void> {
-    const { accountId, balances: before } = this;
-    let minPosition: number;
-    do {
-      minPosition = this.#movedPosition;
-      const options = { consistency: "local", minPosition } as const;
-      const balances = await allBalances((page) =>
-        this.#client.query("accounts.balances", { accountId, ...page }, options),
-      );
-      if (JSON.stringify(balances) !== JSON.stringify(this.balances)) this.balances = balances;
-    } while (minPosition < this.#movedPosition);
-    if (this.balances !== before) this.#changed();
+  #loaded(part: "orders" | "balances"): void {
+    this.#awaited.delete(part);
+    if (this.#awaited.size > 0) return;
+    this.#synced.resolve();
+    this.#changed();
   }
+
+  #fail(error: LockstepError): void {
+    this.#synced.reject(error);
+    // A refused key or account ends both subscriptions.
+    if (error.code !== this.#failure) this.#options.onError?.(error);
+    this.#failure = error.code;
+  }
+}
+
+/** Returns the balances as the query lists them: in minor units, by asset id, and without empty ones. */
+function merged(known: readonly Balance[], { balances }: FeedBalances): Balance[] {
+  const minorUnits = (amount: string): number => Number(amount.replace(".", "")); // The feed writes all places.
+  const all = new Map(known.map((balance) => [balance.assetId, balance]));
+  for (const { assetId, free, held } of balances) {
+    all.set(assetId, { assetId, free: minorUnits(free), held: minorUnits(held) });
+  }
+  return [...all.values()]
+    .filter(({ free, held }) => free !== 0 || held !== 0)
+    .sort((one, other) => one.assetId - other.assetId);
 }

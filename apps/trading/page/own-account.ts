@@ -1,7 +1,6 @@
 import { type Balance, type LockstepClient, type OpenOrder, OwnAccount } from "../client/index.ts";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { effect, type Signal, signal } from "@preact/signals";
-import { features } from "@lockstep/web/page/shell/features.ts";
 import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
 import { oncePerFrame } from "@lockstep/web/page/session/frame.ts";
 import { accountId } from "@lockstep/web/page/session/reference-data.ts";
@@ -51,7 +50,6 @@ export function followOwnAccount(): void {
       balances.value = own.balances;
     });
     const own = new OwnAccount(from, {
-      paymentChannels: features.flatMap(({ paymentChannels = [] }) => paymentChannels),
       accountId: id,
       onChange: draw,
       onOrderEvent: ({ event, body, place }, order) => {

@@ -61,7 +61,7 @@ export const movedModules: Moves = {
   "client/exchange/{decimals, in-decimals}": "gateway/client/units/*",
   "client/exchange/market": ["trading/client/market", "gateway/client/index"],
   "client/exchange/{markets, order-book}": "trading/client/*",
-  "client/exchange/own-account": ["client/own-account", "trading/client/own-account"],
+  "client/exchange/own-account": "trading/client/own-account",
   "client/messages/{access, accounts, statement}": "gateway/client/messages/*",
   "client/messages/{exchange, exchange-history, positions}": "trading/client/messages/*",
   "client/messages/{ticketing, ticketing-history}": "theatre/client/messages/*",

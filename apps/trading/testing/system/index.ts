@@ -47,21 +47,18 @@ export const system: SystemSimulation = {
       edits: [{ module: "/requests/watches.js", from: "[...this.#stale]", to: "[]" }],
     },
     {
-      name: "an account that misses its fees, and money held for a withdrawal",
+      name: "an account that misses its fees",
       scenario: "views",
       foundBy: 4,
       invariant: "a view equals a fresh query",
-      edits: [
-        { module: "/client/own-account.js", from: "this.#askBalances(0), ", to: "" },
-        { module: "/client/own-account.js", from: ', "accounts.withdrawals"', to: "" },
-      ],
+      edits: [{ module: "/balances/balance-watch.js", from: "!== this.#position", to: "< 0" }],
     },
     {
       name: "an account that misses the conditions of icebergs and trailing stops",
       scenario: "views",
       foundBy: 11,
       invariant: "a view equals a fresh query",
-      edits: [{ module: "/client/own-account.js", from: ", this.#readConditions()", to: "" }],
+      edits: [{ module: "/client/own-account.js", from: "await this.#readConditions()", to: "" }],
     },
     {
       name: "a subscription that loses events if the connection ends before its first one",

@@ -55,7 +55,7 @@ export interface PageFeature {
   readonly customerRoles?: readonly string[];
   /** Labels for roles and rights of keys, by their names on the wire, where the shell's screen for keys shows them. */
   readonly accessLabels?: Labels;
-  /** Channels, keyed by account, whose events move the account's money. */
+  /** @deprecated It has no effect: the feed reports every change of a balance. */
   readonly paymentChannels?: readonly string[];
   /** Plural noun for the things that the feature holds money for. */
   readonly holdsMoneyFor?: string;
