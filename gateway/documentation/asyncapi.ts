@@ -32,18 +32,26 @@ interface Operation {
   readonly replies?: Messages;
 }
 
-/** Makes the AsyncAPI 3.0 document of the JSON WebSocket, from the contracts and the feed's channels. */
-export async function asyncApiDocument(sources: AsyncApiSources): Promise<object> {
+/**
+ * Makes the AsyncAPI 3.0 document of the JSON WebSocket, from the contracts and the feed's channels.
+ *
+ * @param service leaves out the requests and events of the other services, which are too many for some tools
+ */
+export async function asyncApiDocument(sources: AsyncApiSources, service?: string): Promise<object> {
   const { version, catalog, feed, problem } = sources;
+  const requests = catalog.requests.filter((entry) => service === undefined || entry.service === service);
+  const paths = catalog.channelPaths.filter(
+    (path) => service === undefined || path.startsWith(`${service}.`),
+  );
   const failures = failureMessages(problem);
   const operations = [
     ...connectionOperations(failures),
     ...(await feed.channels()).flatMap((channel) =>
       feedOperations(channel, feed.isPublic(channel.name), failures),
     ),
-    ...catalog.requests.map((entry) => requestOperation(entry, sources.schemasOf(entry), failures)),
+    ...requests.map((entry) => requestOperation(entry, sources.schemasOf(entry), failures)),
     ...eventOperations(
-      catalog.channelPaths.map((path) => catalog.channel(path)!),
+      paths.map((path) => catalog.channel(path)!),
       failures,
     ),
   ];

@@ -62,18 +62,17 @@ export async function documentationServer(
   }
   if (feed !== undefined) {
     const schemasOf = (entry: RequestEntry): RequestSchemas => socketSchemas(entry, forms);
-    let document: Promise<object> | undefined;
-    app.get(
+    const sources = { version, catalog, feed, problem: PROBLEM_SCHEMA as Schema, schemasOf };
+    const documents = new Map<string | undefined, Promise<object>>();
+    const known = [undefined, ...catalog.services.map(({ name }) => name)];
+    app.get<{ Querystring: { service?: string } }>(
       "/docs/asyncapi.json",
       { schema: { hide: true } },
-      () =>
-        (document ??= asyncApiDocument({
-          version,
-          catalog,
-          feed,
-          problem: PROBLEM_SCHEMA as Schema,
-          schemasOf,
-        })),
+      ({ query: { service } }, reply) => {
+        if (!known.includes(service)) return reply.callNotFound();
+        if (!documents.has(service)) documents.set(service, asyncApiDocument(sources, service));
+        return documents.get(service);
+      },
     );
   }
   await app.register(apiReference, {
