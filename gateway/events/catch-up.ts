@@ -150,8 +150,9 @@ class CatchUp implements EventListener {
     if (!this.#take(view, offset, position, step, timeUs) || hasMore === true) return;
     const { listener, stream } = this.options;
     listener.onReached?.(this.#reached);
-    if (listener.lastPosition === undefined && compareCursors(this.#reached, stream.cursor) >= 0)
+    if (listener.lastPosition === undefined && compareCursors(this.#reached, stream.cursor) >= 0) {
       this.#finish();
+    }
   }
 
   onCaughtUp(cursor: EventCursor): void {

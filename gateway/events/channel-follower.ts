@@ -93,9 +93,9 @@ export class ChannelFollower {
   start(gap?: Gap): void {
     this.hasGap = gap !== undefined;
     this.#fetch(this.reached, [], (bodies, cursors) => {
-      if (this.readers.every((reader, log) => reader.canGoOn(cursors[log])))
+      if (this.readers.every((reader, log) => reader.canGoOn(cursors[log]))) {
         this.#goOn({ bodies, cursors, gap });
-      else this.start(gap);
+      } else this.start(gap);
     });
   }
 

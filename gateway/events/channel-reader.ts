@@ -205,7 +205,6 @@ export class ChannelReader implements ChannelListener {
   #fetch(backlog: Backlog): void {
     const channel = this.#channel;
     const unreadMax = Math.ceil(this.#hub.eventsMax / 2);
-    let fetch: Subscription | undefined;
     let isPaused = false;
     const isCurrent = (): boolean => this.#backlog === backlog && !isPaused;
     const offer = (): void => {
@@ -213,7 +212,7 @@ export class ChannelReader implements ChannelListener {
     };
     backlog.state = "fetching";
     // The port may call back before it returns.
-    fetch = this.#hub.catchUp(channel, this.#key, backlog.reached, {
+    const fetch = this.#hub.catchUp(channel, this.#key, backlog.reached, {
       lastPosition: backlog.limit?.position,
       onEvent: (event) => {
         if (!isCurrent()) return;
@@ -228,7 +227,8 @@ export class ChannelReader implements ChannelListener {
         if (backlog.unreadCount < unreadMax || !isCurrent()) return;
         isPaused = true;
         backlog.state = "paused";
-        fetch?.close();
+        backlog.fetch?.close();
+        backlog.fetch = undefined;
       },
       onCaughtUp: () => {
         if (!isCurrent()) return;

@@ -252,8 +252,9 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         else this.#subscribeInTurn(message.id, message.subscribe);
         break;
       case "unsubscribe":
-        if (this.#isOfFeed(message.unsubscribe))
+        if (this.#isOfFeed(message.unsubscribe)) {
           return this.#changeStreams(message.id, message.unsubscribe, false);
+        }
         if (!this.#queue.isEmpty) this.admit();
         this.#inTurn(message.id, undefined, undefined, () =>
           this.#unsubscribe(message.id, message.unsubscribe),

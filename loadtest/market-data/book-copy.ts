@@ -63,8 +63,9 @@ export class BookCopy {
       for (const { priceTicks, quantityLots } of message.image.bids) set(buy, priceTicks, quantityLots);
       for (const { priceTicks, quantityLots } of message.image.offers) set(sell, priceTicks, quantityLots);
     } else if (message.type === "event") this.apply(message.sequence, message.sequence, [message]);
-    else if (message.type === "events")
+    else if (message.type === "events") {
       this.apply(message.firstSequence, message.lastSequence, message.events);
+    }
   }
 
   /** Returns true if the copy equals the book; `undefined` if it differs, and has not reached the book's sequence. */

@@ -39,8 +39,9 @@ export class ChannelFeed<Path extends keyof Channels> {
         isReady: true,
         take(events, after) {
           const each = events.after(after);
-          for (const { event, body, position, step } of each)
+          for (const { event, body, position, step } of each) {
             read({ event, body, position, step } as EventOf<Path>);
+          }
           return each.at(-1)!;
         },
         onGap() {

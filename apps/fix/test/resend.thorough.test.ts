@@ -1,4 +1,5 @@
 import { accessContract } from "@lockstep/domain/access/access-contract";
+import { RecentEvents } from "@lockstep/gateway/events/recent-events";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test, vi } from "vitest";
 import type { FixMessage } from "../codec/message.ts";
@@ -84,6 +85,13 @@ test("a resend of events that the cluster has lost is a gap fill, and the sessio
   const client = await connected(exchange.acceptor, "FORGOTTEN", alice);
   client.send("D", order("forgotten"));
   await client.expectReport("0");
+  // Neither the gateway nor its node has the event.
+  const isGone = vi.spyOn(RecentEvents.prototype, "isGone").mockImplementation(function (
+    this: RecentEvents,
+    cursor,
+  ) {
+    return this.hasAfter(cursor);
+  });
   vi.spyOn(exchange.cluster, "subscribe").mockImplementationOnce((from, listener) => {
     queueMicrotask(() => listener.onResync({ position: from!.position + 1, step: 0 }));
     return { close: () => undefined };
@@ -93,6 +101,7 @@ test("a resend of events that the cluster has lost is a gap fill, and the sessio
     [Tag.EndSeqNo, "0"],
   ]);
   expect((await client.expect("4")).get(Tag.NewSeqNo)).toBe("3");
+  isGone.mockRestore();
   client.send("F", change("remembered", "forgotten"));
   expect(shown(await client.expect("8"), "ExecType", "ClOrdID")).toBe("4 remembered");
 });

@@ -81,8 +81,9 @@ function withMarkets({ hub, fetchSnapshot }: FollowedLog, listings: Listings): F
   const loadAll = async (body: Fields): Promise<void> => {
     for (const marketId of new Set(ordersIn(body).map((order) => order["marketId"] as number))) {
       // The next snapshot has no orders of a market that was delisted meanwhile.
-      if ((await listings.load(marketId)) === undefined)
+      if ((await listings.load(marketId)) === undefined) {
         throw new Problem("OVERLOADED", "A market was just delisted.");
+      }
     }
   };
   return {
@@ -129,8 +130,9 @@ class OrderStream implements FeedStream, FollowerListener {
   }
 
   get cursor(): string | undefined {
-    if (this.#isFollowing && !this.#follower.hasGap)
+    if (this.#isFollowing && !this.#follower.hasGap) {
       this.#lastCursor = cursorText(this.#options.hubs, this.#follower.reached);
+    }
     return this.#lastCursor;
   }
 

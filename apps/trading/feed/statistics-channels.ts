@@ -205,7 +205,7 @@ function refresherOf(
     key: String(market.marketId),
     pauseMs: PAUSE_MS,
     refresh,
-    onFailed: output.fail,
+    onFailed: (problem) => output.fail(problem),
   };
   return new Refresher(setup, options, position);
 }

@@ -147,8 +147,9 @@ export class SymbolFollower {
         found = await find();
       } catch (error) {
         const { code } = toProblem(error, logger);
-        if (isFirst)
+        if (isFirst) {
           logger.warn({ code, symbol: this.#listing.symbol }, "a stream of the feed waits for its market");
+        }
         return void setTimeout(() => void attempt(false), RETRY_MS).unref();
       }
       if (this.#waitNumber === waitNumber) onFound(found);

@@ -183,9 +183,9 @@ class TradeStream implements FeedStream, EventConsumer {
     const { market, timeUs, lastTradeId } = listing;
     const cursor = tradeCursor(listings, listing, listing.cursor);
     if (gap !== undefined) reader.send(gapText(address, gap, gap.after, cursor));
-    if (market === undefined)
+    if (market === undefined) {
       reader.send(messageText("delisted", address, { cursor, ...delistedMembers(listing) }));
-    else {
+    } else {
       const members = { ...marketMembers(market), cursor, timeUs, lastTradeId: String(lastTradeId) };
       reader.send(messageText("snapshot", address, members));
     }

@@ -78,8 +78,9 @@ export class FeedReader {
       silence.refresh();
       const message = JSON.parse(data.toString()) as FeedMessage;
       const { type, streams = [], leaderId, channel } = message;
-      for (const each of [message, ...streams])
+      for (const each of [message, ...streams]) {
         if (each.cursor !== undefined) this.#cursors.set(each.channel, each.cursor);
+      }
       if (type === "loggedIn") {
         if (this.#cursors.size > 0) this.resumeCount++;
         for (const [id, subscribe] of subscriptions.entries()) {

@@ -75,8 +75,9 @@ export class BalanceWatch {
     const { port } = this.#cluster;
     const sweep = (): void => {
       // The status of several partitions has the position of only one.
-      if (port.logsOf !== undefined || port.status().appliedPosition !== this.#position)
+      if (port.logsOf !== undefined || port.status().appliedPosition !== this.#position) {
         this.#refresher.wake();
+      }
       this.#planSweep();
     };
     const intervalMs = Math.max(SWEEP_MS_MIN, (1_000 * counts.get(this.#cluster)!) / SWEEPS_PER_SECOND_MAX);

@@ -48,10 +48,12 @@ test("the document describes every member of the feed's requests and messages", 
     ["book", "trades", "ticker", "candles"],
     ["orders", "balances"],
   ];
-  for (const channel of ofMarkets)
+  for (const channel of ofMarkets) {
     send(`${channel}.subscribe`, { id: 1, subscribe: { channel, symbols: ["BTC-USD"] } });
-  for (const channel of ofAccount)
+  }
+  for (const channel of ofAccount) {
     send(`${channel}.subscribe`, { id: 1, subscribe: { channel, accountId: 2 } });
+  }
   const each = (type: string): string[] =>
     [...ofMarkets, ...ofAccount].map((channel) => `${channel}.${type}`);
   await readUntil(...each("snapshot"));

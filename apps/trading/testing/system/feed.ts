@@ -265,8 +265,9 @@ class Recorder {
     for (const marketId of this.#marketIds) {
       const trades = await this.#allRows("exchange.trades", "trades", { marketId, decimals: true });
       if (trades === undefined) return;
-      if (expected.length > 0)
+      if (expected.length > 0) {
         expected.push(`delisted ${expected.findLast((each) => each.startsWith("listed"))!.slice(7)}`);
+      }
       expected.push(
         `listed ${marketId}`,
         ...trades.map(({ tradeId, price, quantity }) => `${marketId} ${tradeId} ${price} ${quantity}`),
@@ -281,12 +282,13 @@ class Recorder {
           : `${type === "snapshot" ? "listed" : type} ${marketId}`;
       if (type === "gap") world.count("feed: gaps");
       else if (isAfterGap) at = expected.indexOf(seen) + 1 + Number(lastTradeId ?? 0);
-      else
+      else {
         world.check(
           EXACTLY_ONCE,
           expected[at++] === seen,
           () => `a bot got "${seen}" in place of "${expected[at - 1]}"`,
         );
+      }
       isAfterGap = type === "gap";
     }
     world.check(EXACTLY_ONCE, at === expected.length, () => `a bot never got "${expected[at]}"`);
