@@ -1,3 +1,4 @@
+import type { ProblemBody } from "@lockstep/gateway/problem";
 import { type FeedChannel, type Fields, TIME_SCHEMA } from "@lockstep/gateway/feed/feed";
 import { Refresher } from "@lockstep/gateway/feed/refresher";
 import { Problem } from "@lockstep/gateway/problem";
@@ -205,7 +206,7 @@ function refresherOf(
     key: String(market.marketId),
     pauseMs: PAUSE_MS,
     refresh,
-    onFailed: (problem) => output.fail(problem),
+    onFailed: (problem: ProblemBody) => output.fail(problem),
   };
   return new Refresher(setup, options, position);
 }

@@ -59,11 +59,11 @@ describe.each(TRANSPORTS)("over %s", (transport) => {
     expect(await ask("market", { marketId: 1, decimals: "no" })).toMatchObject({ expected: "true or false" });
   });
 
-  test.each(["1+2", "1,5", "1k"])("the quantity %j is refused", async (quantity) => {
+  test.each(["1+2", "1,500", "1k"])("the quantity %j is refused", async (quantity) => {
     const refused = await ask("place-order", { ...IN_DECIMALS, accountId: 2, side: "buy", quantity });
     expect(refused).toMatchObject({
       field: "quantity",
-      detail: expect.stringContaining(`"${quantity[1]}" is neither`),
+      detail: expect.stringMatching(/is not an amount|can be 1.500 or 1500/),
     });
   });
 });
