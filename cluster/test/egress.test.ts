@@ -154,3 +154,28 @@ test("a subscriber to one contract misses and repeats no event, whatever other c
     { numRuns: 50 },
   );
 });
+
+test("a dated frame has one batch's time, and says whether its last command goes on in the next frame", () => {
+  const egress = new Egress(new EventRing(4 * 1024 * 1024));
+  const wire = new Wire();
+  const client = new ServedClient(wire, new ChunkPool(), true);
+  egress.subscribe(client, { subscriptionId: 1, schemaId: 0, from: undefined }, true);
+  for (const [position, eventCount] of [
+    [1, 2],
+    [2, 5_000],
+    [3, 1],
+  ]) {
+    const outputs = outputsAt(position, eventCount);
+    outputs.clusterTimeUs = position * 1_000;
+    egress.publish(outputs);
+  }
+  egress.flush([client]);
+  const bytes = Buffer.concat(wire.written);
+  const dated: string[] = [];
+  for (let at = 0; at < bytes.byteLength; at += bytes.readUInt32LE(at)) {
+    if (bytes[at + 4] !== FrameType.DatedEvents) continue;
+    dated.push(`${bytes.readUInt32LE(at + 16)}${bytes.readUInt32LE(at + 12) === 1 ? " and more" : ""}`);
+  }
+  expect([...new Set(dated)]).toEqual(["1000", "2000 and more", "2000", "3000"]);
+  expect(dated.filter((each) => each === "2000")).toHaveLength(1);
+});

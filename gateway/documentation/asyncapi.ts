@@ -152,14 +152,30 @@ function connectionOperations({ error }: Messages): Operation[] {
     ["acknowledged"],
   );
   const answer = (type: string, doc: string): Message => typed(type, { doc, properties: { id: ID } });
+  const abilities = {
+    hasSessions: flag("true if the cluster has sessions"),
+    keepsOrder: flag("true if a session's commands keep their order through retries"),
+  };
+  const loggedIn = typed("loggedIn", {
+    doc: "The key is accepted.",
+    properties: {
+      id: ID,
+      principalId: integer("owner of the key"),
+      logId: text("changes with a restore"),
+      takesBatches: flag("true if a frame may have an array of requests"),
+      ...abilities,
+    },
+    optional: ["logId", ...Object.keys(abilities)],
+  });
   const stream = object(
     {
       channel: { type: "string" },
       symbol: { type: "string" },
       accountId: { type: "integer" },
+      interval: text("of candles"),
       cursor: text("newest cursor to resume from"),
     },
-    ["symbol", "accountId", "cursor"],
+    ["symbol", "accountId", "interval", "cursor"],
   );
   const heartbeat = typed("heartbeat", {
     doc: "Sent every second. Reconnect, to another node if you can, when none comes, or when `leaderId` stays 0.",
@@ -168,8 +184,14 @@ function connectionOperations({ error }: Messages): Operation[] {
       timeUs: integer("cluster time, in microseconds since 1970"),
       leaderId: integer("0 while the node knows no leader, and its data may be stale"),
       streams: { type: "array", items: stream, description: "subscriptions to the feed" },
+      channels: {
+        type: "array",
+        items: { type: "object" },
+        description: "subscriptions to the contracts' channels",
+      },
+      ...abilities,
     },
-    optional: ["streams"],
+    optional: ["streams", ...Object.keys(abilities)],
   });
   const serverShutdown = typed("serverShutdown", {
     doc: "The node is stopping. Connect to another one.",
@@ -182,7 +204,7 @@ function connectionOperations({ error }: Messages): Operation[] {
       summary:
         "Log in, unless the upgrade had a key in its headers. Wait for the answer before other requests.",
       messages: { login: request("Logs in.", "login", login) },
-      replies: { loggedIn: answer("loggedIn", "The key is accepted."), error },
+      replies: { loggedIn, error },
     },
     {
       name: "session",

@@ -32,6 +32,8 @@ export class DecodedEvent implements EventCursor {
     readonly body: Readonly<Record<string, unknown>>,
     /** Cluster time of its command; `undefined` from a node before 0.7. */
     readonly timeUs?: number,
+    /** Version in its header: that of its newest field. */
+    readonly version: number = 0,
   ) {
     this.position = position;
     this.step = step;
@@ -96,5 +98,6 @@ export function decodeEvent(
     entry.name,
     body,
     timeUs,
+    view.getUint16(offset + 6, true),
   );
 }

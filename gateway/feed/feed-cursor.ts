@@ -43,7 +43,7 @@ export function gapText(
   upTo: string,
 ): string {
   const detail = isOtherLog
-    ? "The cursor is of another log: the cluster was restored from a backup. Drop what you know, and use the snapshot."
+    ? "The cursor is of another log: the cluster was restored from a backup, or is another one. Drop what you know, and use the snapshot."
     : "This node no longer has the events between these cursors. Continue from the snapshot, or resume at another node.";
   return messageText("gap", address, { after, upTo, isOtherLog, detail });
 }

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { TestClient } from "../../../gateway/test/websocket-client.ts";
 import { type ApiKey, BinanceClient, formOf, type Json, sign } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory, OPERATOR } from "../../trading/test/exchange-in-memory.ts";
 import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;
@@ -264,4 +264,31 @@ test("after a logon, an order is still rejected when it is late or has an unsupp
   expect(await codeFor({ timestamp: nowMs() - 200, recvWindow: 100 })).toBe(-1021);
   expect(await codeFor({ recvWindow: 100 })).toBe(-1102);
   expect(await codeFor({ pegPriceType: "PRIMARY_PEG" })).toBe(-1104);
+});
+
+test("a stream follows its symbol to the market that is listed next, in that market's units", async () => {
+  const { cluster } = exchange.gateway.app;
+  const reader = await connect("/ws");
+  await reader.ask({ method: "SUBSCRIBE", params: ["btcusd@trade"], id: 1 });
+  await cluster.send(OPERATOR, "exchange.delist-market", { marketId: 1 });
+  await cluster.send(OPERATOR, "exchange.create-market", {
+    symbol: "BTC-USD",
+    baseAssetId: 2,
+    quoteAssetId: 1,
+    feeAccountId: 1,
+    lotSize: 1_000_000,
+    tickSize: 5,
+    minimumQuantityLots: 1,
+    maximumQuantityLots: 100,
+    minimumNotional: 0,
+    maximumNotional: 1e10,
+    openOrdersMax: 100,
+    referencePriceTicks: 0,
+    priceBandPpm: 0,
+    makerFeePpm: 0,
+    takerFeePpm: 0,
+  });
+  await expect.poll(async () => (await order(BOB, "SELL", "0.10", "505")).status).toBe("NEW");
+  await order(ALICE, "BUY", "0.10", "505");
+  expect(await reader.next()).toMatchObject({ e: "trade", s: "BTCUSD", t: 1, p: "505.00" });
 });

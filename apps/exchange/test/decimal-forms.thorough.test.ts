@@ -301,7 +301,7 @@ describe("what means nothing is refused, and nothing is applied:", () => {
     [
       { price: "64,500" },
       "price",
-      'a decimal such as 585.33, with digits and a decimal point only: "," is neither',
+      "a decimal such as 585.33: “64,500” can be 64.500 or 64500: write it without the comma",
     ],
     [{ price: true }, "price", "text, such as 585.33 or BTC-USD"],
     [{ priceTicks: 64_500 }, "price", "priceTicks or price, not both"],

@@ -1,3 +1,5 @@
+import { STATED_ORDERS } from "@lockstep/domain/exchange/exchange-versions";
+import type { Principal } from "@lockstep/gateway/access/authenticator";
 import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import {
   ChannelFollower,
@@ -65,7 +67,7 @@ export function ordersChannel(listings: Listings): FeedChannel {
         start(reader) {
           const follow = (stream: OrderStream): ChannelFollower =>
             new ChannelFollower(logs, channel, key, stream);
-          const stream = new OrderStream({ listings, messages, address, reader, hubs }, follow);
+          const stream = new OrderStream({ listings, messages, address, reader, hubs, principal }, follow);
           stream.start(from, cursors);
           return stream;
         },
@@ -105,9 +107,13 @@ interface OrderStreamOptions {
   readonly address: StreamAddress;
   readonly reader: StreamReader;
   readonly hubs: readonly EventHub[];
+  readonly principal: Principal | undefined;
 }
 
-/** The order events of an account for one subscriber. Each event has all that its message needs, but its market's units. */
+/**
+ * The order events of an account for one subscriber. An event has all that its message needs, but its market's units and,
+ * in a bust, the state of an order that the exchange has forgotten.
+ */
 class OrderStream implements FeedStream, FollowerListener {
   readonly isPrompt = true;
   readonly retryMs: number = RETRY_MS;
@@ -119,6 +125,8 @@ class OrderStream implements FeedStream, FollowerListener {
   #isFollowing = false;
   #isLoading = false;
   #isClosed = false;
+  /** Final state of the forgotten order that was looked up last. */
+  #forgotten: Fields | undefined;
 
   constructor(options: OrderStreamOptions, follow: (stream: OrderStream) => ChannelFollower) {
     this.#options = options;
@@ -177,11 +185,20 @@ class OrderStream implements FeedStream, FollowerListener {
         void this.#load(body["marketId"] as number);
         break;
       }
+      const isForgotten =
+        event.event === "fill-busted" && event.version >= STATED_ORDERS && body["status"] === undefined;
+      if (isForgotten && this.#forgotten?.["orderId"] !== body["orderId"]) {
+        void this.#loadForgotten(body["orderId"], event.position);
+        break;
+      }
+      const members = messages.update(
+        event.event,
+        isForgotten ? { ...body, ...this.#forgotten } : body,
+        market,
+      );
       last = cursors[log] = event;
       const cursor = (this.#lastCursor = cursorText(hubs, cursors));
-      reader.send(
-        messageText("update", address, { cursor, timeUs, ...messages.update(event.event, body, market) }),
-      );
+      reader.send(messageText("update", address, { cursor, timeUs, ...members }));
       if (!reader.isReady) break;
     }
     return last;
@@ -189,6 +206,21 @@ class OrderStream implements FeedStream, FollowerListener {
 
   onFailed(problem: ProblemBody): void {
     this.#options.reader.fail(problem);
+  }
+
+  /** Asks the history. If it does not have the order, the bust goes out without its state. */
+  async #loadForgotten(orderId: unknown, minPosition: number): Promise<void> {
+    const { listings, address, principal } = this.#options;
+    this.#isLoading = true;
+    const order = { accountId: address.accountId, orderId };
+    const read = { consistency: "local", minPosition } as const;
+    const answer = await listings.setup.cluster
+      .query(principal, "exchange.order", order, read)
+      .catch(() => undefined);
+    const { clientOrderId, clientOrderName, status, executedLots, remainingLots } = answer?.body ?? {};
+    this.#forgotten = { orderId, clientOrderId, clientOrderName, status, executedLots, remainingLots };
+    this.#isLoading = false;
+    this.#follower.read();
   }
 
   async #load(marketId: number): Promise<void> {

@@ -20,7 +20,14 @@ export const scenario = testKit(
 export type Scenario = ScenarioOf<typeof scenario>;
 
 /** Versions of release 5. */
-export const RELEASED = { accounts: 5, access: 5, customers: 1, "margin-lending": 1, "prediction-market": 1 };
+export const RELEASED = {
+  accounts: 5,
+  access: 5,
+  exchange: 5,
+  customers: 1,
+  "margin-lending": 1,
+  "prediction-market": 1,
+};
 export const staff = { principalId: 1, roles: Role.Operator };
 export const [EUR, GOLD] = [1, 2];
 export const [HOUSE, POOL, INSURANCE] = [1, 2, 3];

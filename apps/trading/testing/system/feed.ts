@@ -9,7 +9,7 @@ import { BookCopy, type FeedMessage, FeedReader } from "../feed-reader.ts";
 
 const WHOLE_STATES = "a subscriber sees only states between two commands";
 const EXACTLY_ONCE = "a subscriber gets each event once, or is told what it missed";
-const SYMBOL = "ZINC-SEK";
+const SYMBOL = "ONYX-CLP";
 
 /**
  * Bots read the feed while they stall, reconnect and resume, and while their symbol passes from market to market. One operator
@@ -64,6 +64,8 @@ export const feedScenario: Actor = defineActor({
     await stage.trouble({ seconds: 12, users: [act, ...disturbers] });
 
     for (const bot of bots) {
+      await bot.awaitLastTrade(market);
+      await record.judgeTrades(bot.trades);
       await bot.settle(market);
       bot.reader.close();
       await record.judge(bot);
@@ -112,23 +114,31 @@ class Bot {
     return this.trades.length > 0 && this.orderMessages.length > 0;
   }
 
+  /** Waits a minute at most. */
+  async awaitLastTrade({ marketId }: BusyMarket): Promise<void> {
+    const { operator, world } = this.cluster;
+    const { tradeCount } = await operator.query("exchange.market", { marketId });
+    for (let seconds = 0; seconds < 60; seconds++) {
+      const last = this.trades.at(-1)!;
+      const listed = this.trades.findLast((each) => each["marketId"] !== undefined)!;
+      if (
+        listed["marketId"] === marketId &&
+        Number(last["tradeId"] ?? last["lastTradeId"]) === Number(tradeCount)
+      )
+        return;
+      await world.sleep(1_000);
+    }
+  }
+
   /** Waits until its copies equal fresh queries. */
   async settle({ marketId }: BusyMarket): Promise<void> {
     const { accountId, cluster, depth } = this;
     const ask = (path: string, fields: object): Promise<FeedMessage> =>
       cluster.operator.query(path, { ...fields, decimals: true });
-    const lastTradeOf = (): string => {
-      const last = this.trades.at(-1)!;
-      return `${this.trades.findLast((each) => each["marketId"] !== undefined)!["marketId"]} ${last["tradeId"] ?? last["lastTradeId"]}`;
-    };
     const views = {
       book: [
         () => [this.#marketId, this.book.bids, this.book.asks],
         async () => [marketId, ...levelsOf(await ask("exchange.book", { marketId }), depth)],
-      ],
-      "last trade": [
-        lastTradeOf,
-        async () => `${marketId} ${(await ask("exchange.market", { marketId }))["tradeCount"]}`,
       ],
       balances: [
         () => this.#balanceText(),
@@ -254,12 +264,11 @@ class Recorder {
       );
     }
     world.count("feed: states compared", bot.books.length + bot.balanceTexts.size);
-    await this.#judgeTrades(bot.trades);
     await this.#judgeFills(bot);
   }
 
   /** Up to each gap, the bot must have had every market from its first trade to its last. */
-  async #judgeTrades(messages: readonly FeedMessage[]): Promise<void> {
+  async judgeTrades(messages: readonly FeedMessage[]): Promise<void> {
     const { world } = this.cluster;
     const expected: string[] = [];
     for (const marketId of this.#marketIds) {

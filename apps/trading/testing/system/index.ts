@@ -99,26 +99,14 @@ export const system: SystemSimulation = {
       edits: [{ module: "/events/event-stream.js", from: "hasMore !== true && ", to: "" }],
     },
     {
-      name: "a gateway that drops the events of a stalled reader without a word",
+      name: "a gateway that skips what a stalled or resuming reader has missed, without a word",
       scenario: "feed",
       invariant: "a subscriber gets each event once, or is told what it missed",
       edits: [
         {
-          module: "/events/recent-events.js",
-          from: "this.#gone = { position, step };",
-          to: "if (!isNeeded) this.#gone = { position, step };",
-        },
-      ],
-    },
-    {
-      name: "a resumed stream that reports a delisting before the market's last trades",
-      scenario: "feed",
-      invariant: "a subscriber gets each event once, or is told what it missed",
-      edits: [
-        {
-          module: "/feed/trades-channel.js",
-          from: "gap !== undefined || this.#trades === undefined",
-          to: "true",
+          module: "/events/channel-reader.js",
+          from: "this.#readBacklog((this.#backlog = this.#backlogAfter(this.#taken)))",
+          to: "this.#taken = this.#hub.cursorOf(this.#channel)",
         },
       ],
     },
