@@ -6,6 +6,32 @@ interface Member {
   readonly reader: StreamReader;
   /** True if it has the state that the next update applies to. */
   isInStep: boolean;
+  /** Updates that wait for its turn in the gateway's rounds. */
+  readonly due: TextBytes[];
+}
+
+/** More waiting updates than these are replaced by a snapshot. */
+const DUE_MAX = 32;
+
+/**
+ * Limits the updates that are sent as soon as they are written. Each costs a system call, and a node in this process has
+ * commands to handle. The others go out in the gateway's rounds, which take half of its time at most.
+ */
+class Allowance {
+  static readonly WINDOW_MS = 100;
+  static readonly SENDS_MAX = 1_500;
+  #left = 0;
+  #untilMs = 0;
+
+  /** @returns how many of the wanted sends are allowed now */
+  take(count: number): number {
+    const nowMs = performance.now();
+    if (nowMs >= this.#untilMs)
+      [this.#left, this.#untilMs] = [Allowance.SENDS_MAX, nowMs + Allowance.WINDOW_MS];
+    const taken = Math.min(count, this.#left);
+    this.#left -= taken;
+    return taken;
+  }
 }
 
 /** State whose changes a broadcast sends. */
@@ -16,26 +42,35 @@ export interface BroadcastState {
 }
 
 /**
- * Sends a conflated stream to all of its readers. Each message is written once. Nothing is queued: a reader that cannot take
+ * Sends a conflated stream to all of its readers. Each message is written once. A reader that cannot take
  * an update gets a snapshot as soon as it can.
  */
 export class Broadcast {
   readonly #members = new Set<Member>();
   readonly #onEmpty: () => void;
+  readonly #allowance: Allowance;
   #state: BroadcastState | undefined;
   #snapshot: TextBytes | undefined;
 
-  constructor(open: (broadcast: Broadcast) => BroadcastState, onEmpty: () => void = () => {}) {
+  constructor(
+    open: (broadcast: Broadcast) => BroadcastState,
+    onEmpty: () => void = () => {},
+    allowance: Allowance = new Allowance(),
+  ) {
     this.#onEmpty = onEmpty;
+    this.#allowance = allowance;
     this.#state = open(this);
   }
 
   join(reader: StreamReader): FeedStream {
-    const member = { reader, isInStep: false };
+    const member = { reader, isInStep: false, due: [] };
     this.#members.add(member);
     this.#bringInStep(member);
     return {
-      flush: () => this.#bringInStep(member),
+      flush: () => {
+        if (member.due.length > 0) this.#sendDue(member);
+        this.#bringInStep(member);
+      },
       close: () => {
         if (!this.#members.delete(member) || this.#members.size > 0) return;
         this.#state?.close();
@@ -44,13 +79,20 @@ export class Broadcast {
     };
   }
 
-  /** Sends a change. The state's snapshot must include it already. */
-  update(text: string): void {
+  /**
+   * Sends a change. The state's snapshot must include it already.
+   *
+   * @param canWait true for a stream of intervals, which a busy gateway may stretch
+   */
+  update(text: string, canWait: boolean = false): void {
     this.#snapshot = undefined;
     const message = sharedText(text);
+    let allowed = canWait ? this.#allowance.take(this.#members.size) : Infinity;
     for (const member of this.#members) {
-      if (member.isInStep && member.reader.isReady) member.reader.send(message);
-      else member.isInStep = false;
+      if (!member.isInStep) continue;
+      member.due.push(message);
+      if (allowed-- > 0) this.#sendDue(member);
+      else if (member.due.length > DUE_MAX) fallOutOfStep(member);
     }
   }
 
@@ -58,13 +100,19 @@ export class Broadcast {
   restart(): void {
     this.#snapshot = undefined;
     for (const member of this.#members) {
-      member.isInStep = false;
+      fallOutOfStep(member);
       this.#bringInStep(member);
     }
   }
 
   fail(problem: ProblemBody): void {
     for (const { reader } of this.#members) reader.fail(problem);
+  }
+
+  #sendDue(member: Member): void {
+    if (!member.reader.isReady) return fallOutOfStep(member);
+    for (const message of member.due) member.reader.send(message);
+    member.due.length = 0;
   }
 
   #bringInStep(member: Member): void {
@@ -79,14 +127,20 @@ export class Broadcast {
   }
 }
 
+function fallOutOfStep(member: Member): void {
+  member.isInStep = false;
+  member.due.length = 0;
+}
+
 /** Broadcasts by name. Each exists while it has readers. */
 export class Broadcasts {
   readonly #open = new Map<string, Broadcast>();
+  readonly #allowance = new Allowance();
 
   join(name: string, reader: StreamReader, open: (broadcast: Broadcast) => BroadcastState): FeedStream {
     let broadcast = this.#open.get(name);
     if (broadcast === undefined) {
-      broadcast = new Broadcast(open, () => this.#open.delete(name));
+      broadcast = new Broadcast(open, () => this.#open.delete(name), this.#allowance);
       this.#open.set(name, broadcast);
     }
     return broadcast.join(reader);

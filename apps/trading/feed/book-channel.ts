@@ -150,15 +150,15 @@ class BookView implements MarketView, BookListener {
     if (bids.length + asks.length === 0) return;
     const previousSequence = this.#sequence;
     this.#copy();
-    const checksum = this.#checksum();
-    this.output.update({
+    const members = {
       timeUs: this.#timeUs,
       sequence: this.#sequence,
       previousSequence,
-      checksum,
+      checksum: this.#checksum(),
       bids,
       asks,
-    });
+    };
+    this.output.update(members, this.#intervalMs === 0);
   }
 
   #copy(): void {

@@ -27,7 +27,8 @@ export interface MarketView {
 
 /** Where a view reports to. */
 export interface ViewOutput {
-  update(members: Fields): void;
+  /** @param isPrompt true if its readers have asked for each command's update at once */
+  update(members: Fields, isPrompt?: boolean): void;
   /** Called when the view has loaded, or has changed in a way that no update tells. */
   restart(): void;
   fail(problem: ProblemBody): void;
@@ -110,7 +111,8 @@ class SymbolState implements BroadcastState {
     this.#listing = listing;
     if (listing.market !== undefined) {
       this.#view = this.openView(listing.market, listing.cursor.position, {
-        update: (members) => broadcast.update(messageText("update", address, members)),
+        update: (members, isPrompt = false) =>
+          broadcast.update(messageText("update", address, members), !isPrompt),
         restart: () => broadcast.restart(),
         // The follower reports a delisting, also one that a query has seen first.
         fail: (problem) => void (problem.code === "UNKNOWN_MARKET" || broadcast.fail(problem)),
