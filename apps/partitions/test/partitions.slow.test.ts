@@ -1,13 +1,16 @@
+import { once } from "node:events";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
-import { command, type NodeAnswer, query } from "@lockstep/test-kit/processes/node-request";
+import { command, DEVELOPMENT_KEY, type NodeAnswer, query } from "@lockstep/test-kit/processes/node-request";
 import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { natsMissing, NatsServers } from "@lockstep/test-kit/processes/nats-servers";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
+import { WebSocket } from "ws";
+import { type Message, TestClient } from "../../../gateway/test/websocket-client.ts";
 
 afterEach(stopProcesses);
 
@@ -58,11 +61,21 @@ async function tradeAndTransfer(...options: readonly string[]): Promise<unknown>
     return (body["transfers"] as { status: string }[]).every(({ status }) => status === "arrived");
   };
   await until(isMoved, "the money is in the other partition");
+  const orders = { channel: "orders", accountId };
+  const [{ cursor }] = await readFeed(url, orders, 1);
   for (const market of ["ONE-USD", "TWO-USD"]) {
     await done("exchange/place-order", { accountId, market, side: "buy", priceTicks: 10, quantityLots: 1 });
   }
   const { body: open } = await query(url, `exchange/open-orders?accountId=${accountId}`);
   expect((open["orders"] as { marketId: number }[]).map(({ marketId }) => marketId)).toEqual([1, 101]);
+  const missed = await readFeed(url, { ...orders, from: cursor }, 2);
+  expect(missed.map(({ order }) => order.symbol).toSorted()).toEqual(["ONE-USD", "TWO-USD"]);
+  expect(await readFeed(url, { channel: "book", symbols: ["TWO-USD"] }, 1)).toMatchObject([
+    { marketId: 101, bids: [[expect.any(String), "0.01"]] },
+  ]);
+  expect(await readFeed(url, { channel: "balances", accountId }, 1)).toMatchObject([
+    { balances: [{ held: "0.20" }] },
+  ]);
 
   const chance = new Random(1);
   const sent: Promise<NodeAnswer>[] = [];
@@ -85,6 +98,18 @@ async function tradeAndTransfer(...options: readonly string[]): Promise<unknown>
   expect(kills).toBe(KILLS);
   const { body: balances } = await query(url, `accounts/balances?accountId=${accountId}`);
   return balances["balances"];
+}
+
+/** Returns the first messages of a subscription to the feed. */
+async function readFeed(url: string, subscribe: object, count: number): Promise<Message[]> {
+  const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
+  const client = new TestClient(new WebSocket(`${url.replace("http", "ws")}/v1/ws`, { headers }));
+  await once(client.webSocket, "open");
+  expect(await client.ask({ id: 1, subscribe })).toMatchObject({ type: "subscribed" });
+  const messages = [];
+  while (messages.length < count) messages.push(await client.next());
+  client.webSocket.terminate();
+  return messages;
 }
 
 /** Repeats a command until its outcome is known; its key ensures that it is applied once. */
