@@ -28,6 +28,14 @@ const PARTS: Readonly<Record<string, string>> = {
 };
 /** Modules that infer types from contracts; the generated file replaces them. */
 const API_MODULE = /^(lockstep|trading|theatre)-api\.d\.ts$/;
+/** What those modules say about the feed, which has no contract. */
+const FEED_TYPES = `
+import type { AccountChannels } from "./gateway/client/feed-types.js";
+import type * as feed from "./trading/client/feed.js";
+
+export type FeedChannels = AccountChannels & feed.Channels;
+export type { feed };
+`;
 const contracts = [
   accessContract,
   accountsContract,
@@ -41,7 +49,7 @@ const contracts = [
 
 rmSync(types, { recursive: true, force: true });
 for (const [part, folder] of Object.entries(PARTS)) copyDeclarations(join(root, folder), join(types, part));
-writeFileSync(join(types, "api.d.ts"), generateApplicationTypes(contracts, "LockstepApi"));
+writeFileSync(join(types, "api.d.ts"), generateApplicationTypes(contracts, "LockstepApi") + FEED_TYPES);
 
 await build({
   configFile: false,

@@ -57,3 +57,14 @@ export interface FeedBalances {
     readonly held: string;
   }[];
 }
+
+/** The feed's channels of every application with accounts. */
+export interface AccountChannels {
+  readonly balances: {
+    readonly options: { readonly accountId: number };
+    readonly snapshot: FeedBalances;
+    readonly update: FeedBalances;
+    readonly delisted: never;
+    readonly gap: never;
+  };
+}

@@ -1,4 +1,4 @@
-import type { FeedBalances } from "./feed-types.ts";
+import type { AccountChannels } from "./feed-types.ts";
 import type * as access from "./messages/access.ts";
 import type * as accounts from "./messages/accounts.ts";
 import type * as statement from "./messages/statement.ts";
@@ -19,15 +19,7 @@ export interface KnownApis {
 }
 
 /** The channels of the feed, by name. A business adds its own in the same way. */
-export interface FeedChannels {
-  readonly balances: {
-    readonly options: { readonly accountId: number };
-    readonly snapshot: FeedBalances;
-    readonly update: FeedBalances;
-    readonly delisted: never;
-    readonly gap: never;
-  };
-}
+export interface FeedChannels extends AccountChannels {}
 
 /** Requests, replies and events of the framework's services, and of each business whose client is imported. */
 export type LockstepApi = IntersectionOf<KnownApis>;

@@ -1,5 +1,5 @@
 import type { FeedGap } from "@lockstep/gateway/client";
-import type * as exchange from "./messages/exchange.ts";
+import type { exchange } from "./trading-api.ts";
 
 /** The feed's trading channels. Prices, quantities and amounts are decimal strings. */
 export interface Channels {
