@@ -54,7 +54,7 @@ describe("the trading fork", () => {
     copyCompiled(path("")); // The start has compiled only the application.
     rmSync(path("apps/trading/dist"), { recursive: true }); // It must compile without the deleted layers.
     await reader.follow(changing);
-    for (const text of ['"status":"filled"', '"bids":[{"priceTicks"', "requests in", "Kept trading"]) {
+    for (const text of ['"status":"filled"', '"bids":[["64990.00"', "requests in", "Kept trading"]) {
       expect(reader.transcript).toContain(text);
     }
     const answer = await fetch(`${folder.url}/v1/counter/total`, { headers: { "X-Lockstep-Key": "dev" } });
