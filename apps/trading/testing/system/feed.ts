@@ -1,4 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
+import type { VersionReport } from "@lockstep/cluster/client/admin-messages";
+import { STATED_ORDERS } from "@lockstep/domain/exchange/exchange-versions";
+import { lockstep } from "@lockstep/test-kit/system/tools";
 import { access, accounts } from "@lockstep/host/features";
 import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { checkView } from "@lockstep/test-kit/system/checkers/views";
@@ -23,6 +26,7 @@ export const feedScenario: Actor = defineActor({
   async act(stage) {
     const cluster = await stage.start();
     const { world, operator } = cluster;
+    const isStated = await hasStatedOrders(cluster);
     const ownerIds = [1, 2, 3].map(() => cluster.newPrincipalId());
     const market = await BusyMarket.open(operator, world.newRandom(), ownerIds, SYMBOL);
     const record = new Recorder(cluster, market);
@@ -66,13 +70,19 @@ export const feedScenario: Actor = defineActor({
     for (const bot of bots) {
       await bot.awaitLastTrade(market);
       await record.judgeTrades(bot.trades);
-      await bot.settle(market);
+      await bot.settle(market, isStated);
       bot.reader.close();
       await record.judge(bot);
       world.count("feed: resumes", bot.reader.resumeCount);
     }
   },
 });
+
+/** False if the log has begun in a version whose order events do not tell their order's state. */
+async function hasStatedOrders(cluster: SystemCluster): Promise<boolean> {
+  const { services = [] } = JSON.parse((await lockstep(cluster, "upgrade --json")).stdout) as VersionReport;
+  return services.some(({ name, active }) => name === "exchange" && active >= STATED_ORDERS);
+}
 
 /** A reader with its copies, and a list of all that it saw. */
 class Bot {
@@ -124,14 +134,15 @@ class Bot {
       if (
         listed["marketId"] === marketId &&
         Number(last["tradeId"] ?? last["lastTradeId"]) === Number(tradeCount)
-      )
+      ) {
         return;
+      }
       await world.sleep(1_000);
     }
   }
 
-  /** Waits until its copies equal fresh queries. */
-  async settle({ marketId }: BusyMarket): Promise<void> {
+  /** Waits until its copies equal fresh queries. @param isStated false if order events may have lacked their quantities */
+  async settle({ marketId }: BusyMarket, isStated: boolean): Promise<void> {
     const { accountId, cluster, depth } = this;
     const ask = (path: string, fields: object): Promise<FeedMessage> =>
       cluster.operator.query(path, { ...fields, decimals: true });
@@ -147,11 +158,13 @@ class Bot {
       orders: [
         () =>
           Array.from(this.#orders.values(), (each) =>
-            orderText(each, each["executedQuantity"], each["remainingQuantity"]),
+            isStated ? orderText(each, each["executedQuantity"], each["remainingQuantity"]) : each["orderId"],
           ).toSorted(),
         async () =>
           (await ask("exchange.open-orders", { accountId }))["orders"]
-            .map((each: FeedMessage) => orderText(each, each["executed"], each["remaining"]))
+            .map((each: FeedMessage) =>
+              isStated ? orderText(each, each["executed"], each["remaining"]) : each["orderId"],
+            )
             .toSorted(),
       ],
     } as const;
@@ -185,6 +198,7 @@ class Bot {
     const { type, order, orders = [] } = message;
     if (type === "snapshot") this.#orders.clear();
     for (const each of type === "update" ? [order] : orders) {
+      if (each.status === undefined) continue; // A bust leaves the order as it is.
       if (["open", "waiting", "partlyFilled"].includes(each.status)) {
         this.#orders.set(each.orderId, { ...this.#orders.get(each.orderId), ...each });
       } else this.#orders.delete(each.orderId);
