@@ -26,8 +26,10 @@ class Allowance {
   /** @returns how many of the wanted sends are allowed now */
   take(count: number): number {
     const nowMs = performance.now();
-    if (nowMs >= this.#untilMs)
-      [this.#left, this.#untilMs] = [Allowance.SENDS_MAX, nowMs + Allowance.WINDOW_MS];
+    if (nowMs >= this.#untilMs) {
+      this.#left = Allowance.SENDS_MAX;
+      this.#untilMs = nowMs + Allowance.WINDOW_MS;
+    }
     const taken = Math.min(count, this.#left);
     this.#left -= taken;
     return taken;

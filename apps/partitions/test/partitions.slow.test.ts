@@ -69,7 +69,7 @@ async function tradeAndTransfer(...options: readonly string[]): Promise<unknown>
   const { body: open } = await query(url, `exchange/open-orders?accountId=${accountId}`);
   expect((open["orders"] as { marketId: number }[]).map(({ marketId }) => marketId)).toEqual([1, 101]);
   const missed = await readFeed(url, { ...orders, from: cursor }, 2);
-  expect(missed.map(({ order }) => order.symbol).toSorted()).toEqual(["ONE-USD", "TWO-USD"]);
+  expect(missed.map(({ order }) => order.symbol as string).toSorted()).toEqual(["ONE-USD", "TWO-USD"]);
   expect(await readFeed(url, { channel: "book", symbols: ["TWO-USD"] }, 1)).toMatchObject([
     { marketId: 101, bids: [[expect.any(String), "0.01"]] },
   ]);

@@ -158,12 +158,14 @@ class Bot {
       orders: [
         () =>
           Array.from(this.#orders.values(), (each) =>
-            isStated ? orderText(each, each["executedQuantity"], each["remainingQuantity"]) : each["orderId"],
+            isStated
+              ? orderText(each, each["executedQuantity"], each["remainingQuantity"])
+              : String(each["orderId"]),
           ).toSorted(),
         async () =>
           (await ask("exchange.open-orders", { accountId }))["orders"]
             .map((each: FeedMessage) =>
-              isStated ? orderText(each, each["executed"], each["remaining"]) : each["orderId"],
+              isStated ? orderText(each, each["executed"], each["remaining"]) : String(each["orderId"]),
             )
             .toSorted(),
       ],
