@@ -50,7 +50,7 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
       {
         module: "/websocket/channel-subscription.js",
         from: "channel.key === undefined && channel.image === undefined",
-        to: "channel.key === undefined && (channel.image === undefined || from !== undefined)",
+        to: "channel.key === undefined && (channel.image === undefined || options.from !== undefined)",
       },
     ],
   },

@@ -25,7 +25,8 @@ test.skipIf(!hasBrowser)(
     const saved = page.waitForEvent("download");
     await page.getByRole("button", { name: "Save CSV" }).click();
     const table = Buffer.concat(await (await (await saved).createReadStream()).toArray()).toString();
-    expect(table).toMatch(/,customFields\.strategyId\r\n.*,7\r\n/);
+    const [columns, fill] = table.split("\r\n").map((line) => line.split(","));
+    expect(fill[columns.indexOf("customFields.strategyId")]).toBe("7");
 
     const panel = page.getByRole("group", { name: "Daily limit" });
     expect(await panel.count()).toBe(0);
