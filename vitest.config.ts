@@ -2,13 +2,13 @@ import { accessSync, constants, mkdtempSync, rmSync, statfsSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
-import { SHORT_RUN_OPTIONS } from "./apps/testing/v8-options.ts";
-import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
-import { CostReporter } from "./apps/testing/test/cost-reporter.ts";
-import { FailureReporter } from "./apps/testing/test/failure-reporter.ts";
-import { LongestFirst } from "./apps/testing/test/longest-first.ts";
-import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
-import { oldPathsPlugin } from "./apps/web/old-paths-plugin.ts";
+import { SHORT_RUN_OPTIONS } from "./apps/framework/testing/v8-options.ts";
+import { compiledModules } from "./apps/framework/testing/test/compiled-modules.ts";
+import { CostReporter } from "./apps/framework/testing/test/cost-reporter.ts";
+import { FailureReporter } from "./apps/framework/testing/test/failure-reporter.ts";
+import { LongestFirst } from "./apps/framework/testing/test/longest-first.ts";
+import { SkipReporter } from "./apps/framework/testing/test/skip-reporter.ts";
+import { oldPathsPlugin } from "./apps/framework/web/old-paths-plugin.ts";
 
 const TIERS = ["fast", "thorough", "slow", "release"] as const;
 type Tier = (typeof TIERS)[number];
@@ -47,12 +47,12 @@ export default defineConfig(({ mode }) => {
         ...(isSlowRun || process.env["TEST_COSTS"] === "1" ? [new CostReporter()] : []),
       ],
       setupFiles: [
-        "apps/testing/test/property-seed.ts",
-        "apps/testing/test/worker-pid.ts",
-        ...(isSlowRun ? ["apps/testing/test/failure-output.ts"] : []),
+        "apps/framework/testing/test/property-seed.ts",
+        "apps/framework/testing/test/worker-pid.ts",
+        ...(isSlowRun ? ["apps/framework/testing/test/failure-output.ts"] : []),
       ],
       ...(isSlowRun && {
-        globalSetup: "apps/testing/test/bundle-applications.ts",
+        globalSetup: "apps/framework/testing/test/bundle-applications.ts",
         sequence: { sequencer: LongestFirst },
       }),
       pool: "forks",

@@ -1,15 +1,15 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { integer } from "./bench/arguments.ts";
-import { type Output, print, program } from "./commands/program.ts";
-import { type Sizes, sizesText } from "./sizes.ts";
+import { type Output, print, program } from "./bench/program.ts";
+import { type Sizes, sizesText } from "./bench/sizes.ts";
 import { PROJECT } from "./workplace.ts";
 
 // Each module adds its commands to the program. A fork has deleted those of the other products.
 const measures: Sizes = {};
 for (const product of ["trading", "demo", "theatre", "framework"]) {
-  if (!existsSync(join(PROJECT, `loadtest/commands/${product}.ts`))) continue;
-  const { sizes } = (await import(`./commands/${product}.js`)) as { readonly sizes?: Sizes };
+  if (!existsSync(join(PROJECT, `loadtest/${product}/commands.ts`))) continue;
+  const { sizes } = (await import(`./${product}/commands.js`)) as { readonly sizes?: Sizes };
   Object.assign(measures, sizes);
 }
 

@@ -6,7 +6,7 @@ import {
   type Span,
   Visitor,
 } from "oxc-parser";
-import { entryPointTable } from "../../apps/host/tools/packaging/entry-points.ts";
+import { entryPointTable } from "../../apps/framework/tools/packaging/entry-points.ts";
 
 /**
  * The import table and the banned calls of docs/internals/architecture.md, as data. `docs/test/architecture.test.ts`

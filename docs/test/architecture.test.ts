@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { layerOf } from "../../apps/host/tools/fork/layers.ts";
+import { layerOf } from "../../apps/framework/tools/fork/layers.ts";
 import { violations } from "./architecture-rules.ts";
 import { cyclesOf, layerViolation, readDependencies } from "./import-graph.ts";
 
@@ -38,23 +38,27 @@ describe("layers", () => {
   });
 
   test.each([
-    ["a node loads no development tool", /^apps\/host\/(?!tools\/|test\/|.*\.mjs$)/, "apps/host/tools/"],
+    [
+      "a node loads no development tool",
+      /^apps\/host\/(?!tools\/|test\/|.*\.mjs$)/,
+      "apps/framework/host/tools/",
+    ],
     [
       "the host's core knows no feature",
       /^apps\/host\/(node\/|application-node|run-application)/,
-      "apps/host/features/",
+      "apps/framework/host/features/",
     ],
-    ["the history knows no feature", /^apps\/host\/history\//, "apps/host/features/"],
+    ["the history knows no feature", /^apps\/host\/history\//, "apps/framework/host/features/"],
     ["only old import paths lead to deprecated code", /^(?!apps\/deprecated\/)/, "apps/deprecated"],
     [
       "only old import paths lead to the ticket office's wrappers",
-      /^(?!domain\/ticketing\/(legacy\/released|test)\/)/,
-      "domain/ticketing/legacy/released/",
+      /^(?!domain\/ticketing\/(deprecated|test)\/)/,
+      "domain/ticketing/deprecated/",
     ],
     [
       "only old import paths lead to the exchange's wrappers",
-      /^(?!domain\/exchange\/(legacy\/released|test)\/)/,
-      "domain/exchange/legacy/released/",
+      /^(?!domain\/exchange\/(deprecated|test)\/)/,
+      "domain/exchange/deprecated/",
     ],
     ["wire formats know no service", /^domain\/contract\/wire\//, "domain/contract/services/"],
   ])("%s", (_, importers, folder) => {
@@ -64,18 +68,18 @@ describe("layers", () => {
   });
 
   test.each([
-    ["apps/host/application.ts", "apps/trading/feature.ts", false],
-    ["apps/testing/test/fuzz.thorough.test.ts", "domain/ticketing/ticketing-service.ts", false],
-    ["apps/testing/products.ts", "apps/examples/betting/application.ts", false],
+    ["apps/framework/host/application.ts", "apps/trading/feature.ts", false],
+    ["apps/framework/testing/test/fuzz.thorough.test.ts", "domain/ticketing/ticketing-service.ts", false],
+    ["apps/framework/testing/products.ts", "apps/examples/betting/application.ts", false],
     ["domain/accounts/statement/statement.ts", "domain/exchange/exchange-contract.ts", false],
     ["apps/theatre/page/screens.tsx", "apps/trading/client/index.ts", false],
-    ["apps/fix/acceptor.ts", "apps/binance/exchange.ts", false],
-    ["apps/trading/feature.ts", "apps/fix/feature.ts", false],
+    ["apps/trading/adapters/fix/acceptor.ts", "apps/trading/adapters/binance/exchange.ts", false],
+    ["apps/trading/feature.ts", "apps/trading/adapters/fix/feature.ts", false],
     ["apps/trading/application.ts", "apps/exchange/application.ts", false],
     ["apps/examples/betting/main.ts", "apps/trading/feature.ts", false],
-    ["apps/trading/application.ts", "apps/fix/feature.ts", true],
-    ["apps/fix/acceptor.ts", "domain/exchange/order-life.ts", true],
-    ["apps/theatre/feature.ts", "apps/host/feature.ts", true],
+    ["apps/trading/application.ts", "apps/trading/adapters/fix/feature.ts", true],
+    ["apps/trading/adapters/fix/acceptor.ts", "domain/exchange/order-life.ts", true],
+    ["apps/theatre/feature.ts", "apps/framework/host/feature.ts", true],
     ["apps/exchange/application.ts", "apps/theatre/feature.ts", true],
   ])("%s may use %s: %s", (from, to, isAllowed) => {
     expect(layerViolation({ from, to }) === undefined).toBe(isAllowed);
@@ -121,7 +125,7 @@ test.each([
   ],
   ["gateway/server.ts", `import { Exchange } from "@lockstep/domain/exchange/exchange";`, "may not import"],
   [
-    "loadtest/gateway/http.ts",
+    "loadtest/trading/gateway/http.ts",
     `import { application } from "@lockstep/exchange/application";`,
     "may not import",
   ],

@@ -9,7 +9,7 @@ const sourcesIn = (folder: string): string[] =>
     return entry.isDirectory() ? sourcesIn(path) : path.endsWith(".ts") ? path : [];
   });
 
-const sources = ["cluster", "apps/host"]
+const sources = ["cluster", "apps/framework/host"]
   .flatMap(sourcesIn)
   .map((path) => ({ path, text: readFileSync(path, "utf8") }));
 const tasks = sources.flatMap(({ text }) =>

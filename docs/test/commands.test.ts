@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { entryPointTable } from "../../apps/host/tools/packaging/entry-points.ts";
-import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
+import { entryPointTable } from "../../apps/framework/tools/packaging/entry-points.ts";
+import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
 
 const pages = repositoryFiles(".", "*.md");
 

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { parseSync } from "oxc-parser";
-import { FRAMEWORK, layerOf, layers } from "../../apps/host/tools/fork/layers.ts";
-import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
-import { entryPointTable } from "../../apps/host/tools/packaging/entry-points.ts";
+import { FRAMEWORK, layerOf, layers } from "../../apps/framework/tools/fork/layers.ts";
+import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
+import { entryPointTable } from "../../apps/framework/tools/packaging/entry-points.ts";
 
 /** A file's use of another file or folder of the repository. */
 export interface Dependency {

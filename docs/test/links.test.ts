@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { layers } from "../../apps/host/tools/fork/layers.ts";
-import { anchorsOf } from "../../apps/host/tools/fork/pages.ts";
-import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
+import { layers } from "../../apps/framework/tools/fork/layers.ts";
+import { anchorsOf } from "../../apps/framework/tools/fork/pages.ts";
+import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
 
 /** Templates link to files that only the created project has. */
 const pages = repositoryFiles(".", "*.md").filter((path) => !/\/(create|starter)\//.test(path));

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { until } from "@lockstep/test-kit/until";
-import type { WorkFolder } from "../../apps/host/test/work-folder.ts";
+import type { WorkFolder } from "../../apps/framework/host/test/work-folder.ts";
 import { type Snippet, snippetsOf } from "./page-snippets.ts";
 
 /** Commands that run until Ctrl-C. */

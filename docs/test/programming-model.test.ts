@@ -27,11 +27,12 @@ test("there are snippets, and every other page that is named exists", () => {
 
 test("the page has every variant and every function of the test kit", () => {
   const kit =
-    readFileSync("apps/testing/scenario.ts", "utf8") + readFileSync("apps/testing/outcome.ts", "utf8");
+    readFileSync("apps/framework/testing/scenario.ts", "utf8") +
+    readFileSync("apps/framework/testing/outcome.ts", "utf8");
   const words = [
     ...kit.matchAll(/^ {2}(?:readonly (\w+) = <|readonly (\w+) = \(|(expect\w*|all)[<(])/gm),
   ].map(([, generic, plain, method]) => generic ?? plain ?? method);
-  const variants = readFileSync("apps/testing/variants/choice.ts", "utf8").match(
+  const variants = readFileSync("apps/framework/testing/variants/choice.ts", "utf8").match(
     /VariantName = ([^;]+);/,
   )![1];
   const terms = [...words, ...variants.split("|").map((name) => JSON.parse(name) as string)];

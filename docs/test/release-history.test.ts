@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
+import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
 
 /** The page about releases, and those for contributors, who compare builds and keep old data readable. */
 const MAY_HAVE_HISTORY = /^(docs\/operating\/upgrades\.md|docs\/internals\/|loadtest\/)/;

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { parseSync, Visitor } from "oxc-parser";
 import { expect, test } from "vitest";
-import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
+import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
 
 /** Paraphrases that the manual once used, each with the term that readers search for. */
 const RETIRED: readonly (readonly [paraphrase: RegExp, term: string])[] = [
@@ -89,7 +89,7 @@ test("the contracts' docs, every --help and all texts of the theatre use the fie
   expect(sources.map(({ path }) => path)).toEqual(
     expect.arrayContaining([
       "domain/access/access-contract.ts",
-      "apps/host/node/options/option-table.ts",
+      "apps/framework/host/node/options/option-table.ts",
       "apps/cli/commands/cluster/key-commands.ts",
     ]),
   );

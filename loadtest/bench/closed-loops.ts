@@ -1,5 +1,5 @@
 import { pause } from "@lockstep/test-kit/until";
-import { mainThreadSeconds } from "../watches/main-thread.ts";
+import { mainThreadSeconds } from "./watches/main-thread.ts";
 import { LatencyRecorder, type LatencySummary } from "./latency.ts";
 import { measuredPeriod } from "./measured-period.ts";
 import { type ProcessUsage, usageDuring } from "./process-usage.ts";

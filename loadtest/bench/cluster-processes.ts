@@ -11,7 +11,7 @@ const RATE_LIMIT = 1_000_000_000;
 /** Folder of the application under load: the demo, or what a fork has kept. All of them have accounts. */
 export const APPLICATION: string =
   ["apps/exchange", "apps/trading", "apps/theatre"].find((folder) => existsSync(join(PROJECT, folder))) ??
-  "apps/testing";
+  "apps/framework/testing";
 
 /** Program of real nodes with their gateways. */
 export const exchangeNode: NodeProgram = nodeProgram(
@@ -64,7 +64,7 @@ export function sharedLogNode(address: string): NodeProgram {
 
 /** Program of nodes whose service does nothing. */
 export const echoNode: NodeProgram = {
-  script: "loadtest/dist/baselines/baseline-node.js",
+  script: "loadtest/dist/trading/baselines/baseline-node.js",
   args: [],
   ready: READY,
 };

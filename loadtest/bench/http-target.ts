@@ -1,7 +1,7 @@
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { until } from "@lockstep/test-kit/until";
 import autocannon from "autocannon";
-import { mainThreadSeconds } from "../watches/main-thread.ts";
+import { mainThreadSeconds } from "./watches/main-thread.ts";
 import { LatencyRecorder, type LatencySummary } from "./latency.ts";
 import { type ProcessUsage, usageDuring } from "./process-usage.ts";
 

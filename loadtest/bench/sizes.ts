@@ -2,7 +2,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { EXTERNAL_ACCOUNT } from "@lockstep/domain/accounts/accounts";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
-import { table } from "./bench/table.ts";
+import { table } from "./table.ts";
 
 /** Functions that measure the memory that each of many equal objects takes in a node, by the objects' name. */
 export type Sizes = Readonly<Record<string, (count: number) => number>>;

@@ -1,7 +1,7 @@
 import { integer } from "../bench/arguments.ts";
-import { partitionsText } from "../partitions/partitions-report.ts";
-import { measurePartitions } from "../partitions/partitions.ts";
-import { load, timed } from "./program.ts";
+import { partitionsText } from "./partitions-report.ts";
+import { measurePartitions } from "./partitions.ts";
+import { load, timed } from "../bench/program.ts";
 
 timed(load("partitions", measurePartitions, partitionsText))
   .description("several partitions on this machine under full load at once, and one alone")

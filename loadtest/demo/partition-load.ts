@@ -3,10 +3,10 @@ import { nodeWorld } from "@lockstep/cluster/client/node-world";
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import { TcpDialer } from "@lockstep/cluster/transport/tcp";
 import { Role } from "@lockstep/domain/contract/context";
-import { setUpVenue } from "../orders/venue-setup.ts";
-import { drawLap } from "../orders/market-orders.ts";
-import { OrderFlow } from "../orders/order-flow.ts";
-import { RunGenerator } from "../orders/run-generator.ts";
+import { setUpVenue } from "../trading/orders/venue-setup.ts";
+import { drawLap } from "../trading/orders/market-orders.ts";
+import { OrderFlow } from "../trading/orders/order-flow.ts";
+import { RunGenerator } from "../trading/orders/run-generator.ts";
 
 /*
  * Orders for one partition, in a process of its own, until it is ended: the address of its node, and the file with the

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { clientSecretPath } from "@lockstep/cluster/client-protocol/client-secret";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { pause } from "@lockstep/test-kit/until";
-import { readPosition } from "../binary/binary.ts";
+import { readPosition } from "../trading/binary/binary.ts";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
@@ -61,7 +61,7 @@ async function measure(
     clusters.map((cluster) => {
       const secretPath = clientSecretPath(join(cluster.directoryOf(1), ".."));
       return workplace.start({
-        script: "loadtest/dist/partitions/partition-load.js",
+        script: "loadtest/dist/demo/partition-load.js",
         args: [cluster.addressOf(1), secretPath, `${markets}`, `${accounts}`],
         ready: /filled/,
       });

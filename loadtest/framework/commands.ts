@@ -1,12 +1,12 @@
-import { disasterText, measureDisaster } from "../backup/disaster.ts";
+import { disasterText, measureDisaster } from "./disaster.ts";
 import { integer, integers } from "../bench/arguments.ts";
 import { exchangeNode } from "../bench/cluster-processes.ts";
 import { posting } from "../bench/http-target.ts";
-import { effectsText, measureEffects } from "../effects/effects.ts";
-import { failoverText } from "../failover/failover-report.ts";
-import { measureFailover } from "../failover/failover.ts";
-import { bytesOfAccount, type Sizes } from "../sizes.ts";
-import { load, routeLoad, withNodes } from "./program.ts";
+import { effectsText, measureEffects } from "./effects/effects.ts";
+import { failoverText } from "./failover/failover-report.ts";
+import { measureFailover } from "./failover/failover.ts";
+import { bytesOfAccount, type Sizes } from "../bench/sizes.ts";
+import { load, routeLoad, withNodes } from "../bench/program.ts";
 
 export const sizes: Sizes = { "account with money of two assets": bytesOfAccount };
 

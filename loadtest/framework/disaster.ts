@@ -48,7 +48,7 @@ export async function measureDisaster(
   const proxy = await startProxy(store);
   const start = (prefix: string, args: readonly string[]): Promise<ClusterProcesses> =>
     startCluster(workplace, options.nodes, [], {
-      ...nodeProgram("apps/testing/dist/main.js", "--backup", proxy.urlOf(prefix), ...args),
+      ...nodeProgram("apps/framework/testing/dist/main.js", "--backup", proxy.urlOf(prefix), ...args),
       readySeconds: 300,
     });
   const losses: Loss[] = [];

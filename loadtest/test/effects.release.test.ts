@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { reportOf } from "../bench/bench.ts";
-import { effectsText, measureEffects } from "../effects/effects.ts";
+import { effectsText, measureEffects } from "../framework/effects/effects.ts";
 
 test("effects against a server that fails every third request", async () => {
   const report = await reportOf(measureEffects, { effects: [300], nodes: 1, nodeFlags: [] }, () => {});

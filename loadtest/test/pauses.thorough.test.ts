@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { LongestPause, pausesText } from "../watches/pauses.ts";
-import { pausesPath, readPauses, watchPausesFlag } from "../watches/watched-pauses.ts";
+import { LongestPause, pausesText } from "../bench/watches/pauses.ts";
+import { pausesPath, readPauses, watchPausesFlag } from "../bench/watches/watched-pauses.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "pauses-"));
 afterAll(() => rmSync(directory, { recursive: true }));

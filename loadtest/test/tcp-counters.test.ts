@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { countedBetween, parseCounters } from "../watches/tcp-counters.ts";
+import { countedBetween, parseCounters } from "../bench/watches/tcp-counters.ts";
 
 test("the system's counters are found by their names", () => {
   const counters = parseCounters(

@@ -1,10 +1,10 @@
 import { TicketTable } from "@lockstep/domain/ticketing/tickets/ticket-table";
 import { integer, seconds } from "../bench/arguments.ts";
-import { holdsRoute } from "../onsale/holds-route.ts";
-import { onsaleText } from "../onsale/onsale-report.ts";
-import { measureOnsale } from "../onsale/onsale.ts";
-import { bytesOfEach, type Sizes } from "../sizes.ts";
-import { load, routeLoad, withNodes } from "./program.ts";
+import { holdsRoute } from "./holds-route.ts";
+import { onsaleText } from "./onsale-report.ts";
+import { measureOnsale } from "./onsale.ts";
+import { bytesOfEach, type Sizes } from "../bench/sizes.ts";
+import { load, routeLoad, withNodes } from "../bench/program.ts";
 
 export const sizes: Sizes = {
   ticket: (count) =>

@@ -6,12 +6,12 @@ import { machineLine } from "../bench/machine.ts";
 import { median } from "../bench/median.ts";
 import { readProcessUsage } from "../bench/process-usage.ts";
 import { milliseconds, thousands } from "../bench/report.ts";
-import { RunGenerator } from "../orders/run-generator.ts";
+import { RunGenerator } from "./orders/run-generator.ts";
 import { table } from "../bench/table.ts";
-import { drawLap } from "../orders/market-orders.ts";
-import { OrderFlow } from "../orders/order-flow.ts";
-import { setUpVenue } from "../orders/venue-setup.ts";
-import { startStore } from "./backup-store.ts";
+import { drawLap } from "./orders/market-orders.ts";
+import { OrderFlow } from "./orders/order-flow.ts";
+import { setUpVenue } from "./orders/venue-setup.ts";
+import { startStore } from "../framework/backup-store.ts";
 
 export interface BackupCostOptions {
   readonly nodes: number;

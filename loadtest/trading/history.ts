@@ -7,16 +7,16 @@ import { keptEvents } from "@lockstep/domain/contract/projection";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
 import { encoders, Liquidity, Side } from "@lockstep/domain/exchange/exchange-messages";
-import { startCluster } from "./bench/cluster-processes.ts";
+import { startCluster } from "../bench/cluster-processes.ts";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { setUpVenue } from "./orders/venue-setup.ts";
-import { LatencyRecorder, type LatencySummary } from "./bench/latency.ts";
-import type { Bench, FiguresOf, Report } from "./bench/bench.ts";
-import { machineLine } from "./bench/machine.ts";
+import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
+import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import { machineLine } from "../bench/machine.ts";
 import { REFERENCE_PRICE_TICKS } from "./orders/market-orders.ts";
 import type { TradingVenue } from "./orders/order-flow.ts";
-import { latencyCells, latencyHeads, thousands } from "./bench/report.ts";
-import { table } from "./bench/table.ts";
+import { latencyCells, latencyHeads, thousands } from "../bench/report.ts";
+import { table } from "../bench/table.ts";
 
 export interface HistoryOptions {
   /** Fills of all accounts together. */

@@ -4,17 +4,17 @@ import type { NodeStatus } from "@lockstep/cluster/client/admin-messages";
 import type { SnapshotFacts } from "@lockstep/cluster/snapshots/snapshot-tasks";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { pause } from "@lockstep/test-kit/until";
-import { snapshotNode, startCluster } from "./bench/cluster-processes.ts";
+import { snapshotNode, startCluster } from "../bench/cluster-processes.ts";
 import { setUpVenue } from "./orders/venue-setup.ts";
-import type { Bench, FiguresOf, Report } from "./bench/bench.ts";
-import { machineLine } from "./bench/machine.ts";
+import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import { machineLine } from "../bench/machine.ts";
 import { drawLap } from "./orders/market-orders.ts";
 import { OrderFlow, type TradingVenue } from "./orders/order-flow.ts";
-import { readProcessUsage, residentBytesOf } from "./bench/process-usage.ts";
-import { thousands } from "./bench/report.ts";
+import { readProcessUsage, residentBytesOf } from "../bench/process-usage.ts";
+import { thousands } from "../bench/report.ts";
 import { RunGenerator } from "./orders/run-generator.ts";
-import { table } from "./bench/table.ts";
-import { PROJECT } from "./workplace.ts";
+import { table } from "../bench/table.ts";
+import { PROJECT } from "../workplace.ts";
 
 export interface RecoveryOptions {
   /** Numbers of live orders; one node after the other is measured with each. */

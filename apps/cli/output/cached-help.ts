@@ -8,6 +8,7 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
+import { appParts } from "@lockstep/web/app-parts";
 import { dirname, join } from "node:path";
 import { applicationNames, isInstalled, repositoryRoot } from "@lockstep/host/node/application-folder";
 
@@ -45,9 +46,7 @@ export async function cachedHelp(
 
 /** The compiler rewrites a file in `dist` whenever it compiles a project, and npm the manifest at each installation. */
 function stampOfBuild(): string {
-  const projects = isInstalled
-    ? ["."]
-    : ["apps", "apps/examples"].flatMap((place) => entriesOf(join(repositoryRoot, place)));
+  const projects = isInstalled ? ["."] : appParts(repositoryRoot).map(({ folder }) => folder);
   const compiled = projects.flatMap((project) => entriesOf(join(project, "dist")));
   const watched = [
     join(repositoryRoot, "package.json"),

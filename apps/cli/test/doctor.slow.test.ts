@@ -2,7 +2,7 @@ import { freePorts } from "@lockstep/cluster/transport/free-ports";
 import { application } from "@lockstep/test-kit/application";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
-import { startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 
 afterEach(stopProcesses);
 

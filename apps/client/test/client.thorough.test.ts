@@ -1,6 +1,6 @@
 import { type ApplicationNode } from "@lockstep/host/application-node";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { inDecimals, LockstepClient, LockstepError, Markets, OrderBook, OwnAccount } from "../index.ts";
 import { application } from "@lockstep/exchange/application";
 

@@ -4,7 +4,7 @@ import { text } from "node:stream/consumers";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { asInManual, snippetsOf } from "../../../docs/test/page-snippets.ts";
-import { startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "@lockstep/exchange/application";
 
 const PAGE = "docs/building/client.md";

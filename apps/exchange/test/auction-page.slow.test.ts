@@ -1,6 +1,6 @@
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../framework/web/test/browser.ts";
 
 const AUCTION = "apps/examples/auction/dist/main.js";
 

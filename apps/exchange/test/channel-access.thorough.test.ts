@@ -5,7 +5,7 @@ import { Signer } from "@lockstep/gateway/client/requests/credentials";
 import { LockstepError } from "@lockstep/gateway/client/lockstep-error";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { WebSocket } from "ws";
-import type { ApiKey } from "../../host/test/public-node.ts";
+import type { ApiKey } from "../../framework/host/test/public-node.ts";
 import { everyHolder, has, type Holder, needs, type Rule } from "./credential-holders.ts";
 import { type Credential, EveryRoute } from "./every-route.ts";
 

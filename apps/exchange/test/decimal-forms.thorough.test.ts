@@ -7,7 +7,11 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { Command } from "commander";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import type { TestClient } from "../../../gateway/test/websocket-client.ts";
-import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import {
+  DEVELOPMENT_KEY,
+  openWebSocket,
+  startNodeInProcess,
+} from "../../framework/host/test/node-in-process.ts";
 
 let node: ApplicationNode;
 let webSocket: TestClient;

@@ -5,7 +5,7 @@ import type { ClientChannel } from "@lockstep/domain/contract/service";
 import { accepted } from "@lockstep/host/cluster-channel";
 import { afterEach, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
-import { MachineChannel } from "../../host/test/machine-channel.ts";
+import { MachineChannel } from "../../framework/host/test/machine-channel.ts";
 
 afterEach(() => vi.restoreAllMocks());
 

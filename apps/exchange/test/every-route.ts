@@ -10,7 +10,7 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { openSecretBox } from "@lockstep/host/node/files/key-file";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import type { FastifyInstance, FastifyReply, LightMyRequestResponse } from "fastify";
-import { type ApiKey, signedBy, startPublicNode } from "../../host/test/public-node.ts";
+import { type ApiKey, signedBy, startPublicNode } from "../../framework/host/test/public-node.ts";
 import { STRIPE_KEY, TestStripeServer } from "../../theatre/testing/providers/stripe-server.ts";
 import { application } from "../application.ts";
 

@@ -8,7 +8,7 @@ import { type Snippet, snippetsOf } from "../../../docs/test/page-snippets.ts";
 import { application } from "../application.ts";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
-import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
 
 /** Reads the requests of a page, with their answers. @param heading selects the section below it */
 function requestsOf(name: string, heading?: string): Snippet[] {

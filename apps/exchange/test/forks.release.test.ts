@@ -1,13 +1,13 @@
 import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { keep } from "@lockstep/host/tools/fork/keep";
-import { products } from "@lockstep/host/tools/fork/layers";
+import { keep } from "@lockstep/tools/fork/keep";
+import { products } from "@lockstep/tools/fork/layers";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
-import { CleanClone, copyCompiled, linkInstalled } from "../../host/test/clean-clone.ts";
-import { WorkFolder } from "../../host/test/work-folder.ts";
+import { CleanClone, copyCompiled, linkInstalled } from "../../framework/host/test/clean-clone.ts";
+import { WorkFolder } from "../../framework/host/test/work-folder.ts";
 
 // Each fork is made from the last commit: one by following the README, one by the page on forks, and one directly.
 
@@ -16,7 +16,7 @@ const TESTED = process.env["KEEP_TESTED"];
 /** Tests that may discover products or read what `keep` rewrites. The layers below run the same code as in this clone. */
 const AFFECTED_TESTS = "apps/ docs/ loadtest/ domain/contract/";
 /** In one worker, they load their modules once. */
-const FEW_TESTS = "docs/ apps/host/test/packaging mirrored-code core-records --maxWorkers 1";
+const FEW_TESTS = "docs/ apps/framework/tools/test/packaging mirrored-code core-records --maxWorkers 1";
 /** It parses every file, and what it finds does not depend on the product. So only the smallest fork runs it. */
 const WITHOUT_ARCHITECTURE = "--exclude docs/test/architecture.test.ts";
 const COMMITTER = {
@@ -43,7 +43,9 @@ describe("the trading fork", () => {
     await linkInstalled(path(""));
     if (TESTED !== undefined) {
       copyCompiled(path("")); // CI's own build has compiled the framework from scratch.
-      await shell("rm -r $(ls -d apps/*/dist apps/examples/*/dist loadtest/dist | grep -v apps/host/)");
+      await shell(
+        "rm -r $(ls -d apps/*/dist apps/*/*/dist apps/trading/adapters/*/dist loadtest/dist | grep -v apps/framework/host/)",
+      );
     }
     for (const name of ["commander", "lockstep"]) rmSync(path(`node_modules/${name}`), { recursive: true });
     const useUsualNode = folder.useOldestNode();
@@ -110,7 +112,7 @@ describe("the framework fork", () => {
     [folder, clone] = [await CleanClone.make(), ""];
     Object.assign(folder.env, COMMITTER);
     writeFileSync(path("apps/exchange/mine.ts"), "");
-    await expect(shell("node apps/host/dist/tools/fork/main.js framework")).rejects.toMatchObject({
+    await expect(shell("node apps/framework/tools/dist/fork/main.js framework")).rejects.toMatchObject({
       stderr: expect.stringContaining("apps/exchange/mine.ts"),
     });
     expect(await shell("rm apps/exchange/mine.ts && git status --porcelain")).toBe("");
@@ -197,6 +199,6 @@ async function expectToServe(command: string, answer: string): Promise<void> {
 
 async function expectWebUi(): Promise<void> {
   // `npm start` builds it in the background.
-  await until(() => existsSync(path("apps/web/dist/page/entries.json")), "the web UI");
+  await until(() => existsSync(path("apps/framework/web/dist/page/entries.json")), "the web UI");
   expect(await (await fetch(folder.url)).text()).toContain("/assets/");
 }

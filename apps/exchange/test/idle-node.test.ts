@@ -1,6 +1,6 @@
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 
 /** The node has 20, its client and the event-loop metrics 10 each, and the slow watches 8. */

@@ -4,9 +4,9 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { RELEASE } from "@lockstep/host/node/release";
-import { entryPointTable } from "@lockstep/host/tools/packaging/entry-points";
-import { oldPaths } from "@lockstep/host/tools/packaging/releases";
-import { WorkFolder } from "../../host/test/work-folder.ts";
+import { entryPointTable } from "@lockstep/tools/packaging/entry-points";
+import { oldPaths } from "@lockstep/tools/packaging/releases";
+import { WorkFolder } from "../../framework/host/test/work-folder.ts";
 
 // What a newcomer does in the first minutes, with the packed packages.
 

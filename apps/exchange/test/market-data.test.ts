@@ -5,7 +5,11 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { order } from "../../trading/test/demo-order.ts";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import {
+  DEVELOPMENT_KEY,
+  openWebSocket,
+  startNodeInProcess,
+} from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 
 const MARKET = "2";

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { noteBackup } from "@lockstep/host/node/files/backup-note";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 
 let node: ApplicationNode;

@@ -2,7 +2,7 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Message } from "../../../gateway/test/websocket-client.ts";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 
 let node: ApplicationNode;

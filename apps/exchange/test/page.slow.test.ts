@@ -2,7 +2,7 @@ import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { command } from "@lockstep/test-kit/processes/node-request";
 import { expectScreens } from "../../theatre/test/page/staff-screens.ts";
-import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../framework/web/test/browser.ts";
 
 describe.skipIf(!hasBrowser)("the page of the exchange and the ticket office together", () => {
   let both: PageInBrowser;

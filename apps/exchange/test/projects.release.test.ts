@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { hasChromium, launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
-import { WorkFolder } from "../../host/test/work-folder.ts";
+import { WorkFolder } from "../../framework/host/test/work-folder.ts";
 
 // Projects that `create` makes from the packed package.
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { EveryRoute, type Sent } from "./every-route.ts";
-import { type ApiKey, PUBLIC_URL, signedBy } from "../../host/test/public-node.ts";
+import { type ApiKey, PUBLIC_URL, signedBy } from "../../framework/host/test/public-node.ts";
 
 const JSON_BODY = { "content-type": "application/json" };
 const FORM_BODY = { "content-type": "application/x-www-form-urlencoded" };

@@ -7,8 +7,8 @@ import { ExchangeWorkload } from "@lockstep/trading/testing/workloads/exchange-w
 import { TicketingWorkload } from "@lockstep/theatre/testing/workloads/ticketing-workload";
 import { TradingWorkload } from "@lockstep/trading/testing/workloads/trading-workload";
 import { expect, test } from "vitest";
-import { readRecorded } from "../../testing/test/recorded/recorded-log.ts";
-import { newMachine, testRecordedLogs } from "../../testing/test/recorded/replay-tests.ts";
+import { readRecorded } from "../../framework/testing/test/recorded/recorded-log.ts";
+import { newMachine, testRecordedLogs } from "../../framework/testing/test/recorded/replay-tests.ts";
 import { coreVariant } from "../../trading/test/core-variant.ts";
 import { application } from "../application.ts";
 

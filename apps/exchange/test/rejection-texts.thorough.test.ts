@@ -6,8 +6,12 @@ import { Tag } from "@lockstep/fix/dictionary/fields";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { Command } from "commander";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "../../host/test/node-in-process.ts";
-import { connected, order } from "../../fix/test/fix-exchange.ts";
+import {
+  DEVELOPMENT_KEY,
+  openWebSocket,
+  startNodeInProcess,
+} from "../../framework/host/test/node-in-process.ts";
+import { connected, order } from "../../trading/adapters/fix/test/fix-exchange.ts";
 import { application } from "../application.ts";
 
 let node: ApplicationNode;

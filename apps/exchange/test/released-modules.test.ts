@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { forwardingTable } from "@lockstep/host/tools/packaging/alias-sources";
-import { planAliases, unexportedPlaces } from "@lockstep/host/tools/packaging/aliases";
-import { movedModules } from "@lockstep/host/tools/packaging/moved-modules";
-import { oldPaths, releasedEntryPoints } from "@lockstep/host/tools/packaging/releases";
-import { readSurface, sourcesOf, writeSurface } from "@lockstep/host/tools/packaging/surface";
+import { forwardingTable } from "@lockstep/tools/old-paths/alias-sources";
+import { planAliases, unexportedPlaces } from "@lockstep/tools/old-paths/aliases";
+import { movedModules } from "@lockstep/tools/old-paths/moved-modules";
+import { oldPaths, releasedEntryPoints } from "@lockstep/tools/packaging/releases";
+import { readSurface, sourcesOf, writeSurface } from "@lockstep/tools/packaging/surface";
 
 describe("this build", () => {
   const [released, present] = [oldPaths(), readSurface(repositoryRoot)];
@@ -40,7 +40,7 @@ describe("this build", () => {
 
   test("tells a clone where the old paths lead; npm run generate writes that", async () => {
     await expect(forwardingTable(aliases, released, present)).toMatchFileSnapshot(
-      join(repositoryRoot, "apps/host/tools/packaging/generated/forwarded-paths.txt"),
+      join(repositoryRoot, "apps/framework/tools/old-paths/generated/forwarded-paths.txt"),
     );
   });
 });

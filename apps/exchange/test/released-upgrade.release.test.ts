@@ -17,7 +17,7 @@ import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { pause, until } from "@lockstep/test-kit/until";
 import { expect, onTestFinished, test } from "vitest";
 import { application } from "../application.ts";
-import { type SteadyRequest, SteadyRequests } from "../../host/test/steady-requests.ts";
+import { type SteadyRequest, SteadyRequests } from "../../framework/host/test/steady-requests.ts";
 import { BALANCED, BalancedTrading, createKey } from "../../trading/test/balanced-trading.ts";
 
 /** Path of a compiled checkout of the last release. */

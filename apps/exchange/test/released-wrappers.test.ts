@@ -7,16 +7,16 @@ import { ticketingService } from "@lockstep/domain/ticketing/ticketing-messages"
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { type ApplicationDefinition, defineApplication, type Feature } from "@lockstep/host/feature";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { planAliases, REFERENCE } from "@lockstep/host/tools/packaging/aliases";
-import type { Definition } from "@lockstep/host/tools/packaging/move-table";
-import { movedModules } from "@lockstep/host/tools/packaging/moved-modules";
-import { oldPaths } from "@lockstep/host/tools/packaging/releases";
-import { readSurface, sourcesOf } from "@lockstep/host/tools/packaging/surface";
+import { planAliases, REFERENCE } from "@lockstep/tools/old-paths/aliases";
+import type { Definition } from "@lockstep/tools/old-paths/move-table";
+import { movedModules } from "@lockstep/tools/old-paths/moved-modules";
+import { oldPaths } from "@lockstep/tools/packaging/releases";
+import { readSurface, sourcesOf } from "@lockstep/tools/packaging/surface";
 import { theatre } from "@lockstep/theatre/feature";
 import { expect, test } from "vitest";
 import { recordState, StateRecorder, StateReplayer } from "../../../domain/contract/test/state-record.ts";
 import { application } from "../application.ts";
-import { readRecorded } from "../../testing/test/recorded/recorded-log.ts";
+import { readRecorded } from "../../framework/testing/test/recorded/recorded-log.ts";
 
 type Wrappers = Record<string, (...terms: unknown[]) => unknown>;
 

@@ -1,7 +1,7 @@
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { expectScreens, openAs, walkScreens } from "../../theatre/test/page/staff-screens.ts";
-import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../framework/web/test/browser.ts";
 
 describe.skipIf(!hasBrowser)("the staff's page of a theatre that shares its nodes with an exchange", () => {
   let both: PageInBrowser;

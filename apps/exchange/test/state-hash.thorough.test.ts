@@ -14,7 +14,7 @@ import { TicketingClient, Together } from "@lockstep/domain/ticketing/ticketing-
 import { expect, test } from "vitest";
 import { accepted } from "@lockstep/host/cluster-channel";
 import { application } from "../application.ts";
-import { MachineChannel, newMachine } from "../../host/test/machine-channel.ts";
+import { MachineChannel, newMachine } from "../../framework/host/test/machine-channel.ts";
 import { fieldsOf } from "./saved-state.ts";
 
 /** Creates a state with something of every kind: the demo, and actions of its visitors. */

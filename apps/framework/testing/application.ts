@@ -22,5 +22,5 @@ export const application: Application = defineApplication({
   description: "Accounts and access only, for the tests of the framework.",
   module: import.meta.url,
   features: [accounts, access, statements],
-  startCommand: "npm start -w apps/testing",
+  startCommand: "npm start -w apps/framework/testing",
 });

@@ -3,6 +3,7 @@ import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Application } from "@lockstep/host/application";
 import { isInstalled, repositoryRoot } from "@lockstep/host/node/application-folder";
+import { appParts } from "@lockstep/web/app-parts";
 import { application as accountsOnly } from "./application.ts";
 
 /** Tests run sources; programs run compiled code. */
@@ -12,12 +13,13 @@ const isSource = import.meta.url.endsWith(".ts");
  * Folders of the products and examples that have a folder `testing`. The simulator, the torture test and the fuzzer take
  * what they know of a business from there, so deleting a business needs no change here.
  */
-export const productFolders: readonly string[] = (isInstalled ? ["dist"] : ["apps", "apps/examples"])
-  .map((parent) => join(repositoryRoot, parent))
-  .filter((parent) => existsSync(parent))
-  .flatMap((parent) => readdirSync(parent).map((name) => join(parent, name)))
-  .filter((folder) => existsSync(join(folder, "testing")))
-  .toSorted();
+export const productFolders: readonly string[] = (
+  isInstalled
+    ? readdirSync(join(repositoryRoot, "dist"))
+        .toSorted()
+        .map((name) => join(repositoryRoot, "dist", name))
+    : appParts(repositoryRoot).map(({ folder }) => folder)
+).filter((folder) => existsSync(join(folder, "testing")));
 
 /**
  * Imports one export of a module from every product that has this module. The module must not import one that awaits

@@ -8,9 +8,15 @@ import { isDeepStrictEqual } from "node:util";
 /** Tests whose snapshots are generated schemas and sources. */
 const GENERATORS = ["contract/test/messages", "core-messages", "fix/test/dictionary", "released-modules"];
 /** Lockstep's own projects: a developer's service may be half written. */
-const PROJECTS = ["testing", "web/ui", "client", "trading", "theatre", "exchange"].map(
-  (name) => `apps/${name}`,
-);
+const PROJECTS = [
+  "framework/testing",
+  "framework/tools",
+  "framework/web/ui",
+  "client",
+  "trading",
+  "theatre",
+  "exchange",
+].map((name) => `apps/${name}`);
 /** Applications with recorded logs. A fork has deleted some or all of them. */
 const RECORDED = ["apps/exchange", "apps/trading", "apps/theatre"].filter((folder) => existsSync(folder));
 
@@ -36,10 +42,10 @@ if (steps.length === 0) {
   process.exit(2);
 }
 if (named === "") {
-  run(["node", "apps/host/install.mjs"]);
+  run(["node", "apps/framework/tools/install.mjs"]);
   run(["vitest", "run", ...GENERATORS, "--update"]);
 }
-run(["apps/host/build.sh", "projects", ...PROJECTS]);
+run(["apps/framework/tools/build.sh", "projects", ...PROJECTS]);
 for (const { update } of steps) await update(named !== "");
 
 /** @type {() => void} */
@@ -53,7 +59,7 @@ function updateApiReports() {
  * @type {(isForced: boolean) => Promise<void>}
  */
 async function recordLogs(isForced) {
-  const { versionOf } = await load("apps/host/dist/application.js");
+  const { versionOf } = await load("apps/framework/host/dist/application.js");
   const modules = await Promise.all(RECORDED.map((folder) => load(`${folder}/dist/application.js`)));
   const versions = modules.map(({ application }) => versionOf(application));
   for (const [at, folder] of RECORDED.entries()) {

@@ -3,7 +3,8 @@
 // scripts `prepare` and `dependencies` and install.mjs write it again. A workspace cannot do this: its `exports` may not leave
 // its folder, so it would need forwarding files for every released path.
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import "./tools/packaging/forward-old-paths.mjs";
+import "./old-paths/forward-old-folders.mjs";
+import "./old-paths/forward-old-paths.mjs";
 
 const SCOPE = "node_modules/@lockstep";
 const FOLDER = "node_modules/lockstep";

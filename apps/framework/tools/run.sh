@@ -1,12 +1,12 @@
 #!/bin/sh
-# Usage, in an npm script: exec apps/host/run.sh PROGRAM [ARGUMENT…]
+# Usage, in an npm script: exec apps/framework/tools/run.sh PROGRAM [ARGUMENT…]
 #
 # Builds what a program needs, then runs it in place of this shell, so that signals reach it. npm's `pre` scripts would
 # double the list of scripts, and `ignore-scripts` would skip them.
 set -eu
 
 # Standard output belongs to the program.
-build() { apps/host/build.sh "$@" >&2; }
+build() { apps/framework/tools/build.sh "$@" >&2; }
 
 case $1 in
   vitest)
@@ -14,7 +14,7 @@ case $1 in
     exec "$@"
     ;;
   apps/cli/*) build cli ;;
-  apps/host/*) build projects apps/host ;;
+  apps/framework/host/* | apps/framework/tools/*) build projects "${1%/dist/*}" ;;
   */testing/*) build testing ;;
   loadtest/*) build loadtest ;;
   *) build application "${1%/dist/*}" ;;

@@ -3,12 +3,11 @@ import { basename, dirname, join, normalize, relative } from "node:path";
 import hljs from "highlight.js/lib/common";
 import http from "highlight.js/lib/languages/http";
 import { Marked, Renderer, type RendererObject, type Tokens } from "marked";
+import { appParts } from "./app-parts.ts";
 import { escapeHtml, type Manual, type ManualPage, type Part, type Section } from "./manual-page.ts";
-import { packageFolder } from "./page-assets.ts";
+import { cloneRoot as root } from "./page-sources.ts";
 
 hljs.registerLanguage("http", http);
-
-const root = join(packageFolder, "../..");
 
 /** Page that lists all others. The manual opens with it, and takes its navigation from it. */
 const INDEX = "docs/README.md";
@@ -16,7 +15,11 @@ const INDEX = "docs/README.md";
 /** Names of all pages, by their paths from the repository's root. */
 const pages: ReadonlyMap<string, string> = new Map(
   ["README.md", "CONTRIBUTING.md", "gateway/README.md", "loadtest/README.md"]
-    .concat(readdirSync(join(root, "apps")).map((name) => `apps/${name}/README.md`))
+    .concat(
+      appParts(root).flatMap(({ folder, isExample }) =>
+        isExample ? [] : relative(root, join(folder, "README.md")),
+      ),
+    )
     .filter((path) => existsSync(join(root, path))) // A fork may have deleted some.
     .concat(inDocs().filter((path) => path.endsWith(".md")))
     .map((path) => [path, nameOf(path)]),
@@ -53,12 +56,13 @@ function isFile(path: string): boolean {
   return !path.endsWith(".md");
 }
 
-/** The page's name in its address: `exchange` for `docs/exchange/exchange.md`, `apps-theatre` for `apps/theatre/README.md`. */
+/** The page's name in its address: `markets` for `docs/exchange/markets.md`, `apps-theatre` for `apps/theatre/README.md`. */
 function nameOf(path: string): string {
   if (path === INDEX) return "";
   if (path === "README.md") return "overview";
   const file = basename(path, ".md");
-  return (file === "README" ? dirname(path).replaceAll("/", "-") : file).toLowerCase();
+  const folder = path.startsWith("apps/") ? `apps-${basename(dirname(path))}` : dirname(path);
+  return (file === "README" ? folder : file).toLowerCase();
 }
 
 function pageOf(path: string): ManualPage {

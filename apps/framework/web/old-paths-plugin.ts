@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
-const TABLE = new URL("../host/tools/packaging/generated/forwarded-paths.txt", import.meta.url);
+const TABLE = new URL("../tools/old-paths/generated/forwarded-paths.txt", import.meta.url);
 
 /** Resolves a fork's imports of moved modules. Vite and Vitest read sources, and miss the forwarding files in `dist`. */
 export function oldPathsPlugin(): Plugin {

@@ -78,7 +78,7 @@ const styleTag = (path: string): string => `<link rel="stylesheet" crossorigin h
 
 const here: string = dirname(fileURLToPath(import.meta.url));
 
-/** `apps/web`, also for the compiled code in its `dist`. */
+/** `apps/framework/web`, also for the compiled code in its `dist`. */
 export const packageFolder: string = basename(here) === "dist" ? dirname(here) : here;
 
 /**

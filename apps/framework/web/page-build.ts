@@ -17,7 +17,7 @@ import { gzip } from "node:zlib";
 import type { Manifest } from "vite";
 import { buildManual, manualSources } from "./manual-build.ts";
 import { type BuiltEntries, builtPage, type EntryFiles, packageFolder } from "./page-assets.ts";
-import { pageFolders, screenEntries, scriptEntries } from "./page-sources.ts";
+import { cloneRoot, pageFolders, screenEntries, scriptEntries } from "./page-sources.ts";
 
 const isNoSource = /^(dist|node_modules|test|examples)$/;
 const STAMP = "sources";
@@ -50,7 +50,7 @@ function sources(): string[] {
   return [
     ...pageFolders().flatMap((page) => [page, join(page, "../package.json"), join(page, "../client")]),
     ...["ui", "vite.config.ts", "page-build.ts", "manual-build.ts"].map((name) => join(packageFolder, name)),
-    join(packageFolder, "../../gateway/client"),
+    join(cloneRoot, "gateway/client"),
     ...manualSources,
   ].filter((path) => existsSync(path));
 }

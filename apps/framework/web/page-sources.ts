@@ -1,20 +1,19 @@
-import { readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { appParts } from "./app-parts.ts";
 import { packageFolder } from "./page-assets.ts";
 
-const apps: string = dirname(packageFolder);
+export const cloneRoot: string = join(packageFolder, "../../..");
 
-/** The folders `apps/NAME/page` that this clone has, the shell's included. */
+/** Lists the folder `page` of each part that has one, the shell's included. */
 export function pageFolders(): string[] {
-  return readdirSync(apps)
-    .toSorted()
-    .map((name) => join(apps, name, "page"))
-    .filter(
-      (folder) => statSync(dirname(folder)).isDirectory() && statSync(folder, { throwIfNoEntry: false }),
-    );
+  return appParts(cloneRoot)
+    .filter(({ isExample }) => !isExample)
+    .map(({ folder }) => join(folder, "page"))
+    .filter((folder) => existsSync(folder));
 }
 
-/** Finds the module with the screens of each feature, `apps/NAME/page/screens.ts`. @returns paths by `NAME` */
+/** Finds the module with the screens of each feature, `NAME/page/screens.ts`. @returns paths by `NAME` */
 export function screenEntries(): Record<string, string> {
   return entries((folder, file) => (/^screens\.tsx?$/.test(file) ? basename(dirname(folder)) : undefined));
 }

@@ -5,7 +5,7 @@ import { screenEntries, scriptEntries } from "./page-sources.ts";
 
 const page = fileURLToPath(new URL("page", import.meta.url));
 
-const client = fileURLToPath(new URL("../../gateway/client", import.meta.url));
+const client = fileURLToPath(new URL("../../../gateway/client", import.meta.url));
 
 /** True for modules of the framework, except those that start a page, that only the contracts' page has, or later parts. */
 const isOfShell = (id: string): boolean =>
@@ -27,7 +27,7 @@ const allScreens: Plugin = {
 };
 
 /**
- * `npx vite apps/web` serves the page at `/page/` for development, in front of a running cluster, and updates it when its sources
+ * `npx vite apps/framework/web` serves the page at `/page/` for development, in front of a running cluster, and updates it when its sources
  * change.
  */
 const config: UserConfig = defineConfig({

@@ -7,7 +7,7 @@ import type { NodeOptions } from "@lockstep/host/node/options/options";
 import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test, vi } from "vitest";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 import { documentsOf } from "../books/documents.ts";
 import { type Office, officeFor } from "../site/office.ts";

@@ -7,7 +7,7 @@ import { filesWith } from "@lockstep/test-kit/files-with";
 import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { LockstepClient } from "../client/index.ts";
 import { application } from "../testing/extended-application.ts";
 

@@ -8,7 +8,7 @@ import type { LightMyRequestResponse } from "fastify";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
-import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
 
 const venue = 2;
 const HOUR_MS = 3_600_000;

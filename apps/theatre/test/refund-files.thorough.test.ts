@@ -2,7 +2,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import { newFileRefundsMax } from "@lockstep/domain/ticketing/ledger/ledger-part";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 import { type Office, officeFor } from "../site/office.ts";
 import { announceSeason, openVenue } from "../testing/season.ts";

@@ -1,14 +1,14 @@
 import { checkLinearizability } from "@lockstep/test-kit/checkers/linearizability/linearizability";
 import type { Operation } from "@lockstep/test-kit/checkers/operation";
 import type { SequentialModel } from "@lockstep/test-kit/checkers/linearizability/sequential-model";
-import { draws } from "../../testing/test/checkers/drawn-histories.ts";
+import { draws } from "../../framework/testing/test/checkers/drawn-histories.ts";
 import { BoxOfficeHost, customer, payee } from "../../../domain/ticketing/test/ticketing-host.ts";
 import { chartCommands } from "@lockstep/domain/ticketing/halls/hall-plan";
 import { SeatState as SeatStateCode } from "@lockstep/domain/ticketing/ticketing-messages";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type SeatInput, seatMapModel, type SeatOutput } from "../testing/models/seat-map-model.ts";
-import { type Drawn, record, type Step } from "../../testing/test/checkers/recorded-draws.ts";
+import { type Drawn, record, type Step } from "../../framework/testing/test/checkers/recorded-draws.ts";
 
 /** Compares the model of a seat map with the real ticket office: a mistake on either side appears in a history. */
 const SEATS = 8;

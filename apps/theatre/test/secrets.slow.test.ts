@@ -1,7 +1,7 @@
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
-import { SECRETS, startWithWrongSecret } from "../../host/test/wrong-secret.ts";
+import { SECRETS, startWithWrongSecret } from "../../framework/host/test/wrong-secret.ts";
 
 afterEach(stopProcesses);
 

@@ -4,7 +4,7 @@ import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { expect, onTestFinished, test } from "vitest";
 import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
-import { startPublicNode } from "../../host/test/public-node.ts";
+import { startPublicNode } from "../../framework/host/test/public-node.ts";
 import { application } from "../application.ts";
 import { LockstepClient } from "../client/index.ts";
 

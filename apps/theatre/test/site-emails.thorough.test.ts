@@ -6,7 +6,7 @@ import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
 import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
-import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
 
 /** Time for a node to start, with its demo, on a busy machine. */
 const START_MS_MAX = 300_000;

@@ -2,7 +2,7 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { buildPage } from "@lockstep/web/page-build";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { LockstepClient } from "../client/index.ts";
 import { application } from "../testing/extended-application.ts";
 import { SiteVisitor } from "./site-visitor.ts";

@@ -4,7 +4,7 @@ import { type ApplicationNode, startApplicationNode } from "@lockstep/host/appli
 import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 import { LockstepClient } from "../client/index.ts";
 import { announceSeason, openVenue, type SeasonVenue } from "../testing/season.ts";

@@ -5,8 +5,8 @@ import { Role } from "@lockstep/domain/contract/context";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { startNodeInProcess } from "../../host/test/node-in-process.ts";
-import { type ApiKey, demoData, PUBLIC_URL, signedBy } from "../../host/test/public-node.ts";
+import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
+import { type ApiKey, demoData, PUBLIC_URL, signedBy } from "../../framework/host/test/public-node.ts";
 import { LockstepClient } from "../client/index.ts";
 import { application } from "../application.ts";
 import type {} from "../payments/payment-options.ts"; // NodeOptions.payments

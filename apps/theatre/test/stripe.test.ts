@@ -8,7 +8,7 @@ import { Stripe } from "stripe";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { runPayments } from "../payments/payment-runner.ts";
 import { StripeProvider } from "../payments/stripe/stripe-provider.ts";
-import { type ApiKey, signedBy, startPublicNode } from "../../host/test/public-node.ts";
+import { type ApiKey, signedBy, startPublicNode } from "../../framework/host/test/public-node.ts";
 import { SiteVisitor } from "./site-visitor.ts";
 import { STRIPE_KEY, TestStripeServer } from "../testing/providers/stripe-server.ts";
 import { application } from "../application.ts";

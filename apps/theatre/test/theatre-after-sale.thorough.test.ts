@@ -5,7 +5,7 @@ import { type ApplicationNode, startApplicationNode } from "@lockstep/host/appli
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
-import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
 import { SiteVisitor } from "./site-visitor.ts";
 
 const [FIRST, SECOND, TINY] = [1, 2, 3];

@@ -8,7 +8,7 @@ import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { buildPage } from "@lockstep/web/page-build";
 import { application } from "../application.ts";
-import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
 import { SiteVisitor } from "./site-visitor.ts";
 
 const SHOW = "/shows/1";

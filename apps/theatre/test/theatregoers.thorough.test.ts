@@ -2,7 +2,7 @@ import { BUSY_SHOW_ID } from "@lockstep/domain/ticketing/halls/demo-shows";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { Chance } from "@lockstep/host/features/demo/chance";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { LockstepClient } from "../client/index.ts";
 import { Theatregoer } from "../demo/theatregoer.ts";
 import { startTheatregoers, theatregoerAccountIds } from "../demo/theatregoers.ts";

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { runPayments } from "../payments/payment-runner.ts";
 import { SandboxProvider } from "../payments/sandbox-provider.ts";
 import { TicketCodes } from "../documents/ticket-codes.ts";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 
 const accountId = 1;

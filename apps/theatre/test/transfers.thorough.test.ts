@@ -7,7 +7,7 @@ import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { NodeEffects } from "@lockstep/host/features/effects/node-effects";
 import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 import { transferDetails } from "../books/transfer-details.ts";
 import { LockstepClient } from "../client/index.ts";

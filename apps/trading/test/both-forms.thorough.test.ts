@@ -2,7 +2,7 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Message } from "../../../gateway/test/websocket-client.ts";
-import { openWebSocket, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { openWebSocket, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 import { MARKET_RULES } from "../testing/busy-market.ts";
 

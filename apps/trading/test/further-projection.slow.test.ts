@@ -5,7 +5,7 @@ import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
-import { SHORT_LOG_WITHOUT_ARCHIVE, trimLog } from "../../host/test/short-log.ts";
+import { SHORT_LOG_WITHOUT_ARCHIVE, trimLog } from "../../framework/host/test/short-log.ts";
 import { application } from "../application.ts";
 
 let cluster: ClusterProcesses | undefined;

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from "vitest";
 import { command, query } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { type AskedNode, buy, history, type Row } from "./history-rows.ts";
-import { startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 
 let node: AskedNode;

@@ -2,7 +2,7 @@ import { type AnyModel, checkHistory } from "@lockstep/test-kit/checkers/history
 import { checkLinearizability } from "@lockstep/test-kit/checkers/linearizability/linearizability";
 import type { Operation, Reply } from "@lockstep/test-kit/checkers/operation";
 import type { RecordedOperation } from "@lockstep/test-kit/checkers/recorded-operation";
-import { draws } from "../../testing/test/checkers/drawn-histories.ts";
+import { draws } from "../../framework/testing/test/checkers/drawn-histories.ts";
 import {
   OrderType,
   RejectionCode,
@@ -20,7 +20,7 @@ import {
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type BookInput, type BookOutput, orderBookModel } from "../testing/models/order-book-model.ts";
-import { type Drawn, record } from "../../testing/test/checkers/recorded-draws.ts";
+import { type Drawn, record } from "../../framework/testing/test/checkers/recorded-draws.ts";
 
 /** Compares the model of an order book with the real exchange: a mistake on either side appears in a history. */
 const TICK_SIZE = 3;

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { testRecordedLogs } from "../../testing/test/recorded/replay-tests.ts";
+import { testRecordedLogs } from "../../framework/testing/test/recorded/replay-tests.ts";
 import { application } from "../application.ts";
 import { ExchangeWorkload } from "../testing/workloads/exchange-workload.ts";
 import { TradingWorkload } from "../testing/workloads/trading-workload.ts";

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { makerAccountId, purseDollars } from "../demo/cast.ts";
 import { Chance } from "@lockstep/host/features/demo/chance";
 import { fillPurses, startTraders } from "../demo/traders.ts";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 
 const USD = 1;

@@ -1,19 +1,19 @@
-import type { Context } from "../../../contract/context.ts";
-import type { Memory } from "../../../contract/memory.ts";
-import { exchangeContract } from "../../exchange-contract.ts";
-import type { Decoder } from "../../exchange-messages.ts";
-import { STORED_FLAGS } from "../../generated/order-storage.ts";
-import { ClosedRecords as PresentRecords } from "../../orders/closed-records.ts";
-import { chargeOrder, roundsFeesUp } from "../../orders/fees.ts";
-import { type KnownOrder, Order } from "../../orders/order.ts";
-import type { OrderFields } from "../../orders/order-fields.ts";
-import { OrderPool as PresentPool } from "../../orders/order-pool.ts";
-import { rowNames } from "../../orders/order-record.ts";
-import { type OrderRequest, readRequest } from "../../orders/order-request.ts";
-import { BRACKET_LEG, terms } from "../../orders/order-terms.ts";
-import { Orders as PresentOrders } from "../../orders/orders.ts";
-import { type RequestedTerms, retryHashOf, storeTerms, termsOf } from "../../orders/requested-terms.ts";
-import { TermStorage } from "../../orders/term-storage.ts";
+import type { Context } from "../../contract/context.ts";
+import type { Memory } from "../../contract/memory.ts";
+import { exchangeContract } from "../exchange-contract.ts";
+import type { Decoder } from "../exchange-messages.ts";
+import { STORED_FLAGS } from "../generated/order-storage.ts";
+import { ClosedRecords as PresentRecords } from "../orders/closed-records.ts";
+import { chargeOrder, roundsFeesUp } from "../orders/fees.ts";
+import { type KnownOrder, Order } from "../orders/order.ts";
+import type { OrderFields } from "../orders/order-fields.ts";
+import { OrderPool as PresentPool } from "../orders/order-pool.ts";
+import { rowNames } from "../orders/order-record.ts";
+import { type OrderRequest, readRequest } from "../orders/order-request.ts";
+import { BRACKET_LEG, terms } from "../orders/order-terms.ts";
+import { Orders as PresentOrders } from "../orders/orders.ts";
+import { type RequestedTerms, retryHashOf, storeTerms, termsOf } from "../orders/requested-terms.ts";
+import { TermStorage } from "../orders/term-storage.ts";
 import { acceptSlots, extend, releasedClass } from "./wrapping.ts";
 
 // prettier-ignore

@@ -1,10 +1,10 @@
-import type { Side } from "../../exchange-messages.ts";
-import type { Market } from "../../markets/market.ts";
-import { observedPrice, observeTrades } from "../../markets/trigger-prices.ts";
-import * as present from "../../markets/triggers.ts";
-import type { Bracket } from "../../orders/brackets.ts";
-import { Order } from "../../orders/order.ts";
-import type { OrderPool } from "../../orders/order-pool.ts";
+import type { Side } from "../exchange-messages.ts";
+import type { Market } from "../markets/market.ts";
+import { observedPrice, observeTrades } from "../markets/trigger-prices.ts";
+import * as present from "../markets/triggers.ts";
+import type { Bracket } from "../orders/brackets.ts";
+import { Order } from "../orders/order.ts";
+import type { OrderPool } from "../orders/order-pool.ts";
 import { acceptSlots, extend, releasedClass } from "./wrapping.ts";
 
 /** The lists of slots are copies. */

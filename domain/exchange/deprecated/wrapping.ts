@@ -1,9 +1,9 @@
 // This folder gives the package's old import paths their released signatures: slots for orders, booleans for rejections, and
 // results in fields. It holds no rules, and the exchange imports none of it.
-import type { Context } from "../../../contract/context.ts";
-import type { Order } from "../../orders/order.ts";
-import type { OrderPool } from "../../orders/order-pool.ts";
-import { Rejection } from "../../rejection.ts";
+import type { Context } from "../../contract/context.ts";
+import type { Order } from "../orders/order.ts";
+import type { OrderPool } from "../orders/order-pool.ts";
+import { Rejection } from "../rejection.ts";
 
 export type Refusals = Pick<Context, "reject" | "version"> & { readonly isBracketLeg?: boolean };
 

@@ -5,10 +5,10 @@ import { MessageBuffer } from "../../contract/message-buffer.ts";
 import { violations } from "../exchange-invariants.ts";
 import { decoders, OrderStatus, RejectionCode, Side, Trigger } from "../exchange-messages.ts";
 import { orderFlags, statusOf, withStatus } from "../legacy/order-flags.ts";
-import { chargeFee, OrderPool, writeConditions } from "../legacy/released/orders.ts";
-import { OrderAnswers } from "../legacy/released/output.ts";
-import { Exchange, Matching, OrderExecution } from "../legacy/released/trading.ts";
-import { triggersOf } from "../legacy/released/triggers.ts";
+import { chargeFee, OrderPool, writeConditions } from "../deprecated/orders.ts";
+import { OrderAnswers } from "../deprecated/output.ts";
+import { Exchange, Matching, OrderExecution } from "../deprecated/trading.ts";
+import { triggersOf } from "../deprecated/triggers.ts";
 import { loadState, recordState } from "../../contract/test/state-record.ts";
 import { alice, bob, ExchangeScenario, MARKET, MONEY, orderIdOf } from "./exchange-scenario.ts";
 

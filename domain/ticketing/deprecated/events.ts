@@ -1,7 +1,7 @@
-import type { Context } from "../../../contract/context.ts";
-import type { Show } from "../../halls/show.ts";
-import { EmailingEvents as PresentEmailing } from "../../emails/emailing-events.ts";
-import { OfficeEvents as PresentEvents } from "../../office/office-events.ts";
+import type { Context } from "../../contract/context.ts";
+import type { Show } from "../halls/show.ts";
+import { EmailingEvents as PresentEmailing } from "../emails/emailing-events.ts";
+import { OfficeEvents as PresentEvents } from "../office/office-events.ts";
 import { placesIn, purchaseIn, refundIn, repaymentIn } from "./results.ts";
 import { forwarding, type PartsOf, presentOffice } from "./wrapping.ts";
 

@@ -1,13 +1,13 @@
 // These classes have kept their signatures, but call members of the office that have not.
-import { AfterSaleHandlers as PresentAfterSaleHandlers } from "../../after-sale/after-sale-handlers.ts";
-import { TicketExchange as PresentTicketExchange } from "../../after-sale/ticket-exchange.ts";
-import { InvoiceHandlers as PresentInvoiceHandlers } from "../../books/invoice-handlers.ts";
-import { WaitingListHandlers as PresentWaitingListHandlers } from "../../fairness/waiting-list-handlers.ts";
-import { HoldHandlers as PresentHoldHandlers } from "../../holds/hold-handlers.ts";
-import { PaymentHandlers as PresentPaymentHandlers } from "../../payments/payment-handlers.ts";
-import { SubscriptionHandlers as PresentSubscriptionHandlers } from "../../series/subscription-handlers.ts";
-import { ShowHandlers as PresentShowHandlers } from "../../shows/show-handlers.ts";
-import { ShowRefunds as PresentShowRefunds } from "../../shows/show-refunds.ts";
+import { AfterSaleHandlers as PresentAfterSaleHandlers } from "../after-sale/after-sale-handlers.ts";
+import { TicketExchange as PresentTicketExchange } from "../after-sale/ticket-exchange.ts";
+import { InvoiceHandlers as PresentInvoiceHandlers } from "../books/invoice-handlers.ts";
+import { WaitingListHandlers as PresentWaitingListHandlers } from "../fairness/waiting-list-handlers.ts";
+import { HoldHandlers as PresentHoldHandlers } from "../holds/hold-handlers.ts";
+import { PaymentHandlers as PresentPaymentHandlers } from "../payments/payment-handlers.ts";
+import { SubscriptionHandlers as PresentSubscriptionHandlers } from "../series/subscription-handlers.ts";
+import { ShowHandlers as PresentShowHandlers } from "../shows/show-handlers.ts";
+import { ShowRefunds as PresentShowRefunds } from "../shows/show-refunds.ts";
 import { withReleasedOffice } from "./wrapping.ts";
 
 export const AfterSaleHandlers = withReleasedOffice(PresentAfterSaleHandlers);

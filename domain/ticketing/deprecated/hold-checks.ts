@@ -1,10 +1,10 @@
-import type { Context } from "../../../contract/context.ts";
-import type { Show } from "../../halls/show.ts";
-import { type PendingHold, HoldChecks as PresentChecks } from "../../holds/hold-checks.ts";
-import type { BoxOffice } from "../../office/box-office.ts";
-import type { Buyer } from "../../office/permissions.ts";
-import { Refusal } from "../../office/refusal.ts";
-import { isOffice } from "../../ticketing-roles.ts";
+import type { Context } from "../../contract/context.ts";
+import type { Show } from "../halls/show.ts";
+import { type PendingHold, HoldChecks as PresentChecks } from "../holds/hold-checks.ts";
+import type { BoxOffice } from "../office/box-office.ts";
+import type { Buyer } from "../office/permissions.ts";
+import { Refusal } from "../office/refusal.ts";
+import { isOffice } from "../ticketing-roles.ts";
 import { noteCheck, noteHold } from "./results.ts";
 import { type PartsOf, presentOffice, Wrapper } from "./wrapping.ts";
 

@@ -1,19 +1,19 @@
-import type { Context } from "../../../contract/context.ts";
-import type { Show } from "../../halls/show.ts";
-import type { HoldExtras } from "../../extensions/extension-records.ts";
-import type { WaitingParty } from "../../fairness/waiting-list.ts";
-import type { SeatRequest } from "../../holds/best-available.ts";
-import { HoldChanges as PresentChanges } from "../../holds/hold-changes.ts";
+import type { Context } from "../../contract/context.ts";
+import type { Show } from "../halls/show.ts";
+import type { HoldExtras } from "../extensions/extension-records.ts";
+import type { WaitingParty } from "../fairness/waiting-list.ts";
+import type { SeatRequest } from "../holds/best-available.ts";
+import { HoldChanges as PresentChanges } from "../holds/hold-changes.ts";
 import {
   type HoldRequest,
   type HoldResult,
   HoldLifecycle as PresentLifecycle,
-} from "../../holds/hold-lifecycle.ts";
-import { noSlot } from "../../holds/hold-table.ts";
-import { areaPlaces, noSection, seatPlaces } from "../../holds/places.ts";
-import { Refusal } from "../../office/refusal.ts";
-import type { PaidPlaces } from "../../payments/payment-book.ts";
-import { RejectionCode } from "../../ticketing-messages.ts";
+} from "../holds/hold-lifecycle.ts";
+import { noSlot } from "../holds/hold-table.ts";
+import { areaPlaces, noSection, seatPlaces } from "../holds/places.ts";
+import { Refusal } from "../office/refusal.ts";
+import type { PaidPlaces } from "../payments/payment-book.ts";
+import { RejectionCode } from "../ticketing-messages.ts";
 import type { HoldChecks } from "./hold-checks.ts";
 import { OwnSeats } from "./own-seats.ts";
 import { noteCheck, noteHold } from "./results.ts";

@@ -1,12 +1,12 @@
-import type { Context } from "../../../contract/context.ts";
-import type { Show } from "../../halls/show.ts";
-import { ReceiptBook as PresentReceipts } from "../../books/receipt-book.ts";
-import type { BoxOffice } from "../../office/box-office.ts";
-import type { Charge } from "../../payments/ticket-charges.ts";
-import { TicketMoney as PresentMoney } from "../../payments/ticket-money.ts";
-import { encoders } from "../../ticketing-messages.ts";
-import { type RefundTerms, TicketRefunds as PresentRefunds } from "../../tickets/ticket-refunds.ts";
-import { Till as PresentTill } from "../../tickets/till.ts";
+import type { Context } from "../../contract/context.ts";
+import type { Show } from "../halls/show.ts";
+import { ReceiptBook as PresentReceipts } from "../books/receipt-book.ts";
+import type { BoxOffice } from "../office/box-office.ts";
+import type { Charge } from "../payments/ticket-charges.ts";
+import { TicketMoney as PresentMoney } from "../payments/ticket-money.ts";
+import { encoders } from "../ticketing-messages.ts";
+import { type RefundTerms, TicketRefunds as PresentRefunds } from "../tickets/ticket-refunds.ts";
+import { Till as PresentTill } from "../tickets/till.ts";
 import { cashIn } from "./office-change.ts";
 import {
   noteCheck,

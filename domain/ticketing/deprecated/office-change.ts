@@ -1,26 +1,26 @@
 // Released exports that report through a shared object.
-import type { Context } from "../../../contract/context.ts";
-import type { RefundShare } from "../ticket-costs.ts";
-import type { Charge } from "../../payments/ticket-charges.ts";
-import { noSlot } from "../../holds/hold-table.ts";
-import type { DueRefund } from "../../payments/payment-book.ts";
-import type { Show } from "../../halls/show.ts";
-import { seatsPerHoldMax } from "../../ticketing-limits.ts";
-import { RefundWay } from "../../ticketing-messages.ts";
+import type { Context } from "../../contract/context.ts";
+import type { RefundShare } from "../legacy/ticket-costs.ts";
+import type { Charge } from "../payments/ticket-charges.ts";
+import { noSlot } from "../holds/hold-table.ts";
+import type { DueRefund } from "../payments/payment-book.ts";
+import type { Show } from "../halls/show.ts";
+import { seatsPerHoldMax } from "../ticketing-limits.ts";
+import { RefundWay } from "../ticketing-messages.ts";
 import {
   type NamedPlaces,
   parsePlaces,
   priceExchange,
   type WantedPlaces,
-} from "../../after-sale/exchanged-price.ts";
-import type { SelectedTickets } from "../../after-sale/ticket-selection.ts";
-import type { Chart } from "../../halls/chart.ts";
-import type { Office } from "../../office/office.ts";
-import { checkPurchase } from "../../payments/held-together.ts";
-import { Refusal } from "../../office/refusal.ts";
-import { noSection } from "../../holds/places.ts";
-import { parseSeatNames } from "../../seating/seat-names.ts";
-import { cashPartOf, type RefundedTicket } from "../../tickets/ticket-refunds.ts";
+} from "../after-sale/exchanged-price.ts";
+import type { SelectedTickets } from "../after-sale/ticket-selection.ts";
+import type { Chart } from "../halls/chart.ts";
+import type { Office } from "../office/office.ts";
+import { checkPurchase } from "../payments/held-together.ts";
+import { Refusal } from "../office/refusal.ts";
+import { noSection } from "../holds/places.ts";
+import { parseSeatNames } from "../seating/seat-names.ts";
+import { cashPartOf, type RefundedTicket } from "../tickets/ticket-refunds.ts";
 import { presentOffice, type ReleasedParts } from "./wrapping.ts";
 
 export { noSection, type RefundedTicket };

@@ -1,6 +1,6 @@
-import { BoxOffice as PresentBoxOffice } from "../../office/box-office.ts";
-import type { Office } from "../../office/office.ts";
-import { Ticketing as PresentTicketing } from "../../ticketing-service.ts";
+import { BoxOffice as PresentBoxOffice } from "../office/box-office.ts";
+import type { Office } from "../office/office.ts";
+import { Ticketing as PresentTicketing } from "../ticketing-service.ts";
 import { EmailingEvents } from "./events.ts";
 import { HoldChecks } from "./hold-checks.ts";
 import { HoldChanges, HoldLifecycle } from "./holds.ts";

@@ -1,7 +1,7 @@
-import type { BoxOffice } from "../../office/box-office.ts";
-import { freeOwnSeats, repriceSources, restoreSources, type SourceHold } from "../../holds/own-seats.ts";
-import type { Show } from "../../halls/show.ts";
-import { PATIENCE } from "../../ticketing-versions.ts";
+import type { BoxOffice } from "../office/box-office.ts";
+import { freeOwnSeats, repriceSources, restoreSources, type SourceHold } from "../holds/own-seats.ts";
+import type { Show } from "../halls/show.ts";
+import { PATIENCE } from "../ticketing-versions.ts";
 
 export type Giver = SourceHold;
 

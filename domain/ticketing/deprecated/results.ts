@@ -1,13 +1,13 @@
 // Copies the results of rules into an `OfficeChange`, and back.
-import type { PendingHold } from "../../holds/hold-checks.ts";
-import type { HoldResult } from "../../holds/hold-lifecycle.ts";
-import type { ChangedPlaces } from "../../holds/places.ts";
-import type { BoxOffice } from "../../office/box-office.ts";
-import { Refusal } from "../../office/refusal.ts";
-import type { Repayment } from "../../payments/ticket-money.ts";
-import { RefundWay } from "../../ticketing-messages.ts";
-import type { RefundResult } from "../../tickets/ticket-refunds.ts";
-import type { Purchase } from "../../tickets/till.ts";
+import type { PendingHold } from "../holds/hold-checks.ts";
+import type { HoldResult } from "../holds/hold-lifecycle.ts";
+import type { ChangedPlaces } from "../holds/places.ts";
+import type { BoxOffice } from "../office/box-office.ts";
+import { Refusal } from "../office/refusal.ts";
+import type { Repayment } from "../payments/ticket-money.ts";
+import { RefundWay } from "../ticketing-messages.ts";
+import type { RefundResult } from "../tickets/ticket-refunds.ts";
+import type { Purchase } from "../tickets/till.ts";
 import type { OfficeChange } from "./office-change.ts";
 import type { HasChange } from "./wrapping.ts";
 

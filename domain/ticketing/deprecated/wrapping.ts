@@ -3,8 +3,8 @@
 //
 // Many methods kept their arguments and changed only their result, so one object cannot serve both kinds of caller. An old
 // program sees wrappers, and the rules see the objects inside them.
-import type { Office } from "../../office/office.ts";
-import { Permissions } from "../../office/permissions.ts";
+import type { Office } from "../office/office.ts";
+import { Permissions } from "../office/permissions.ts";
 import type { OfficeChange } from "./office-change.ts";
 
 type WrappedName =

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import type { Context } from "../../contract/context.ts";
 import { chartCommands } from "../halls/hall-plan.ts";
-import { PaymentHandlers } from "../legacy/released/handlers.ts";
-import { HoldChecks } from "../legacy/released/hold-checks.ts";
-import { Till } from "../legacy/released/money.ts";
-import { type ReleasedOffice, Ticketing } from "../legacy/released/office.ts";
-import { checkHolds, OfficeChange } from "../legacy/released/office-change.ts";
+import { PaymentHandlers } from "../deprecated/handlers.ts";
+import { HoldChecks } from "../deprecated/hold-checks.ts";
+import { Till } from "../deprecated/money.ts";
+import { type ReleasedOffice, Ticketing } from "../deprecated/office.ts";
+import { checkHolds, OfficeChange } from "../deprecated/office-change.ts";
 import { notSaid } from "../seating/kept-seats.ts";
 import { encoders, RejectionCode } from "../ticketing-messages.ts";
 import { BoxOfficeHost, type Caller, customer, type Message, operator } from "./ticketing-host.ts";

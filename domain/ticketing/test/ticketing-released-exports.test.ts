@@ -7,8 +7,8 @@ import {
   OfficeChange,
   readPlaces,
   readSeatNames,
-} from "../legacy/released/office-change.ts";
-import { OwnSeats } from "../legacy/released/own-seats.ts";
+} from "../deprecated/office-change.ts";
+import { OwnSeats } from "../deprecated/own-seats.ts";
 import { RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import { customer } from "./ticketing-host.ts";
 import { buy, drawing, drawn, holdSeats, placePrice, seatPrice } from "./ticketing-office.ts";

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { parseCpuSeconds } from "../bench/process-usage.ts";
+import { parseCpuSeconds } from "../process-usage.ts";
 
 /** @returns processor time of the process's main thread alone; NaN where there is no /proc, or no such process */
 export function mainThreadSeconds(pid: number): number {

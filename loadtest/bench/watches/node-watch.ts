@@ -1,7 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { NodeStatus } from "@lockstep/cluster/client/admin-messages";
-import { residentBytesOf } from "../bench/process-usage.ts";
+import { residentBytesOf } from "../process-usage.ts";
 
 /** Measurements of a node at one moment. */
 export interface NodeSample {

@@ -1,6 +1,6 @@
-import { residentBytesOf } from "../bench/process-usage.ts";
-import { sum, thousands } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+import { residentBytesOf } from "../process-usage.ts";
+import { sum, thousands } from "../report.ts";
+import { table } from "../table.ts";
 
 /** State of a long load at one moment. */
 export interface Progress {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { LongestPause, type Pause, type ProcessPauses } from "./pauses.ts";
-import { PROJECT } from "../workplace.ts";
+import { PROJECT } from "../../workplace.ts";
 
 /** Shortest pause that is noted. */
 export const PAUSE_MS_MIN = 2;
@@ -12,7 +12,7 @@ export interface WatchedPause extends Pause {
 }
 
 /** Flag of the runtime that makes a process note its pauses. */
-export const watchPausesFlag: string = `--import=${join(PROJECT, "loadtest/dist/watches/pause-watch.js")}`;
+export const watchPausesFlag: string = `--import=${join(PROJECT, "loadtest/dist/bench/watches/pause-watch.js")}`;
 
 export function pausesPath(directory: string, pid: number): string {
   return join(directory, `pauses-${pid}`);

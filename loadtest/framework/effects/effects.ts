@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { startCluster } from "../bench/cluster-processes.ts";
-import { machineLine } from "../bench/machine.ts";
-import { residentBytesOf } from "../bench/process-usage.ts";
-import { table } from "../bench/table.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
+import { startCluster } from "../../bench/cluster-processes.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { residentBytesOf } from "../../bench/process-usage.ts";
+import { table } from "../../bench/table.ts";
 import { CONCURRENCY, post } from "./caller.ts";
 
 const EFFECTS_PER_COMMAND = 1_000;
@@ -44,7 +44,7 @@ export async function measureEffects(
   options: EffectsOptions,
   bench: Bench,
 ): Promise<FiguresOf<EffectsReport>> {
-  const script = "loadtest/dist/effects/flaky-server-process.js";
+  const script = "loadtest/dist/framework/effects/flaky-server-process.js";
   const { greeting } = await bench.workplace.start({ script, args: [], ready: /is ready/ });
   const [url] = /http:\S+/.exec(greeting)!;
   const seen = async (): Promise<Seen> => (await (await fetch(url)).json()) as Seen;
@@ -104,7 +104,7 @@ async function onCluster(
     workplace,
     nodes,
     nodeFlags,
-    nodeProgram("loadtest/dist/effects/caller-node.js"),
+    nodeProgram("loadtest/dist/framework/effects/caller-node.js"),
   );
   const leaderId = await cluster.leader();
   const { pid } = cluster.programOf(leaderId);

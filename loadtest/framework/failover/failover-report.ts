@@ -1,6 +1,6 @@
 import { type FailoverReport, summary } from "./failover.ts";
-import { machineLine } from "../bench/machine.ts";
-import { table } from "../bench/table.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { table } from "../../bench/table.ts";
 
 const COUNTS = ["sent", "acknowledged", "lost", "appliedTwice", "rejected", "unknown", "unasked"] as const;
 

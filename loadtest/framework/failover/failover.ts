@@ -2,10 +2,10 @@ import { loadavg } from "node:os";
 import type { StateDigest } from "@lockstep/cluster/client/admin-messages";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { pause } from "@lockstep/test-kit/until";
-import { exchangeNode, sharedLogNode, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNode, sharedLogNode, startCluster } from "../../bench/cluster-processes.ts";
 import { DepositLedger, type LedgerCount } from "@lockstep/test-kit/processes/deposit-ledger";
 import { LedgerReads, type ReadCount } from "./ledger-reads.ts";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
 import { once } from "node:events";
 import { connect } from "node:net";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { reportOf } from "../bench/bench.ts";
-import { onsaleText } from "../onsale/onsale-report.ts";
-import { measureOnsale } from "../onsale/onsale.ts";
+import { reportOf } from "../../bench/bench.ts";
+import { onsaleText } from "../onsale-report.ts";
+import { measureOnsale } from "../onsale.ts";
 
 test("a crowd buys seats of an arena, each once, also when the leader is killed", async () => {
   const report = await reportOf(measureOnsale, { size: 4, seconds: 6, nodeFlags: [] }, () => {});

@@ -1,9 +1,9 @@
-import { describeMachine, type Machine, machineLine } from "../bench/machine.ts";
-import { median } from "../bench/median.ts";
-import { thousands } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+import { describeMachine, type Machine, machineLine } from "../../bench/machine.ts";
+import { median } from "../../bench/median.ts";
+import { thousands } from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
 import { type Form, FORM_TEXTS } from "../orders/place-order.ts";
-import { PROJECT } from "../workplace.ts";
+import { PROJECT } from "../../workplace.ts";
 import { clientRound } from "./client-turns.ts";
 import { engineRound } from "./engine-turns.ts";
 import { httpRound } from "./http-turns.ts";

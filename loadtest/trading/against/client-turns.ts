@@ -1,12 +1,12 @@
 import { pause } from "@lockstep/test-kit/until";
-import { noAnswers } from "../bench/closed-loops.ts";
-import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
-import { usageDuring } from "../bench/process-usage.ts";
+import { noAnswers } from "../../bench/closed-loops.ts";
+import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
+import { usageDuring } from "../../bench/process-usage.ts";
 import { LibraryGenerator } from "../gateway/library-generator.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { setUpVenue, type VenueSize } from "../orders/venue-setup.ts";
-import { Workplace } from "../workplace.ts";
+import { Workplace } from "../../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
 const TURN_SECONDS = 0.4;

@@ -1,8 +1,8 @@
-import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
 import { openVenue } from "../gateway/http.ts";
-import { posting, Target } from "../bench/http-target.ts";
+import { posting, Target } from "../../bench/http-target.ts";
 import { type Form, PLACE_ORDER_URL } from "../orders/place-order.ts";
-import { Workplace } from "../workplace.ts";
+import { Workplace } from "../../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
 /** Longer than other loads' turns, because autocannon connects anew for each. */

@@ -1,7 +1,7 @@
 import { pause } from "@lockstep/test-kit/until";
-import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
-import { residentBytesOf, usageDuring } from "../bench/process-usage.ts";
-import { Workplace } from "../workplace.ts";
+import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
+import { residentBytesOf, usageDuring } from "../../bench/process-usage.ts";
+import { Workplace } from "../../workplace.ts";
 import type { Builds, Round } from "./turns.ts";
 
 /** Time in which a new node still loads modules and collects the garbage of its start. */

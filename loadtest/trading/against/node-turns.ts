@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import { pause } from "@lockstep/test-kit/until";
-import { exchangeNode, extendedNode, keepExtension, startCluster } from "../bench/cluster-processes.ts";
-import { usageDuring } from "../bench/process-usage.ts";
+import { exchangeNode, extendedNode, keepExtension, startCluster } from "../../bench/cluster-processes.ts";
+import { usageDuring } from "../../bench/process-usage.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { TaggedFlow } from "../orders/tagged-flow.ts";
 import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
-import { Workplace } from "../workplace.ts";
+import { Workplace } from "../../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
 const TURN_SECONDS = 0.4;

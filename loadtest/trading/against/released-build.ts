@@ -2,15 +2,16 @@ import { execFile } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { APPLICATION } from "../bench/cluster-processes.ts";
-import { PROJECT } from "../workplace.ts";
+import { APPLICATION } from "../../bench/cluster-processes.ts";
+import { PROJECT } from "../../workplace.ts";
 
 /** Last commit that was released. */
 export const LAST_RELEASE = "bd98589";
 
 /** File that a build has when it is complete. */
 const BUILT = "built";
-const BUNDLER = "apps/host/dist/tools/bundle/main.js";
+/** In today's folders, and in those of older commits. */
+const BUNDLERS = ["apps/framework/tools/dist/bundle/main.js", "apps/host/dist/tools/bundle/main.js"];
 const OUTPUT_BYTES_MAX = 64 * 1_048_576;
 
 /**
@@ -39,12 +40,15 @@ export async function buildOf(commit: string, onProgress: (what: string) => void
     "apps/cli",
     "apps/client",
     "apps/partitions",
+    "apps/exchange/partitions",
+    "apps/framework/tools",
     "apps/trading/extensions",
   ];
   const present = projects.filter((project) => existsSync(join(directory, project, "tsconfig.json")));
   await run(directory, "npm", ["exec", "--", "tsc", "-b", ...present]);
   // As `npm start` does: without its bundle, a node starts more slowly and takes other amounts of memory.
-  if (existsSync(join(directory, BUNDLER))) await run(directory, process.execPath, [BUNDLER]);
+  const bundler = BUNDLERS.find((path) => existsSync(join(directory, path)));
+  if (bundler !== undefined) await run(directory, process.execPath, [bundler]);
   writeFileSync(join(directory, BUILT), "");
   return directory;
 }

@@ -1,12 +1,12 @@
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { pause } from "@lockstep/test-kit/until";
-import { noAnswers } from "../bench/closed-loops.ts";
-import { exchangeNode, exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
-import { usageDuring } from "../bench/process-usage.ts";
+import { noAnswers } from "../../bench/closed-loops.ts";
+import { exchangeNode, exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
+import { usageDuring } from "../../bench/process-usage.ts";
 import { openSession, type SocketProtocol } from "../fix/fix.ts";
 import type { Form } from "../orders/place-order.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
-import { Workplace } from "../workplace.ts";
+import { Workplace } from "../../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
 const TURN_SECONDS = 0.4;

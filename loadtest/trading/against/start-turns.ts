@@ -1,5 +1,5 @@
-import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
-import { Workplace } from "../workplace.ts";
+import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
+import { Workplace } from "../../workplace.ts";
 import { run } from "./released-build.ts";
 import { type Builds, byTurns, type Contestant, type Round, type Turn } from "./turns.ts";
 

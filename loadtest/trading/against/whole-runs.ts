@@ -1,17 +1,17 @@
 import { join } from "node:path";
 import { until } from "@lockstep/test-kit/until";
-import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { sustainedRateOf } from "../binary/sustained.ts";
-import type { FailoverReport } from "../failover/failover.ts";
+import type { FailoverReport } from "../../framework/failover/failover.ts";
 import type { HistoryReport } from "../history.ts";
 import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
 import { measureOne, recoveryTables } from "../recovery.ts";
 import type { RowsReport } from "../rows/rows.ts";
-import { sizeOf } from "../watches/node-watch.ts";
-import { Workplace } from "../workplace.ts";
+import { sizeOf } from "../../bench/watches/node-watch.ts";
+import { Workplace } from "../../workplace.ts";
 import { run } from "./released-build.ts";
 
 // Loads at which builds cannot take short turns: they search for a rate, kill nodes, or fill the machine's memory.

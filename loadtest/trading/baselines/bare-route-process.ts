@@ -1,6 +1,6 @@
 import { createBareRoute } from "@lockstep/gateway/http/bare-route";
 import { type Form, PLACE_ORDER_URL } from "../orders/place-order.ts";
-import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
+import { sayReady, stopOnSignal } from "../../bench/server-ready.ts";
 import { orderSchemas } from "./order-schemas.ts";
 
 /**

@@ -7,7 +7,7 @@ import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { encoders, OrderStatus } from "@lockstep/domain/exchange/exchange-messages";
 import { openNodeLog } from "@lockstep/host/features/jetstream/node-log";
 import type { Service } from "@lockstep/domain/contract/context";
-import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
+import { sayReady, stopOnSignal } from "../../bench/server-ready.ts";
 import { bareExchange } from "./bare-exchange.ts";
 
 /**

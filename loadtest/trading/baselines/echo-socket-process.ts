@@ -1,6 +1,6 @@
 import { WebSocketServer } from "ws";
 import { SUBPROTOCOL } from "../gateway/socket-frames.ts";
-import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
+import { sayReady, stopOnSignal } from "../../bench/server-ready.ts";
 
 /** Process with the baseline of the WebSocket load test: it sends every message back unchanged. */
 const server = new WebSocketServer({

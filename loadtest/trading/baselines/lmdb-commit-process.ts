@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util";
 import { appendRecord, createSegment } from "@lockstep/cluster/log/segment";
-import { LatencyRecorder } from "../bench/latency.ts";
+import { LatencyRecorder } from "../../bench/latency.ts";
 
 /**
  * Process that appends records to a segment of a log, each when the one before is durable, and prints the latencies.

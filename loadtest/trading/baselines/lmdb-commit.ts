@@ -2,8 +2,8 @@ import { execFile } from "node:child_process";
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { LatencySummary } from "../bench/latency.ts";
-import { PROJECT } from "../workplace.ts";
+import type { LatencySummary } from "../../bench/latency.ts";
+import { PROJECT } from "../../workplace.ts";
 
 const SECONDS = 2;
 
@@ -14,7 +14,7 @@ const SECONDS = 2;
  * @returns the latencies of the process in the middle, by its median
  */
 export async function measureLmdbCommit(directory: string, processes: number): Promise<LatencySummary> {
-  const script = join(PROJECT, "loadtest/dist/baselines/lmdb-commit-process.js");
+  const script = join(PROJECT, "loadtest/dist/trading/baselines/lmdb-commit-process.js");
   const runs = Array.from({ length: processes }, async () => {
     const own = mkdtempSync(join(directory, "lmdb-commit-"));
     const args = [script, "--directory", own, "--seconds", `${SECONDS}`];

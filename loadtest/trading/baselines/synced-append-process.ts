@@ -1,6 +1,6 @@
 import { fdatasyncSync, fsyncSync, openSync, writeSync } from "node:fs";
 import { type AddressInfo, createConnection, createServer, type Socket } from "node:net";
-import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
+import { sayReady, stopOnSignal } from "../../bench/server-ready.ts";
 
 /**
  * Process with the baseline of the latency load: it appends what it receives to a preallocated file, syncs it, and

@@ -3,7 +3,7 @@ import { GridComponent, LegendComponent, TitleComponent } from "echarts/componen
 import * as echarts from "echarts/core";
 import { SVGRenderer } from "echarts/renderers";
 import type { BinaryReport } from "./binary.ts";
-import type { LatencyPoint } from "../bench/latency.ts";
+import type { LatencyPoint } from "../../bench/latency.ts";
 
 const WIDTH = 900;
 const CHART_HEIGHT = 420;

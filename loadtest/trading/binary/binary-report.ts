@@ -1,5 +1,5 @@
 import type { StageLatency } from "@lockstep/cluster/node/watches/stage-latencies";
-import { machineLine } from "../bench/machine.ts";
+import { machineLine } from "../../bench/machine.ts";
 import {
   diskLine,
   latencyCells,
@@ -10,9 +10,9 @@ import {
   thousands,
   usageCells,
   usageHeads,
-} from "../bench/report.ts";
-import { table } from "../bench/table.ts";
-import { pausesText } from "../watches/pauses.ts";
+} from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
+import { pausesText } from "../../bench/watches/pauses.ts";
 import type { BinaryMeasurement, BinaryReport } from "./binary.ts";
 import type { HistoryLag } from "./history-lag.ts";
 

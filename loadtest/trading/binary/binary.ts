@@ -12,24 +12,24 @@ import {
   logOffNode,
   sharedLogNode,
   startCluster,
-} from "../bench/cluster-processes.ts";
-import type { LatencyPoint, LatencySummary } from "../bench/latency.ts";
+} from "../../bench/cluster-processes.ts";
+import type { LatencyPoint, LatencySummary } from "../../bench/latency.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { type HistoryLag, measureHistoryLag } from "./history-lag.ts";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
 import { measureLmdbCommit } from "../baselines/lmdb-commit.ts";
 import { measureService } from "../matching/matching.ts";
 import { countOf, drawLap, type MarketOrders, type Mix, OrderKind } from "../orders/market-orders.ts";
 import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
-import { measureDiskSync } from "../bench/disk-sync.ts";
-import { DiskWatch } from "../watches/disk-watch.ts";
-import type { Pauses } from "../watches/pauses.ts";
-import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
-import { measuredPeriod } from "../bench/measured-period.ts";
+import { measureDiskSync } from "../../bench/disk-sync.ts";
+import { DiskWatch } from "../../bench/watches/disk-watch.ts";
+import type { Pauses } from "../../bench/watches/pauses.ts";
+import { type ProcessUsage, usageDuring } from "../../bench/process-usage.ts";
+import { measuredPeriod } from "../../bench/measured-period.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
-import { countedBetween, readTcpCounters } from "../watches/tcp-counters.ts";
-import { readPauses, watchPausesFlag } from "../watches/watched-pauses.ts";
-import type { Workplace } from "../workplace.ts";
+import { countedBetween, readTcpCounters } from "../../bench/watches/tcp-counters.ts";
+import { readPauses, watchPausesFlag } from "../../bench/watches/watched-pauses.ts";
+import type { Workplace } from "../../workplace.ts";
 
 export interface BinaryOptions {
   readonly nodes: number;

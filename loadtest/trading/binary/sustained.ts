@@ -3,17 +3,17 @@ import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { query } from "@lockstep/test-kit/processes/node-request";
 import { pause } from "@lockstep/test-kit/until";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
-import { machineLine } from "../bench/machine.ts";
-import { milliseconds, thousands } from "../bench/report.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
+import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { milliseconds, thousands } from "../../bench/report.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
-import { table } from "../bench/table.ts";
+import { table } from "../../bench/table.ts";
 import type { OrderFlow } from "../orders/order-flow.ts";
 import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
 import { flowProjections } from "../rows/rows.ts";
-import { PROJECT } from "../workplace.ts";
+import { PROJECT } from "../../workplace.ts";
 import { historyLagOf, measureHistoryLag } from "./history-lag.ts";
 
 export interface SustainedOptions extends VenueSize {

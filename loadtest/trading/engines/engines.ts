@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { MarketOrders } from "../orders/market-orders.ts";
-import { PROJECT } from "../workplace.ts";
+import { PROJECT } from "../../workplace.ts";
 import { writeOrderFile } from "./order-file.ts";
 
 /** Result that an engine prints, as a line of JSON. */
@@ -18,8 +18,8 @@ export interface EngineResult {
 }
 
 /** Engine with which the others are compared; it comes first. */
-const OWN = "loadtest/dist/engines/lockstep-engine.js";
-const OF_NPM = "loadtest/dist/engines/nodejs-order-book-engine.js";
+const OWN = "loadtest/dist/trading/engines/lockstep-engine.js";
+const OF_NPM = "loadtest/dist/trading/engines/nodejs-order-book-engine.js";
 const ENGINE_MS_MAX = 600_000;
 
 /**

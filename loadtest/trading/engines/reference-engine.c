@@ -1,7 +1,7 @@
-/* A matching engine in C that reads the order file of loadtest/engines/order-file.ts: a list of orders at each price,
+/* A matching engine in C that reads the order file of loadtest/trading/engines/order-file.ts: a list of orders at each price,
  * found by index. It says what the format means to another language.
  *
- *     cc -O2 -o reference-engine loadtest/engines/reference-engine.c
+ *     cc -O2 -o reference-engine loadtest/trading/engines/reference-engine.c
  *     npm run loadtest -- matching --engine ./reference-engine
  */
 #include <stdint.h>

@@ -4,7 +4,7 @@ import { writeTime } from "@lockstep/fix/codec/fix-time";
 import { type Field, frame, SEPARATOR, writeFields } from "@lockstep/fix/codec/message";
 import { Tag } from "@lockstep/fix/dictionary/fields";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
-import type { LatencyRecorder } from "../bench/latency.ts";
+import type { LatencyRecorder } from "../../bench/latency.ts";
 import { OrderKind } from "../orders/market-orders.ts";
 import type { OrderFlow } from "../orders/order-flow.ts";
 

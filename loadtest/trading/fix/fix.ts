@@ -1,18 +1,18 @@
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { type Answers, type LoopsMeasurement, measureLoops, noAnswers } from "../bench/closed-loops.ts";
-import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
-import { machineLine } from "../bench/machine.ts";
-import { latencyHeads, loopsCells, refusedLines, usageHeads } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
+import { type Answers, type LoopsMeasurement, measureLoops, noAnswers } from "../../bench/closed-loops.ts";
+import { exchangeNode, startCluster } from "../../bench/cluster-processes.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { latencyHeads, loopsCells, refusedLines, usageHeads } from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
 import { type OpenedVenue, setUpVenue, symbolOf } from "../orders/venue-setup.ts";
 import type { Form } from "../orders/place-order.ts";
 import { JsonFormat } from "../gateway/socket-frames.ts";
 import { SocketGenerator } from "../gateway/socket-generator.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
-import { coreShareText, watchCoreShare } from "../watches/core-share.ts";
+import { coreShareText, watchCoreShare } from "../../bench/watches/core-share.ts";
 import { FixGenerator, type FixLoad } from "./fix-generator.ts";
 
 export interface FixOptions {

@@ -1,23 +1,23 @@
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { pause } from "@lockstep/test-kit/until";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
 import {
   type Answers,
   type ClosedLoop,
   type LoopsMeasurement,
   measureLoops,
   noAnswers,
-} from "../bench/closed-loops.ts";
-import { startCluster } from "../bench/cluster-processes.ts";
-import { machineLine } from "../bench/machine.ts";
-import { latencyHeads, loopsCells, refusedLines, thousands, usageHeads } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+} from "../../bench/closed-loops.ts";
+import { startCluster } from "../../bench/cluster-processes.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { latencyHeads, loopsCells, refusedLines, thousands, usageHeads } from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
-import { coreShareText, watchCoreShare } from "../watches/core-share.ts";
-import { type Progress, progressTable, ProgressWatch } from "../watches/progress-watch.ts";
-import { PROJECT } from "../workplace.ts";
+import { coreShareText, watchCoreShare } from "../../bench/watches/core-share.ts";
+import { type Progress, progressTable, ProgressWatch } from "../../bench/watches/progress-watch.ts";
+import { PROJECT } from "../../workplace.ts";
 import { LibraryGenerator } from "./library-generator.ts";
 import { BinaryFormat } from "./socket-frames.ts";
 import { SocketGenerator } from "./socket-generator.ts";

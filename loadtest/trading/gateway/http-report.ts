@@ -1,7 +1,7 @@
-import type { HttpMeasurement } from "../bench/http-target.ts";
-import { machineLine } from "../bench/machine.ts";
-import { diskLine, httpHeads, httpRow, thousands } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+import type { HttpMeasurement } from "../../bench/http-target.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { diskLine, httpHeads, httpRow, thousands } from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
 import { FORM_TEXTS } from "../orders/place-order.ts";
 import type { HttpReport } from "./http.ts";
 

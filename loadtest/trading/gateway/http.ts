@@ -1,10 +1,10 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
-import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
-import { measureDiskSync } from "../bench/disk-sync.ts";
+import { exchangeNode, startCluster } from "../../bench/cluster-processes.ts";
+import { measureDiskSync } from "../../bench/disk-sync.ts";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { setUpVenue } from "../orders/venue-setup.ts";
-import type { LatencySummary } from "../bench/latency.ts";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import type { LatencySummary } from "../../bench/latency.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
 import {
   BINANCE_ORDER_URL,
   binanceOrderBody,
@@ -12,8 +12,8 @@ import {
   PLACE_ORDER_URL,
   placeOrderBody,
 } from "../orders/place-order.ts";
-import { headers, type HttpMeasurement, posting, Target } from "../bench/http-target.ts";
-import { READY, readyFacts } from "../bench/server-ready.ts";
+import { headers, type HttpMeasurement, posting, Target } from "../../bench/http-target.ts";
+import { READY, readyFacts } from "../../bench/server-ready.ts";
 import type { NodeProgram } from "@lockstep/test-kit/processes/node-program";
 
 export interface HttpOptions {
@@ -66,12 +66,12 @@ export async function measureHttp(
   const reply = await placeOne(url, bodies[0]);
   await fundDeveloper(url);
   const bare = await workplace.start({
-    script: "loadtest/dist/baselines/bare-route-process.js",
+    script: "loadtest/dist/trading/baselines/bare-route-process.js",
     args: [DEVELOPMENT_KEY, options.form, reply],
     ready: READY,
   });
   const plain = await workplace.start({
-    script: "loadtest/dist/baselines/plain-route-process.js",
+    script: "loadtest/dist/trading/baselines/plain-route-process.js",
     args: [options.form, reply],
     ready: READY,
   });

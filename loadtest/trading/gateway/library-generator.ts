@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
-import type { Answers, ClosedLoop } from "../bench/closed-loops.ts";
+import type { Answers, ClosedLoop } from "../../bench/closed-loops.ts";
 import type { OrderFlow, TradingVenue } from "../orders/order-flow.ts";
 import { jsonCommandOf } from "./socket-frames.ts";
 

@@ -1,11 +1,11 @@
 import { createHmac } from "node:crypto";
 import { command, DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import autocannon from "autocannon";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { startCluster } from "../bench/cluster-processes.ts";
-import { machineLine } from "../bench/machine.ts";
-import { refusedLines, sum, thousands } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
+import { startCluster } from "../../bench/cluster-processes.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { refusedLines, sum, thousands } from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
 import {
   BINANCE_ORDER_URL,
   binanceOrderBody,
@@ -13,8 +13,8 @@ import {
   placeOrderBody,
 } from "../orders/place-order.ts";
 import { type OpenedVenue, setUpVenue } from "../orders/venue-setup.ts";
-import { coreShareText, watchCoreShare } from "../watches/core-share.ts";
-import { type Progress, progressTable, ProgressWatch } from "../watches/progress-watch.ts";
+import { coreShareText, watchCoreShare } from "../../bench/watches/core-share.ts";
+import { type Progress, progressTable, ProgressWatch } from "../../bench/watches/progress-watch.ts";
 
 export const SIGNED_APIS = ["http", "binance"] as const;
 export type SignedApi = (typeof SIGNED_APIS)[number];

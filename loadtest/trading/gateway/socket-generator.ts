@@ -1,5 +1,5 @@
 import { WebSocket } from "ws";
-import type { LatencyRecorder } from "../bench/latency.ts";
+import type { LatencyRecorder } from "../../bench/latency.ts";
 import type { OrderFlow } from "../orders/order-flow.ts";
 import type { SocketFormat } from "./socket-frames.ts";
 

@@ -1,6 +1,6 @@
-import { machineLine } from "../bench/machine.ts";
-import { latencyHeads, loopsCells, refusedLines, thousands, usageHeads } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { latencyHeads, loopsCells, refusedLines, thousands, usageHeads } from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
 import { FORM_TEXTS } from "../orders/place-order.ts";
 import type { WsReport } from "./ws.ts";
 

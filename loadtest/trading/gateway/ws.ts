@@ -1,12 +1,12 @@
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
-import { startCluster } from "../bench/cluster-processes.ts";
+import { startCluster } from "../../bench/cluster-processes.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
-import { type LoopsMeasurement, measureLoops, noAnswers } from "../bench/closed-loops.ts";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import { type LoopsMeasurement, measureLoops, noAnswers } from "../../bench/closed-loops.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
 import { drawLap, type MarketOrders } from "../orders/market-orders.ts";
 import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
 import type { Form } from "../orders/place-order.ts";
-import { READY, readyFacts } from "../bench/server-ready.ts";
+import { READY, readyFacts } from "../../bench/server-ready.ts";
 import { BinaryFormat, JsonFormat, type SocketFormat } from "./socket-frames.ts";
 import { SocketGenerator, type SocketLoad } from "./socket-generator.ts";
 
@@ -52,7 +52,7 @@ export async function measureWs(
   }
   const lap = drawLap(LIVE_ORDERS, LAP_COMMANDS);
   const echo = await workplace.start({
-    script: "loadtest/dist/baselines/echo-socket-process.js",
+    script: "loadtest/dist/trading/baselines/echo-socket-process.js",
     args: [],
     ready: READY,
   });

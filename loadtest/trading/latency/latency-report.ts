@@ -1,6 +1,6 @@
-import { machineLine } from "../bench/machine.ts";
-import { milliseconds, refusedLines, thousands } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { milliseconds, refusedLines, thousands } from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
 import { type Figure, figureOf, type LatencyReport } from "./latency.ts";
 
 const ROWS: readonly (readonly [Figure, name: string, format: (value: number) => string, target: number])[] =

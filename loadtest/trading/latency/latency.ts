@@ -1,15 +1,15 @@
 import { once } from "node:events";
 import { createConnection } from "node:net";
 import type { RunListener } from "@lockstep/cluster/client/outbound-run";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { exchangeNode, historyOffNode, startCluster } from "../bench/cluster-processes.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
+import { exchangeNode, historyOffNode, startCluster } from "../../bench/cluster-processes.ts";
 import { refusalOf, RunGenerator, RunOutput } from "../orders/run-generator.ts";
-import { READY, readyFacts } from "../bench/server-ready.ts";
+import { READY, readyFacts } from "../../bench/server-ready.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
-import type { Server, Workplace } from "../workplace.ts";
+import type { Server, Workplace } from "../../workplace.ts";
 import {
   measureSteadyLoad,
   type SteadyMeasurement,
@@ -73,7 +73,11 @@ export function figureOf(measured: SteadyMeasurement, figure: Figure): number | 
 async function measureBaseline(workplace: Workplace, options: SteadyOptions): Promise<SteadyMeasurement> {
   const portOf = ({ greeting }: Server): string => readyFacts(greeting)["port"];
   const start = (args: readonly string[]): Promise<Server> =>
-    workplace.start({ script: "loadtest/dist/baselines/synced-append-process.js", args, ready: READY });
+    workplace.start({
+      script: "loadtest/dist/trading/baselines/synced-append-process.js",
+      args,
+      ready: READY,
+    });
   const followers = await Promise.all(Array.from({ length: NODES - 1 }, () => start([])));
   const servers = [await start(followers.map(portOf)), ...followers];
   const socket = createConnection({ host: "127.0.0.1", port: Number(portOf(servers[0])), noDelay: true });

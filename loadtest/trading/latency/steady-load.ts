@@ -1,8 +1,8 @@
 import { pause } from "@lockstep/test-kit/until";
-import { deviceWritesDuring } from "../bench/device-writes.ts";
-import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
-import { usageDuring } from "../bench/process-usage.ts";
-import { measuredPeriod } from "../bench/measured-period.ts";
+import { deviceWritesDuring } from "../../bench/device-writes.ts";
+import { LatencyRecorder, type LatencySummary } from "../../bench/latency.ts";
+import { usageDuring } from "../../bench/process-usage.ts";
+import { measuredPeriod } from "../../bench/measured-period.ts";
 
 export interface SteadyOptions {
   /** Commands a second. */

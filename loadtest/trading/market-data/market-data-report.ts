@@ -1,7 +1,7 @@
-import { machineLine } from "../bench/machine.ts";
-import { latencyCells, milliseconds, thousands } from "../bench/report.ts";
-import type { ProcessUsage } from "../bench/process-usage.ts";
-import { table } from "../bench/table.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { latencyCells, milliseconds, thousands } from "../../bench/report.ts";
+import type { ProcessUsage } from "../../bench/process-usage.ts";
+import { table } from "../../bench/table.ts";
 import type { MarketDataMeasurement, MarketDataReport } from "./market-data.ts";
 import { DELAY_ORDERS_PER_SECOND } from "./update-delay.ts";
 

@@ -1,5 +1,5 @@
 import { WebSocket } from "ws";
-import { LatencyRecorder } from "../bench/latency.ts";
+import { LatencyRecorder } from "../../bench/latency.ts";
 import { symbolOf } from "../orders/venue-setup.ts";
 import { type Book, BookCopy, type BookMessage } from "./book-copy.ts";
 import type { SubscribersAnswer, SubscribersRequest, SubscribersTally } from "./subscribers.ts";

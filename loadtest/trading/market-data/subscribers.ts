@@ -1,8 +1,8 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
-import type { LatencySummary } from "../bench/latency.ts";
+import type { LatencySummary } from "../../bench/latency.ts";
 import type { Form } from "../orders/place-order.ts";
-import { PROJECT } from "../workplace.ts";
+import { PROJECT } from "../../workplace.ts";
 import type { Book } from "./book-copy.ts";
 
 export type SubscribersRequest =
@@ -47,7 +47,7 @@ export class Subscribers {
 
   /** @throws Error when a subscriber is refused, or gets no image */
   static async open(request: Omit<SubscribersRequest & { do: "open" }, "do">): Promise<Subscribers> {
-    const child = fork(join(PROJECT, "loadtest/dist/market-data/subscribers-process.js"));
+    const child = fork(join(PROJECT, "loadtest/dist/trading/market-data/subscribers-process.js"));
     const subscribers = new Subscribers(child);
     try {
       await subscribers.ask({ do: "open", ...request });

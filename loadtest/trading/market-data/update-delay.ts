@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { pause } from "@lockstep/test-kit/until";
 import { WebSocket } from "ws";
-import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
+import { LatencyRecorder, type LatencySummary } from "../../bench/latency.ts";
 import { REFERENCE_PRICE_TICKS } from "../orders/market-orders.ts";
 import { decimalPrice } from "../orders/place-order.ts";
 

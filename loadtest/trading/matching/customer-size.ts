@@ -5,7 +5,7 @@ import { access, accounts, defineApplication, Role } from "@lockstep/host/index"
 import { Vocabulary } from "@lockstep/test-kit/drawing/vocabulary";
 import { MachineRun } from "@lockstep/test-kit/machine/machine-run";
 import { trading } from "@lockstep/trading/feature";
-import { bytesOfEach } from "../sizes.ts";
+import { bytesOfEach } from "../../bench/sizes.ts";
 
 /** Measures what a sign-up by email leaves: a principal, an identity, an account and the customer's row. */
 export function bytesOfCustomer(count: number): number {

@@ -2,11 +2,11 @@ import { PerformanceObserver, performance } from "node:perf_hooks";
 import { setImmediate as turn } from "node:timers/promises";
 import { untilIdle } from "@lockstep/test-kit/until";
 import { type EngineResult, runEngines } from "../engines/engines.ts";
-import { describeMachine, type Machine, machineLine } from "../bench/machine.ts";
+import { describeMachine, type Machine, machineLine } from "../../bench/machine.ts";
 import { BareBook } from "./matching-book.ts";
 import { drawOrders, type MarketOrders, OrderKind } from "../orders/market-orders.ts";
 import { decodeFlow, encodeFlow, type EncodedFlow, ServiceUnderLoad } from "./matching-service.ts";
-import { table } from "../bench/table.ts";
+import { table } from "../../bench/table.ts";
 
 /** Other engines get no more: some take minutes for a million, or for a book of that many. */
 const ENGINE_ORDERS_MAX = 100_000;

@@ -1,6 +1,6 @@
 import { BUY } from "@lockstep/domain/exchange/markets/order-book";
 import { type MarketOrders, OrderKind } from "../orders/market-orders.ts";
-import { bytesOfEach } from "../sizes.ts";
+import { bytesOfEach } from "../../bench/sizes.ts";
 import { encodeFlow, type EncodedFlow, ServiceUnderLoad } from "./matching-service.ts";
 
 export function bytesOfOrder(count: number): number {

@@ -1,7 +1,7 @@
 import { heap } from "@lockstep/domain/contract/memory";
 import { drawOrders, OrderKind } from "../orders/market-orders.ts";
 import { encodeFlow, ServiceUnderLoad } from "./matching-service.ts";
-import { table } from "../bench/table.ts";
+import { table } from "../../bench/table.ts";
 
 const LINE_SHIFT = 6; // 64 bytes.
 

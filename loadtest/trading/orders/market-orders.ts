@@ -1,7 +1,7 @@
 import { BUY, OrderBook, SELL } from "@lockstep/domain/exchange/markets/order-book";
 import { NO_BID, NO_OFFER } from "@lockstep/domain/exchange/markets/price-ladder";
 import { OrderPool } from "@lockstep/domain/exchange/orders/order-pool";
-import { xorshift } from "../bench/xorshift.ts";
+import { xorshift } from "../../bench/xorshift.ts";
 
 export const OrderKind = { Add: 0, Cancel: 1, Take: 2 } as const;
 

@@ -3,8 +3,8 @@ import type { OutboundRun, RunListener } from "@lockstep/cluster/client/outbound
 import { type Output, Role } from "@lockstep/domain/contract/context";
 import { Outcome } from "@lockstep/domain/contract/cluster-port";
 import { FIRST_PRINCIPAL_ID } from "./venue-setup.ts";
-import { LatencyRecorder } from "../bench/latency.ts";
-import { LongestPause } from "../watches/pauses.ts";
+import { LatencyRecorder } from "../../bench/latency.ts";
+import { LongestPause } from "../../bench/watches/pauses.ts";
 
 const REJECTED_TEMPLATE_ID = 65_535;
 /** Room for the longest command of a flow. */

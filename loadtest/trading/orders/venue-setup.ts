@@ -1,7 +1,7 @@
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
 import { ExchangeClient } from "@lockstep/domain/exchange/exchange-messages";
-import { done, OPERATOR, PortChannel } from "../bench/port-channel.ts";
+import { done, OPERATOR, PortChannel } from "../../bench/port-channel.ts";
 import { REFERENCE_PRICE_TICKS } from "./market-orders.ts";
 import type { TradingVenue } from "./order-flow.ts";
 

@@ -1,6 +1,6 @@
-import { machineLine } from "../bench/machine.ts";
-import { thousands } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { thousands } from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
 import type { PageUsage } from "./open-page.ts";
 import type { PageLoadReport } from "./page-load.ts";
 

@@ -1,9 +1,9 @@
 import { launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { pause } from "@lockstep/test-kit/until";
-import { startCluster } from "../bench/cluster-processes.ts";
+import { startCluster } from "../../bench/cluster-processes.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { RunGenerator } from "../orders/run-generator.ts";

@@ -2,7 +2,7 @@ import { type ClientHttp2Session, connect } from "node:http2";
 import { join } from "node:path";
 import { freePorts } from "@lockstep/cluster/transport/free-ports";
 import { pause } from "@lockstep/test-kit/until";
-import type { Server, Workplace } from "../workplace.ts";
+import type { Server, Workplace } from "../../workplace.ts";
 import { grpcFrame, putRequest, transactionOf } from "./etcd-messages.ts";
 import { type OnAnswer, PAYLOAD_BYTES, type Peer, words } from "./peer.ts";
 

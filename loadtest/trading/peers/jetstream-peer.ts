@@ -1,6 +1,6 @@
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { pause } from "@lockstep/test-kit/until";
-import type { Server, Workplace } from "../workplace.ts";
+import type { Server, Workplace } from "../../workplace.ts";
 import { type JetStreamSync, startJetStream } from "./jetstream-servers.ts";
 import { type OnAnswer, PAYLOAD_BYTES, type Peer } from "./peer.ts";
 

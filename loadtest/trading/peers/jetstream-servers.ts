@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { freePorts } from "@lockstep/cluster/transport/free-ports";
-import type { Server, Workplace } from "../workplace.ts";
+import type { Server, Workplace } from "../../workplace.ts";
 import { words } from "./peer.ts";
 
 /** Time at which the servers sync their files; by default, every two minutes. */

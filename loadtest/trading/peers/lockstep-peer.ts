@@ -5,8 +5,8 @@ import { Outcome } from "@lockstep/domain/contract/cluster-port";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { decoders } from "@lockstep/domain/exchange/exchange-messages";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
-import { echoNode, startCluster } from "../bench/cluster-processes.ts";
-import type { Server, Workplace } from "../workplace.ts";
+import { echoNode, startCluster } from "../../bench/cluster-processes.ts";
+import type { Server, Workplace } from "../../workplace.ts";
 import { startJetStream } from "./jetstream-servers.ts";
 import { type OnAnswer, PAYLOAD_BYTES, type Peer } from "./peer.ts";
 

@@ -1,5 +1,5 @@
 import { pause } from "@lockstep/test-kit/until";
-import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
+import { LatencyRecorder, type LatencySummary } from "../../bench/latency.ts";
 import type { Peer } from "./peer.ts";
 
 const WARMUP_SECONDS = 1;

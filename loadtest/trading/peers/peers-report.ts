@@ -1,5 +1,5 @@
-import { machineLine } from "../bench/machine.ts";
-import { table } from "../bench/table.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { table } from "../../bench/table.ts";
 import { CLIENTS, type PeerResult, type PeersReport, RATE } from "./peers.ts";
 import { PAYLOAD_BYTES } from "./peer.ts";
 

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { measureDiskSync } from "../bench/disk-sync.ts";
-import type { LatencySummary } from "../bench/latency.ts";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { Workplace } from "../workplace.ts";
+import { measureDiskSync } from "../../bench/disk-sync.ts";
+import type { LatencySummary } from "../../bench/latency.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
+import { Workplace } from "../../workplace.ts";
 import { EtcdPeer } from "./etcd-peer.ts";
 import { JetStreamPeer } from "./jetstream-peer.ts";
 import { LockstepPeer } from "./lockstep-peer.ts";

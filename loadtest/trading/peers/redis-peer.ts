@@ -1,6 +1,6 @@
 import { createClient, type RedisClientType } from "@redis/client";
 import { freePorts } from "@lockstep/cluster/transport/free-ports";
-import type { Server, Workplace } from "../workplace.ts";
+import type { Server, Workplace } from "../../workplace.ts";
 import { type OnAnswer, PAYLOAD_BYTES, type Peer, words } from "./peer.ts";
 
 const KEYS = 100_000;

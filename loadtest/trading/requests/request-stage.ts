@@ -2,11 +2,11 @@ import { join } from "node:path";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { Program } from "@lockstep/test-kit/processes/program";
-import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
 import { type Client, type Library, libraryOf } from "../gateway/library-generator.ts";
 import { REFERENCE_PRICE_TICKS } from "../orders/market-orders.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
-import type { Workplace } from "../workplace.ts";
+import type { Workplace } from "../../workplace.ts";
 import type { HttpConnection } from "./http-connection.ts";
 
 export type StageKind = "one node" | "one production node" | "three nodes";

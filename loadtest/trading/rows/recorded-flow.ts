@@ -2,12 +2,12 @@ import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-t
 import { LAST_STEP } from "@lockstep/cluster/history/history";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
 import { bareExchange } from "../baselines/bare-exchange.ts";
-import { bareExchangeNode, startCluster } from "../bench/cluster-processes.ts";
+import { bareExchangeNode, startCluster } from "../../bench/cluster-processes.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
 import { type VenueSize, setUpVenue } from "../orders/venue-setup.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
-import type { Workplace } from "../workplace.ts";
+import type { Workplace } from "../../workplace.ts";
 
 export interface FlowSize extends VenueSize {
   readonly commands: number;

@@ -10,11 +10,11 @@ import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
 import { positions } from "@lockstep/domain/exchange/positions/positions";
 import { statementOf } from "@lockstep/domain/accounts/statement/statement";
 import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { machineLine } from "../bench/machine.ts";
-import { median } from "../bench/median.ts";
-import { thousands } from "../bench/report.ts";
-import { table } from "../bench/table.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
+import { machineLine } from "../../bench/machine.ts";
+import { median } from "../../bench/median.ts";
+import { thousands } from "../../bench/report.ts";
+import { table } from "../../bench/table.ts";
 import { type FlowSize, recordFlow, replayFlow } from "./recorded-flow.ts";
 
 export interface RowsOptions extends FlowSize {

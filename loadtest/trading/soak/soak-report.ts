@@ -1,7 +1,7 @@
-import type { LatencySummary } from "../bench/latency.ts";
-import { machineLine } from "../bench/machine.ts";
+import type { LatencySummary } from "../../bench/latency.ts";
+import { machineLine } from "../../bench/machine.ts";
 import { type Level, mebibytes, type SoakReport } from "./soak.ts";
-import { table } from "../bench/table.ts";
+import { table } from "../../bench/table.ts";
 
 /** Formats the report for display. */
 export function soakText(report: SoakReport): string {

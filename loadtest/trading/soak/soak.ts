@@ -2,12 +2,12 @@ import { join } from "node:path";
 import type { NodeStatus, StateDigest } from "@lockstep/cluster/client/admin-messages";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { pause } from "@lockstep/test-kit/until";
-import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNode, startCluster } from "../../bench/cluster-processes.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
-import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
-import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import { LatencyRecorder, type LatencySummary } from "../../bench/latency.ts";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
-import { NodeWatch } from "../watches/node-watch.ts";
+import { NodeWatch } from "../../bench/watches/node-watch.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
 

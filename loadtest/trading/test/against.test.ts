@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { againstText, compared, compareInSequence } from "../../against/against.ts";
-import { buildOf } from "../../against/released-build.ts";
-import { byTurns, type Contestant, inBothOrders } from "../../against/turns.ts";
+import { againstText, compared, compareInSequence } from "../against/against.ts";
+import { buildOf } from "../against/released-build.ts";
+import { byTurns, type Contestant, inBothOrders } from "../against/turns.ts";
 import { describeMachine } from "../../bench/machine.ts";
 
 test("the ratio of two builds is the median of the rounds, whatever the machine did in each", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { BookCopy } from "../../market-data/book-copy.ts";
+import { BookCopy } from "../market-data/book-copy.ts";
 
 const image = {
   sequence: 7,

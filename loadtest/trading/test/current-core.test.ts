@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { refuseOutdatedCore } from "../../orders/current-core.ts";
+import { refuseOutdatedCore } from "../orders/current-core.ts";
 
 const edited = ["domain/accounts/ledger.ts"];
 

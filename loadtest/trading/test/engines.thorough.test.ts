@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { runEngines } from "../../engines/engines.ts";
-import { readOrderFile, writeOrderFile } from "../../engines/order-file.ts";
-import { drawOrders, OrderKind } from "../../orders/market-orders.ts";
+import { runEngines } from "../engines/engines.ts";
+import { readOrderFile, writeOrderFile } from "../engines/order-file.ts";
+import { drawOrders, OrderKind } from "../orders/market-orders.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "lockstep-engines-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -36,7 +36,7 @@ test.skipIf(!hasCompiler)(
   { timeout: 60_000 },
   async () => {
     const engine = join(directory, "reference");
-    const source = new URL("../../engines/reference-engine.c", import.meta.url).pathname;
+    const source = new URL("../engines/reference-engine.c", import.meta.url).pathname;
     execFileSync("cc", ["-O2", "-o", engine, source]);
     const results = await runEngines(flow, 60, [engine]);
     expect(new Set(results.map(({ digest, fills }) => `${digest} ${fills}`)).size).toBe(1);

@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
 import { reportOf } from "../../bench/bench.ts";
-import { measureBinary } from "../../binary/binary.ts";
-import { binaryPlot } from "../../binary/binary-plot.ts";
-import { clientText, measureClient } from "../../gateway/client.ts";
-import { measureSigned, signedText } from "../../gateway/signed.ts";
-import { measureHttp } from "../../gateway/http.ts";
-import { measureLatency } from "../../latency/latency.ts";
-import { latencyText } from "../../latency/latency-report.ts";
-import { marketDataText } from "../../market-data/market-data-report.ts";
-import { measureMarketData } from "../../market-data/market-data.ts";
-import { FORMS } from "../../orders/place-order.ts";
-import { fixText, measureFix } from "../../fix/fix.ts";
-import { wsText } from "../../gateway/ws-report.ts";
-import { httpText } from "../../gateway/http-report.ts";
-import { binaryText } from "../../binary/binary-report.ts";
-import { measureWs } from "../../gateway/ws.ts";
-import { REQUEST_ROWS } from "../../requests/request-rows.ts";
-import { measureRequests, requestsText } from "../../requests/requests.ts";
+import { measureBinary } from "../binary/binary.ts";
+import { binaryPlot } from "../binary/binary-plot.ts";
+import { clientText, measureClient } from "../gateway/client.ts";
+import { measureSigned, signedText } from "../gateway/signed.ts";
+import { measureHttp } from "../gateway/http.ts";
+import { measureLatency } from "../latency/latency.ts";
+import { latencyText } from "../latency/latency-report.ts";
+import { marketDataText } from "../market-data/market-data-report.ts";
+import { measureMarketData } from "../market-data/market-data.ts";
+import { FORMS } from "../orders/place-order.ts";
+import { fixText, measureFix } from "../fix/fix.ts";
+import { wsText } from "../gateway/ws-report.ts";
+import { httpText } from "../gateway/http-report.ts";
+import { binaryText } from "../binary/binary-report.ts";
+import { measureWs } from "../gateway/ws.ts";
+import { REQUEST_ROWS } from "../requests/request-rows.ts";
+import { measureRequests, requestsText } from "../requests/requests.ts";
 
 // Each load once, small, against real nodes that are built by `tsc -b`. What they measure here means
 // nothing; that everything is answered and nothing refused does.

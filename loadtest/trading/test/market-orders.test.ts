@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { NaiveBook } from "../../../domain/exchange/test/naive-book.ts";
-import { countOf, drawLap, OrderKind } from "../../orders/market-orders.ts";
+import { countOf, drawLap, OrderKind } from "../orders/market-orders.ts";
 
 test("a lap has the mix that was asked for, and about as many resting orders throughout", () => {
   const lap = drawLap(200, 20_000);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { matchingText, measureMatching } from "../../matching/matching.ts";
-import { BareBook } from "../../matching/matching-book.ts";
-import { drawOrders, OrderKind } from "../../orders/market-orders.ts";
-import { ServiceUnderLoad, decodeFlow, encodeFlow } from "../../matching/matching-service.ts";
+import { matchingText, measureMatching } from "../matching/matching.ts";
+import { BareBook } from "../matching/matching-book.ts";
+import { drawOrders, OrderKind } from "../orders/market-orders.ts";
+import { ServiceUnderLoad, decodeFlow, encodeFlow } from "../matching/matching-service.ts";
 
 describe("the flow for matching", () => {
   const flow = drawOrders(200, 5_000);

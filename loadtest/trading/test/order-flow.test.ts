@@ -1,8 +1,8 @@
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { decoders, TimeInForce } from "@lockstep/domain/exchange/exchange-messages";
 import { describe, expect, test } from "vitest";
-import { drawLap, OrderKind } from "../../orders/market-orders.ts";
-import { OrderFlow, type TradingVenue } from "../../orders/order-flow.ts";
+import { drawLap, OrderKind } from "../orders/market-orders.ts";
+import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
 
 const lap = drawLap(20, 400, { adds: 60, cancels: 30, takers: 10 });
 const venue: TradingVenue = { marketIds: [11, 12, 13, 14], accountIds: [101, 102, 103, 104, 105, 106, 107] };

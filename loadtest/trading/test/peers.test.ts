@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { grpcFrame, putRequest, transactionOf } from "../../peers/etcd-messages.ts";
-import { isOlder } from "../../peers/peers.ts";
+import { grpcFrame, putRequest, transactionOf } from "../peers/etcd-messages.ts";
+import { isOlder } from "../peers/peers.ts";
 
 test("puts, transactions and frames are those of the protocol", () => {
   const put = putRequest("k1", Uint8Array.of(9, 8));

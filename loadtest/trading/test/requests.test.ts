@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { nameOf } from "../../requests/request-rows.ts";
-import { costsOf, selectRows } from "../../requests/requests.ts";
+import { nameOf } from "../requests/request-rows.ts";
+import { costsOf, selectRows } from "../requests/requests.ts";
 
 test("rows are selected by patterns, and a pattern without a row lists them", () => {
   expect(selectRows(["book.*binance", "batch/dec"]).map(nameOf)).toEqual([

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { reportOf } from "../../bench/bench.ts";
-import { measureRows, rowsText } from "../../rows/rows.ts";
+import { measureRows, rowsText } from "../rows/rows.ts";
 
 test("the history's rows of a recorded flow, beside plain puts of its events", async () => {
   const options = { commands: 20_000, markets: 5, accounts: 20, rounds: 1 };

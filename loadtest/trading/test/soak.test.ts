@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { metricOf } from "../../watches/node-watch.ts";
-import { levelOf } from "../../soak/soak.ts";
+import { metricOf } from "../../bench/watches/node-watch.ts";
+import { levelOf } from "../soak/soak.ts";
 
 test("a saw-tooth is level, and a slow rise is not", () => {
   const sawTooth = Array.from({ length: 60 }, (_, n) => 100 + (n % 7) * 20);

@@ -1,9 +1,9 @@
 import { decoders } from "@lockstep/domain/exchange/exchange-messages";
 import { expect, test } from "vitest";
-import { drawLap } from "../../orders/market-orders.ts";
-import { OrderFlow } from "../../orders/order-flow.ts";
-import { FORMS } from "../../orders/place-order.ts";
-import { BinaryFormat, JsonFormat, type OnAnswer } from "../../gateway/socket-frames.ts";
+import { drawLap } from "../orders/market-orders.ts";
+import { OrderFlow } from "../orders/order-flow.ts";
+import { FORMS } from "../orders/place-order.ts";
+import { BinaryFormat, JsonFormat, type OnAnswer } from "../gateway/socket-frames.ts";
 
 const lap = drawLap(20, 400, { adds: 60, cancels: 30, takers: 10 });
 const venue = { marketIds: [1, 2], accountIds: [5, 6, 7] };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { searchRate } from "../../binary/sustained.ts";
+import { searchRate } from "../binary/sustained.ts";
 
 const OPTIONS = { from: 30_000, seconds: 20 };
 

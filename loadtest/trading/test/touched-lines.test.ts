@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { countTouchedLines, totalOf } from "../../matching/touched-lines.ts";
+import { countTouchedLines, totalOf } from "../matching/touched-lines.ts";
 
 test("commands touch no more cache lines than they did", () => {
   const touched = countTouchedLines(200, 2_000);

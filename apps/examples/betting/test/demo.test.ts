@@ -2,7 +2,7 @@ import { START_US } from "@lockstep/cluster/test/state-machine-batches";
 import { accepted } from "lockstep";
 import { AccountsClient } from "lockstep/accounts";
 import { expect, test } from "vitest";
-import { MachineChannel } from "../../../host/test/machine-channel.ts";
+import { MachineChannel } from "../../../framework/host/test/machine-channel.ts";
 import { application } from "../application.ts";
 import { BettingClient, Side } from "../betting-messages.ts";
 import { demo } from "../demo.ts";

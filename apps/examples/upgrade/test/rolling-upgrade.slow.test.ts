@@ -6,7 +6,7 @@ import { decoders, encoders } from "../v1/points-messages.ts";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
-import { type SteadyRequest, SteadyRequests } from "../../../host/test/steady-requests.ts";
+import { type SteadyRequest, SteadyRequests } from "../../../framework/host/test/steady-requests.ts";
 
 const CUSTOMERS = 7;
 

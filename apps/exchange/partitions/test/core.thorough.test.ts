@@ -12,7 +12,7 @@ import { accepted, ClusterChannel } from "@lockstep/host/cluster-channel";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { isCoreTested } from "@lockstep/trading/testing/tested-core";
 import { expect, test } from "vitest";
-import { Rig } from "../../../cluster/test/node-rig.ts";
+import { Rig } from "../../../../cluster/test/node-rig.ts";
 import { application } from "../application.ts";
 import { Register } from "../register.ts";
 

@@ -18,7 +18,7 @@ import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { accepted, ClusterChannel } from "@lockstep/host/cluster-channel";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect, test } from "vitest";
-import { Rig } from "../../../cluster/test/node-rig.ts";
+import { Rig } from "../../../../cluster/test/node-rig.ts";
 import { application } from "../application.ts";
 import { Register } from "../register.ts";
 

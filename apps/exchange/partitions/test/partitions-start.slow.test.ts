@@ -50,7 +50,7 @@ test("an extension is activated in each partition, keeps a state in each, and is
   await expect.poll(transfers).toMatchObject({ transfers: [{ status: "arrived" }] });
   await plain.stop();
 
-  await new Program("apps/partitions/test/tally-node.mjs", options).prints(/2 partitions are ready/);
+  await new Program("apps/exchange/partitions/test/tally-node.mjs", options).prints(/2 partitions are ready/);
   const client = new LockstepClient<Api>({ urls: url, key: "dev" });
   onTestFinished(() => client.close());
   const activate = async (partition: number): Promise<void> => {

@@ -10,7 +10,7 @@ import { Random } from "@lockstep/test-kit/drawing/random";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
 import { WebSocket } from "ws";
-import { type Message, TestClient } from "../../../gateway/test/websocket-client.ts";
+import { type Message, TestClient } from "../../../../gateway/test/websocket-client.ts";
 
 afterEach(stopProcesses);
 

@@ -8,7 +8,7 @@ import { defaultLimits } from "@lockstep/gateway/limits";
 import { PartitionedPort } from "@lockstep/gateway/partitions/partitioned-port";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { MemoryCluster } from "../../../gateway/test/memory-cluster.ts";
+import { MemoryCluster } from "../../../../gateway/test/memory-cluster.ts";
 import { application } from "../application.ts";
 import { exchangeRules } from "../exchange-rules.ts";
 import { Register } from "../register.ts";

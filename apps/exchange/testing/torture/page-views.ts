@@ -25,8 +25,8 @@ interface Stores {
 }
 
 const MODULES = [
-  "web/page/session/session.ts",
-  "web/page/session/reference-data.ts",
+  "framework/web/page/session/session.ts",
+  "framework/web/page/session/reference-data.ts",
   "trading/page/markets.ts",
   "trading/page/own-account.ts",
   "trading/page/trade/market/market-feed.ts",

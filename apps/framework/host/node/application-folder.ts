@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { appParts } from "@lockstep/web/app-parts";
 import type { Application } from "../application.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
@@ -28,9 +29,6 @@ export const packagedApplications: readonly string[] = isInstalled
         ["application.js", "main.js"].every((file) => existsSync(join(PARTS, name, file))),
     )
   : [];
-
-/** Folders of a clone that hold applications, each in a folder of its name. */
-const PLACES = ["apps", "apps/examples"].map((place) => join(repositoryRoot, place));
 
 /** Applications that have no folder, by name: the simulator composes its own, and runs the CLI on them. */
 export const composedApplications: Map<string, Application> = new Map();
@@ -62,14 +60,21 @@ export function compiledModule(name: string, module: "application" | "main"): st
 
 /** URL of a compiled module of one of Lockstep's own packages, such as `fix`. */
 export function moduleOfPart(part: string, module: string): string {
-  const folder = isInstalled ? join(PARTS, part) : join(repositoryRoot, "apps", part, "dist");
+  const folder = isInstalled ? join(PARTS, part) : join(folderOfPart(part), "dist");
   return pathToFileURL(join(folder, `${module}.js`)).href;
+}
+
+/** For a part that a fork has deleted, returns a folder that does not exist. */
+function folderOfPart(part: string): string {
+  return (
+    appParts(repositoryRoot).find(({ name }) => name === part)?.folder ?? join(repositoryRoot, "apps", part)
+  );
 }
 
 /** @throws UnknownApplicationError */
 export function applicationFolder(name: string): string {
   if (isInstalled && name === projectName()) return process.cwd();
-  const folder = PLACES.map((place) => join(place, name)).find(isApplication);
+  const folder = applicationFolders().find((each) => basename(each) === name);
   if (folder === undefined) {
     throw new CodedError(
       "UNKNOWN_APPLICATION",
@@ -82,9 +87,15 @@ export function applicationFolder(name: string): string {
 /** Names of all applications. */
 export function applicationNames(): string[] {
   if (isInstalled) return [...new Set([usualApplication(), ...packagedApplications])];
-  return PLACES.filter((place) => existsSync(place)).flatMap((place) =>
-    readdirSync(place).filter((name) => isApplication(join(place, name))),
-  );
+  return applicationFolders().map((folder) => basename(folder));
+}
+
+/** Lists the applications of a clone. The examples come last, so that a fork's own application of the same name wins. */
+function applicationFolders(): string[] {
+  return appParts(repositoryRoot)
+    .toSorted((one, other) => Number(one.isExample) - Number(other.isExample))
+    .map(({ folder }) => folder)
+    .filter(isApplication);
 }
 
 /** Application that tools use when none is named: the project in the current folder, else the default one. */

@@ -6,7 +6,7 @@ test.runIf(process.platform === "linux").each([
   ["the history", ""],
   ["a segment of the log", "--no-history"],
 ])("a node whose address space has no room for %s says so", (what, option) => {
-  const node = `apps/testing/dist/main.js --node 1 --port 0 --client-port 0 --data ${makeDirectory()} ${option}`;
+  const node = `apps/framework/testing/dist/main.js --node 1 --port 0 --client-port 0 --data ${makeDirectory()} ${option}`;
   const { status, stderr } = spawnSync("sh", ["-c", `ulimit -v 8000000; exec ${process.execPath} ${node}`], {
     encoding: "utf8",
     timeout: 60_000,

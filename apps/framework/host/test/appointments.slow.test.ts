@@ -7,7 +7,7 @@ import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
-import { application } from "../../examples/appointments/appointments.ts";
+import { application } from "../../../examples/appointments/appointments.ts";
 import { EmailOutbox } from "../features/email/outbox.ts";
 
 const DAY_MS = 86_400_000;

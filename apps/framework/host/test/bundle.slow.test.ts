@@ -10,7 +10,7 @@ import { repositoryRoot } from "../node/application-folder.ts";
 afterEach(stopProcesses);
 
 const urlOf = (path: string): string => JSON.stringify(pathToFileURL(join(repositoryRoot, path)));
-const APPLICATION = urlOf("apps/testing/dist/application.js");
+const APPLICATION = urlOf("apps/framework/testing/dist/application.js");
 const PRINT_SOURCE = `console.log(prepareImports(${APPLICATION})[0].includes("/.bundle/") ? "bundle" : "files");`;
 
 /** Runs statements in a new process, and returns what they print. */
@@ -18,13 +18,13 @@ async function outputOf(statements: string, ...nodeFlags: string[]): Promise<str
   const script = join(makeDirectory(), "script.mjs");
   writeFileSync(
     script,
-    `import { prepareImports } from ${urlOf("apps/host/dist/launch.js")};\n${statements}`,
+    `import { prepareImports } from ${urlOf("apps/framework/host/dist/launch.js")};\n${statements}`,
   );
   const { stdout, stderr } = await new Program(script, [], { nodeFlags }).ended;
   return (stdout + stderr).trim();
 }
 
-test.for(["apps/host/dist/application.js", "node_modules/fastify/fastify.js"])(
+test.for(["apps/framework/host/dist/application.js", "node_modules/fastify/fastify.js"])(
   "a program loads the bundle until %s has changed",
   async (path) => {
     const output = await outputOf(`
@@ -44,7 +44,7 @@ test("a program with a preloaded module loads the files, which its hooks expect"
 });
 
 test("a program loads all modules from their files if the bundle lacks one of them", async () => {
-  const modules = `[${APPLICATION},${urlOf("apps/host/dist/node/start-error.js")}]`;
+  const modules = `[${APPLICATION},${urlOf("apps/framework/host/dist/node/start-error.js")}]`;
   expect(await outputOf(`console.log(JSON.stringify(prepareImports(...${modules})));`)).toBe(modules);
 });
 
@@ -65,7 +65,9 @@ test("a node has written its compile cache by the time it is ready, so that a re
   context.skip(process.versions.node.startsWith("20."), "Node 20 has no compile cache");
   const cache = makeDirectory();
   const args = ["--node", "1", "--data", makeDirectory(), "--port", "0", "--client-port", "0"];
-  const node = new Program("apps/testing/dist/main.js", args, { environment: { NODE_COMPILE_CACHE: cache } });
+  const node = new Program("apps/framework/testing/dist/main.js", args, {
+    environment: { NODE_COMPILE_CACHE: cache },
+  });
   await node.prints(/Ctrl-C/);
   await node.kill();
   expect(readdirSync(cache, { recursive: true }).length).toBeGreaterThan(20);

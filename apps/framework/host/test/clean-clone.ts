@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { repositoryRoot } from "../node/application-folder.ts";
-import { repositoryFiles } from "../tools/fork/repository-files.ts";
+import { repositoryFiles } from "../../tools/fork/repository-files.ts";
 import { sharedFolder, WorkFolder } from "./work-folder.ts";
 
 /** A clone of the committed files in a directory of its own, with this clone's installed packages and compiled code. */

@@ -10,7 +10,7 @@ import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/proce
 import { S3_ENVIRONMENT, S3Server, seaweedMissing } from "@lockstep/test-kit/processes/s3-server";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { testObjectStore } from "../../../cluster/test/object-store-contract.ts";
+import { testObjectStore } from "../../../../cluster/test/object-store-contract.ts";
 import { openStore } from "../features/backup/open-store.ts";
 
 const key = "5a".repeat(32);

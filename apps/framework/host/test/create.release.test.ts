@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
 import { until } from "@lockstep/test-kit/until";
-import { PageRunner } from "../../../docs/test/page-runner.ts";
-import { TestClient } from "../../../gateway/test/websocket-client.ts";
+import { PageRunner } from "../../../../docs/test/page-runner.ts";
+import { TestClient } from "../../../../gateway/test/websocket-client.ts";
 import { CleanClone } from "./clean-clone.ts";
 
 const KEY = { "x-lockstep-key": "dev" };

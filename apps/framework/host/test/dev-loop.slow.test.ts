@@ -17,7 +17,7 @@ import { command, query } from "@lockstep/test-kit/processes/node-request";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { application } from "../../examples/counter/counter.ts";
+import { application } from "../../../examples/counter/counter.ts";
 import { repositoryRoot } from "../node/application-folder.ts";
 import type * as devLoop from "../tools/dev/dev-loop.ts";
 import type * as sources from "../tools/dev/source.ts";

@@ -8,7 +8,7 @@ describe.skipIf(!hasBrowser)("an operator of three nodes", () => {
   const data = makeDirectory();
   let cluster: PageInBrowser;
   beforeAll(async () => {
-    cluster = await PageInBrowser.startCluster("apps/host/test/spinner-node.mjs", ["--data", data]);
+    cluster = await PageInBrowser.startCluster("apps/framework/host/test/spinner-node.mjs", ["--data", data]);
   });
   afterAll(async () => {
     await cluster.close();

@@ -13,7 +13,7 @@ import { LockstepClient, type LockstepError } from "@lockstep/gateway/client";
 import { application } from "@lockstep/test-kit/application";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { DEVELOPMENT_KEY, startTestGateway } from "../../../gateway/test/test-gateway.ts";
+import { DEVELOPMENT_KEY, startTestGateway } from "../../../../gateway/test/test-gateway.ts";
 
 const VERSION = 4;
 const SESSION_ID = 1;

@@ -30,7 +30,7 @@ function endInTransaction(ending: string, transactionMs: number): Promise<Ended>
   );
   const main = write(
     "main.mjs",
-    `import { EventThread } from ${compiled("apps/host/dist/history/event-thread.js")};
+    `import { EventThread } from ${compiled("apps/framework/host/dist/history/event-thread.js")};
     const data = () => (${JSON.stringify({ directory, application })});
     const options = { path: ${JSON.stringify(path)}, data, feed: { position: 0 }, logger: console };
     new EventThread(options, () => { ${ending}; }).start();`,

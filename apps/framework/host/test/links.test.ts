@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { clientSecretPath, openClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import { afterAll, expect, test } from "vitest";
-import { application as account } from "../../examples/account/application.ts";
-import { application as atm } from "../../examples/atm/application.ts";
+import { application as account } from "../../../examples/account/application.ts";
+import { application as atm } from "../../../examples/atm/application.ts";
 import { linkTargets, linkText, parseLink } from "../node/options/links.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "lockstep-links-"));

@@ -13,7 +13,7 @@ test("npm start: three processes with the demo, of which one may be killed, and 
   const data = makeDirectory();
   const [gateway, client, peer] = await firstOfFreePorts(3, 3);
   const ports = ["--port", `${gateway}`, "--client-port", `${client}`, "--peer-port", `${peer}`];
-  const program = new Program("apps/testing/dist/main.js", ["--data", data, ...ports]);
+  const program = new Program("apps/framework/testing/dist/main.js", ["--data", data, ...ports]);
   await until(
     () => program.stdout.includes("Ctrl-C") || program.child.exitCode !== null,
     "the cluster is ready",
@@ -69,10 +69,14 @@ test("nodes end with the launcher that is killed while they start", async () => 
   const data = makeDirectory();
   const [gateway, client, peer] = await firstOfFreePorts(3, 3);
   const ports = ["--port", `${gateway}`, "--client-port", `${client}`, "--peer-port", `${peer}`];
-  const launcher = spawn(process.execPath, ["apps/testing/dist/main.js", "--data", data, ...ports], {
-    detached: true, // The nodes belong to its process group, which outlives it.
-    stdio: "ignore",
-  });
+  const launcher = spawn(
+    process.execPath,
+    ["apps/framework/testing/dist/main.js", "--data", data, ...ports],
+    {
+      detached: true, // The nodes belong to its process group, which outlives it.
+      stdio: "ignore",
+    },
+  );
   const group = -launcher.pid!;
   onTestFinished(() => {
     if (isThere(group)) process.kill(group, "SIGKILL");
@@ -95,7 +99,7 @@ test("a node that cannot start ends the others, and the launcher says why", asyn
   const data = makeDirectory();
   const [gateway, client, peer] = await firstOfFreePorts(3, 3);
   const ports = ["--port", `${gateway}`, "--client-port", `${client}`, "--peer-port", `${client! + 1}`];
-  const ended = await new Program("apps/testing/dist/main.js", ["--data", data, ...ports]).ended;
+  const ended = await new Program("apps/framework/testing/dist/main.js", ["--data", data, ...ports]).ended;
   expect(peer).not.toBe(client);
   expect(ended.code).toBe(1);
   expect(ended.stderr).toMatch(/^START_FAILED: node \d: listen EADDRINUSE.*\n$/);

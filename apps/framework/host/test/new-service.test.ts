@@ -36,7 +36,7 @@ test("a service gets its name wherever the template has one, a schema id of its 
     "class CoffeeShop implements CoffeeShopHandlers",
   );
   expect(read("package.json")).toContain(
-    '"coffee-shop": "exec apps/host/run.sh apps/coffee-shop/dist/main.js"',
+    '"coffee-shop": "exec apps/framework/tools/run.sh apps/coffee-shop/dist/main.js"',
   );
   expect(JSON.parse(read("tsconfig.json")).references.at(-1)).toEqual({ path: "apps/coffee-shop" });
   const files = readdirSync(join(root, folder), { recursive: true, withFileTypes: true }).filter((file) =>

@@ -1,5 +1,5 @@
 import { WebSocket } from "ws";
-import { TestClient } from "../../../gateway/test/websocket-client.ts";
+import { TestClient } from "../../../../gateway/test/websocket-client.ts";
 import { type ApplicationNode, type NodeParts, startApplicationNode } from "../application-node.ts";
 import type { NodeOptions } from "../node/options/options.ts";
 import type { Application } from "../application.ts";

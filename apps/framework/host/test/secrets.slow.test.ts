@@ -17,7 +17,7 @@ const NOTE = "confirmed-settings.json";
 afterEach(stopProcesses);
 
 test.each(SECRETS)("a member with another %s serves nobody, and the others go on", async (wrong) => {
-  const { data, thirdUrl } = await startWithWrongSecret("apps/testing/dist/main.js", wrong);
+  const { data, thirdUrl } = await startWithWrongSecret("apps/framework/testing/dist/main.js", wrong);
   const third = await request(`${thirdUrl}/readyz`, {});
   expect(third.status).toBe(503);
   expect(third.body["detail"]).toContain(`another ${wrong} than node`);

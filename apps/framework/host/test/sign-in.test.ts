@@ -11,7 +11,7 @@ import { SecretBox } from "@lockstep/gateway/access/secret-box";
 import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
 import { pino } from "pino";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { MemoryCluster } from "../../../gateway/test/memory-cluster.ts";
+import { MemoryCluster } from "../../../../gateway/test/memory-cluster.ts";
 import type {} from "../node/node-plugin.ts"; // app.secretFor
 import type { ProviderOptions } from "../features/sign-in/provider-options.ts";
 import { signInPlugin } from "../features/sign-in/sign-in-plugin.ts";

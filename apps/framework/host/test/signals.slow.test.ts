@@ -50,7 +50,7 @@ test("a node that waits for an answer stops at once when it is told twice", asyn
 
 test("a program that npx started ends when npx is told to end, and so do its nodes", async () => {
   const args = ["--nodes", "1", "--port", "0", "--no-demo", "--data", makeDirectory()];
-  const program = new Program("apps/testing/dist/main.js", args, {
+  const program = new Program("apps/framework/testing/dist/main.js", args, {
     at: ({ command, args: given }) => ({
       command: "/bin/sh",
       args: ["-c", '"$0" "$@"; exit', command, ...given],

@@ -9,7 +9,7 @@ function runContained(code: string, afterwards = ""): { status: number | null; s
     import { EventEmitter } from "node:events";
     import { assert } from ${compiled("cluster/dist/assert.js")};
     import { afterClients } from ${compiled("cluster/dist/client/turn-end.js")};
-    import { StrayErrors } from ${compiled("apps/host/dist/features/effects/stray-errors.js")};
+    import { StrayErrors } from ${compiled("apps/framework/host/dist/features/effects/stray-errors.js")};
     const fail = () => { throw new Error("boom"); };
     new StrayErrors().contain(0, (error) => console.log(error.message), () => { ${code} });
     ${afterwards}`;

@@ -6,7 +6,7 @@ import { parseOptions, type SimulateOptions } from "./options.ts";
 import { NOT_DETERMINISTIC } from "./verdict.ts";
 import { WORKLOADS } from "./workloads/workloads.ts";
 
-const PATH = join(repositoryRoot, "apps/testing/simulator/failed-seeds.txt");
+const PATH = join(repositoryRoot, "apps/framework/testing/simulator/failed-seeds.txt");
 
 export interface FailedSeed {
   readonly line: string;

@@ -44,7 +44,7 @@ export function writeScript(path: string, { actions, ...head }: TroubleScript): 
 
 /** Lists the scripts that once found a defect, those of the products last; they lie beside the sources. */
 export function regressionPaths(): readonly string[] {
-  const own = join(repositoryRoot, "apps/testing/simulator/regressions");
+  const own = join(repositoryRoot, "apps/framework/testing/simulator/regressions");
   return [own, ...productFolders.map((folder) => join(folder, "testing/regressions"))]
     .filter((folder) => existsSync(folder))
     .flatMap((folder) =>

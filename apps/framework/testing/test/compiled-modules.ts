@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Plugin } from "vitest/config";
-import { compiledBeside } from "../../../cluster/compiled-beside.ts";
+import { compiledBeside } from "../../../../cluster/compiled-beside.ts";
 
 /**
  * Lets Node load the compiled form of every module that has one. Vitest's module runner turns each use of an import into

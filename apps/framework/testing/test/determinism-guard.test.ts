@@ -3,7 +3,7 @@ import { setTimeout as importedSetTimeout } from "node:timers";
 import { expect, test, vi } from "vitest";
 import type { Context } from "@lockstep/domain/contract/context";
 import { DeterminismError, guardHandlers } from "@lockstep/host/node/determinism-guard";
-import { Note, note, Notes } from "../../../cluster/test/state-machine-notes.ts";
+import { Note, note, Notes } from "../../../../cluster/test/state-machine-notes.ts";
 
 const nobody = {} as Context;
 

@@ -18,7 +18,7 @@ test.each(examples)(
   async (name) => {
     const child = spawn(
       process.execPath,
-      [...NODE_FLAGS, "apps/testing/dist/plays/main.js", name, ...(SHORTER[name] ?? [])],
+      [...NODE_FLAGS, "apps/framework/testing/dist/plays/main.js", name, ...(SHORTER[name] ?? [])],
       {
         stdio: ["ignore", "pipe", "pipe"],
       },

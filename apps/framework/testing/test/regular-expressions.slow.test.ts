@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { type Argument, parseSync, Visitor } from "oxc-parser";
 import { check } from "recheck";
 import { expect, test } from "vitest";
-import { repositoryFiles } from "../../host/tools/fork/repository-files.ts";
+import { repositoryFiles } from "../../tools/fork/repository-files.ts";
 
 /**
  * A node has one thread, so a pattern that backtracks on a request stops the node. Every pattern of the product must take

@@ -1,13 +1,17 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { applicationFolder, DEFAULT_APPLICATION, repositoryRoot } from "../../node/application-folder.ts";
-import { bundledPath, currentBundle } from "../../node/loading/bundle.ts";
+import {
+  applicationFolder,
+  DEFAULT_APPLICATION,
+  repositoryRoot,
+} from "@lockstep/host/node/application-folder";
+import { bundledPath, currentBundle } from "@lockstep/host/node/loading/bundle";
+import { appParts } from "@lockstep/web/app-parts";
 
 /**
  * Last step of a build: brings the bundle up to date, for the application of `npm start` and for any compiled modules
  * that the arguments name.
  */
-const apps = join(repositoryRoot, "apps");
 const started = applicationFolder(DEFAULT_APPLICATION);
 const named = process.argv.slice(2).map((path) => resolve(path));
 // Only `launch` looks for a bundle.
@@ -17,10 +21,10 @@ const modules = new Set(
   [
     join(started, "dist/application.js"),
     // Modules that a node imports by a computed URL.
-    join(apps, "host/dist/run-application.js"),
-    join(apps, "partitions/dist/program.js"),
-    join(apps, "partitions/dist/application.js"),
-    ...readdirSync(apps).map((name) => join(apps, name, "dist/feature.js")),
+    join(repositoryRoot, "apps/framework/host/dist/run-application.js"),
+    join(repositoryRoot, "apps/exchange/partitions/dist/program.js"),
+    join(repositoryRoot, "apps/exchange/partitions/dist/application.js"),
+    ...appParts(repositoryRoot).map(({ folder }) => join(folder, "dist/feature.js")),
     ...named,
   ].filter((path) => existsSync(path)),
 );

@@ -10,8 +10,14 @@ import {
 } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { build, type Plugin } from "rolldown";
-import { repositoryRoot } from "../../node/application-folder.ts";
-import { BUNDLES, checksumOf, entryName, type Manifest, MANIFEST_PATH } from "../../node/loading/bundle.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import {
+  BUNDLES,
+  checksumOf,
+  entryName,
+  type Manifest,
+  MANIFEST_PATH,
+} from "@lockstep/host/node/loading/bundle";
 
 /** Libraries that every node loads, and that have no native code. Others stay in their files. */
 const BUNDLED_LIBRARY =
@@ -20,7 +26,7 @@ const BUNDLED_LIBRARY =
 const UNBUNDLED_PART = /^@fastify\/(ajv-compiler|fast-json-stringify-compiler)$/;
 const THREAD = /compiledBeside\(new URL\([^()]+\)\.href, "([\w-]+\.js)"\)/g;
 const COMPUTED_IMPORT = /\bimport\((?!["')])((?:[^()]|\([^()]*\))+)\)/g;
-const LOOKUP = join(repositoryRoot, "apps/host/dist/node/loading/bundle.js");
+const LOOKUP = join(repositoryRoot, "apps/framework/host/dist/node/loading/bundle.js");
 /** Earlier bundles stay for the nodes that still run them. */
 const BUNDLES_KEPT = 10;
 

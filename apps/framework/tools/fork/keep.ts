@@ -28,7 +28,7 @@ export function keep(root: string, name: string): string[] {
   refuseUncommitted(root, paths);
 
   const compiled = folders.map((folder) => join(dirname(folder), "dist", basename(folder)));
-  const page = "apps/web/dist/page"; // It has the screens of all products.
+  const page = "apps/framework/web/dist/page"; // It has the screens of all products.
   for (const path of [...paths, ...compiled, page]) {
     rmSync(join(root, path), { recursive: true, force: true });
   }

@@ -44,14 +44,19 @@ export const layers: readonly Layer[] = [
   },
   {
     name: "customers",
-    folders: ["apps/customers"],
+    folders: ["apps/trading/adapters/customers"],
     uses: ["trading"],
     docs: ["exchange/customers.md", "exchange/back-office.md"],
   },
-  { name: "binance", folders: ["apps/binance"], uses: ["trading", "customers"], docs: ["exchange/bots.md"] },
+  {
+    name: "binance",
+    folders: ["apps/trading/adapters/binance"],
+    uses: ["trading", "customers"],
+    docs: ["exchange/bots.md"],
+  },
   {
     name: "fix",
-    folders: ["apps/fix"],
+    folders: ["apps/trading/adapters/fix"],
     uses: ["trading"],
     docs: ["exchange/fix.md", "operating/reconcile.md#FIX sessions"],
   },
@@ -91,7 +96,11 @@ export const layers: readonly Layer[] = [
   },
   {
     name: "theatre-loads",
-    folders: ["loadtest/onsale", "loadtest/commands/theatre.ts", "loadtest/test/onsale.release.test.ts"],
+    folders: [
+      "loadtest/theatre",
+      "loadtest/theatre/commands.ts",
+      "loadtest/theatre/test/onsale.release.test.ts",
+    ],
     uses: ["theatre"],
     docs: ["../loadtest/README.md#Ticket office"],
   },
@@ -99,11 +108,11 @@ export const layers: readonly Layer[] = [
     name: "demo",
     folders: [
       "apps/exchange",
-      "apps/partitions",
+      "apps/exchange/partitions",
       "apps/client",
       "apps/deprecated",
-      "loadtest/partitions",
-      "loadtest/commands/demo.ts",
+      "loadtest/demo",
+      "loadtest/demo/commands.ts",
     ],
     uses: ["trading", "theatre", "customers", "binance", "fix"],
     docs: [
@@ -135,7 +144,7 @@ export const products: Readonly<Record<string, Product>> = {
     application: "apps/theatre",
     readme: "apps/theatre/README.md",
   },
-  [FRAMEWORK]: { layers: [], application: "apps/examples/counter", readme: "apps/host/README.md" },
+  [FRAMEWORK]: { layers: [], application: "apps/examples/counter", readme: "apps/framework/host/README.md" },
 };
 
 /** @param path relative to the repository, with forward slashes. @returns undefined for a path of the framework */

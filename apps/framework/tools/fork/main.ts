@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { Argument, Command } from "commander";
-import { repositoryRoot } from "../../node/application-folder.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { keep } from "./keep.ts";
 import { products } from "./layers.ts";
 

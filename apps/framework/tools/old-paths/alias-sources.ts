@@ -1,6 +1,6 @@
 import { type Alias, REFERENCE } from "./aliases.ts";
 import { isPlace } from "./move-table.ts";
-import { type Exports, relativeImport, type Surface, writeSurface } from "./surface.ts";
+import { type Exports, relativeImport, type Surface, writeSurface } from "../packaging/surface.ts";
 
 const DEPRECATED = "/** @deprecated Import from an entry point: see docs/building/packages.md. */";
 

@@ -1,5 +1,5 @@
 import { type Definition, isPlace, MoveTable, type Moves, type Place } from "./move-table.ts";
-import type { Surface } from "./surface.ts";
+import type { Surface } from "../packaging/surface.ts";
 
 /** A released module that is no longer there, or that lacks some of its released exports. */
 export interface Alias {

@@ -1,4 +1,4 @@
-import type { ExportKind, Exports, Surface } from "./surface.ts";
+import type { ExportKind, Exports, Surface } from "../packaging/surface.ts";
 
 /** Rows of former names; `moved-modules.ts` explains them. */
 export type Moves = Readonly<Record<string, string | readonly string[] | Derivation>>;
@@ -56,7 +56,7 @@ export class MoveTable {
     this.#rows = rows.toSorted((one, other) => rank(one) - rank(other));
     this.#present = present;
     const wrappers = rows.filter(
-      ({ target }) => typeof target === "string" && target.includes("/legacy/released/"),
+      ({ target }) => typeof target === "string" && /^domain\/\w+\/deprecated\//.test(target),
     );
     this.#wrapped = new Set(wrappers.map(({ key }) => key));
   }

@@ -19,8 +19,8 @@ const ofDemoApplication = (member: string): Moves[string] =>
     `<<exchange/application#application>>.${member}`,
     `NonNullable<<<host/application#Application>>["${member}"]>`,
   );
-const wrapped = (module: string): string => `domain/exchange/legacy/released/${module}`;
-const wrappedOffice = (module: string): string => `domain/ticketing/legacy/released/${module}`;
+const wrapped = (module: string): string => `domain/exchange/deprecated/${module}`;
+const wrappedOffice = (module: string): string => `domain/ticketing/deprecated/${module}`;
 const keysOf = (fields: string): Moves[string] =>
   value(`Object.keys(<<${fields}>>)`, `readonly (keyof typeof <<${fields}>>)[]`);
 const systemMessage: Moves[string] = ({ name }) => ({
@@ -46,7 +46,7 @@ const frameEncoder = (frame: string, parameters: string): Moves[string] => {
  *
  * A target may be a former name itself, so rows stay as they are when their target moves again. Rows count only for
  * what a module no longer has, and the first one that leads somewhere wins. The exception is a row into
- * `legacy/released/`, whose wrapper replaces an export that has another signature now.
+ * `domain/NAME/deprecated/`, whose wrapper replaces an export that has another signature now.
  */
 export const movedModules: Moves = {
   "test-kit/tested#highestVersion": "host/application#versionOf",

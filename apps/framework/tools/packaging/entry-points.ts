@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { repositoryRoot } from "../../node/application-folder.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
 
 /**
  * The public API: each specifier, such as `lockstep/client`, with the modules that may stand behind it. The first one that
  * exists counts, because a fork deletes some. The table is JSON so that link-package.mjs can read it before any compilation.
  */
 export const entryPointTable = JSON.parse(
-  readFileSync(join(repositoryRoot, "apps/host/entry-points.json"), "utf8"),
+  readFileSync(join(repositoryRoot, "apps/framework/tools/entry-points.json"), "utf8"),
 ) as Readonly<Record<string, readonly string[]>>;
 
 /** Returns the module behind each entry point that a build has, by specifier. */

@@ -4,7 +4,7 @@ import { manifestOf, SCOPE, workspacesOf } from "./parts.ts";
 
 const CLI = "apps/cli/dist/main.js";
 /** Workspaces that no node runs, unless one is the clone's application. */
-const FOR_DEVELOPMENT = /^(loadtest|apps\/(testing|client|examples\/.+))$/;
+const FOR_DEVELOPMENT = /^(loadtest|apps\/(framework\/(testing|tools)|client|deprecated|examples\/.+))$/;
 /** Files of a workspace. `main.ts` is never run: it marks a folder as an application. */
 const OF_WORKSPACE =
   /^(package\.json|main\.ts|dist\/page\/.+|dist\/(?!testing\/).+\.js(\.map)?)$|\.numbers\.json$/;
@@ -35,7 +35,7 @@ export function writeImage(
     "package.json",
     ...bundle,
     "node_modules/lockstep/package.json",
-    ...[...workspaces, "apps/partitions"]
+    ...[...workspaces, "apps/exchange/partitions"]
       .filter((folder) => existsSync(join(root, folder)))
       .flatMap((folder) => listed(folder, (path) => OF_WORKSPACE.test(path))),
     ...librariesFor(root, workspaces).flatMap((folder) =>

@@ -1,10 +1,10 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
-import { repositoryRoot } from "../../node/application-folder.ts";
-import { aliasSources } from "./alias-sources.ts";
-import { type Alias, planAliases, unexportedPlaces } from "./aliases.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { aliasSources } from "../old-paths/alias-sources.ts";
+import { type Alias, planAliases, unexportedPlaces } from "../old-paths/aliases.ts";
 import { entryPointsOf } from "./entry-points.ts";
-import { movedModules } from "./moved-modules.ts";
+import { movedModules } from "../old-paths/moved-modules.ts";
 import { modulesOf, dataFilesOf, type Part, partsOf, SCOPE, sourceOf } from "./parts.ts";
 import { oldPaths } from "./releases.ts";
 import { sampleSources } from "./sample-sources.ts";
@@ -33,7 +33,7 @@ for (const [module, exports] of released) writeReleased(module, exports);
 for (const [specifier, module] of entryPointsOf(present)) {
   writeReexport(specifier.replace(/^lockstep\/?/, "") || "index", module);
 }
-cpSync(join(repositoryRoot, "apps/web/dist/page"), join(output, "web/page"), { recursive: true });
+cpSync(join(repositoryRoot, "apps/framework/web/dist/page"), join(output, "web/page"), { recursive: true });
 copySamples(join(output, "samples"));
 copyExamples(join(repositoryRoot, "apps/examples"), join(output, "examples"));
 

@@ -1,23 +1,24 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { basename, join, relative, sep } from "node:path";
+import { appParts } from "@lockstep/web/app-parts";
 
 /** Prefix of the clone's package names: `@lockstep/NAME`. */
 export const SCOPE = "@lockstep/";
 
-/** Workspaces that only a clone has. */
-const OF_CLONE_ONLY = /^(loadtest|apps\/examples\/.*)$/;
-/** Folders in `apps` that no workspace imports, and that are therefore no workspaces themselves. */
-export const PLAIN_FOLDERS: readonly string[] = ["partitions", "deprecated"];
+/** Packages that only a clone has. */
+const OF_CLONE_ONLY = /^(loadtest|apps\/framework\/tools|apps\/examples\/.*)$/;
 
 /** Sources that only a clone uses, those of the web UI, which are in its bundle, and the core's AssemblyScript. */
 const OF_CLONE =
-  /^page\/|(^|\/)(dist|node_modules|test|assembly|example|starter|fork|core\/comparison|tools\/bundle|packaging|fuzz|torture|plays|processes|ticker)\/|^(pack|ui\/bundle)\.ts$|(vite\.config|old-paths-plugin|build-page|page-build|page-sources|manual-build|markdown)\.ts$/;
+  /^page\/|(^|\/)(dist|node_modules|test|assembly|example|starter|core\/comparison|fuzz|torture|plays|processes|ticker)\/|^(pack|ui\/bundle)\.ts$|(vite\.config|old-paths-plugin|build-page|page-build|page-sources|manual-build|markdown)\.ts$/;
 
 /** A package of the clone that becomes a part of the published package. */
 export interface Part {
   /** `domain`, for example: its modules are `lockstep/domain/…`. */
   readonly name: string;
   readonly folder: string;
+  /** Parts that lie inside it, relative to its folder. */
+  readonly inner: readonly string[];
   /** External packages that it needs, with their versions. */
   readonly libraries: Readonly<Record<string, string>>;
   /** Peer dependencies: large libraries, such as Stripe's, that a project without this part may omit. */
@@ -38,20 +39,28 @@ interface Manifest {
 
 /** @param root of the clone, or of the files of a commit */
 export function partsOf(root: string): Part[] {
-  const parts = workspacesOf(root)
-    .filter((folder) => !OF_CLONE_ONLY.test(relative(root, folder).replaceAll(sep, "/")))
+  const workspaces = workspacesOf(root);
+  const folders = [...new Set([...workspaces, ...appParts(root).map(({ folder }) => folder)])];
+  const pathIn = (parent: string, folder: string): string => relative(parent, folder).replaceAll(sep, "/");
+  return folders
+    .filter((folder) => !OF_CLONE_ONLY.test(pathIn(root, folder)))
     .map((folder): Part => {
-      const { name, dependencies = {}, peerDependencies: peers = {} } = manifestOf(folder);
+      const manifest: Manifest = workspaces.includes(folder)
+        ? manifestOf(folder)
+        : { name: SCOPE + basename(folder) };
+      const { name, dependencies = {}, peerDependencies: peers = {} } = manifest;
       const libraries = Object.entries(dependencies).filter(([each]) => !each.startsWith(SCOPE));
-      return { name: name.slice(SCOPE.length), folder, libraries: Object.fromEntries(libraries), peers };
+      const inner = folders
+        .filter((each) => each.startsWith(folder + sep))
+        .map((each) => pathIn(folder, each));
+      return {
+        name: name.slice(SCOPE.length),
+        folder,
+        inner,
+        libraries: Object.fromEntries(libraries),
+        peers,
+      };
     });
-  const plain = PLAIN_FOLDERS.map((name) => ({
-    name,
-    folder: join(root, "apps", name),
-    libraries: {},
-    peers: {},
-  }));
-  return [...parts, ...plain.filter(({ folder }) => existsSync(folder))];
 }
 
 /** Lists the modules that a part publishes, as paths in its folder without `.ts`. */
@@ -72,16 +81,18 @@ export function dataFilesOf(part: Part): string[] {
   return [...publishedIn(part, ".numbers.json"), ...publishedIn(part, "generated/scripts.json")];
 }
 
-function publishedIn({ folder }: Part, ending: string): string[] {
+function publishedIn({ folder, inner }: Part, ending: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .map((path) => path.replaceAll(sep, "/"))
-    .filter((path) => path.endsWith(ending) && !OF_CLONE.test(path));
+    .filter((path) => path.endsWith(ending) && !OF_CLONE.test(path))
+    .filter((path) => !inner.some((part) => path.startsWith(`${part}/`)));
 }
 
 /** Returns the folders of the clone's packages. */
 export function workspacesOf(root: string): string[] {
   const folders = manifestOf(root).workspaces!.flatMap((pattern) => {
     const parent = join(root, pattern.replace(/\/\*$/, ""));
+    if (!existsSync(parent)) return [];
     return pattern.endsWith("/*") ? readdirSync(parent).map((name) => join(parent, name)) : [parent];
   });
   return folders.filter((folder) => existsSync(join(folder, "package.json")));

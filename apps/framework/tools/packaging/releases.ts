@@ -2,16 +2,16 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { repositoryRoot } from "../../node/application-folder.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { entryPointTable } from "./entry-points.ts";
 import { parseSurfaces, readSurface, type Surface, writeSurface } from "./surface.ts";
 
 /** Has a file for each release, named after its commit. The files are generated, and never change. */
-const RECORDS = join(repositoryRoot, "apps/host/tools/packaging/releases");
+const RECORDS = join(repositoryRoot, "apps/framework/tools/packaging/releases");
 
 /** Returns the module paths that releases offered beside the entry points, with their exports. The list is frozen. */
 export function oldPaths(): Surface {
-  return parseSurfaces([readFileSync(join(RECORDS, "../old-paths.txt"), "utf8")]);
+  return parseSurfaces([readFileSync(join(RECORDS, "../../old-paths/old-paths.txt"), "utf8")]);
 }
 
 /** Returns the modules behind the entry points, with every export that a release has offered. */

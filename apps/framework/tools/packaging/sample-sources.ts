@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Sample, samples } from "../create/samples.ts";
-import { type TemplateFile, templateFiles } from "../create/template.ts";
-import { partsOf, PLAIN_FOLDERS } from "./parts.ts";
+import { type Sample, samples } from "@lockstep/host/tools/create/samples";
+import { type TemplateFile, templateFiles } from "@lockstep/host/tools/create/template";
+import { partsOf } from "./parts.ts";
 
 /** A sample of `npx lockstep create`: an application, with a project's files around it. */
 export interface SampleSource {
@@ -32,13 +32,13 @@ interface ExtensionSample {
 }
 
 export function sampleSources(root: string): SampleSource[] {
-  const project = templateFiles(join(root, "apps/host/tools/create/project"));
+  const project = templateFiles(join(root, "apps/framework/host/tools/create/project"));
   const filesOf = (folder: string): TemplateFile[] => [
     ...project, // A sample may replace the README.
     ...templateFiles(folder).filter(({ path }) => !/^(package|tsconfig)\.json$/.test(path)),
   ];
-  const starters = partsOf(root).flatMap(({ name, folder, peers }): SampleSource[] => {
-    if (PLAIN_FOLDERS.includes(name)) return [];
+  const starters = partsOf(root).flatMap(({ folder, peers }): SampleSource[] => {
+    if (!existsSync(join(folder, "starter"))) return [];
     const { starter } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as StarterManifest;
     if (starter === undefined) return [];
     const needsPeers = Object.keys(peers).length > 0;

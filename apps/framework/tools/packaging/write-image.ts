@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
-import { repositoryRoot } from "../../node/application-folder.ts";
-import { currentBundleFiles } from "../../node/loading/bundle.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { currentBundleFiles } from "@lockstep/host/node/loading/bundle";
 import { writeImage } from "./image-files.ts";
 
 /** Build step of the Dockerfile: copies what a node and the CLI need from a built clone into a new folder. */

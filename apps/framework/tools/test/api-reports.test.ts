@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { repositoryRoot } from "../node/application-folder.ts";
-import { ApiReporter } from "../tools/packaging/api-report.ts";
-import { entryPointTable } from "../tools/packaging/entry-points.ts";
-import { sourcesOf } from "../tools/packaging/surface.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { ApiReporter } from "../packaging/api-report.ts";
+import { entryPointTable } from "../packaging/entry-points.ts";
+import { sourcesOf } from "../packaging/surface.ts";
 
 const sources = sourcesOf(repositoryRoot);
 const reporter = new ApiReporter(repositoryRoot);

@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { keep } from "../tools/fork/keep.ts";
-import { repositoryFiles, unsavedFiles } from "../tools/fork/repository-files.ts";
+import { keep } from "../fork/keep.ts";
+import { repositoryFiles, unsavedFiles } from "../fork/repository-files.ts";
 
 let root: string;
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withIntroduction, withoutDeadLinks, withoutDeadRows, withoutSection } from "../tools/fork/pages.ts";
+import { withIntroduction, withoutDeadLinks, withoutDeadRows, withoutSection } from "../fork/pages.ts";
 
 const PAGES: Readonly<Record<string, string>> = { "docs/keys.md": "# Keys\n\n## Roles\n", "docs/a.png": "" };
 

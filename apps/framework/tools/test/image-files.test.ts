@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node
 import { dirname, join } from "node:path";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
-import { writeImage } from "../tools/packaging/image-files.ts";
+import { writeImage } from "../packaging/image-files.ts";
 
 afterEach(stopProcesses);
 
@@ -67,7 +67,7 @@ test("Docker sees all that npm's installation runs", () => {
   expect(existsSync(join(cwd, "node_modules/lockstep/package.json"))).toBe(true);
 });
 
-test.each([".gitignore", "apps/host/tools/create/project/gitignore"])(
+test.each([".gitignore", "apps/framework/host/tools/create/project/gitignore"])(
   "%s covers the secrets that the manual's commands write",
   (path) => {
     const cwd = makeDirectory();

@@ -4,16 +4,18 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { repositoryRoot } from "../node/application-folder.ts";
-import { entryPointsOf } from "../tools/packaging/entry-points.ts";
-import { sourcesOf } from "../tools/packaging/surface.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { entryPointsOf } from "../packaging/entry-points.ts";
+import { sourcesOf } from "../packaging/surface.ts";
 
 test("in a clone, each entry point is the compiled module behind it, and released paths still resolve", () => {
   const clone = mkdtempSync(join(tmpdir(), "lockstep-link-"));
   onTestFinished(() => rmSync(clone, { recursive: true }));
   mkdirSync(join(clone, "node_modules"));
   symlinkSync(join(repositoryRoot, "node_modules/@lockstep"), join(clone, "node_modules/@lockstep"));
-  execFileSync(process.execPath, [join(repositoryRoot, "apps/host/link-package.mjs")], { cwd: clone });
+  execFileSync(process.execPath, [join(repositoryRoot, "apps/framework/tools/link-package.mjs")], {
+    cwd: clone,
+  });
 
   const require = createRequire(join(clone, "index.js"));
   const sources = sourcesOf(repositoryRoot);

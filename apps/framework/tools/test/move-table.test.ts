@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { aliasSources } from "../tools/packaging/alias-sources.ts";
-import { planAliases } from "../tools/packaging/aliases.ts";
-import { value } from "../tools/packaging/derived-exports.ts";
-import type { Moves } from "../tools/packaging/move-table.ts";
-import { parseSurfaces } from "../tools/packaging/surface.ts";
+import { aliasSources } from "../old-paths/alias-sources.ts";
+import { planAliases } from "../old-paths/aliases.ts";
+import { value } from "../old-paths/derived-exports.ts";
+import type { Moves } from "../old-paths/move-table.ts";
+import { parseSurfaces } from "../packaging/surface.ts";
 
 describe("the table of moves", () => {
   /** Returns the code of each alias, and the problems. A line of a surface is a module with its exports. */

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { repositoryRoot } from "../node/application-folder.ts";
-import { repositoryFiles } from "../tools/fork/repository-files.ts";
-import { entryPointTable } from "../tools/packaging/entry-points.ts";
-import { librariesOf, dataFilesOf, partsOf } from "../tools/packaging/parts.ts";
-import { sampleSources } from "../tools/packaging/sample-sources.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { repositoryFiles } from "../fork/repository-files.ts";
+import { entryPointTable } from "../packaging/entry-points.ts";
+import { librariesOf, dataFilesOf, partsOf } from "../packaging/parts.ts";
+import { sampleSources } from "../packaging/sample-sources.ts";
 
 const read = (path: string): string => readFileSync(join(repositoryRoot, path), "utf8");
 

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { repositoryRoot } from "../node/application-folder.ts";
-import { RELEASE } from "../node/release.ts";
-import { repositoryFiles } from "../tools/fork/repository-files.ts";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { RELEASE } from "@lockstep/host/node/release";
+import { repositoryFiles } from "../fork/repository-files.ts";
 
 // Workspaces that are never packed stay at 0.1.0: the services of forks depend on exactly that version.
 test.each([

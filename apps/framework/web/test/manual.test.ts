@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { beforeAll, expect, test } from "vitest";
-import { startTestGateway, type TestGateway } from "../../../gateway/test/test-gateway.ts";
-import { repositoryFiles } from "../../host/tools/fork/repository-files.ts";
+import { startTestGateway, type TestGateway } from "../../../../gateway/test/test-gateway.ts";
+import { repositoryFiles } from "../../tools/fork/repository-files.ts";
 import type { ManualPage } from "../manual-page.ts";
 import { manualPlugin } from "../manual-plugin.ts";
 import { searchManual } from "../manual-search.ts";

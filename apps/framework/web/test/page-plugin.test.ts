@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import { startTestGateway, type TestGateway } from "../../../gateway/test/test-gateway.ts";
+import { startTestGateway, type TestGateway } from "../../../../gateway/test/test-gateway.ts";
 import { builtPage } from "../page-assets.ts";
 import { buildPage } from "../page-build.ts";
 import { pagePlugin } from "../page-plugin.ts";

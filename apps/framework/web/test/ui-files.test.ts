@@ -3,7 +3,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { startTestGateway } from "../../../gateway/test/test-gateway.ts";
+import { startTestGateway } from "../../../../gateway/test/test-gateway.ts";
 import { buildPage } from "../page-build.ts";
 import { pagePlugin } from "../page-plugin.ts";
 import { UiFiles } from "../ui-files.ts";

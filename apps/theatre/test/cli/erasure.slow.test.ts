@@ -8,7 +8,7 @@ import {
   stopProcesses,
 } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { startNodeInProcess } from "../../../host/test/node-in-process.ts";
+import { startNodeInProcess } from "../../../framework/host/test/node-in-process.ts";
 import { application } from "../../application.ts";
 
 afterAll(stopProcesses);

@@ -1,8 +1,8 @@
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser, tabTo } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser, tabTo } from "../../../framework/web/test/browser.ts";
 
 describe.skipIf(!hasBrowser)("the box office, in a browser", () => {
   let theatre: PageInBrowser;

@@ -4,8 +4,8 @@ import { LockstepClient } from "@lockstep/theatre/client";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 import { openAs } from "./staff-screens.ts";
 
 /** `npm run pictures` sets it, and writes the pictures of the manual. */

@@ -1,8 +1,8 @@
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, sharedBrowser } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, sharedBrowser } from "../../../framework/web/test/browser.ts";
 
 afterAll(stopProcesses);
 

@@ -4,8 +4,8 @@ import { LockstepClient } from "@lockstep/theatre/client";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, locale: "en" };
 const [PLAY, OTHER, TINY, ARENA, RUSH, LATER, GONE] = [1, 2, 3, 4, 5, 6, 7];

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { expectQuestions, found, sourceOf } from "../../../web/test/page-commands.ts";
+import { expectQuestions, found, sourceOf } from "../../../framework/web/test/page-commands.ts";
 
 /** Commands of the web UI that cannot be undone, with the question that each asks first. */
 const QUESTIONS: Readonly<Record<string, string>> = {

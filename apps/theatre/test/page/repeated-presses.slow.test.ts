@@ -2,7 +2,7 @@ import { LockstepClient } from "@lockstep/theatre/client";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 /** Ways to press a button again without meaning to. */
 const SLIPS: Readonly<Record<string, (button: Locator, page: Page) => Promise<void>>> = {

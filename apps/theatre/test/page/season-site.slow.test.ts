@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 import { LockstepClient } from "../../client/index.ts";
 import { announceShowcase, posterOf, showcaseFolder } from "./showcase.ts";
 

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 import { setUpSeason } from "./season.ts";
 
 /** `npm run pictures` sets it, and writes the pictures of the manual. */

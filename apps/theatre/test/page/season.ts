@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core";
-import type { PageInBrowser } from "../../../web/test/browser.ts";
+import type { PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 /** Called for the screens of some steps. @param picture name of the manual's picture of the screen, if it has one */
 type Look = (page: Page, picture?: string) => Promise<void>;

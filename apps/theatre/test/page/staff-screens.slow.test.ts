@@ -1,7 +1,7 @@
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 import { expectNoForeignWords, expectScreens, openAs, walkScreens } from "./staff-screens.ts";
 
 describe.skipIf(!hasBrowser)("the staff of a theatre without an exchange", () => {

@@ -1,7 +1,7 @@
 import { command, DEVELOPMENT_KEY, request } from "@lockstep/test-kit/processes/node-request";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import type { PageInBrowser } from "../../../web/test/browser.ts";
+import type { PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 /** Words of the other business, which a theatre's staff must not see. */
 const FOREIGN_WORDS = /.{0,40}(?:exchang|\btrade|trading|market|time machine|rising prices).{0,40}/gi;

@@ -5,8 +5,8 @@ import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/progr
 import { until } from "@lockstep/test-kit/until";
 import type { Locator, Page, Request } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 import { addCamera } from "./camera.ts";
 import { Language } from "../../site/language.ts";
 import { de } from "../../site/languages/de.ts";

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { violations } from "../../../web/test/accessibility.ts";
-import { PageInBrowser, hasBrowser } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { PageInBrowser, hasBrowser } from "../../../framework/web/test/browser.ts";
 
 const SHOW_ID = 88;
 const SHOW = "A show for families";

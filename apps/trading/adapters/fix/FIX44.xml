@@ -1,4 +1,4 @@
-<!-- Written by npm run generate from apps/fix/dictionary. -->
+<!-- Written by npm run generate from apps/trading/adapters/fix/dictionary. -->
 <fix type="FIX" major="4" minor="4" servicepack="0">
  <header>
   <field name="BeginString" required="Y"/>

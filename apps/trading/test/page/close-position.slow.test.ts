@@ -2,7 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { type exchange, LockstepClient } from "@lockstep/trading/client";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 /** The developer's account in BTC-USD, which the demo's traders leave alone. */
 const own = { accountId: 1, marketId: 2 };

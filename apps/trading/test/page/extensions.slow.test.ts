@@ -1,6 +1,6 @@
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { expect, onTestFinished, test } from "vitest";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 test.skipIf(!hasBrowser)(
   "the order form sends a custom field, and shows a rejection; an added panel and a generated form change the limit",

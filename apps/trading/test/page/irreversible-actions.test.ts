@@ -1,5 +1,5 @@
 import { test } from "vitest";
-import { expectQuestions } from "../../../web/test/page-commands.ts";
+import { expectQuestions } from "../../../framework/web/test/page-commands.ts";
 
 /** Commands of the web UI that cannot be undone, with the question that each asks first. */
 const QUESTIONS: Readonly<Record<string, string>> = {

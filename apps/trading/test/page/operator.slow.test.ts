@@ -1,7 +1,7 @@
 import { LockstepClient } from "@lockstep/trading/client";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 describe.skipIf(!hasBrowser)("the operator's screen", () => {
   let exchange: PageInBrowser;

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 describe.skipIf(!hasBrowser)("the page on another machine, over plain http", () => {
   let exchange: PageInBrowser;

@@ -7,8 +7,8 @@ import { until } from "@lockstep/test-kit/until";
 import Provider from "oidc-provider";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 const ANN = "ann@example.org";
 const headers = { "x-lockstep-key": DEVELOPMENT_KEY };

@@ -3,8 +3,8 @@ import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser, tabTo } from "../../../web/test/browser.ts";
+import { violations } from "../../../framework/web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser, tabTo } from "../../../framework/web/test/browser.ts";
 
 /** The tests run in order: each builds on the state that the previous ones left, and the last one kills a node. */
 describe.skipIf(!hasBrowser)("the exchange's page, in a browser in front of three nodes", () => {

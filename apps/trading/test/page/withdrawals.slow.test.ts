@@ -1,6 +1,6 @@
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { expect, onTestFinished, test } from "vitest";
-import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 
 test.skipIf(!hasBrowser)("the Trade page follows withdrawals through the simulated provider", async () => {
   const exchange = await PageInBrowser.start("apps/trading/dist/main.js");

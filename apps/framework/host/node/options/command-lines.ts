@@ -4,7 +4,7 @@ import { isInstalled, repositoryRoot, usualApplication } from "../application-fo
 import type { Application } from "../../application.ts";
 
 /** Only a clone can run npm's scripts. The image has a clone's layout without them, and the CLI on its path. */
-const hasScripts = existsSync(join(repositoryRoot, "apps/host/run.sh"));
+const hasScripts = existsSync(join(repositoryRoot, "apps/framework/tools/run.sh"));
 const CLI = hasScripts ? "npm run lockstep --" : isInstalled ? "npx lockstep" : "lockstep";
 
 /** Returns the shell command that starts the application with some options. */

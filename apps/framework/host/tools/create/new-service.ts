@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
+import { appParts } from "@lockstep/web/app-parts";
 import { checkMeaning, checkSpelling, NameError, renamed, templateFiles } from "./template.ts";
 
 /** Template of new services: an application that is compiled and tested with the others. */
@@ -39,7 +40,7 @@ export function writeService(root: string, name: string): NewService {
     return file;
   });
   addReference(join(root, "tsconfig.json"), folder);
-  addScript(join(root, "package.json"), name, `exec apps/host/run.sh ${folder}/dist/main.js`);
+  addScript(join(root, "package.json"), name, `exec apps/framework/tools/run.sh ${folder}/dist/main.js`);
   return { folder, schemaId, files };
 }
 
@@ -48,17 +49,19 @@ function moved(text: string, name: string): string {
   const higher = text
     .replaceAll(TEMPLATE, `apps/${name}`)
     .replaceAll("../../../", "../../")
-    .replaceAll("../../host", "../host")
-    .replaceAll("../../test-kit", "../test-kit")
+    .replaceAll("../../framework", "../framework")
     .replaceAll("cd ../../..", "cd ../..");
   return renamed(higher, name);
 }
 
 /** @throws NameError if the repository uses the name already */
 function checkFree(root: string, name: string): void {
-  const taken = ["", "apps", "apps/examples"]
-    .map((place) => join(place, name))
-    .find((path) => existsSync(join(root, path)));
+  const taken =
+    [name, `apps/${name}`].find((path) => existsSync(join(root, path))) ??
+    appParts(root)
+      .filter((part) => part.name === name)
+      .map(({ folder }) => relative(root, folder))
+      .at(0);
   if (taken !== undefined) {
     throw new NameError(`${taken} already exists: choose another name instead of ${name}`);
   }

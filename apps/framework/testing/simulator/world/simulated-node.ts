@@ -138,7 +138,7 @@ export class SimulatedNode implements Reachable {
   }
 
   /**
-   * Stops as an application does (apps/host/application-node.ts): it first hands over leadership, then closes the port,
+   * Stops as an application does (apps/framework/host/application-node.ts): it first hands over leadership, then closes the port,
    * and gives the clients' connections some time to end.
    *
    * @param lingerMs time for which a client keeps an unused connection open

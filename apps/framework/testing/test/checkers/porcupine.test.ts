@@ -14,7 +14,7 @@ import type { RecordedHistory } from "./porcupine-files.ts";
  * Compares the checker with other authors' histories and verdicts. The files are read from the folder
  * PORCUPINE_TESTDATA, or from a folder beside the repository.
  */
-const repository = join(dirname(fileURLToPath(import.meta.url)), "../../../..");
+const repository = join(dirname(fileURLToPath(import.meta.url)), "../../../../..");
 const otherFolder = process.env["PORCUPINE_TESTDATA"];
 const folder = otherFolder ?? join(repository, "../shared/conformance/porcupine");
 const histories = existsSync(folder) ? listHistories(folder) : [];

@@ -17,7 +17,7 @@ import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import type { Application } from "@lockstep/host/application";
 import { serviceVersionsOf } from "@lockstep/host/node/versions/service-versions";
-import { framesOf } from "../../../../cluster/test/state-machine-batches.ts";
+import { framesOf } from "../../../../../cluster/test/state-machine-batches.ts";
 
 const SEED = 0x10c5;
 const BATCHES = 520;

@@ -4,7 +4,7 @@ import type { StateSection } from "@lockstep/cluster/state-machine/state-machine
 import { SystemTemplate } from "@lockstep/cluster/state-machine/system-messages";
 import { type Application, versionOf } from "@lockstep/host/application";
 import { describe, expect, test } from "vitest";
-import { eventsOf, framesOf, type TestRecord } from "../../../../cluster/test/state-machine-batches.ts";
+import { eventsOf, framesOf, type TestRecord } from "../../../../../cluster/test/state-machine-batches.ts";
 import { BatchMaker, CLUSTER_ID } from "@lockstep/test-kit/drawing/batch-maker";
 import type { Workload } from "@lockstep/test-kit/simulator/workloads/workload";
 import { highestVersions, RecordedLoad } from "./recorded-load.ts";

@@ -18,7 +18,7 @@ afterEach(stopProcesses);
 const startCluster = (size: number): Promise<ClusterProcesses> =>
   ClusterProcesses.start(size, {
     application,
-    program: nodeProgram("apps/testing/dist/ticker/main.js"),
+    program: nodeProgram("apps/framework/testing/dist/ticker/main.js"),
     inProcess: [1, 2],
   });
 

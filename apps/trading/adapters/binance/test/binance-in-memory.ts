@@ -1,4 +1,4 @@
-import { type ExchangeInMemory, startExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { type ExchangeInMemory, startExchangeInMemory } from "../../../test/exchange-in-memory.ts";
 import { binance } from "../feature.ts";
 
 /** Starts the exchange in memory, with Binance's API. */

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { snippetsOf } from "../../../docs/test/page-snippets.ts";
+import { snippetsOf } from "../../../../../docs/test/page-snippets.ts";
 
 test("the page shows the lines that the client libraries are tested with", () => {
   const shown = snippetsOf(readFileSync("docs/exchange/bots.md", "utf8")).filter(

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
-import { ALICE, BOB, OPERATOR, startExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
-import { application as withExamples } from "../../trading/extensions/application.ts";
+import { ALICE, BOB, OPERATOR, startExchangeInMemory } from "../../../test/exchange-in-memory.ts";
+import { application as withExamples } from "../../../extensions/application.ts";
 import { binance } from "../feature.ts";
 import { BinanceClient } from "./binance-client.ts";
 

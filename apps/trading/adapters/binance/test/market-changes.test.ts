@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { BinanceClient, type Json } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory, OPERATOR } from "../../trading/test/exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory, OPERATOR } from "../../../test/exchange-in-memory.ts";
 import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;

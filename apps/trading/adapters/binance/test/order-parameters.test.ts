@@ -1,6 +1,6 @@
 // Parameter names are from "Trading endpoints" in rest-api.md of github.com/binance/binance-spot-api-docs (a5e0bc3).
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { ALICE, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { ALICE, type ExchangeInMemory } from "../../../test/exchange-in-memory.ts";
 import { spotEndpoints } from "../endpoints.ts";
 import { ORDER_TYPE_NAMES } from "../orders/order-entry.ts";
 import { BinanceClient, type Json } from "./binance-client.ts";

@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
-import { TestClient } from "../../../gateway/test/websocket-client.ts";
+import { TestClient } from "../../../../../gateway/test/websocket-client.ts";
 import { BinanceClient, formOf, type Json, sign } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory, OPERATOR } from "../../trading/test/exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory, OPERATOR } from "../../../test/exchange-in-memory.ts";
 import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;

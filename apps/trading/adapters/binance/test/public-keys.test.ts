@@ -3,9 +3,9 @@ import { Role } from "@lockstep/domain/contract/context";
 import { storedPublicKey } from "@lockstep/gateway/access/public-keys";
 import { Problem } from "@lockstep/gateway/problem";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { TableOfKeys } from "../../../gateway/test/test-gateway.ts";
+import type { TableOfKeys } from "../../../../../gateway/test/test-gateway.ts";
 import { type Answer, BinanceClient } from "./binance-client.ts";
-import { ALICE, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { ALICE, type ExchangeInMemory } from "../../../test/exchange-in-memory.ts";
 import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;

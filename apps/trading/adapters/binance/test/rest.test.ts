@@ -1,10 +1,10 @@
 import { ReferenceData } from "@lockstep/trading/markets/reference-data";
 import { createGateway } from "@lockstep/gateway/gateway";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { DEVELOPMENT_KEY } from "../../../gateway/test/test-gateway.ts";
+import { DEVELOPMENT_KEY } from "../../../../../gateway/test/test-gateway.ts";
 import { binancePlugin } from "../binance-plugin.ts";
 import { type Answer, BinanceClient, formOf, type Json, sign } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory } from "../../../test/exchange-in-memory.ts";
 import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;

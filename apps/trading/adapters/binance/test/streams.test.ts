@@ -1,9 +1,9 @@
 import { createGateway } from "@lockstep/gateway/gateway";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
-import { TestClient } from "../../../gateway/test/websocket-client.ts";
+import { TestClient } from "../../../../../gateway/test/websocket-client.ts";
 import { type ApiKey, BinanceClient, formOf, type Json, sign } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory, OPERATOR } from "../../trading/test/exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory, OPERATOR } from "../../../test/exchange-in-memory.ts";
 import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
-import { application } from "../../trading/application.ts";
-import { ALICE, BOB, OPERATOR, startExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { application } from "../../../application.ts";
+import { ALICE, BOB, OPERATOR, startExchangeInMemory } from "../../../test/exchange-in-memory.ts";
 import { binance } from "../feature.ts";
 import { BinanceClient, type Json } from "./binance-client.ts";
 

@@ -8,13 +8,13 @@ import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 import { until } from "@lockstep/test-kit/until";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFailed, test } from "vitest";
-import { violations } from "../../web/test/accessibility.ts";
-import { hasBrowser, sharedBrowser } from "../../web/test/browser.ts";
+import { violations } from "../../../../framework/web/test/accessibility.ts";
+import { hasBrowser, sharedBrowser } from "../../../../framework/web/test/browser.ts";
 import { BankAccount, CUSTOMER_IBAN, VENUE_IBAN } from "../testing/bank-account.ts";
 
 /** `npm run pictures` sets it, and writes the pictures of the manual. */
 const arePicturesWanted = process.env["PICTURES"] !== undefined;
-const docs = join(import.meta.dirname, "../../../docs/exchange");
+const docs = join(import.meta.dirname, "../../../../../docs/exchange");
 
 describe.skipIf(!hasBrowser)("a venue in production mode", () => {
   const [data, bank] = [makeDirectory(), new BankAccount()];

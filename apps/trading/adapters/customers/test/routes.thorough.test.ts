@@ -7,7 +7,7 @@ import { trading } from "@lockstep/trading/feature";
 import { access, accounts, type ApplicationNode, defineApplication, Role } from "lockstep";
 import { Webhook } from "standardwebhooks";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { startNodeInProcess } from "../../../../framework/host/test/node-in-process.ts";
 import { customers, depositAddresses } from "../feature.ts";
 import { BankAccount, CUSTOMER_IBAN, VENUE_IBAN } from "../testing/bank-account.ts";
 import { Mailbox } from "../testing/visitor.ts";

@@ -5,7 +5,7 @@ import { header, type Member, messages, trailer } from "./messages.ts";
 /** Writes the dictionary in the form of QuickFIX, with which clients check messages. */
 export function dictionaryXml(): string {
   const lines = [
-    "<!-- Written by npm run generate from apps/fix/dictionary. -->",
+    "<!-- Written by npm run generate from apps/trading/adapters/fix/dictionary. -->",
     `<fix type="FIX" major="4" minor="4" servicepack="0">`,
     ` <header>`,
     ...membersXml(header, "  "),

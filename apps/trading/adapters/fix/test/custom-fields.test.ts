@@ -2,7 +2,7 @@ import { defineExtension, optional, u32, utf8 } from "@lockstep/host/extension";
 import { defineApplication } from "@lockstep/host/features";
 import { trading } from "@lockstep/trading/feature";
 import { expect, test } from "vitest";
-import { application } from "../../trading/application.ts";
+import { application } from "../../../application.ts";
 import { type Field, writeFields } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { encodeCustomFields } from "../orders/custom-fields.ts";

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createGateway } from "@lockstep/gateway/gateway";
 import { expect, test } from "vitest";
-import { OPERATOR, startExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { OPERATOR, startExchangeInMemory } from "../../../test/exchange-in-memory.ts";
 import { Acceptor } from "../acceptor.ts";
 import { playDefinition } from "./quickfix/definition-player.ts";
 
@@ -11,7 +11,8 @@ import { playDefinition } from "./quickfix/definition-player.ts";
  * QUICKFIX_TESTDATA, which is `test/definitions/server/fix44` of quickfix/quickfix, or beside the repository.
  */
 const otherFolder = process.env["QUICKFIX_TESTDATA"];
-const folder = otherFolder ?? join(import.meta.dirname, "../../../../shared/conformance/quickfix/fix44");
+const folder =
+  otherFolder ?? join(import.meta.dirname, "../../../../../../shared/conformance/quickfix/fix44");
 
 /** Definitions that this gateway answers otherwise. */
 const OTHER_RULES: Readonly<Record<string, string>> = {

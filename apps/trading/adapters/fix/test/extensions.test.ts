@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { application as withExamples } from "../../trading/extensions/application.ts";
+import { application as withExamples } from "../../../extensions/application.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { alice, connected, fixExchange, order, shown } from "./fix-exchange.ts";
 

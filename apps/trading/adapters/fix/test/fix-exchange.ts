@@ -1,11 +1,7 @@
 import type { Application } from "@lockstep/host/application";
 import { beforeAll } from "vitest";
-import {
-  type ExchangeInMemory,
-  OPERATOR,
-  startExchangeInMemory,
-} from "../../trading/test/exchange-in-memory.ts";
-import { DEVELOPMENT_KEY } from "../../../gateway/test/test-gateway.ts";
+import { type ExchangeInMemory, OPERATOR, startExchangeInMemory } from "../../../test/exchange-in-memory.ts";
+import { DEVELOPMENT_KEY } from "../../../../../gateway/test/test-gateway.ts";
 import { Acceptor, type AcceptorOptions } from "../acceptor.ts";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
