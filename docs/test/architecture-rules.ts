@@ -9,40 +9,23 @@ import {
 import { entryPointTable } from "../../apps/framework/tools/packaging/entry-points.ts";
 
 /**
- * The import table and the banned calls of docs/internals/architecture.md, as data. `docs/test/architecture.test.ts`
- * holds every file against them; the first rule whose folder a file is in is the file's rule. The layers, which also
- * cover `apps`, are in import-graph.ts.
+ * The libraries that each package may import, as docs/internals/architecture.md lists them; the first rule whose folder a file is in
+ * is the file's rule. Which folder may import which is in apps/framework/tools/layers.ts.
  */
-interface ImportRule {
+interface LibraryRule {
   readonly folder: string;
-  /** What may be imported: `node:*`, a package, or a path of this repository; a `*` at the end matches the rest. */
+  /** A `*` at the end matches the rest. */
   readonly allowed: readonly string[];
 }
 
-export const importRules: readonly ImportRule[] = [
-  { folder: "domain/", allowed: ["domain/*"] },
-  { folder: "cluster/raft/", allowed: ["cluster/raft/*", "cluster/assert", "cluster/limits"] },
-  {
-    folder: "cluster/",
-    allowed: [
-      "cluster/*",
-      "domain/contract/*",
-      "node:*",
-      "lmdb",
-      "msgpackr",
-      "ordered-binary",
-      "@node-rs/crc32",
-    ],
-  },
-  {
-    folder: "gateway/client/",
-    allowed: ["gateway/client/*", "domain/contract/*", "domain/access/*", "domain/accounts/*"],
-  },
+const libraryRules: readonly LibraryRule[] = [
+  { folder: "domain/", allowed: [] },
+  { folder: "cluster/raft/", allowed: [] },
+  { folder: "cluster/", allowed: ["node:*", "lmdb", "msgpackr", "ordered-binary", "@node-rs/crc32"] },
+  { folder: "gateway/client/", allowed: [] },
   {
     folder: "gateway/",
     allowed: [
-      "gateway/*",
-      "domain/contract/*",
       "node:*",
       "fastify",
       "fastify-plugin",
@@ -56,28 +39,6 @@ export const importRules: readonly ImportRule[] = [
   {
     folder: "loadtest/",
     allowed: [
-      "loadtest/*",
-      "domain/*",
-      "cluster/*",
-      "test-kit/processes/*",
-      "test-kit/until",
-      "test-kit/drawing/table-drawing",
-      "fix/codec/*", // Messages as FIX clients write them.
-      "fix/dictionary/fields",
-      "binance/orders/order-ids", // Ids as bots know them.
-      "trading/core/fingerprints", // No load runs with an outdated core.
-      "trading/core/mirrored-code",
-      "gateway/access/request-signature",
-      "gateway/http/bare-route", // Shows what the gateway's plugins cost.
-      "host/features/jetstream/node-log", // A baseline whose log is where an application's may be.
-      "host/application", // The load of effects runs a service of its own.
-      "host/run-application",
-      "host/service",
-      "host/index", // These five measure the memory of customers.
-      "customers/service/extension",
-      "trading/feature",
-      "test-kit/drawing/vocabulary",
-      "test-kit/machine/machine-run",
       "node:*",
       "autocannon",
       "commander",
@@ -103,7 +64,8 @@ const deterministic: readonly string[] = [
 ];
 
 /** What a service is made of, wherever the application lies: `apps/examples/auction/auction-model.ts`. */
-const deterministicInApps = /^apps\/(examples\/)?[^/]+\/[^/]+-(contract|messages|service|model)\.ts$/;
+const deterministicInApps =
+  /^apps\/(examples\/|framework\/|trading\/adapters\/)?[^/]+\/[^/]+-(contract|messages|service|model)\.ts$/;
 
 /** And a service in one file, whatever its name. */
 const isServiceInOneFile =
@@ -158,14 +120,14 @@ export function violations(path: string, source: string): string[] {
     deterministicInApps.test(path) || (!path.startsWith("loadtest/") && isServiceInOneFile.test(source));
   const rule = isInApp
     ? { folder: "a service in apps/", allowed: importedByServices }
-    : importRules.find((candidate) => path.startsWith(candidate.folder));
+    : libraryRules.find((candidate) => path.startsWith(candidate.folder));
   const requests = [
     ...module.staticImports.map((each) => each.moduleRequest),
     ...module.staticExports.flatMap((each) => each.entries.flatMap((entry) => entry.moduleRequest ?? [])),
   ];
   for (const request of requests) {
     const target = resolve(path, request.value);
-    if (isInApp && calledService.test(request.value)) continue;
+    if (isInApp ? calledService.test(request.value) : isOfRepository(request.value)) continue;
     if (rule !== undefined && !rule.allowed.some((pattern) => matches(pattern, target))) {
       found.push(`${at(request.start)}: ${rule.folder} may not import ${request.value}`);
     }
@@ -237,6 +199,8 @@ function effectFunctionsIn(program: Program): Span[] {
 function isWhole(node: { readonly type: string; readonly value?: unknown }): boolean {
   return node.type === "Literal" && (typeof node.value === "bigint" || Number.isSafeInteger(node.value));
 }
+
+const isOfRepository = (specifier: string): boolean => /^(\.|@?lockstep(\/|$))/.test(specifier);
 
 function matches(pattern: string, target: string): boolean {
   return pattern.endsWith("*") ? target.startsWith(pattern.slice(0, -1)) : target === pattern;

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { layerOf } from "../../apps/framework/tools/fork/layers.ts";
+import { layerOf } from "../../apps/framework/tools/layers.ts";
 import { violations } from "./architecture-rules.ts";
-import { cyclesOf, layerViolation, readDependencies } from "./import-graph.ts";
+import { cyclesOf, importedInternals, layerViolation, readDependencies } from "./import-graph.ts";
 
 const skipped = /(^|\/)(node_modules|dist|test)\//;
 const files = ["domain", "cluster", "gateway", "loadtest", "apps"]
@@ -28,9 +28,23 @@ test("no node takes the first page of assets, markets or balances for the whole 
 describe("layers", () => {
   const dependencies = readDependencies();
 
-  test("no file, test, project or manifest uses a layer that a fork may delete without it", () => {
+  test("every file, test, project and manifest keeps to the dependency rule of apps/framework/tools/layers.ts", () => {
     expect(dependencies.length).toBeGreaterThan(3_000);
     expect(dependencies.flatMap((each) => layerViolation(each) ?? [])).toEqual([]);
+  });
+
+  test("products import only the listed internals of the framework, and the list only shrinks", () => {
+    const listed = readFileSync("docs/test/imported-internals.txt", "utf8").match(/^[^#\n].*/gm)!;
+    const imported = importedInternals(dependencies);
+    const advice = "import from an entry point, such as lockstep, instead";
+    expect(
+      imported.filter((path) => !listed.includes(path)),
+      advice,
+    ).toEqual([]);
+    // A fork has deleted some importers.
+    if (existsSync("apps/exchange"))
+      expect(imported, "delete the lines that nothing imports").toEqual(listed);
+    expect(listed.length).toBeLessThanOrEqual(28);
   });
 
   test("no files import each other in a cycle, other than for types", () => {
@@ -40,26 +54,15 @@ describe("layers", () => {
   test.each([
     [
       "a node loads no development tool",
-      /^apps\/host\/(?!tools\/|test\/|.*\.mjs$)/,
+      /^apps\/framework\/host\/(?!tools\/|test\/)/,
       "apps/framework/host/tools/",
     ],
     [
       "the host's core knows no feature",
-      /^apps\/host\/(node\/|application-node|run-application)/,
+      /^apps\/framework\/host\/(node\/|application-node|run-application)/,
       "apps/framework/host/features/",
     ],
-    ["the history knows no feature", /^apps\/host\/history\//, "apps/framework/host/features/"],
-    ["only old import paths lead to deprecated code", /^(?!apps\/deprecated\/)/, "apps/deprecated"],
-    [
-      "only old import paths lead to the ticket office's wrappers",
-      /^(?!domain\/ticketing\/(deprecated|test)\/)/,
-      "domain/ticketing/deprecated/",
-    ],
-    [
-      "only old import paths lead to the exchange's wrappers",
-      /^(?!domain\/exchange\/(deprecated|test)\/)/,
-      "domain/exchange/deprecated/",
-    ],
+    ["the history knows no feature", /^apps\/framework\/host\/history\//, "apps/framework/host/features/"],
     ["wire formats know no service", /^domain\/contract\/wire\//, "domain/contract/services/"],
   ])("%s", (_, importers, folder) => {
     const own = dependencies.filter(({ from }) => importers.test(from));
@@ -77,6 +80,17 @@ describe("layers", () => {
     ["apps/trading/feature.ts", "apps/trading/adapters/fix/feature.ts", false],
     ["apps/trading/application.ts", "apps/exchange/application.ts", false],
     ["apps/examples/betting/main.ts", "apps/trading/feature.ts", false],
+    ["domain/exchange/book.ts", "cluster/node/node.ts", false],
+    ["cluster/raft/raft.ts", "cluster/log/batches/batch.ts", false],
+    ["cluster/node/node.ts", "domain/accounts/index.ts", false],
+    ["gateway/gateway.ts", "cluster/node/node.ts", false],
+    ["loadtest/trading/gateway/http.ts", "apps/exchange/application.ts", false],
+    ["apps/framework/host/application.ts", "apps/framework/tools/layers.ts", false],
+    ["apps/exchange/application.ts", "apps/deprecated/cli/markets.ts", false],
+    ["domain/exchange/exchange-service.ts", "domain/exchange/deprecated/orders.ts", false],
+    ["apps/examples/atm/application.ts", "apps/examples/betting/application.ts", false],
+    ["cluster/test/node.test.ts", "apps/framework/testing/until.ts", true],
+    ["apps/coffee-shop/application.ts", "apps/trading/feature.ts", true],
     ["apps/trading/application.ts", "apps/trading/adapters/fix/feature.ts", true],
     ["apps/trading/adapters/fix/acceptor.ts", "domain/exchange/order-life.ts", true],
     ["apps/theatre/feature.ts", "apps/framework/host/feature.ts", true],
@@ -107,28 +121,8 @@ test("every built file that a plain script imports has a source", () => {
 
 test.each([
   ["domain/exchange/book.ts", `import { readFileSync } from "node:fs";`, "may not import node:fs"],
-  [
-    "domain/exchange/book.ts",
-    `export * from "@lockstep/cluster/node/node";`,
-    "may not import @lockstep/cluster/node/node",
-  ],
-  [
-    "domain/exchange/book.ts",
-    `import type { Node } from "../../cluster/node.ts";`,
-    "may not import ../../cluster/node.ts",
-  ],
-  ["cluster/raft/raft.ts", `import { Batch } from "../batch.ts";`, "may not import ../batch.ts"],
-  [
-    "cluster/node/node.ts",
-    `import { Exchange } from "@lockstep/domain/exchange/exchange";`,
-    "may not import",
-  ],
-  ["gateway/server.ts", `import { Exchange } from "@lockstep/domain/exchange/exchange";`, "may not import"],
-  [
-    "loadtest/trading/gateway/http.ts",
-    `import { application } from "@lockstep/exchange/application";`,
-    "may not import",
-  ],
+  ["cluster/raft/raft.ts", `import { open } from "lmdb";`, "may not import lmdb"],
+  ["gateway/client/client.ts", `import { WebSocket } from "ws";`, "may not import ws"],
   ["domain/exchange/book.ts", `const now = Date.now();`, ":1: Date"],
   ["domain/exchange/book.ts", `const now = new Date();`, "Date"],
   ["domain/exchange/book.ts", `\n\nconst r = Math.random();`, ":3: Math.random"],

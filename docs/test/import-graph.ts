@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { parseSync } from "oxc-parser";
-import { FRAMEWORK, layerOf, layers } from "../../apps/framework/tools/fork/layers.ts";
+import { ADAPTERS, layerOf } from "../../apps/framework/tools/layers.ts";
 import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
 import { entryPointTable } from "../../apps/framework/tools/packaging/entry-points.ts";
 
@@ -13,8 +13,8 @@ export interface Dependency {
   readonly isLoaded: boolean;
 }
 
-/** Applications, and the projects and manifests around them, list the adapters that import their features. */
-const APPLICATION = /^apps\/[^/]+\/((application|index)\.ts|starter\/.*|tsconfig\.json|package\.json)$/;
+/** Tests, and the projects and manifests that list what they need too. */
+const FOR_TESTS = /(^|\/)test\/|(^|\/)(package|tsconfig[\w.]*)\.json$/;
 /** The one example that calls another. */
 const CALLED_EXAMPLES: Readonly<Record<string, string>> = { atm: "account" };
 
@@ -78,22 +78,31 @@ function specifiersOf(path: string): { readonly specifier: string; readonly isLo
 
 /** @returns why the layers forbid a dependency; undefined if they allow it */
 export function layerViolation({ from, to }: Omit<Dependency, "isLoaded">): string | undefined {
-  const [own, other] = [layerNameOf(from), layerNameOf(to)];
-  if (other === FRAMEWORK || other === own || own === "demo") return undefined;
-  // The load tests of all products are one project, whose references `keep` prunes.
-  if (/^loadtest\/(tsconfig|package)\.json$/.test(from)) return undefined;
-  // Every fork keeps the examples, so the framework's tests may run them.
-  if (own === FRAMEWORK && from.includes("/test/") && to.startsWith("apps/examples/")) return undefined;
-  const usesOf = (name: string): readonly string[] => layers.find((layer) => layer.name === name)?.uses ?? [];
-  if (usesOf(own).includes(other) || CALLED_EXAMPLES[own] === other) return undefined;
-  if (APPLICATION.test(from) && other !== "demo" && usesOf(other).includes(own)) return undefined;
-  return `${from} (${own}) may not use ${to} (${other})`;
+  return mayUse(from, to)
+    ? undefined
+    : `${from} (${layerOf(from)?.name}) may not use ${to} (${layerOf(to)?.name})`;
 }
 
-/** Each example is a business of its own. */
-function layerNameOf(path: string): string {
-  return layerOf(path)?.name ?? /^apps\/examples\/([^/]+)/.exec(path)?.[1] ?? FRAMEWORK;
+function mayUse(from: string, to: string): boolean {
+  const [own, other] = [layerOf(from), layerOf(to)];
+  // Lockstep's layers say nothing about a fork's own folders.
+  if (own === undefined || other === undefined) return true;
+  if (own.name === "examples" && other === own) return isOwnOrCalled(exampleOf(from), exampleOf(to));
+  if (other === own || own.uses.includes(other.name)) return true;
+  // The load tests of all products are one project, whose references `keep` prunes.
+  if (/^loadtest\/(tsconfig|package)\.json$/.test(from)) return true;
+  if (!FOR_TESTS.test(from)) return false;
+  // A test may also use what every fork has, and the rest of its own product, except that each adapter can be deleted alone.
+  return (
+    other.of === undefined || own.of === "demo" || (other.of === own.of && !ADAPTERS.includes(other.name))
+  );
 }
+
+const exampleOf = (path: string): string => path.split("/")[2];
+
+/** Each example is a business of its own. */
+const isOwnOrCalled = (own: string, other: string): boolean =>
+  other === own || CALLED_EXAMPLES[own] === other;
 
 /** Finds files that load each other, directly or not. @returns one path for each edge that closes a cycle */
 export function cyclesOf(dependencies: readonly Dependency[]): string[] {
@@ -112,4 +121,16 @@ export function cyclesOf(dependencies: readonly Dependency[]): string[] {
   };
   for (const file of loads.keys()) visit(file, []);
   return cycles;
+}
+
+/** Lists the modules inside `cluster` and the host's node and history that the products and their adapters import, without tests. */
+export function importedInternals(dependencies: readonly Dependency[]): string[] {
+  const isOfProduct = (path: string): boolean =>
+    /^apps\/(trading|theatre)\/.*\.tsx?$/.test(path) && !/\/(test|testing)\//.test(path);
+  const internals = dependencies
+    .filter(
+      ({ from, to }) => isOfProduct(from) && /^(cluster|apps\/framework\/host\/(node|history))\//.test(to),
+    )
+    .map(({ to }) => to);
+  return [...new Set(internals)].toSorted();
 }

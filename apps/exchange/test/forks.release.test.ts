@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 
 import { join } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { keep } from "@lockstep/tools/fork/keep";
-import { products } from "@lockstep/tools/fork/layers";
+import { products } from "@lockstep/tools/layers";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";

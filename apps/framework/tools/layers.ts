@@ -1,90 +1,83 @@
-/** A group of folders that a fork keeps or deletes as a whole. */
+/*
+ * The repository's dependency rule. A file belongs to the layer that lists its deepest folder, and may import its own layer and
+ * those that it `uses`. The architecture test enforces that, and `npm run keep` deletes whole layers, which therefore leaves no
+ * broken import. Imports point left:
+ *
+ *     contract < shared services, cluster, gateway < framework < one product < its adapters < demo < deprecated
+ */
+
 export interface Layer {
   readonly name: string;
   /** An entry may also be a single file. */
   readonly folders: readonly string[];
-  /** Layers that it may import, beside the framework. */
   readonly uses: readonly string[];
-  /** Folders and pages in `docs`; `page.md#Heading` is a section of a shared page. */
-  readonly docs: readonly string[];
+  /** What it belongs to; absent if every fork keeps it. */
+  readonly of?: "trading" | "theatre" | "demo";
+  /** Folders and pages in `docs` that go with it; `page.md#Heading` is a section of a shared page. */
+  readonly docs?: readonly string[];
 }
 
-export const FRAMEWORK = "framework";
+const DOMAIN = ["contract", "shared services"];
+const FRAMEWORK = [...DOMAIN, "raft", "cluster", "client library", "gateway", "framework"];
+const TRADING = [...FRAMEWORK, "exchange rules", "trading"];
+export const ADAPTERS: readonly string[] = ["customers", "binance", "fix"];
+const THEATRE = [...FRAMEWORK, "ticketing rules", "theatre"];
+const PRODUCTS = [...TRADING, ...ADAPTERS, ...THEATRE];
 
-/**
- * The layers above the framework, which is everything else. The architecture test holds all imports against this table,
- * and `npm run keep` deletes by it.
- */
 export const layers: readonly Layer[] = [
+  { name: "contract", folders: ["domain/contract"], uses: [] },
+  { name: "shared services", folders: ["domain"], uses: ["contract"] },
+  { name: "raft", folders: ["cluster/raft", "cluster/assert.ts", "cluster/limits.ts"], uses: [] },
+  { name: "cluster", folders: ["cluster"], uses: ["contract", "raft"] },
+  { name: "client library", folders: ["gateway/client"], uses: DOMAIN },
+  { name: "gateway", folders: ["gateway"], uses: ["contract", "client library"] },
+  { name: "framework", folders: ["apps/framework", "apps/cli"], uses: FRAMEWORK },
+  { name: "examples", folders: ["apps/examples"], uses: FRAMEWORK },
+  { name: "tools", folders: ["apps/framework/tools", "docs", "vitest.config.ts"], uses: FRAMEWORK },
+  { name: "load tests", folders: ["loadtest"], uses: FRAMEWORK },
+
+  { name: "exchange rules", of: "trading", folders: ["domain/exchange"], uses: DOMAIN },
   {
-    name: "trading",
-    folders: ["domain/exchange", "apps/trading"],
-    uses: [],
-    docs: [
-      "exchange",
-      "operating/limits.md#Exchange",
-      "getting-started/web-ui.md#Trade",
-      "operating/history.md#Positions",
-      "operating/history.md#Portfolio value",
-      "building/debugging.md#Step through the core",
-      "internals/architecture.md#Add a field to an order",
-    ],
+    name: "deprecated exchange rules",
+    of: "trading",
+    folders: ["domain/exchange/deprecated"],
+    uses: [...DOMAIN, "exchange rules"],
   },
-  {
-    name: "theatre",
-    folders: ["domain/ticketing", "apps/theatre"],
-    uses: [],
-    docs: [
-      "theatre",
-      "operating/limits.md#Shows and sales",
-      "operating/limits.md#Ticket office",
-      "operating/reconcile.md#Ticket office",
-      "internals/architecture.md#A card purchase",
-    ],
-  },
+  { name: "trading", of: "trading", folders: ["apps/trading"], uses: TRADING, docs: [/*trading*/] },
   {
     name: "customers",
+    of: "trading",
     folders: ["apps/trading/adapters/customers"],
-    uses: ["trading"],
-    docs: ["exchange/customers.md", "exchange/back-office.md"],
+    uses: TRADING,
+    docs: [/*customers*/],
   },
   {
     name: "binance",
+    of: "trading",
     folders: ["apps/trading/adapters/binance"],
-    uses: ["trading", "customers"],
-    docs: ["exchange/bots.md"],
+    uses: [...TRADING, "customers"],
+    docs: [/*binance*/],
   },
+  { name: "fix", of: "trading", folders: ["apps/trading/adapters/fix"], uses: TRADING, docs: [/*fix*/] },
   {
-    name: "fix",
-    folders: ["apps/trading/adapters/fix"],
-    uses: ["trading"],
-    docs: ["exchange/fix.md", "operating/reconcile.md#FIX sessions"],
-  },
-  {
-    name: "trading-loads",
+    name: "trading application",
+    of: "trading",
     folders: [
-      "against",
-      "backup/backup-cost.ts",
-      "baselines",
-      "binary",
-      "commands/trading.ts",
-      "engines",
-      "fix",
-      "gateway",
-      "history.ts",
-      "latency",
-      "market-data",
-      "matching",
-      "orders",
-      "page",
-      "peers",
-      "recovery.ts",
-      "requests",
-      "rows",
-      "soak",
-      "test/trading",
-    ].map((path) => `loadtest/${path}`),
-    uses: ["trading", "customers", "binance", "fix"],
+      "application.ts",
+      "index.ts",
+      "main.ts",
+      "package.json",
+      "tsconfig.json",
+      "extensions",
+      "starter",
+    ].map((path) => `apps/trading/${path}`),
+    uses: [...TRADING, ...ADAPTERS],
+  },
+  {
+    name: "trading load tests",
+    of: "trading",
+    folders: ["loadtest/trading"],
+    uses: [...TRADING, ...ADAPTERS, "load tests"],
     docs: [
       "../loadtest/README.md#Exchange",
       "../loadtest/README.md#The order flow",
@@ -94,39 +87,35 @@ export const layers: readonly Layer[] = [
       "../loadtest/README.md#Compare matching engines",
     ],
   },
+
+  { name: "ticketing rules", of: "theatre", folders: ["domain/ticketing"], uses: DOMAIN },
   {
-    name: "theatre-loads",
-    folders: [
-      "loadtest/theatre",
-      "loadtest/theatre/commands.ts",
-      "loadtest/theatre/test/onsale.release.test.ts",
-    ],
-    uses: ["theatre"],
+    name: "deprecated ticketing rules",
+    of: "theatre",
+    folders: ["domain/ticketing/deprecated"],
+    uses: [...DOMAIN, "ticketing rules"],
+  },
+  { name: "theatre", of: "theatre", folders: ["apps/theatre"], uses: THEATRE, docs: [/*theatre*/] },
+  {
+    name: "theatre load tests",
+    of: "theatre",
+    folders: ["loadtest/theatre"],
+    uses: [...THEATRE, "load tests"],
     docs: ["../loadtest/README.md#Ticket office"],
   },
+
   {
     name: "demo",
-    folders: [
-      "apps/exchange",
-      "apps/exchange/partitions",
-      "apps/client",
-      "apps/deprecated",
-      "loadtest/demo",
-      "loadtest/demo/commands.ts",
-    ],
-    uses: ["trading", "theatre", "customers", "binance", "fix"],
-    docs: [
-      "getting-started/first-steps.md",
-      "operating/partitions.md",
-      "building/packages.md#The client alone",
-    ],
+    of: "demo",
+    folders: ["apps/exchange", "apps/client", "loadtest/demo"],
+    uses: [...PRODUCTS, "trading application", "load tests", "trading load tests"],
+    docs: [/*demo*/],
   },
+  { name: "deprecated", of: "demo", folders: ["apps/deprecated"], uses: [...PRODUCTS, "demo"] },
 ];
 
 /** A part of Lockstep to which a fork can be reduced. */
 export interface Product {
-  /** Layers above the framework. */
-  readonly layers: readonly string[];
   /** Folder of the application that `npm start` then runs. */
   readonly application: string;
   /** Page that becomes the beginning of the fork's README. */
@@ -134,20 +123,17 @@ export interface Product {
 }
 
 export const products: Readonly<Record<string, Product>> = {
-  trading: {
-    layers: ["trading", "customers", "binance", "fix", "trading-loads"],
-    application: "apps/trading",
-    readme: "apps/trading/README.md",
-  },
-  theatre: {
-    layers: ["theatre", "theatre-loads"],
-    application: "apps/theatre",
-    readme: "apps/theatre/README.md",
-  },
-  [FRAMEWORK]: { layers: [], application: "apps/examples/counter", readme: "apps/framework/host/README.md" },
+  trading: { application: "apps/trading", readme: "apps/trading/README.md" },
+  theatre: { application: "apps/theatre", readme: "apps/theatre/README.md" },
+  framework: { application: "apps/examples/counter", readme: "apps/framework/host/README.md" },
 };
 
-/** @param path relative to the repository, with forward slashes. @returns undefined for a path of the framework */
+/** @param path relative to the repository, with forward slashes. @returns undefined for a fork's own folder */
 export function layerOf(path: string): Layer | undefined {
-  return layers.find(({ folders }) => folders.some((folder) => `${path}/`.startsWith(`${folder}/`)));
+  const around = layers.flatMap((layer) =>
+    layer.folders.filter((folder) => isInside(path, folder)).map(({ length }) => ({ layer, length })),
+  );
+  return around.toSorted((one, other) => other.length - one.length).at(0)?.layer;
 }
+
+export const isInside = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder}/`);

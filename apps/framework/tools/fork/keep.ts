@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { layers, type Product, products } from "./layers.ts";
+import { isInside, layers, type Product, products } from "../layers.ts";
 import { pruneManifests, pruneReferences } from "./manifests.ts";
 import { withIntroduction, withoutDeadLinks, withoutDeadRows, withoutSection } from "./pages.ts";
 import { repositoryFiles, unsavedFiles } from "./repository-files.ts";
@@ -21,9 +21,12 @@ export function keep(root: string, name: string): string[] {
       `this clone no longer has ${product.application}, so it cannot keep ${name}`,
     );
   }
-  const others = layers.filter((layer) => !product.layers.includes(layer.name));
-  const folders = others.flatMap((layer) => layer.folders).filter((folder) => existsSync(join(root, folder)));
-  const docs = others.flatMap((layer) => layer.docs).map((page) => `docs/${page}`.split("#"));
+  const others = layers.filter(({ of }) => of !== undefined && of !== name);
+  const listed = others.flatMap((layer) => layer.folders).filter((folder) => existsSync(join(root, folder)));
+  const folders = listed.filter(
+    (folder) => !listed.some((outer) => outer !== folder && isInside(folder, outer)),
+  );
+  const docs = others.flatMap((layer) => layer.docs ?? []).map((page) => `docs/${page}`.split("#"));
   const paths = [...folders, ...docs.flatMap(([page, heading]) => (heading === undefined ? page : []))];
   refuseUncommitted(root, paths);
 

@@ -3,7 +3,7 @@ import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { Argument, Command } from "commander";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { keep } from "./keep.ts";
-import { products } from "./layers.ts";
+import { products } from "../layers.ts";
 
 /** `npm run keep -- trading`: reduces a fork to one product. */
 const program = new Command("npm run keep --")

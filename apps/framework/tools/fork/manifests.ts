@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { librariesOf, SCOPE, workspacesOf } from "../packaging/parts.ts";
-import type { Product } from "./layers.ts";
+import type { Product } from "../layers.ts";
 
 type Versions = Record<string, string>;
 
