@@ -14,7 +14,7 @@ const INDEX = "docs/README.md";
 
 /** Names of all pages, by their paths from the repository's root. */
 const pages: ReadonlyMap<string, string> = new Map(
-  ["README.md", "CONTRIBUTING.md", "gateway/README.md", "loadtest/README.md"]
+  ["README.md", "CONTRIBUTING.md", "apps/README.md", "gateway/README.md", "loadtest/README.md"]
     .concat(
       appParts(root).flatMap(({ folder, isExample }) =>
         isExample ? [] : relative(root, join(folder, "README.md")),
@@ -61,7 +61,7 @@ function nameOf(path: string): string {
   if (path === INDEX) return "";
   if (path === "README.md") return "overview";
   const file = basename(path, ".md");
-  const folder = path.startsWith("apps/") ? `apps-${basename(dirname(path))}` : dirname(path);
+  const folder = dirname(path).replace(/\/(.*\/)?/, "-");
   return (file === "README" ? folder : file).toLowerCase();
 }
 

@@ -65,9 +65,9 @@ function rewritePages(root: string, files: readonly string[], product: Product, 
       withIntroduction(withoutDeadRows(text, exists), product.readme, read(product.readme)!),
     );
   }
-  rewrite(join(root, "docs/README.md"), (text) =>
-    withoutDeadRows(text, (path) => exists(join("docs", path))),
-  );
+  for (const folder of ["apps", "docs"]) {
+    rewrite(join(root, folder, "README.md"), (text) => withoutDeadRows(text, (path) => exists(join(folder, path))));
+  }
   for (const path of files.filter((each) => each.endsWith(".md") || each.startsWith("docs/deploy/"))) {
     rewrite(join(root, path), (text) => {
       const started = text
