@@ -33,7 +33,7 @@ import {
 import type { NodeHooks, NodeSetup } from "./feature.ts";
 import { featuresOf, withImpliedFeatures } from "./node-features.ts";
 import { ChangedAnswersError } from "./node/versions/changed-answer.ts";
-import { readableFormsOf } from "./node/forms/readable-forms.ts";
+import { notationOf } from "./node/notation/notation.ts";
 import { claimDirectory } from "./node/files/data-owner.ts";
 import { developerOf } from "./node/developer.ts";
 import { buildOf } from "./node/build.ts";
@@ -318,7 +318,7 @@ function gatewayOptionsOf(started: Started): GatewayOptions {
       nodePlugin(started, node, features),
       ...(history === undefined ? [] : [historyPlugin(history, node.secretPath)]),
     ],
-    forms: readableFormsOf(application.units),
+    forms: notationOf(application.units),
     feed: feedOf(application),
     // Gateway processes name the client whose request they pass on.
     ...(gateways && { guard: gateways.guard, trustProxy: [...forClients.trustProxy, "127.0.0.1"] }),

@@ -6,7 +6,7 @@ import { createLogger } from "@lockstep/gateway/logger";
 import { PartitionedPort } from "@lockstep/gateway/partitions/partitioned-port";
 import { allProtocolsOf, feedOf } from "@lockstep/host/application";
 import { DEVELOPER } from "@lockstep/host/node/developer";
-import { readableFormsOf } from "@lockstep/host/node/forms/readable-forms";
+import { notationOf } from "@lockstep/host/node/notation/notation";
 import type { LinkOption } from "@lockstep/host/node/options/links";
 import { application } from "./application.ts";
 import { exchangeRules } from "./exchange-rules.ts";
@@ -65,7 +65,7 @@ export async function startPartitionGateway(options: PartitionGatewayOptions): P
     forward: true,
     corsOrigins: allowOrigin,
     logger: createLogger(logLevel),
-    forms: readableFormsOf(whole.units),
+    forms: notationOf(whole.units),
     feed: feedOf(whole),
     plugins: [partitionRoutes(clients, secretBox, whole.plugins ?? [])],
   });

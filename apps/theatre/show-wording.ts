@@ -1,6 +1,6 @@
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
-import { assetOf, moneyText } from "@lockstep/host/node/forms/asset-unit";
-import type { WordingUnit } from "@lockstep/host/node/forms/units";
+import { assetOf, moneyText } from "@lockstep/host/node/notation/asset-unit";
+import type { WordingUnit } from "@lockstep/host/node/notation/unit";
 import type { ticketing } from "./client/index.ts";
 
 /** Writes the box office's rejections with the names of shows and seats, the show's currency and the hall's time. */

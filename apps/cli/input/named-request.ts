@@ -1,5 +1,5 @@
 import type { RequestEntry } from "@lockstep/gateway/catalog";
-import { nearestNames } from "@lockstep/host/node/forms/nearest-names";
+import { nearestNames } from "@lockstep/host/node/nearest-names";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
 /**

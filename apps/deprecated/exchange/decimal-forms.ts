@@ -1,6 +1,6 @@
 import type { FieldForm, FieldForms, Translation } from "@lockstep/gateway/http/field-forms";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
-import { readableFormsOf } from "@lockstep/host/node/forms/readable-forms";
+import { notationOf } from "@lockstep/host/node/notation/notation";
 import { marketUnit } from "@lockstep/trading/markets/market-unit";
 
 /** Symbols and decimals beside ids, ticks and lots, for the gateway of an exchange. */
@@ -8,7 +8,7 @@ export class DecimalForms implements FieldForms {
   readonly #forms: FieldForms;
 
   constructor(cluster: GatewayCluster) {
-    this.#forms = readableFormsOf([marketUnit])(cluster)!;
+    this.#forms = notationOf([marketUnit])(cluster)!;
   }
 
   areIn(...args: Parameters<FieldForms["areIn"]>): boolean {

@@ -5,7 +5,7 @@ import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { problemBody } from "@lockstep/gateway/problem";
 import { rememberedBy } from "@lockstep/host/history/history-port";
-import { readableFormsOf } from "@lockstep/host/node/forms/readable-forms";
+import { notationOf } from "@lockstep/host/node/notation/notation";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { DEVELOPMENT_KEY } from "../../../gateway/test/test-gateway.ts";
 import { OPERATOR, startExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
@@ -31,7 +31,7 @@ beforeAll(async () => {
     queryCount++;
     query(caller, message, read, ...rest);
   });
-  gateway = await createGateway({ ...options, forms: readableFormsOf(application.units) });
+  gateway = await createGateway({ ...options, forms: notationOf(application.units) });
   commands = gateway.app.cluster.catalog.requests.filter(({ kind }) => kind === "command");
 });
 afterAll(() => gateway.close());

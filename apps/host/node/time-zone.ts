@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import type momentTimezone from "moment-timezone";
-import { nearestNames } from "./forms/nearest-names.ts";
+import { nearestNames } from "./nearest-names.ts";
 
 /**
  * A zone of the IANA data base. Its rules come with a package, because governments change them every year and Node.js

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { GrowingList } from "@lockstep/host/node/forms/growing-list";
+import { GrowingList } from "@lockstep/host/node/notation/symbols/growing-list";
 
 type Row = readonly [id: number, name: string];
 

@@ -1,8 +1,8 @@
 import type { Fields as FieldDefinitions } from "@lockstep/domain/contract/contract";
 import type { MessageProtocol } from "@lockstep/domain/contract/protocol";
 import { decimalSchema, type Fields, type JsonSchema } from "@lockstep/gateway/feed/feed";
-import { otherFormsOf } from "@lockstep/host/node/forms/other-forms";
-import type { Scope, UnitList } from "@lockstep/host/node/forms/units";
+import { readableFieldsOf } from "@lockstep/host/node/notation/readable-fields";
+import type { Scope, UnitList } from "@lockstep/host/node/notation/unit";
 import type { Market } from "../client/market.ts";
 import { marketUnit } from "../markets/market-unit.ts";
 
@@ -39,37 +39,38 @@ export function decimalShape(
   group?: string,
 ): DecimalShape {
   const { fields, schemas } = partOf(message, group);
-  const forms = otherFormsOf(fields, [marketUnit]).filter(({ unit }) => unit !== undefined);
+  const readableFields = readableFieldsOf(fields, [marketUnit]).filter(({ unit }) => unit !== undefined);
   const members = Object.keys(fields)
     .filter((field) => field !== "marketId" && !omitted.includes(field))
     .map((field) => {
-      const form = forms.find((each) => each.field === field);
+      const readable = readableFields.find((each) => each.field === field);
       const { doc, unit } = fields[field];
-      const name = form === undefined ? field : (NAMES[form.name] ?? form.name.replace(/Decimal$/, ""));
+      const name =
+        readable === undefined ? field : (NAMES[readable.name] ?? readable.name.replace(/Decimal$/, ""));
       // The contract has a price of 0 where there is none.
       const isPrice = unit === "ticks";
       const decimal = isPrice
         ? { ...decimalSchema(doc.replace(/\b0 /, "null ")), type: ["string", "null"] }
         : decimalSchema(doc);
-      return { field, name, form, isPrice, schema: form === undefined ? schemas[field] : decimal };
+      return { field, name, readable, isPrice, schema: readable === undefined ? schemas[field] : decimal };
     });
   return {
     properties: Object.fromEntries(members.map(({ name, schema }) => [name, schema])),
     write(body, market) {
       const scope: Scope = { thing: market, list: NO_LIST };
       const written: Record<string, unknown> = {};
-      for (const { field, name, form, isPrice } of members) {
+      for (const { field, name, readable, isPrice } of members) {
         const value = body[field];
         if (value === undefined) continue;
-        if (form === undefined) written[name] = value;
-        else written[name] = isPrice && value === 0 ? null : form.write(value as number, scope, false);
+        if (readable === undefined) written[name] = value;
+        else written[name] = isPrice && value === 0 ? null : readable.write(value as number, scope, false);
       }
       return written;
     },
   };
 }
 
-/** Only the form of a market's id reads the list. */
+/** Only the conversion of a market's id reads the list. */
 const NO_LIST = {} as UnitList<Market>;
 
 function partOf(

@@ -2,7 +2,7 @@ import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { Problem } from "@lockstep/gateway/problem";
-import type { TextIds } from "@lockstep/host/node/forms/units";
+import type { TextIds } from "@lockstep/host/node/notation/unit";
 import { orderNumberOf, standsForText } from "../adapters/order-numbers.ts";
 
 type Definitions = Readonly<Record<string, FieldDefinition>>;

@@ -1,9 +1,9 @@
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { MarketPhase } from "@lockstep/domain/exchange/exchange-messages";
 import { ruleFields } from "@lockstep/domain/exchange/markets/market-rules";
-import { amountForm } from "@lockstep/host/node/forms/amounts";
-import type { Conversion, DerivedMember, Unit, UnitList } from "@lockstep/host/node/forms/units";
-import { assetOf, moneyText } from "@lockstep/host/node/forms/asset-unit";
+import { decimalAmount } from "@lockstep/host/node/notation/amounts";
+import type { Conversion, DerivedField, Unit, UnitList } from "@lockstep/host/node/notation/unit";
+import { assetOf, moneyText } from "@lockstep/host/node/notation/asset-unit";
 import { findById } from "@lockstep/gateway/client/units/names";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { andThen } from "@lockstep/gateway/requests/awaitable";
@@ -18,23 +18,23 @@ import { ReferenceData } from "./reference-data.ts";
 const symbol: Conversion<Market> = {
   example: "BTC-USD",
   // A symbol may pass to a new market at any time: the id must be that of the market whose ticks and lots were used.
-  read: (name, { thing, list }) => (thing ?? list.named(name)).marketId,
+  read: (text, { thing: market, list }) => (market ?? list.named(text)).marketId,
   write: (id, { list }) => list.withId(id)?.symbol,
 };
 
 const price: Conversion<Market> = {
   example: "64500.00",
-  read: (text, { thing }) => thing?.ticks(text),
-  write: (ticks, { thing }) => thing?.price(ticks),
+  read: (text, { thing: market }) => market?.ticks(text),
+  write: (ticks, { thing: market }) => market?.price(ticks),
 };
 
 const quantity: Conversion<Market> = {
   example: "0.25",
-  read: (text, { thing }) => thing?.lots(text),
-  write: (lots, { thing }) => thing?.quantity(lots),
+  read: (text, { thing: market }) => market?.lots(text),
+  write: (lots, { thing: market }) => market?.quantity(lots),
 };
 
-const STEPS: readonly DerivedMember<Market>[] = [
+const STEPS: readonly DerivedField<Market>[] = [
   {
     name: "priceStep",
     field: "tickSize",
@@ -61,7 +61,7 @@ export const marketUnit: Unit<Market> = {
   formOf(field, definition) {
     if (field === "marketId") return ["market", symbol];
     if (field === "tickSize") {
-      const [name, conversion] = amountForm<Market>(field, definition, (market) => market?.quote);
+      const [name, conversion] = decimalAmount<Market>(field, definition, (market) => market?.quote);
       return [
         name,
         { ...conversion, doc: "value of one tick for one lot, which is not the step of prices (priceStep)" },
@@ -73,9 +73,9 @@ export const marketUnit: Unit<Market> = {
       case "lots":
         return [field.replace(/Lots$/, ""), quantity];
       case "minor units of the base asset":
-        return amountForm<Market>(field, definition, (market) => market?.base);
+        return decimalAmount<Market>(field, definition, (market) => market?.base);
       case "minor units of the quote asset":
-        return amountForm<Market>(field, definition, (market) => market?.quote);
+        return decimalAmount<Market>(field, definition, (market) => market?.quote);
       default:
         return undefined;
     }
@@ -100,7 +100,7 @@ export const marketUnit: Unit<Market> = {
       ? { quantityLots: 0 }
       : undefined,
   // No order can be amended to nothing, and the exchange looks for the order before it checks that.
-  standInsOf: ({ service, name }) =>
+  placeholdersOf: ({ service, name }) =>
     service === "exchange" && name === "amend-order" ? { quantityLots: 0 } : undefined,
   textIdsOf: clientOrderIdsOf,
   exactTextsOf: tradedTerms,

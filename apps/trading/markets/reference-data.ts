@@ -3,12 +3,12 @@ import { RejectedError } from "@lockstep/gateway/problem";
 import { andThen, type Awaitable } from "@lockstep/gateway/requests/awaitable";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { ReadOptions } from "@lockstep/gateway/requests/requests";
-import { assetListOf, assetUnit } from "@lockstep/host/node/forms/asset-unit";
-import { GrowingList } from "@lockstep/host/node/forms/growing-list";
-import { CachedList } from "@lockstep/host/node/forms/cached-list";
-import { CurrentQuery } from "@lockstep/host/node/forms/current-query";
-import { NameResolver } from "@lockstep/host/node/forms/name-resolver";
-import type { UnitSource } from "@lockstep/host/node/forms/units";
+import { assetListOf, assetUnit } from "@lockstep/host/node/notation/asset-unit";
+import { GrowingList } from "@lockstep/host/node/notation/symbols/growing-list";
+import { CachedList } from "@lockstep/host/node/notation/symbols/cached-list";
+import { CurrentQuery } from "@lockstep/host/node/notation/symbols/current-query";
+import { SymbolResolver } from "@lockstep/host/node/notation/symbols/symbol-resolver";
+import type { UnitSource } from "@lockstep/host/node/notation/unit";
 import { type Asset, type exchangeHistory, Market, Markets, type MarketTerms } from "../client/index.ts";
 import { formerMarketsOf } from "../client/market-lists.ts";
 
@@ -28,11 +28,11 @@ interface KnownMarkets extends Markets {
  */
 export class ReferenceData {
   readonly #cluster: GatewayCluster;
-  /** Listed markets, and the delisted ones that are at hand. */
+  /** Listed markets, and the delisted ones that are cached. */
   readonly #listed: CachedList<KnownMarkets>;
   /** The same, after the history has told its last delisted ones. */
   readonly #all: CachedList<KnownMarkets>;
-  readonly #names: NameResolver<KnownMarkets, Market>;
+  readonly #symbols: SymbolResolver<KnownMarkets, Market>;
   readonly #terms: CurrentQuery;
   /** Each market of a list with the terms that were read last. */
   readonly #current = new WeakMap<Market, Market>();
@@ -66,10 +66,10 @@ export class ReferenceData {
     this.#assetNames = assetUnit.open(cluster);
     this.#terms = new CurrentQuery(cluster, "exchange.market", (marketId) => ({ marketId }));
     const pages = new CurrentQuery(cluster, "exchange.markets", (afterId) => ({ afterId, pageSize: 1 }));
-    this.#names = new NameResolver(this.#listed, {
+    this.#symbols = new SymbolResolver(this.#listed, {
       field: "market",
       search: (markets, name) => markets.market(name),
-      nameOf: ({ symbol }) => symbol,
+      symbolOf: ({ symbol }) => symbol,
       confirm: (market, name, consistency) => this.#confirm(market, name, consistency),
       hasGrown: ({ lastId }, consistency) =>
         andThen(pages.reply(lastId, consistency), (page) =>
@@ -90,7 +90,7 @@ export class ReferenceData {
     return has(listed) ? listed : this.#all.passing(has);
   }
 
-  /** Like `markets`, without a promise while the list is at hand. */
+  /** Like `markets`, without a promise while the list is cached. */
   cachedMarkets(): Awaitable<Markets> {
     // `#listed` may have been loaded later, and a market that it has shown must not be missing here.
     return andThen(this.#all.from("cache"), () => this.#last!.markets);
@@ -103,7 +103,7 @@ export class ReferenceData {
 
   /** Brings a market that was just created into the lists. */
   catchUp(consistency: Consistency): Awaitable<unknown> {
-    return this.#names.catchUp(consistency);
+    return this.#symbols.catchUp(consistency);
   }
 
   async #load(): Promise<KnownMarkets> {
@@ -176,7 +176,7 @@ export class ReferenceData {
 
   /** Like `currentMarket`, among `listedMarkets`. */
   listedMarket(name: string | number, consistency: Consistency = "linearizable"): Awaitable<Market> {
-    return this.#names.find(name, consistency);
+    return this.#symbols.find(name, consistency);
   }
 
   /** Asks the history. A symbol finds one of the last delisted markets, and an id any. */

@@ -1,7 +1,7 @@
 import type { Context, Service } from "@lockstep/domain/contract/context";
 import { Role } from "@lockstep/domain/contract/context";
 import { application as usual } from "../application.ts";
-import { readableFormsOf } from "@lockstep/host/node/forms/readable-forms";
+import { notationOf } from "@lockstep/host/node/notation/notation";
 import { marketUnit } from "../markets/market-unit.ts";
 import { createGateway, type Gateway, type GatewayOptions } from "@lockstep/gateway/gateway";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
@@ -57,7 +57,7 @@ export async function startExchangeInMemory(
     now: () => run.nowUs / 1_000,
   };
   const startGateway = (): Promise<Gateway> =>
-    createGateway({ forms: readableFormsOf([marketUnit]), feed: feedOf(application), ...options });
+    createGateway({ forms: notationOf([marketUnit]), feed: feedOf(application), ...options });
   const gateway = await startGateway();
   await fill(gateway);
   return { gateway, options, startGateway, cluster, run };

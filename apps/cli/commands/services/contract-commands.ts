@@ -10,7 +10,7 @@ import { allProtocolsOf, type Application, versionOf } from "@lockstep/host/appl
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { print } from "../../output/terminal.ts";
-import { nearestNames } from "@lockstep/host/node/forms/nearest-names";
+import { nearestNames } from "@lockstep/host/node/nearest-names";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
 /** Adds `lockstep contract`, which shows an application's requests and answers without a cluster. */

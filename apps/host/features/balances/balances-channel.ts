@@ -11,8 +11,8 @@ import {
   type StreamAddress,
   TIME_SCHEMA,
 } from "@lockstep/gateway/feed/feed";
-import { assetUnit } from "../../node/forms/asset-unit.ts";
-import type { UnitSource } from "../../node/forms/units.ts";
+import { assetUnit } from "../../node/notation/asset-unit.ts";
+import type { UnitSource } from "../../node/notation/unit.ts";
 import { type Balance, BalanceWatch } from "./balance-watch.ts";
 
 const PROPERTIES: MessageShape["properties"] = {

@@ -8,7 +8,7 @@ import { allProtocolsOf, type Application, feedOf, hasKeys } from "../../applica
 import { keepTicksFast } from "../fast-ticks.ts";
 import { openSecretBox } from "../files/key-file.ts";
 import { withImpliedFeatures } from "../../node-features.ts";
-import { readableFormsOf } from "../forms/readable-forms.ts";
+import { notationOf } from "../notation/notation.ts";
 import type { FromGateway, GatewaySettings, GuardAnswers, ToGateways } from "./messages.ts";
 import { NodePort } from "./node-port.ts";
 import { passToNode } from "./passed-requests.ts";
@@ -55,7 +55,7 @@ async function open(settings: GatewaySettings): Promise<void> {
     trustProxy,
     guard,
     logger: createLogger(settings.logLevel, logFile),
-    forms: readableFormsOf(whole.units),
+    forms: notationOf(whole.units),
     feed: feedOf(whole),
     documentation: false,
     ...(settings.rateLimit === undefined ? {} : { limits: { requestsPerSecondMax: settings.rateLimit } }),

@@ -5,21 +5,21 @@ import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { andThen } from "@lockstep/gateway/requests/awaitable";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
-import { amountForm } from "./amounts.ts";
-import { CachedList } from "./cached-list.ts";
-import { CurrentQuery } from "./current-query.ts";
-import { GrowingList } from "./growing-list.ts";
-import { NameResolver } from "./name-resolver.ts";
-import type { Conversion, Unit, UnitList } from "./units.ts";
+import { decimalAmount } from "./amounts.ts";
+import { CachedList } from "./symbols/cached-list.ts";
+import { CurrentQuery } from "./symbols/current-query.ts";
+import { GrowingList } from "./symbols/growing-list.ts";
+import { SymbolResolver } from "./symbols/symbol-resolver.ts";
+import type { Conversion, Unit, UnitList } from "./unit.ts";
 
 const LIST = "accounts.assets";
 
 const code: Conversion<Asset> = {
   example: "USD",
-  read(name, { thing, list }) {
+  read(text, { thing: asset, list }) {
     // A code may pass to a new asset at any time: the id must be that of the asset whose decimals were used.
-    const listed = list.named(name);
-    return (thing?.code === listed.code ? thing : listed).assetId;
+    const listed = list.named(text);
+    return (asset?.code === listed.code ? asset : listed).assetId;
   },
   write: (id, { list }) => list.withId(id)?.code,
 };
@@ -51,7 +51,7 @@ export const assetUnit: Unit<Asset> = {
   formOf(field, definition) {
     if (/assetId$/i.test(field)) return [field.slice(0, -"Id".length), code];
     const isAmount = definition.unit === "minor units" || definition.unit === "minor units of the asset";
-    return isAmount ? amountForm<Asset>(field, definition, (asset) => asset) : undefined;
+    return isAmount ? decimalAmount<Asset>(field, definition, (asset) => asset) : undefined;
   },
   wording(term, rejected) {
     const { fields, value } = rejected;
@@ -67,11 +67,11 @@ export const assetUnit: Unit<Asset> = {
     const pages = new CurrentQuery(cluster, LIST, (afterId) => ({ afterId, pageSize: 1 }));
     const firstIdOf = (page: Fields): number | undefined => (page["assets"] as readonly Asset[])[0]?.assetId;
     // A version without pages retires nothing.
-    const names = new NameResolver<AssetList, Asset>(lists, {
+    const codes = new SymbolResolver<AssetList, Asset>(lists, {
       field: "asset",
-      search: (list, name) => list.named(name),
-      nameOf: (asset) => asset.code,
-      confirm: (asset, _name, consistency) =>
+      search: (list, codeOrId) => list.named(codeOrId),
+      symbolOf: (asset) => asset.code,
+      confirm: (asset, _codeOrId, consistency) =>
         andThen(pages.reply(asset.assetId - 1, consistency), (page) =>
           page === undefined || firstIdOf(page) === asset.assetId ? asset : undefined,
         ),
@@ -82,7 +82,7 @@ export const assetUnit: Unit<Asset> = {
         ),
     });
     return {
-      named: (name, consistency = "linearizable") => names.find(name, consistency),
+      named: (codeOrId, consistency = "linearizable") => codes.find(codeOrId, consistency),
       list: () => lists.from("cache"),
     };
   },
@@ -99,6 +99,6 @@ function listOf(all: readonly Asset[]): AssetList {
     usual: all.length === 1 ? all[0] : undefined,
     idOf: ({ assetId }) => assetId,
     withId: (id) => findById(all, id, (asset) => [asset.assetId, asset.code]),
-    named: (name) => assets.asset(name),
+    named: (codeOrId) => assets.asset(codeOrId),
   };
 }

@@ -6,70 +6,75 @@ import { camel, kebab, pascal } from "@lockstep/domain/contract/wire/schema/name
 import { hasPersonalFields } from "@lockstep/domain/contract/wire/schema/personal-rules";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 
-/** Number of things whose units a gateway remembers at least. */
-const REMEMBERED_MIN = 50_000;
+/** Least number of entities whose instruments a gateway caches. */
+const CACHED_MIN = 50_000;
 
 /**
- * Finds the unit of a request that names none, but a thing that has one: `bidId` names a bid, the query `bid` of the same
- * service returns its lot, and the query `lot` the asset.
+ * Finds the market or asset of a request that names only an entity, such as an order. `orderId` leads to the query
+ * `order` of the same service, whose reply has a `marketId`. It may take several steps: the query `bid` returns a
+ * `lotId`, and the query `lot` an `assetId`.
  */
-export class NamedThings {
+export class EntityLookup {
   readonly #cluster: GatewayCluster;
-  /** Queries by the path of the thing that they return: `auction.bid`. */
+  /** Queries that return an entity, by path: `exchange.order`. */
   readonly #queries: ReadonlyMap<string, RequestEntry>;
-  /** Queries that lead to a unit, by service and by each field that names their thing. */
-  readonly #leads = new Map<string, Map<string, RequestEntry>>();
+  /** Those that lead to an instrument, by service and by each field that names their entity. */
+  readonly #queriesByField = new Map<string, Map<string, RequestEntry>>();
   /** Those that the state answers without the history or the keyring. */
-  readonly #readable = new Set<RequestEntry>();
+  readonly #answeredByState = new Set<RequestEntry>();
   readonly #idFields: readonly string[];
-  /** Ids of the units of the things that commands have named lately, in two generations. */
-  #remembered = new Map<string, Fields>();
-  #rememberedBefore = new Map<string, Fields>();
+  /** Instrument ids of the entities that commands have named lately, in two generations. */
+  #cache = new Map<string, Fields>();
+  #olderCache = new Map<string, Fields>();
 
   constructor(cluster: GatewayCluster, unitNames: readonly string[]) {
     this.#cluster = cluster;
     this.#idFields = unitNames.map((name) => `${name}Id`);
     const queries = cluster.catalog.requests.filter(({ kind, name, fields }) => {
-      return kind === "query" && Object.keys(fields).some((field) => thingOf(field) === name);
+      return kind === "query" && Object.keys(fields).some((field) => entityNameOf(field) === name);
     });
     this.#queries = new Map(queries.map((query) => [`${query.service}.${query.name}`, query]));
-    for (const query of queries.filter((each) => this.#leadsToUnit(each, []))) {
-      const leads = this.#leads.get(query.service) ?? new Map<string, RequestEntry>();
+    for (const query of queries.filter((each) => this.#leadsToInstrument(each, []))) {
+      const byField = this.#queriesByField.get(query.service) ?? new Map<string, RequestEntry>();
       if (
         !query.isOfHistory &&
         !hasPersonalFields(query.fields) &&
         !hasPersonalFields(query.replies[0].definition.fields)
       ) {
-        this.#readable.add(query);
+        this.#answeredByState.add(query);
       }
-      const thing = query.name.split("-").map(pascal).join("");
-      this.#leads.set(query.service, leads.set(`${camel(thing)}Id`, query).set(`client${thing}Id`, query));
+      const entity = query.name.split("-").map(pascal).join("");
+      this.#queriesByField.set(
+        query.service,
+        byField.set(`${camel(entity)}Id`, query).set(`client${entity}Id`, query),
+      );
     }
   }
 
-  /** Returns true if the fields name a thing that has a unit. */
+  /** Returns true if the fields name an entity that has an instrument. */
   haveUnits(service: string, fields: Fields): boolean {
-    return this.#firstOf(service, fields) !== undefined;
+    return this.#queryFor(service, fields) !== undefined;
   }
 
   /** Returns true if they name it by the client's own id. */
   haveClientId(service: string, fields: Fields): boolean {
     return Object.keys(fields).some(
-      (field) => field.startsWith("client") && this.#leads.get(service)?.has(field),
+      (field) => field.startsWith("client") && this.#queriesByField.get(service)?.has(field),
     );
   }
 
-  /** True if the request is the query for the thing that it names, and its reply names the unit. */
+  /** True if the request is the query for the entity that it names, and its reply names the instrument. */
   isAnsweredBy(entry: RequestEntry, fields: Fields): boolean {
     return (
-      this.#firstOf(entry.service, fields) === entry && this.#hasUnits(entry.replies[0].definition.fields)
+      this.#queryFor(entry.service, fields) === entry &&
+      this.#hasInstrumentId(entry.replies[0].definition.fields)
     );
   }
 
   /**
-   * @returns fields with the id of a unit, such as `assetId`; `undefined` if the request names nothing that has them, or
-   *   only the history could tell and is to be skipped
-   * @throws RejectedError if there is no such thing
+   * @returns fields with the id of an instrument, such as `assetId`; `undefined` if the request names no entity that has
+   *   one, or only the history could tell and is to be skipped
+   * @throws RejectedError if there is no such entity
    */
   async unitIdsOf(
     service: string,
@@ -77,37 +82,37 @@ export class NamedThings {
     caller: Caller,
     skipsHistory = false,
   ): Promise<Fields | undefined> {
-    const query = this.#firstOf(service, fields);
+    const query = this.#queryFor(service, fields);
     if (query === undefined || (skipsHistory && query.isOfHistory)) return undefined;
     const { body } = await this.#cluster.query(
       caller,
       `${service}.${query.name}`,
-      referenceOf(query, fields),
+      queryFieldsOf(query, fields),
       { consistency: "linearizable", skipsHistory },
     );
-    return this.#hasUnits(body)
+    return this.#hasInstrumentId(body)
       ? body
-      : this.unitIdsOf(service, withoutThing(body, query.name), caller, skipsHistory);
+      : this.unitIdsOf(service, withoutOwnId(body, query.name), caller, skipsHistory);
   }
 
-  /** Keeps the units of a command's thing. The command may end the thing, and its retry must be read in the same way. */
-  remember(service: string, fields: Fields, caller: Caller, thing: Fields): void {
-    if (this.#remembered.size >= REMEMBERED_MIN) {
-      [this.#rememberedBefore, this.#remembered] = [this.#remembered, new Map<string, Fields>()];
+  /** Caches the instrument ids of a command's entity. The command may end it, and a retry must be converted alike. */
+  cacheIds(service: string, fields: Fields, caller: Caller, entity: Fields): void {
+    if (this.#cache.size >= CACHED_MIN) {
+      [this.#olderCache, this.#cache] = [this.#cache, new Map<string, Fields>()];
     }
-    const unitIds: Record<string, unknown> = {};
-    for (const name of this.#idFields) if (thing[name] !== undefined) unitIds[name] = thing[name];
-    this.#remembered.set(this.#keyOf(service, fields, caller), unitIds);
+    const ids: Record<string, unknown> = {};
+    for (const name of this.#idFields) if (entity[name] !== undefined) ids[name] = entity[name];
+    this.#cache.set(this.#keyOf(service, fields, caller), ids);
   }
 
-  recall(service: string, fields: Fields, caller: Caller): Fields | undefined {
+  cachedIds(service: string, fields: Fields, caller: Caller): Fields | undefined {
     const key = this.#keyOf(service, fields, caller);
-    return this.#remembered.get(key) ?? this.#rememberedBefore.get(key);
+    return this.#cache.get(key) ?? this.#olderCache.get(key);
   }
 
-  /** Has the principal, because only a caller who could see the thing may learn its units. */
+  /** Has the principal, because only a caller who could see the entity may learn its instruments. */
   #keyOf(service: string, fields: Fields, { principalId }: Caller): string {
-    const query = this.#firstOf(service, fields)!;
+    const query = this.#queryFor(service, fields)!;
     let key = `${principalId} ${query.url}`;
     for (const name in query.fields) key += ` ${String(fields[name])}`;
     return key;
@@ -116,48 +121,51 @@ export class NamedThings {
   /** Like `unitIdsOf`, from the state of the leader in this process. @returns undefined if that is not enough */
   unitIdsAtHand(service: string, fields: Fields, caller: Caller): Fields | undefined {
     const { catalog, requests, leaderState } = this.#cluster;
-    const query = this.#firstOf(service, fields)!;
-    const state = this.#readable.has(query) ? leaderState?.() : undefined;
-    const bytes = state && requests.read(state, caller, query.encode(referenceOf(query, fields)));
+    const query = this.#queryFor(service, fields)!;
+    const state = this.#answeredByState.has(query) ? leaderState?.() : undefined;
+    const bytes = state && requests.read(state, caller, query.encode(queryFieldsOf(query, fields)));
     const answer = bytes && catalog.answer(bytes);
-    return answer?.kind === "reply" && this.#hasUnits(answer.body) ? answer.body : undefined;
+    return answer?.kind === "reply" && this.#hasInstrumentId(answer.body) ? answer.body : undefined;
   }
 
-  /** Finds the query for the first thing that leads to a unit. */
-  #firstOf(service: string, fields: Fields): RequestEntry | undefined {
-    const leads = this.#leads.get(service);
-    for (const field in fields) if (leads?.has(field)) return leads.get(field);
+  /** Finds the query for the first entity that leads to an instrument. */
+  #queryFor(service: string, fields: Fields): RequestEntry | undefined {
+    const byField = this.#queriesByField.get(service);
+    for (const field in fields) if (byField?.has(field)) return byField.get(field);
     return undefined;
   }
 
-  /** True if the query's reply has a unit, directly or through another thing. */
-  #leadsToUnit(query: RequestEntry | undefined, passed: readonly RequestEntry[]): boolean {
-    if (query === undefined || passed.includes(query)) return false;
+  /** True if the query's reply has an instrument, directly or through another entity. */
+  #leadsToInstrument(query: RequestEntry | undefined, visited: readonly RequestEntry[]): boolean {
+    if (query === undefined || visited.includes(query)) return false;
     const reply = query.replies[0].definition.fields;
     const leadsOn = (field: string): boolean =>
-      this.#leadsToUnit(this.#queries.get(`${query.service}.${thingOf(field)}`), [...passed, query]);
-    return this.#hasUnits(reply) || Object.keys(reply).some(leadsOn);
+      this.#leadsToInstrument(this.#queries.get(`${query.service}.${entityNameOf(field)}`), [
+        ...visited,
+        query,
+      ]);
+    return this.#hasInstrumentId(reply) || Object.keys(reply).some(leadsOn);
   }
 
-  #hasUnits(fields: Fields): boolean {
+  #hasInstrumentId(fields: Fields): boolean {
     return this.#idFields.some((name) => fields[name] !== undefined);
   }
 }
 
 /** Picks the fields of the query. Those from a URL are texts. */
-function referenceOf(query: RequestEntry, fields: Fields): Fields {
-  const known: Record<string, unknown> = {};
-  for (const name in fields) if (Object.hasOwn(query.fields, name)) known[name] = fields[name];
-  return parametersToJson(query.schema, known);
+function queryFieldsOf(query: RequestEntry, fields: Fields): Fields {
+  const picked: Record<string, unknown> = {};
+  for (const name in fields) if (Object.hasOwn(query.fields, name)) picked[name] = fields[name];
+  return parametersToJson(query.schema, picked);
 }
 
-/** The thing that a field names: `order` for `orderId` and for `clientOrderId`. */
-function thingOf(field: string): string | undefined {
-  const [, thing] = /^(?:client(?=[A-Z]))?(\w+)Id$/.exec(field) ?? [];
-  return thing === undefined ? undefined : kebab(thing);
+/** The entity that a field names: `order` for `orderId` and for `clientOrderId`. */
+function entityNameOf(field: string): string | undefined {
+  const [, entity] = /^(?:client(?=[A-Z]))?(\w+)Id$/.exec(field) ?? [];
+  return entity === undefined ? undefined : kebab(entity);
 }
 
-/** Leaves out a thing's own id, so that each step leads further. */
-function withoutThing(fields: Fields, thing: string): Fields {
-  return Object.fromEntries(Object.entries(fields).filter(([name]) => thingOf(name) !== thing));
+/** Leaves out an entity's own id, so that each step leads further. */
+function withoutOwnId(fields: Fields, entity: string): Fields {
+  return Object.fromEntries(Object.entries(fields).filter(([name]) => entityNameOf(name) !== entity));
 }

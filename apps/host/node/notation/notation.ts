@@ -1,5 +1,24 @@
+// Clients write symbols, decimals and dates. Contracts have only integers: ids, ticks, lots, minor units and microseconds.
+// This folder converts between the two notations. For BTC-USD, with a tick of 1.00 USD and a lot of 0.01 BTC:
+//
+//   the client sends    { "accountId": 1, "market": "BTC-USD", "side": "buy", "price": "65200", "quantity": "0.05" }
+//   the exchange gets   { accountId: 1, marketId: 2, side: "buy", priceTicks: 65200, quantityLots: 5 }
+//   it replies          { orderId: 7, executedLots: 0, remainingLots: 5, … }
+//   the client gets     { "orderId": 7, "executedLots": 0, "executed": "0.00", "remainingLots": 5, "remaining": "0.05", … }
+//
+// `Notation.read`, below, takes a request through these steps:
+//
+//   1. readable-fields.ts     `market`, `price` and `quantity` stand for `marketId`, `priceTicks` and `quantityLots`
+//   2. instrument-lookup.ts   "BTC-USD" is market 2, by the cached list in symbols/. An amendment may name only its
+//                             order: entity-lookup.ts then finds that order's market
+//   3. decimals-to-ticks.ts   "65200" is 65200 of that market's ticks, and "0.05" is 5 of its lots
+//   4. ticks-to-decimals.ts   the reply gets a decimal after each such integer
+//
+// An instrument is a market or an asset: what gives a number its scale. The steps are the same for both, and a `Unit`
+// (unit.ts) supplies what differs: asset-unit.ts here, and markets/market-unit.ts in the exchange.
+//
+// Hot path: on the leader, an order with a cached symbol passes all steps without a promise. Hence `andThen`, not `await`.
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
-import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Caller } from "@lockstep/gateway/cluster-port";
 import type {
@@ -15,152 +34,139 @@ import { andThen, type Awaitable } from "@lockstep/gateway/requests/awaitable";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { Wording } from "@lockstep/gateway/requests/rejection-texts";
 import { assetUnit } from "./asset-unit.ts";
-import { NamedThings } from "./named-things.ts";
-import { formTreeOf, isEmpty, otherFormsOf } from "./other-forms.ts";
-import { type ReplyWriter, replyWriter } from "./reply-writer.ts";
-import { DECIMALS_OPTION, RequestReader } from "./request-reader.ts";
-import { isName, type KnownUnits, type OpenUnit, UnitLookup } from "./unit-lookup.ts";
-import type { Unit, UnitSource, WordingUnit } from "./units.ts";
+import { RequestReader } from "./decimals-to-ticks.ts";
+import { EntityLookup } from "./entity-lookup.ts";
+import { InstrumentGuard } from "./instrument-guard.ts";
+import { InstrumentLookup, type Instruments, type OpenUnit } from "./instrument-lookup.ts";
+import { describeReadableFields, fieldTreeOf, isEmpty } from "./readable-fields.ts";
+import { ReplyWriter } from "./ticks-to-decimals.ts";
+import type { Unit, UnitSource, WordingUnit } from "./unit.ts";
 
 /**
- * Makes a gateway's `forms`, which are undefined if no contract has a field with another form.
+ * Makes a gateway's option `forms`, which is undefined if no contract has a readable field.
  *
- * @param ofFeatures units beside assets
+ * @param featureUnits units beside assets, such as markets
  */
-export function readableFormsOf(
-  ofFeatures: readonly (Unit | WordingUnit)[] = [],
+export function notationOf(
+  featureUnits: readonly (Unit | WordingUnit)[] = [],
 ): (cluster: GatewayCluster) => FieldForms | undefined {
   return (cluster) => {
     const { requests } = cluster.catalog;
-    const paths = new Set(requests.map(({ service, name }) => `${service}.${name}`));
-    const all = [...ofFeatures, assetUnit].filter(
+    const paths = new Set(requests.map(pathOf));
+    const available = [...featureUnits, assetUnit].filter(
       (unit) => !("listedBy" in unit) || paths.has(unit.listedBy),
     );
-    const units = all.filter((unit) => "listedBy" in unit);
-    const hasForms = requests.some(({ fields, replies }) =>
-      [fields, ...replies.map(({ definition }) => definition.fields)].some(
-        (each) => !isEmpty(formTreeOf(each, units)),
-      ),
-    );
-    return hasForms
-      ? new ReadableForms(
-          cluster,
-          units,
-          all.flatMap(({ wording }) => wording ?? []),
-        )
-      : undefined;
+    const units = available.filter((unit) => "listedBy" in unit);
+    const wordings = available.flatMap(({ wording }) => wording ?? []);
+    const isNeeded = requests
+      .flatMap(({ fields, replies }) => [fields, ...replies.map(({ definition }) => definition.fields)])
+      .some((fields) => !isEmpty(fieldTreeOf(fields, units)));
+    return isNeeded ? new Notation(cluster, units, wordings) : undefined;
   };
 }
 
-/** Reader of a request, and the writers of its replies by their names. */
+/** What is derived from the contract for one kind of request, at its first use. */
 interface Codec {
   readonly reader: RequestReader;
-  readonly writers: Map<unknown, ReplyWriter>;
+  readonly writer: ReplyWriter;
+  readonly guard: InstrumentGuard | undefined;
 }
 
-/**
- * Accepts and returns dates, decimals and names as people write them, beside the contract's microseconds, integers and
- * ids. Each message's codec follows from the names and units in its contract, and is made at its first use.
- */
-class ReadableForms implements FieldForms {
-  readonly #units: readonly Unit[];
+class Notation implements FieldForms {
   readonly #cluster: GatewayCluster;
-  /** Units with the removed things that only the history knows. */
-  readonly #unitsWithPast: readonly OpenUnit[];
-  /** Units that never ask the history. */
-  readonly #openUnits: readonly OpenUnit[];
-  /** Sources by the queries that list their things. */
-  readonly #listed: ReadonlyMap<RequestEntry, UnitSource<unknown>>;
-  readonly #things: NamedThings;
+  readonly #units: readonly Unit[];
+  /** The units, with the instruments of the services' state. */
+  readonly #withoutHistory: readonly OpenUnit[];
+  /** The same, with the removed instruments that only the history knows. */
+  readonly #withHistory: readonly OpenUnit[];
+  readonly #sourcesByListQuery: ReadonlyMap<RequestEntry, UnitSource<unknown>>;
+  readonly #entities: EntityLookup;
   readonly #codecs = new Map<RequestEntry, Codec>();
-  readonly #changesNames: (command: RequestEntry) => boolean;
+  readonly #changesSymbols: (command: RequestEntry) => boolean;
 
   constructor(
     cluster: GatewayCluster,
     units: readonly Unit[],
     readonly wordings: readonly Wording[],
   ) {
-    this.#units = units;
+    const { catalog } = cluster;
     this.#cluster = cluster;
-    this.#unitsWithPast = units.map((unit) => ({
+    this.#units = units;
+    this.#withHistory = units.map((unit) => ({
       name: unit.name,
       idField: `${unit.name}Id`,
       source: unit.open(cluster),
     }));
-    this.#openUnits = this.#unitsWithPast.map((unit) => ({
+    this.#withoutHistory = this.#withHistory.map((unit) => ({
       ...unit,
       source: unit.source.withoutHistory ?? unit.source,
     }));
-    this.#listed = new Map(
-      units.map(({ listedBy }, at) => [
-        cluster.catalog.request("query", listedBy),
-        this.#unitsWithPast[at].source,
-      ]),
+    this.#sourcesByListQuery = new Map(
+      units.map(({ listedBy }, at) => [catalog.request("query", listedBy), this.#withHistory[at].source]),
     );
-    this.#things = new NamedThings(
-      cluster,
-      units.map(({ name }) => name),
-    );
-    const paths = units.flatMap(({ changedBy = [] }) => changedBy);
-    const changing = new Set(
-      cluster.catalog.requests.filter(({ service, name }) => paths.includes(`${service}.${name}`)),
-    );
-    this.#changesNames = (command) => changing.has(command);
+    const unitNames = units.map(({ name }) => name);
+    this.#entities = new EntityLookup(cluster, unitNames);
+    const changingPaths = units.flatMap(({ changedBy = [] }) => changedBy);
+    const changing = new Set(catalog.requests.filter((entry) => changingPaths.includes(pathOf(entry))));
+    this.#changesSymbols = (command) => changing.has(command);
   }
 
-  areIn(entry: RequestEntry, fields: Fields): boolean {
+  areIn(entry: RequestEntry, given: Fields): boolean {
     const { reader } = this.#codecOf(entry);
-    return reader.hasOtherForms(fields) || reader.hasOption(fields) || reader.textIds?.areIn(fields) === true;
+    return reader.hasReadableFields(given) || reader.hasDecimalsOption(given) || reader.hasTextIds(given);
   }
 
   read(entry: RequestEntry, given: Fields, caller: Caller, consistency: Consistency): Awaitable<Translation> {
-    const { reader } = this.#codecOf(entry);
-    const hasOtherForms = reader.hasOtherForms(given);
-    const isPlain = !reader.wantsOtherForms(given, hasOtherForms);
-    reader.checkMembers(given);
-    const numbered = reader.withNumberIds(given);
-    const withTexts = (reply: Fields): Fields => reader.textIds?.write(reply, given) ?? reply;
-    if (isPlain && !hasOtherForms) {
-      return { fields: reader.withoutOtherForms(numbered), isPlain, answer: withTexts };
+    const { reader, writer, guard } = this.#codecOf(entry);
+
+    // 1. Which fields are in the client's notation?
+    const hasReadableFields = reader.hasReadableFields(given);
+    const isPlain = !reader.wantsReadableReply(given, hasReadableFields);
+    reader.checkFieldNames(given);
+    const numbered = reader.withNumericIds(given);
+    if (isPlain && !hasReadableFields) {
+      const answer = (reply: Fields): Fields => writer.withTextIds(reply, given);
+      return { fields: reader.withoutReadableFields(numbered), isPlain, answer };
     }
 
-    // A WebSocket's commands wait for the look-ups of the queries before them, so those of the state skip the history too.
-    const isOfPast =
-      entry.kind === "query" && (entry.isOfHistory || this.#things.haveUnits(entry.service, numbered));
-    const units = isOfPast ? this.#unitsWithPast : this.#openUnits;
-    const lookup = new UnitLookup(units, this.#things, entry, caller, consistency);
-    const isGuardedHere = this.#lacksGuard(entry, reader);
-    const asked = isGuardedHere ? reader.withoutGuard(numbered) : numbered;
-    const found = andThen(this.#listed.get(entry)?.catchUp?.(consistency), () =>
-      lookup.ofRequest(asked, reader.references),
-    );
-    const checked = isGuardedHere ? andThen(found, (known) => this.#guard(reader, numbered, known)) : found;
-    const translation = andThen(checked, (known) => {
-      const standIns = lookup.isByThing && hasOtherForms ? reader.standIns : undefined;
-      // Without its thing the command has no units. A client's id could name a new thing by the time that it is applied.
-      const isBlind = standIns !== undefined && lookup.hasMissed && !lookup.isByClientId;
-      const read = isBlind
-        ? { ...reader.withoutOtherForms(asked), ...standIns }
-        : reader.read(asked, known, lookup);
-      return andThen(read, (fields): Translation => {
+    // 2. Find the market or asset.
+    const units = this.#mayUseHistory(entry, numbered) ? this.#withHistory : this.#withoutHistory;
+    const lookup = new InstrumentLookup(units, this.#entities, entry, caller, consistency);
+    const isGuardedHere = guard?.isUnknownToService(this.#cluster) === true;
+    const request = isGuardedHere ? guard.removeFrom(numbered) : numbered;
+    const caughtUp = this.#sourcesByListQuery.get(entry)?.catchUp?.(consistency);
+    let found: Awaitable<Instruments> = andThen(caughtUp, () => lookup.ofRequest(request, reader.references));
+    if (isGuardedHere) found = andThen(found, (instruments) => guard.check(numbered, instruments));
+
+    const translation = andThen(found, (instruments) => {
+      // 3. Convert the decimals. An unknown order has no market to convert them by, so placeholders let the service
+      // reject the command. Not so with a client order id: it could name a new order when the command is applied.
+      const placeholders = lookup.isByEntity && hasReadableFields ? reader.placeholders : undefined;
+      const converted =
+        placeholders !== undefined && lookup.isEntityMissing && !lookup.isByClientId
+          ? { ...reader.withoutReadableFields(request), ...placeholders }
+          : reader.read(request, instruments, lookup);
+
+      return andThen(converted, (fields): Translation => {
         // Another command may create the missing order, or give its client id to one in a market with other ticks.
-        const isUnsure = lookup.hasMissed || (lookup.isByClientId && hasOtherForms);
+        const dependsOnOthers = lookup.isEntityMissing || (lookup.isByClientId && hasReadableFields);
         return {
           fields,
           isPlain,
-          content: standIns && (() => contentOf(entry, asked)),
-          answer: (reply, isTable = false) => {
-            if (isPlain) return withTexts(reply);
-            const name = reply["reply"];
-            const written = this.#writerOf(entry, name)(reply, lookup.scopesOfReply(reply, known), isTable);
-            return withTexts(name === undefined ? written : { reply: name, ...written });
-          },
-          dependsOn: isUnsure ? (command) => command !== entry : this.#changesNames,
+          // A retry may get the placeholders, so its idempotency key must not depend on the converted fields.
+          content: placeholders && (() => canonicalBytesOf(entry, request)),
+          // 4. Add decimals to the reply.
+          answer: (reply, isTable = false) =>
+            writer.withTextIds(
+              isPlain ? reply : writer.write(reply, lookup.scopesOfReply(reply, instruments), isTable),
+              given,
+            ),
+          dependsOn: dependsOnOthers ? (command) => command !== entry : this.#changesSymbols,
         };
       });
     });
     return translation instanceof Promise && entry.kind === "command"
-      ? translation.catch(refuseCommand)
+      ? translation.catch(throwAsNotApplied)
       : translation;
   }
 
@@ -168,30 +174,20 @@ class ReadableForms implements FieldForms {
     return this.read(entry, given, caller, "linearizable");
   }
 
-  keyReader(field: string): ((name: string) => Promise<NamedKey>) | undefined {
-    const source = this.#openUnits.find(({ idField }) => idField === field)?.source;
-    if (source === undefined) return undefined;
-    const { addedBy } = this.#units.find(({ name }) => `${name}Id` === field)!;
-    return async (name) => {
-      const thing = await source.named(name, "linearizable");
-      return { key: String((await source.list()).idOf(thing)), addedBy, dependsOn: this.#changesNames };
+  keyReader(field: string): ((symbol: string) => Promise<NamedKey>) | undefined {
+    const at = this.#withoutHistory.findIndex(({ idField }) => idField === field);
+    if (at === -1) return undefined;
+    const { source } = this.#withoutHistory[at];
+    const { addedBy } = this.#units[at];
+    return async (symbol) => {
+      const instrument = await source.named(symbol, "linearizable");
+      const id = (await source.list()).idOf(instrument);
+      return { key: String(id), addedBy, dependsOn: this.#changesSymbols };
     };
   }
 
   describe(fields: Readonly<Record<string, FieldDefinition>>, of: "request" | "reply"): FieldForm[] {
-    const forms = otherFormsOf(fields, this.#units).map(
-      ({ field, name, example, doc = fields[field]!.doc }) => {
-        const format = /^\d+\.\d+$/.test(example) ? { format: "decimal" } : {};
-        return {
-          field,
-          name,
-          schema: { type: "string", ...format, description: `${doc}, such as ${example}` },
-        };
-      },
-    );
-    return of === "reply" || DECIMALS_OPTION in fields
-      ? forms
-      : [...forms, { field: undefined, name: DECIMALS_OPTION, schema: OPTION_SCHEMA }];
+    return describeReadableFields(fields, this.#units, of);
   }
 
   widen(
@@ -201,58 +197,34 @@ class ReadableForms implements FieldForms {
     return this.#codecOf(entry).reader.textIds?.describe(fields) ?? {};
   }
 
-  /** True if the active version lacks the command's guard. If that is unknown, the node refuses a field that it lacks. */
-  #lacksGuard({ service }: RequestEntry, { guard }: RequestReader): boolean {
-    if (guard === undefined) return false;
-    const { catalog, port } = this.#cluster;
-    const version = port.status().activeVersions?.[catalog.protocol(service)!.contract.schemaId];
-    return version !== undefined && version < guard.since;
-  }
-
-  /** @returns the same units, if the request names no other */
-  #guard(reader: RequestReader, given: Fields, known: KnownUnits): Awaitable<KnownUnits> {
-    const { name, field } = reader.guard!.form;
-    const wanted = given[name] ?? given[field];
-    if (!isName(wanted)) return known;
-    const { source } = this.#openUnits.find((unit) => unit.name === name)!;
-    return andThen(source.named(wanted), (named) => (reader.checkGuard(given, known, named), known));
+  /** Commands never wait for the history. Nor do most queries of the state: on a WebSocket, commands queue behind them. */
+  #mayUseHistory(entry: RequestEntry, fields: Fields): boolean {
+    return entry.kind === "query" && (entry.isOfHistory || this.#entities.haveUnits(entry.service, fields));
   }
 
   #codecOf(entry: RequestEntry): Codec {
     let codec = this.#codecs.get(entry);
     if (codec === undefined) {
-      codec = { reader: new RequestReader(entry, this.#units), writers: new Map() };
+      const units = this.#units;
+      const tree = fieldTreeOf(entry.fields, units);
+      const reader = new RequestReader(entry, tree, units);
+      const writer = new ReplyWriter(entry, units, reader.textIds);
+      codec = { reader, writer, guard: InstrumentGuard.of(entry, tree, this.#withoutHistory) };
       this.#codecs.set(entry, codec);
     }
     return codec;
   }
-
-  /** @param name of the reply, if the request has several */
-  #writerOf(entry: RequestEntry, name: unknown): ReplyWriter {
-    const { writers } = this.#codecOf(entry);
-    let writer = writers.get(name);
-    if (writer === undefined) {
-      const message = entry.replies.find((each) => kebab(each.name) === name) ?? entry.replies[0];
-      writer = replyWriter(message.definition.fields, this.#units);
-      writers.set(name, writer);
-    }
-    return writer;
-  }
 }
 
-/** Writes a request so that the order of its members does not count. */
-function contentOf({ url }: RequestEntry, given: Fields): Uint8Array {
-  return Buffer.from(url + JSON.stringify(given, Object.keys(given).toSorted()));
+const pathOf = ({ service, name }: RequestEntry): string => `${service}.${name}`;
+
+/** Serialises a request so that the order of its fields does not count. */
+function canonicalBytesOf({ url }: RequestEntry, request: Fields): Uint8Array {
+  return Buffer.from(url + JSON.stringify(request, Object.keys(request).toSorted()));
 }
 
-/** Words the failure of a look-up as that of the command, which was not sent. */
-function refuseCommand(error: unknown): never {
+/** Reports a failed lookup as the failure of the command, which was not sent. */
+function throwAsNotApplied(error: unknown): never {
   const isTransient = error instanceof Problem && (error.code === "NO_LEADER" || error.code === "OVERLOADED");
   throw isTransient ? new Problem(error.code, `Nothing was applied. ${error.message}`) : error;
 }
-
-const OPTION_SCHEMA = {
-  type: "boolean",
-  description:
-    "true to add symbols, decimals and dates to the numbers of the response; absent: true if the request has any",
-};

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createHmac } from "node:crypto";
 import { createGateway, type Gateway, type GatewayOptions } from "@lockstep/gateway/gateway";
 import { feedOf, versionOf } from "@lockstep/host/application";
-import { readableFormsOf } from "@lockstep/host/node/forms/readable-forms";
+import { notationOf } from "@lockstep/host/node/notation/notation";
 import { WebSocket } from "ws";
 import { type Message, TestClient } from "../../../../gateway/test/websocket-client.ts";
 import { application } from "../../application.ts";
@@ -29,7 +29,7 @@ export class FeedInMemory {
     const feed = { ...feedOf(application), publicChannels: MARKET_DATA };
     const gateway = await createGateway({
       ...exchange.options,
-      forms: readableFormsOf([marketUnit]),
+      forms: notationOf([marketUnit]),
       feed,
       ...options,
     });

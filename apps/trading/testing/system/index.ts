@@ -79,7 +79,7 @@ export const system: SystemSimulation = {
       invariant: "every node knows what was created",
       edits: [
         {
-          module: "/forms/cached-list.js",
+          module: "/notation/symbols/cached-list.js",
           from: 'source === "cluster"',
           to: "false",
         },
@@ -90,7 +90,13 @@ export const system: SystemSimulation = {
       scenario: "listings",
       foundBy: 2,
       invariant: "every node knows what was created",
-      edits: [{ module: "/forms/current-query.js", from: 'isAtLeader ? "local" : wanted', to: '"local"' }],
+      edits: [
+        {
+          module: "/notation/symbols/current-query.js",
+          from: 'isAtLeader ? "local" : wanted',
+          to: '"local"',
+        },
+      ],
     },
     {
       name: "a feed that shows the book within a command",

@@ -26,10 +26,10 @@ class Generation {
   }
 }
 
-/** All lists of a gateway expire together, because the things of one refer to those of another. */
+/** All lists of a gateway expire together, because one refers to another, as markets do to assets. */
 const generations = new WeakMap<GatewayCluster, Generation>();
 
-/** A list of named things that is loaded from the gateway's own node, and is at most a second old. */
+/** A list of markets or assets that is loaded from the gateway's own node, and is at most a second old. */
 export class CachedList<List> {
   readonly #cluster: GatewayCluster;
   readonly #listedBy: string;

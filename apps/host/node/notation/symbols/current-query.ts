@@ -6,7 +6,7 @@ import type { Awaitable } from "@lockstep/gateway/requests/awaitable";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { SharedLoads } from "./shared-loads.ts";
 
-interface KnownReply {
+interface CachedReply {
   readonly query: DataView;
   readonly bytes: Buffer;
   /** The same object while the bytes are the same, so that callers can keep what they derive from it. */
@@ -29,7 +29,7 @@ export class CurrentQuery {
   readonly #path: string;
   readonly #fieldsOf: (id: number) => Fields;
   /** Last replies of the leader's state. */
-  readonly #replies = new Map<number, KnownReply>();
+  readonly #replies = new Map<number, CachedReply>();
   readonly #loads: Readonly<Record<Consistency, SharedLoads<number, Fields | undefined>>> = {
     local: new SharedLoads(),
     linearizable: new SharedLoads(),
@@ -56,25 +56,26 @@ export class CurrentQuery {
   }
 
   #read(state: LeaderState, id: number): Fields | undefined {
-    let known = this.#replies.get(id);
-    if (known?.position === state.appliedPosition) return known.body;
+    let cached = this.#replies.get(id);
+    if (cached?.position === state.appliedPosition) return cached.body;
     const { catalog } = this.#cluster;
     const query =
-      known?.query ?? viewOf(new Uint8Array(catalog.request("query", this.#path).encode(this.#fieldsOf(id))));
+      cached?.query ??
+      viewOf(new Uint8Array(catalog.request("query", this.#path).encode(this.#fieldsOf(id))));
     const bytes = state.query(query, 0, query.byteLength, ANONYMOUS.principalId, ANONYMOUS.roles);
-    if (known?.bytes.equals(bytes) !== true) {
+    if (cached?.bytes.equals(bytes) !== true) {
       const answer = catalog.answer(bytes);
-      known = {
+      cached = {
         query,
         bytes: Buffer.from(bytes),
         body: answer.kind === "reply" ? answer.body : undefined,
         position: 0,
       };
       if (this.#replies.size >= REPLIES_MAX) this.#replies.clear();
-      this.#replies.set(id, known);
+      this.#replies.set(id, cached);
     }
-    known.position = state.appliedPosition;
-    return known.body;
+    cached.position = state.appliedPosition;
+    return cached.body;
   }
 
   async #load(id: number, consistency: Consistency): Promise<Fields | undefined> {
