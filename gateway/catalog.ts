@@ -3,7 +3,7 @@ import {
   type FieldDefinition,
   rejectedMessage,
 } from "@lockstep/domain/contract/contract";
-import { type UsualJson, Words } from "@lockstep/domain/contract/wire/json/usual-json";
+import { type FastJsonReader, Words } from "@lockstep/domain/contract/wire/json/fast-json-reader";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol, Rejection } from "@lockstep/domain/contract/protocol";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
@@ -50,8 +50,8 @@ export interface RequestEntry {
    * @throws ContractError naming the field
    */
   encode(json: unknown): Uint8Array;
-  /** Encodes like `encode`, from the bytes of usual JSON. @returns `undefined` if the request needs `encode` */
-  encodeUsual(json: UsualJson): Uint8Array | undefined;
+  /** Encodes like `encode`, on the fast path for JSON. @returns `undefined` if the request needs `encode` */
+  encodeUsual(json: FastJsonReader): Uint8Array | undefined;
   /** Reads the request's SBE message as JSON. */
   decode(message: Uint8Array): Readonly<Record<string, unknown>>;
   /** Finds a rejection of its contract by a label such as `INSUFFICIENT_FUNDS`. */

@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import { loadApplication, usualApplication } from "@lockstep/host/node/application-folder";
+import { loadApplication, defaultApplicationName } from "@lockstep/host/node/application-folder";
 import { ownerOf } from "@lockstep/host/node/files/data-owner";
 import { refuseMissingValues } from "@lockstep/host/node/options/missing-values";
 import { RELEASE } from "@lockstep/host/node/release";
@@ -89,5 +89,5 @@ function applicationOf({ app, data }: Called): string {
   if (app !== undefined && owner !== undefined && app !== owner) {
     throw new Error(`${data} holds logs of ${owner}, not of ${app}: use --app ${owner}`);
   }
-  return app ?? owner ?? usualApplication();
+  return app ?? owner ?? defaultApplicationName();
 }

@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import type { LockstepError } from "@lockstep/gateway/client";
 import type { Command } from "commander";
-import { cachedHelp, isUsualHelp } from "./output/cached-help.ts";
+import { cachedHelp, isDefaultHelp } from "./output/cached-help.ts";
 import { shownText } from "./output/terminal-text.ts";
 import {
   EarlyExit,
@@ -28,7 +28,7 @@ export async function runCli(args: readonly string[], io: Terminal): Promise<num
 
 async function run(args: readonly string[]): Promise<void> {
   const makeProgram = async (): Promise<Command> => (await import("./program.ts")).makeProgram(args);
-  if (isUsualHelp(args)) {
+  if (isDefaultHelp(args)) {
     terminal().stdout.write(await cachedHelp(async () => (await makeProgram()).helpInformation()));
     return;
   }

@@ -1,5 +1,5 @@
 /** Time limit of a wait, shorter than the test runner's, so that a failure names the condition. */
-const PATIENCE_SECONDS = process.env["SLOW_TESTS"] === "1" ? 240 : 50;
+const TIMEOUT_SECONDS = process.env["SLOW_TESTS"] === "1" ? 240 : 50;
 const LOOK_AGAIN_SECONDS = 0.002;
 /** An asynchronous condition of a slow test asks nodes, often over new connections. */
 const ASK_AGAIN_SECONDS = process.env["SLOW_TESTS"] === "1" ? 0.05 : LOOK_AGAIN_SECONDS;
@@ -19,7 +19,7 @@ export function pause(seconds: number): Promise<void> {
 export async function until(
   holds: () => boolean | Promise<boolean>,
   what: string | (() => string) = holds.toString(),
-  seconds: number = PATIENCE_SECONDS,
+  seconds: number = TIMEOUT_SECONDS,
 ): Promise<void> {
   const beganMs = performance.now();
   for (let answer = holds(); !(await answer); answer = holds()) {

@@ -55,7 +55,7 @@ interface Check {
 /** Most checks at a time, for members that are behind. */
 const CHECKS_MAX = 64;
 /** Time to wait for a member's digest. */
-const PATIENCE_MS = 1_000;
+const DIGEST_TIMEOUT_MS = 1_000;
 
 /**
  * Compares the outputs that members made of the same log. A member that sends its digest at an index makes every other
@@ -87,8 +87,8 @@ export class ConsistencyCheck {
   begin(index: number, nowMs: number): void {
     const { lastBegun } = this;
     const isUnderWay = lastBegun !== undefined && !this.isComplete(lastBegun);
-    const isPatient = nowMs - this.lastSentMs < PATIENCE_MS;
-    if (lastBegun?.index === index ? !isUnderWay : isUnderWay && isPatient) return;
+    const isWithinTimeout = nowMs - this.lastSentMs < DIGEST_TIMEOUT_MS;
+    if (lastBegun?.index === index ? !isUnderWay : isUnderWay && isWithinTimeout) return;
     this.lastBegun = this.checkAt(Subject.Outputs, index, nowMs);
     if (this.lastBegun === lastBegun) this.sendAgain(lastBegun, nowMs);
     else this.sendOwn(this.lastBegun, nowMs);
@@ -110,7 +110,7 @@ export class ConsistencyCheck {
   catchUp(nowMs: number): void {
     for (const check of this.awaiting) this.sendOwn(check, nowMs);
     for (const check of this.undecided) {
-      if (nowMs - check.beganMs < PATIENCE_MS) continue;
+      if (nowMs - check.beganMs < DIGEST_TIMEOUT_MS) continue;
       check.isOverdue = true;
       this.judge(check, nowMs);
     }
@@ -119,7 +119,7 @@ export class ConsistencyCheck {
   /** Returns the disagreement of the voters; `undefined` while they agree, or a majority is still possible. */
   dissent(nowMs: number): Dissent | undefined {
     for (const check of this.disputed) {
-      const isWaiting = !this.isComplete(check) && nowMs - check.differsSinceMs < PATIENCE_MS;
+      const isWaiting = !this.isComplete(check) && nowMs - check.differsSinceMs < DIGEST_TIMEOUT_MS;
       if (isWaiting || this.majorityOf(check) !== undefined) continue;
       this.sendAgain(check, nowMs); // A member that reconnects may decide the check.
       const { subject, index } = check;
@@ -129,7 +129,7 @@ export class ConsistencyCheck {
   }
 
   private sendAgain({ subject, index, claims }: Check, nowMs: number): void {
-    if (nowMs - this.lastSentMs < PATIENCE_MS) return;
+    if (nowMs - this.lastSentMs < DIGEST_TIMEOUT_MS) return;
     this.lastSentMs = nowMs;
     const own = claims.get(this.parts.nodeId);
     if (own !== undefined) this.parts.send({ subject, index, ...own });

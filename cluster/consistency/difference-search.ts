@@ -35,7 +35,7 @@ interface DifferenceSearchParts {
 }
 
 /** Time to wait for a member's answer. */
-const PATIENCE_MS = 1_000;
+const ANSWER_TIMEOUT_MS = 1_000;
 const ATTEMPTS_MAX = 30;
 
 /**
@@ -71,7 +71,7 @@ export class DifferenceSearch {
       this.differs = outputs.lastPosition + 1;
       if (this.differs - this.same === 1) return this.finish(); // The batch has no command.
     }
-    if (this.asked !== undefined && nowMs - this.askedMs < PATIENCE_MS) return;
+    if (this.asked !== undefined && nowMs - this.askedMs < ANSWER_TIMEOUT_MS) return;
     this.ask(nowMs);
   }
 

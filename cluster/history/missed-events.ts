@@ -97,18 +97,19 @@ function usableMachine({ log }: Past, { machine, taker }: MissedEventsOptions): 
 function leadsOn({ log, snapshots }: Past, { taker }: MissedEventsOptions): boolean {
   const position = wholePosition(taker.cursor);
   return (
-    log.firstIndex === 1 || snapshots.list.some((each) => isBehind(each, log) && each.position <= position)
+    log.firstIndex === 1 ||
+    snapshots.list.some((each) => isContinuedByLog(each, log) && each.position <= position)
   );
 }
 
-function isBehind({ index }: SnapshotInfo, log: LogReader | Past["log"]): boolean {
+function isContinuedByLog({ index }: SnapshotInfo, log: LogReader | Past["log"]): boolean {
   return index + 1 >= log.firstIndex;
 }
 
 function makeMachine(past: Past, options: MissedEventsOptions): StateMachine | undefined {
   const { application, taker, notice, leaveOutThrough } = options;
   if (leadsOn(past, options)) return machineBefore(past, application, wholePosition(taker.cursor));
-  const usable = past.snapshots.list.filter((each) => isBehind(each, past.log));
+  const usable = past.snapshots.list.filter((each) => isContinuedByLog(each, past.log));
   const oldest = Math.min(...usable.map(({ position }) => position));
   if (oldest > leaveOutThrough) return undefined;
   const machine = machineBefore(past, application, oldest);

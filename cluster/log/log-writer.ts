@@ -54,7 +54,7 @@ export class LogWriter {
         this.log.saveHardState({ term: hardState.term, vote: hardState.vote });
       }
     }
-    if (snapshot !== null) this.beginBehind(snapshot);
+    if (snapshot !== null) this.restartAfterSnapshot(snapshot);
     if (entries.length > 0) this.append(entries);
     this.tasks.push({ throughIndex: this.log.lastIndex, responses: task.responses, overtaken: false });
   }
@@ -70,8 +70,8 @@ export class LogWriter {
     }
   }
 
-  /** Begins the log anew behind a snapshot: promises to other members are void, as in `append`. */
-  private beginBehind({ index, term, data }: Snapshot): void {
+  /** Restarts the log after a snapshot: promises to other members are void, as in `append`. */
+  private restartAfterSnapshot({ index, term, data }: Snapshot): void {
     this.log.restartBehind({ index, term, hash: decodeOffer(data)!.hash });
     this.storage.beginAnew();
     for (const task of this.tasks) {

@@ -91,7 +91,7 @@ export class RaftStorage implements Storage {
     this.snapshots = undefined;
   }
 
-  /** Begins anew behind a snapshot. The buffers in memory are not used again: they may be on their way to the disk. */
+  /** Restarts after a snapshot. The buffers in memory are not used again: they may be on their way to the disk. */
   beginAnew(): void {
     this.entriesKept.length = 0;
     this.buffersKept.length = 0;

@@ -73,7 +73,7 @@ export class NewDataDirectory {
     syncDirectory(directory);
   }
 
-  /** Begins the log behind a point for which there is no snapshot. */
+  /** Starts the log after a point for which there is no snapshot. */
   beginBehind(point: LogPoint): void {
     this.log.restartBehind(point);
   }

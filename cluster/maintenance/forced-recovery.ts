@@ -203,7 +203,7 @@ export class ForcedRecovery {
     const copy = (bytes: Uint8Array, index: number): void => {
       const { firstPosition, count, hash } = new Batch(bytes);
       const kept = Math.min(count, range.end.position - firstPosition + 1);
-      const sealed = sealedAnew(bytes, log, clusterId, kept);
+      const sealed = resealBatch(bytes, log, clusterId, kept);
       droppedBytes += bytes.length - sealed.length;
       log.append(sealed);
       // One digest covers all answers to a batch, so the note of a batch that was cut would not match.
@@ -259,7 +259,7 @@ function snapshotsFor(reader: LogReader, { list }: StoredSnapshots): SnapshotInf
 }
 
 /** Seals the batch again as the next one of another cluster's log. @param kept commands to keep; by default all */
-export function sealedAnew(bytes: Uint8Array, log: LogStore, clusterId: number, kept?: number): Uint8Array {
+export function resealBatch(bytes: Uint8Array, log: LogStore, clusterId: number, kept?: number): Uint8Array {
   const before = new Batch(bytes);
   const count = kept ?? before.count;
   const isCommands = before.kind === BatchKind.Commands;

@@ -132,7 +132,7 @@ export class Membership {
     return { index, configuration: raft.configuration, members };
   }
 
-  /** Takes over the configuration of a snapshot behind which the log begins anew. */
+  /** Takes over the configuration of a snapshot after which the log restarts. */
   beginBehind({ index, members }: KnownConfiguration): void {
     this.index = index;
     if (this.laterMembers.index <= index) this.laterMembers = NO_LATER_MEMBERS;

@@ -154,7 +154,7 @@ export class Node {
     this.inbox.receive();
     this.snapshots?.deliver();
     this.lookAtClock();
-    this.beginAnew();
+    this.installSnapshot();
     this.snapshotTransfer?.work(this.nodeState.nowMs);
     this.agree(); // Log and leadership must be up to date before a new batch is sealed.
 
@@ -342,7 +342,7 @@ export class Node {
       const ready = raft.ready();
       if (ready.append !== null) {
         this.writer.write(ready.append);
-        if (ready.append.snapshot !== null) this.beginBehind(this.incoming!);
+        if (ready.append.snapshot !== null) this.resumeAfterSnapshot(this.incoming!);
         for (const entry of ready.append.entries) {
           this.storage.keep(entry, undefined);
           this.sequencer.follow(entry.data);
@@ -381,7 +381,7 @@ export class Node {
   };
 
   /** Installs a verified snapshot from another node, because this node's log and state end before it. */
-  private beginAnew(): void {
+  private installSnapshot(): void {
     const { raft, log, options } = this;
     const arrived = this.snapshotTransfer?.receiver.take(raft.term, raft.commitIndex);
     if (arrived === undefined) return;
@@ -401,8 +401,8 @@ export class Node {
     this.incoming = undefined;
   }
 
-  /** Continues behind the snapshot after the core has installed it and emptied the log. */
-  private beginBehind({ snapshot, machine }: IncomingState): void {
+  /** Continues after the snapshot, once the core has installed it and emptied the log. */
+  private resumeAfterSnapshot({ snapshot, machine }: IncomingState): void {
     const { index, position, stateHash } = snapshot;
     this.sequencer.beginBehind(snapshot);
     this.applier.beginBehind(machine);

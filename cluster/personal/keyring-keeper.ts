@@ -26,7 +26,7 @@ export interface KeyringKeeperParts {
 
 const RETRY_MS = 250;
 /** Time for which requests wait for the keyring before they are refused. */
-const PATIENCE_MS = 3_000;
+const KEYRING_TIMEOUT_MS = 3_000;
 /** Intervals at which the next page is checked against the file, and compared with the other members. */
 const SCRUB_MS = 1_000;
 const COMPARE_MS = 10_000;
@@ -88,7 +88,8 @@ export class KeyringKeeper {
   /** Reason to refuse a request that needs the keyring; undefined while it may wait. */
   get failure(): string | undefined {
     const { nodeId, nowMs, table } = this.parts;
-    if (this.lackingSinceMs === undefined || nowMs() - this.lackingSinceMs < PATIENCE_MS) return undefined;
+    if (this.lackingSinceMs === undefined || nowMs() - this.lackingSinceMs < KEYRING_TIMEOUT_MS)
+      return undefined;
     const failures = new Map([...this.requests.failures, ...this.offers.failures]);
     const ofMembers = Array.from(failures, ([member, reason]) => `node ${member}: ${reason}`);
     const causes = [this.diskFailure ?? [], ofMembers].flat().join("; ");
@@ -219,7 +220,7 @@ export class KeyringKeeper {
     });
     this.lost.atTableCount = -1;
     if (isDone) return;
-    this.dueMs.save = nowMs() + PATIENCE_MS;
+    this.dueMs.save = nowMs() + KEYRING_TIMEOUT_MS;
     logger.error(
       { reason: this.diskFailure },
       "the keyring cannot be written, so erased keys may be on this disk; retrying",

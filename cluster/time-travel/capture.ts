@@ -61,7 +61,7 @@ export function capture(options: CaptureOptions): CaptureParts {
     ...options.facts,
     clusterId: past.clusterId,
     around,
-    skips: [...past.skips, ...skipsBehind(past, firstIndex)],
+    skips: [...past.skips, ...skipsFrom(past, firstIndex)],
     jointVersions: (application.versions ?? []).map(({ schemaId, version, jointVersion = version }) => ({
       schemaId,
       version: statedVersions.get(schemaId) ?? jointVersion,
@@ -85,8 +85,8 @@ function imageOf({ log, snapshots }: Past, machine: StateMachine): SnapshotImage
   return SnapshotImage.of(machine, { term, hash: log.hashAt(index), membership: NO_MEMBERS });
 }
 
-/** Finds the skip commands in the slice or behind it. Earlier ones are in the state. */
-function skipsBehind({ log }: Past, firstIndex: number): SkipCommand[] {
+/** Finds the skip commands in the slice or after it. Earlier ones are in the state. */
+function skipsFrom({ log }: Past, firstIndex: number): SkipCommand[] {
   const { firstPosition } = batchAt(log, firstIndex);
   const skips: SkipCommand[] = [];
   const batch = new Batch();

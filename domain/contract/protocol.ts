@@ -9,8 +9,8 @@ import type { JsonForm, JsonObject } from "./wire/json/json.ts";
 import { jsonForm } from "./wire/json/json.ts";
 import type { JsonSchema } from "./wire/json/json-schema.ts";
 import { jsonSchema } from "./wire/json/json-schema.ts";
-import type { UsualJson } from "./wire/json/usual-json.ts";
-import { usualValues } from "./wire/json/usual-values.ts";
+import type { FastJsonReader } from "./wire/json/fast-json-reader.ts";
+import { fastValuesReader } from "./wire/json/fast-json-values.ts";
 
 /** Codec of a message without its types, for code that serves any contract. */
 export interface MessageCodec {
@@ -73,9 +73,9 @@ export interface MessageProtocol extends MessageCodec {
   fromJson(json: unknown, output: Output): void;
   /**
    * Encodes the object that comes next in the bytes of a client, as `fromJson` would.
-   * @returns false if it needs `fromJson`: it has unusual JSON or a fault, or the message has lists
+   * @returns false if it needs `fromJson`: the fast path cannot read it, it has a fault, or the message has lists
    */
-  fromUsualJson(json: UsualJson, output: Output): boolean;
+  fromUsualJson(json: FastJsonReader, output: Output): boolean;
 }
 
 /** A contract with its codecs, for gateways and tools that serve any service. */
@@ -156,7 +156,7 @@ function messageProtocol(
   let schema: JsonSchema | undefined;
   let compiled: ReturnType<typeof messageJson> | undefined;
   let encodeJson: MessageProtocol["fromJson"] | undefined;
-  let encodeUsual: MessageProtocol["fromUsualJson"] | undefined;
+  let encodeFast: MessageProtocol["fromUsualJson"] | undefined;
   // With `toJson` in its place, an order of a JSON WebSocket takes 6 % more CPU time (three rounds of
   // `npm run loadtest -- against HEAD --loads ws`: 3 to 19 %).
   const toJsonCompiled = (view: DataView, offset: number): JsonObject =>
@@ -178,8 +178,8 @@ function messageProtocol(
       encodeJson(json, output);
     },
     fromUsualJson(json, output) {
-      encodeUsual ??= usualJsonEncoder(contract, codec, form());
-      return encodeUsual(json, output);
+      encodeFast ??= fastJsonEncoder(contract, codec, form());
+      return encodeFast(json, output);
     },
   };
 }
@@ -191,14 +191,14 @@ function checkingEncoder(codec: MessageCodec, form: JsonForm): MessageProtocol["
   return (json, output) => encode(form.valuesOf(json), output);
 }
 
-function usualJsonEncoder(
+function fastJsonEncoder(
   contract: Contract,
   codec: MessageCodec,
   form: JsonForm,
 ): MessageProtocol["fromUsualJson"] {
   const encode = codec.valuesEncoder?.();
   if (encode === undefined) return () => false;
-  const valuesOf = usualValues(contract, form.members);
+  const valuesOf = fastValuesReader(contract, form.members);
   return (json, output) => {
     const values = valuesOf(json);
     if (values !== undefined) encode(values, output);

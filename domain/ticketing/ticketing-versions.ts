@@ -13,7 +13,7 @@ export const REOPENED_SALES = 2;
 /** Requests, replies and events name seats as tickets do. */
 export const NAMED_SEATS = 2;
 /** Customers cannot keep seats by holding them again and again. */
-export const PATIENCE = 2;
+export const REPEATED_HOLDS_LIMITED = 2;
 /** Operators hold seats before and after the sale. */
 export const OFFICE_AT_ANY_TIME = 2;
 /** Wheelchair places are reserved for parties with a wheelchair. */

@@ -4,7 +4,7 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import type { Caller } from "../cluster-port.ts";
 import { Problem, RejectedError } from "../problem.ts";
 import type { GatewayCluster } from "../requests/gateway-cluster.ts";
-import { patiently } from "../requests/patiently.ts";
+import { retryDuringElection } from "../requests/election-retry.ts";
 import type { SecretBox } from "./secret-box.ts";
 import { SessionCookie } from "./session-cookie.ts";
 
@@ -86,7 +86,7 @@ export class BrowserSessions {
     const sessionId = this.idOf(request);
     if (sessionId === undefined) return undefined;
     return known(async () => {
-      const { body } = await patiently(() =>
+      const { body } = await retryDuringElection(() =>
         this.#cluster.query(GATEWAY, "access.browser-session", { sessionId }),
       );
       return body as unknown as BrowserSession;
@@ -96,7 +96,7 @@ export class BrowserSessions {
   /** @throws Problem SIGN_IN_AGAIN unless the sign-in of this session is recent */
   async checkFresh(sessionId: string, nowMs: number): Promise<void> {
     const found = await known(() =>
-      patiently(() => this.#cluster.query(GATEWAY, "access.browser-session", { sessionId })),
+      retryDuringElection(() => this.#cluster.query(GATEWAY, "access.browser-session", { sessionId })),
     );
     const { beganAtUs = 0 } = (found?.body ?? {}) as Partial<BrowserSession>;
     if (nowMs - beganAtUs / 1_000 > FRESH_MS) {
@@ -142,7 +142,9 @@ export class BrowserSessions {
 
   async #send(command: string, fields: object): Promise<object> {
     const idempotencyKey = randomUUID();
-    const { body } = await patiently(() => this.#cluster.send(GATEWAY, command, fields, idempotencyKey));
+    const { body } = await retryDuringElection(() =>
+      this.#cluster.send(GATEWAY, command, fields, idempotencyKey),
+    );
     return body;
   }
 }

@@ -238,8 +238,8 @@ function feedOperations(channel: FeedChannel, isPublic: boolean, { error }: Mess
     ? { symbols: { type: "array", items: { type: "string" }, minItems: 1, examples: [["BTC-USD"]] } }
     : { accountId: { type: "integer" } };
   const optionSchemas = Object.entries(options).map(
-    ([option, { doc: description, values, default: usual }]) =>
-      [option, { description, enum: values, default: usual }] as const,
+    ([option, { doc: description, values, default: defaultValue }]) =>
+      [option, { description, enum: values, default: defaultValue }] as const,
   );
   const selecting = Object.fromEntries(optionSchemas.filter(([option]) => options[option].selectsStream));
   const cursor = text("the last cursor that you have");

@@ -80,8 +80,8 @@ export class EventHub {
 
   /** Delivers the events that a reader missed after `from`, until it has caught up with the others. */
   catchUp(channel: ChannelEntry, key: string, from: EventCursor, listener: CatchUpListener): Subscription {
-    const usual = channel.isPrivate ? this.#privateCatchUps : this.#catchUps;
-    const catchUps = this.isAhead(from) ? this.#aheadCatchUps : usual;
+    const regular = channel.isPrivate ? this.#privateCatchUps : this.#catchUps;
+    const catchUps = this.isAhead(from) ? this.#aheadCatchUps : regular;
     return catchUps.begin(this.#streamOf(channel), channel, key, from, listener);
   }
 

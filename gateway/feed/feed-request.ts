@@ -22,8 +22,8 @@ export function wantedStreams(
   const { subject, options: declared = {}, resumes } = channel;
   checkMembers(request, ["channel", subject, ...Object.keys(declared), ...(resumes ? ["from"] : [])]);
   const options = Object.fromEntries(
-    Object.entries(declared).map(([name, { values, default: usual }]) => {
-      const value = (request[name] ?? usual) as number | string;
+    Object.entries(declared).map(([name, { values, default: defaultValue }]) => {
+      const value = (request[name] ?? defaultValue) as number | string;
       if (!values.includes(value)) throw invalidParameter(name, value, `one of ${values.join(", ")}`);
       return [name, value];
     }),

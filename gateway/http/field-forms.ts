@@ -14,7 +14,7 @@ export type Consistency = QueryOptions["consistency"];
 
 /**
  * Other forms of an application's fields, which are easier to read and write: `price: "64500.00"` for `priceTicks: 64500`.
- * The gateway does not examine requests without such a field.
+ * The gateway does not examine requests without such a field. The host implements this in `node/notation`.
  */
 export interface FieldForms {
   /** Write the terms of rejections in these forms. */
@@ -23,7 +23,7 @@ export interface FieldForms {
   areIn(entry: RequestEntry, fields: Fields): boolean;
   /** @throws Problem, or RejectedError, when a field has no meaning */
   translate(entry: RequestEntry, fields: Fields, caller: Caller): Promise<Translation>;
-  /** Takes the place of `translate`, without a promise when the names are at hand. */
+  /** Takes the place of `translate`, without a promise when the symbols are cached. */
   read?(
     entry: RequestEntry,
     fields: Fields,
@@ -74,7 +74,7 @@ export function readForms(
 export interface NamedKey extends LookedUp {
   /** Key as events have it. */
   readonly key: string;
-  /** Event that adds things of its kind, in a channel without a key. */
+  /** Event that adds a market, or whatever else the key names, in a channel without a key. */
   readonly addedBy?: { readonly channel: string; readonly event: string } | undefined;
 }
 

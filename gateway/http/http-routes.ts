@@ -35,7 +35,7 @@ function addCommand(app: FastifyInstance, entry: RequestEntry): void {
     config: { access: "caller" },
     // Before the body is read and the key is checked: the leader does both.
     onRequest: redirectToLeader(requests, isForwarded),
-    handler: inAnyForm(app, entry, (request, reply) => {
+    handler: withContractFields(app, entry, (request, reply) => {
       const principal = principalOf(request);
       const message = entry.encode(request.body ?? {});
       const key = idempotencyKeyOf(request);
@@ -62,7 +62,7 @@ function addQuery(app: FastifyInstance, entry: RequestEntry): void {
     method: "GET",
     url: `/${entry.service}/${entry.name}`,
     config: { access: "caller" },
-    handler: inAnyForm(app, entry, (request, reply) => {
+    handler: withContractFields(app, entry, (request, reply) => {
       checkEscapes(request.url);
       const parameters = { ...(request.query as Record<string, unknown>) };
       const read = readOptionsOf(request, parameters, app.cluster.hub.logId);
@@ -82,7 +82,11 @@ function addQuery(app: FastifyInstance, entry: RequestEntry): void {
 type Handler = (request: FastifyRequest, reply: FastifyReply) => void;
 
 /** Gives a handler the contract's fields, also if the request has symbols, decimals or dates. */
-function inAnyForm({ fieldForms: forms }: FastifyInstance, entry: RequestEntry, handle: Handler): Handler {
+function withContractFields(
+  { fieldForms: forms }: FastifyInstance,
+  entry: RequestEntry,
+  handle: Handler,
+): Handler {
   if (forms === undefined) return handle;
   const member = entry.kind === "command" ? "body" : "query";
   return (request, reply) => {

@@ -35,7 +35,7 @@ export function newestOfAll({ path, list, time, without = [] }: History): Way {
     const { fields } = request;
     const after = placeIn(fields["cursor"]);
     const pageRows = (fields["pageSize"] as number | undefined) ?? PAGE_ROWS;
-    const asked = request.partitions.map((partition) => fieldsBehind(after, partition, fields));
+    const asked = request.partitions.map((partition) => fieldsAfter(after, partition, fields));
     const answers = await Promise.all(
       asked.map((each, at) => request.query(request.partitions[at], path, each)),
     );
@@ -60,7 +60,7 @@ export function newestOfAll({ path, list, time, without = [] }: History): Way {
      * Returns the cursor behind the last row of a partition. If that is in the middle of the partition's page, another
      * query is needed.
      */
-    const cursorBehind = async ({ timeUs, partition }: Row): Promise<string> => {
+    const cursorAfter = async ({ timeUs, partition }: Row): Promise<string> => {
       const ofPartition = (row: Row): boolean => row.partition === partition;
       const taken = rows.filter(ofPartition).length;
       let own: PartitionAnswer = answers[partition - 1];
@@ -70,7 +70,7 @@ export function newestOfAll({ path, list, time, without = [] }: History): Way {
       const cursor = (request.replyIn(own)?.fields["cursor"] as string | undefined) ?? "";
       return textOf({ timeUs, partition, cursor });
     };
-    const cursor = isLast ? undefined : await cursorBehind(rows.at(-1)!);
+    const cursor = isLast ? undefined : await cursorAfter(rows.at(-1)!);
     const [first] = replies;
     const joined = {
       ...headOf(replies.map((reply) => reply!.fields)),
@@ -81,12 +81,12 @@ export function newestOfAll({ path, list, time, without = [] }: History): Way {
   };
 }
 
-/** Returns the fields of the query for a partition: only rows behind that place are needed. */
-function fieldsBehind(after: Place | undefined, partition: number, fields: Fields): Fields {
+/** Returns the fields of the query for a partition: only rows after that place are needed. */
+function fieldsAfter(after: Place | undefined, partition: number, fields: Fields): Fields {
   if (after === undefined) return fields;
   if (partition === after.partition && after.cursor !== "") return { ...fields, cursor: after.cursor };
-  const behindUs = partition > after.partition ? after.timeUs + 1 : after.timeUs;
-  const toUs = Math.min((fields["toUs"] as number | undefined) ?? Infinity, behindUs);
+  const afterUs = partition > after.partition ? after.timeUs + 1 : after.timeUs;
+  const toUs = Math.min((fields["toUs"] as number | undefined) ?? Infinity, afterUs);
   return { ...fields, cursor: undefined, toUs };
 }
 

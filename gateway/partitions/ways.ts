@@ -3,7 +3,7 @@ import type { Fields, Join, PartitionAnswer, Way } from "./partition-rules.ts";
 import type { SpreadRequest } from "./spread-request.ts";
 
 /** Time after which a silent partition no longer delays the others. */
-const PATIENCE_MS = 1_000;
+const PARTITION_TIMEOUT_MS = 1_000;
 
 export const inFirst: Way = (request) => request.send(1);
 
@@ -29,13 +29,15 @@ export function inAllAsLastKnown(join: Join): Way {
         return answer;
       });
       const last = known.get(partition);
-      return last === undefined ? asked : Promise.race([asked, waitFor(PATIENCE_MS).then(() => last)]);
+      return last === undefined
+        ? asked
+        : Promise.race([asked, waitFor(PARTITION_TIMEOUT_MS).then(() => last)]);
     };
     return joined(request, await Promise.all(request.partitions.map(askOne)), join);
   };
 }
 
-export function waitFor(durationMs: number = PATIENCE_MS): Promise<void> {
+export function waitFor(durationMs: number = PARTITION_TIMEOUT_MS): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, durationMs).unref());
 }
 

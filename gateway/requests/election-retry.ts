@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { Problem } from "../problem.ts";
 
 /** Time for which a request waits for a new leader. */
-const PATIENCE_MS = 20_000;
+const LEADER_TIMEOUT_MS = 20_000;
 const PAUSE_MS = 200;
 const PASSING: readonly string[] = ["NO_LEADER", "OUTCOME_UNKNOWN", "TIMED_OUT"];
 
@@ -11,8 +11,8 @@ const PASSING: readonly string[] = ["NO_LEADER", "OUTCOME_UNKNOWN", "TIMED_OUT"]
  *
  * @param ask sends the request; a command needs the same idempotency key each time, so that it is applied once
  */
-export async function patiently<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
-  const untilMs = performance.now() + PATIENCE_MS;
+export async function retryDuringElection<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
+  const untilMs = performance.now() + LEADER_TIMEOUT_MS;
   for (;;) {
     try {
       return await ask();

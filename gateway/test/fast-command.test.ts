@@ -2,7 +2,7 @@ import { protocol } from "@lockstep/domain/contract/protocol";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import { accountsCodecs } from "@lockstep/domain/accounts/accounts-messages";
 import { expect, test } from "vitest";
-import { compareReadings } from "./usual-commands.ts";
+import { compareReadings } from "./fast-commands.ts";
 
 const accounts = protocol(accountsContract, accountsCodecs);
 

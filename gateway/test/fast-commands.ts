@@ -6,11 +6,11 @@ import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect } from "vitest";
 import { Catalog } from "../catalog.ts";
 import { parseMessage, verbOf } from "../websocket/json-message.ts";
-import { readUsualCommand } from "../websocket/usual-command.ts";
+import { readFastCommand } from "../websocket/fast-command.ts";
 
-export function readUsually(text: string, catalog: Catalog): object | undefined {
-  const usual = readUsualCommand(Buffer.from(text), catalog);
-  return usual && { ...usual, entry: usual.entry.url, bytes: [...usual.bytes] };
+export function readFast(text: string, catalog: Catalog): object | undefined {
+  const fast = readFastCommand(Buffer.from(text), catalog);
+  return fast && { ...fast, entry: fast.entry.url, bytes: [...fast.bytes] };
 }
 
 export function readInFull(text: string, catalog: Catalog): object {
@@ -39,10 +39,10 @@ export function compareReadings(protocol: Protocol): number {
       const command = `${contract.name}.${kebab(message.name)}`;
       const whole = JSON.stringify({ id: nth, command, body: message.toJson(buffer.view, 0) });
       for (const text of [whole, ...Array.from({ length: 20 }, () => damaged(whole, random))]) {
-        const usual = readUsually(text, catalog);
-        if (usual === undefined) continue;
+        const fast = readFast(text, catalog);
+        if (fast === undefined) continue;
         readCount++;
-        expect(usual, text).toEqual(readInFull(text, catalog));
+        expect(fast, text).toEqual(readInFull(text, catalog));
       }
     }
   }

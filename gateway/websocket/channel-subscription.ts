@@ -69,7 +69,7 @@ export class ChannelSubscription implements FollowerListener {
   #sequence: number | undefined;
   /** Interval of the last sending, counted from a beginning that all subscribers of a key have in common. */
   #lastInterval = 0;
-  /** Reason why the first gap is not the usual one. */
+  /** Reason why the first gap is not the default one. */
   #gapReason: string | undefined;
 
   constructor(options: ChannelSubscriptionOptions | JointSubscriptionOptions) {
@@ -194,7 +194,7 @@ export class ChannelSubscription implements FollowerListener {
   #sendResync({ after, isOtherLog }: Gap, upTo: EventCursor): void {
     const { path, image, identity } = this.channel;
     const isJoint = this.#logs.length > 1;
-    const usual =
+    const defaultReason =
       identity === undefined ? "this node no longer has the events" : "the subscription fell behind";
     const namesMissed = identity === undefined && !isJoint && !isOtherLog;
     const message = {
@@ -205,7 +205,7 @@ export class ChannelSubscription implements FollowerListener {
       logId: isJoint ? undefined : this.#logs[0].hub.logId,
       place: image === undefined && !isJoint ? placeOf(upTo) : undefined,
       missed: namesMissed ? { after: placeOf(after[0]), upTo: placeOf(upTo) } : undefined,
-      detail: this.#gapReason ?? (isOtherLog ? OTHER_LOG : usual),
+      detail: this.#gapReason ?? (isOtherLog ? OTHER_LOG : defaultReason),
     };
     this.#gapReason = undefined;
     this.#socket.sendText(JSON.stringify(message));

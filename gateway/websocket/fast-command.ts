@@ -1,15 +1,15 @@
-import { UsualJson, Words } from "@lockstep/domain/contract/wire/json/usual-json";
+import { FastJsonReader, Words } from "@lockstep/domain/contract/wire/json/fast-json-reader";
 import type { Catalog, RequestEntry } from "../catalog.ts";
 import type { FieldForms, Fields } from "../http/field-forms.ts";
 import { isRequestId, type RequestId } from "./json-message.ts";
 
 /** Command of a JSON message. */
-export interface UsualCommand {
+export interface FastCommand {
   readonly id: RequestId;
   readonly entry: RequestEntry;
   /** SBE message, valid until the catalog encodes another one. Empty if there is a `body`. */
   readonly bytes: Uint8Array;
-  /** Fields that are still to be read in other forms, and checked. */
+  /** Fields whose symbols and decimals are still to be converted, and checked. */
   readonly body?: Fields | undefined;
   readonly idempotencyKey: string | undefined;
   /** Sequence number, which is not checked yet. */
@@ -20,18 +20,18 @@ export interface UsualCommand {
 const MEMBERS = new Words(
   (["id", "command", "body", "idempotencyKey", "sequence", "forward"] as const).map((name) => [name, name]),
 );
-const json = new UsualJson();
+const json = new FastJsonReader();
 
 /**
- * Reads a command in the form that programs usually send, straight from its bytes. Hot path.
+ * The fast path for commands: reads one straight from its bytes, if `FastJsonReader` can. Hot path.
  *
  * @returns `undefined` for every other message, also for a faulty one: `parseMessage` reads those
  */
-export function readUsualCommand(
+export function readFastCommand(
   frame: Uint8Array,
   catalog: Catalog,
   forms?: FieldForms,
-): UsualCommand | undefined {
+): FastCommand | undefined {
   let id: unknown;
   let entry: RequestEntry | undefined;
   let body: Uint8Array | Fields | undefined;

@@ -36,7 +36,7 @@ import {
 } from "./json-message.ts";
 import type { Watch } from "../client/requests/watches.ts";
 import { type LookedUp, type QueuedRequest, RequestQueue } from "./request-queue.ts";
-import { readUsualCommand, type UsualCommand } from "./usual-command.ts";
+import { readFastCommand, type FastCommand } from "./fast-command.ts";
 import {
   ClientSession,
   type WebSocketPrincipal,
@@ -129,11 +129,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   #take(data: Buffer): void {
     let id: RequestId | undefined;
     try {
-      const usual = readUsualCommand(data, this.services.catalog, this.services.forms);
+      const fast = readFastCommand(data, this.services.catalog, this.services.forms);
       // Encoded bytes cannot wait.
-      if (usual !== undefined && (usual.body !== undefined || this.#queue.isEmpty)) {
-        id = usual.id;
-        return this.#sendUsual(usual, data);
+      if (fast !== undefined && (fast.body !== undefined || this.#queue.isEmpty)) {
+        id = fast.id;
+        return this.#sendFast(fast, data);
       }
       const message = parseMessage(data);
       id = message.id;
@@ -282,10 +282,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     }
   }
 
-  #sendUsual(
-    { id, entry, bytes, body, idempotencyKey, sequence, forward }: UsualCommand,
-    data: Buffer,
-  ): void {
+  #sendFast({ id, entry, bytes, body, idempotencyKey, sequence, forward }: FastCommand, data: Buffer): void {
     const { principal } = this.login;
     const identity = this.#identityOf(idempotencyKey, sequence);
     if (body !== undefined) return this.#requestInTurn({ id, body, forward }, entry, identity);

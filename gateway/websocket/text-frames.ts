@@ -2,7 +2,7 @@
 const WHOLE_TEXT = 0x81;
 const LENGTH_IN_2_BYTES = 126;
 const LENGTH_IN_8_BYTES = 127;
-const USUAL_HEADER_BYTES = 4;
+const MEDIUM_HEADER_BYTES = 4;
 const HEADER_BYTES_MAX = 10;
 /** Most bytes of UTF-8 for one unit of a string. */
 const UNIT_BYTES_MAX = 3;
@@ -33,20 +33,20 @@ export function sharedText(text: string): TextBytes {
     frame[1] === LENGTH_IN_8_BYTES
       ? HEADER_BYTES_MAX
       : frame[1] === LENGTH_IN_2_BYTES
-        ? USUAL_HEADER_BYTES
+        ? MEDIUM_HEADER_BYTES
         : 2;
   return Object.assign(frame.subarray(headerBytes), { frame });
 }
 
 /** Writes the text first and the header then, because measuring a text costs as much. @returns the end of the frame */
 function writeFrame(memory: Buffer, at: number, text: string): number {
-  const payload = at + USUAL_HEADER_BYTES;
+  const payload = at + MEDIUM_HEADER_BYTES;
   const length = memory.write(text, payload);
   const headerBytes =
-    length < LENGTH_IN_2_BYTES ? 2 : length <= 0xffff ? USUAL_HEADER_BYTES : HEADER_BYTES_MAX;
-  if (headerBytes !== USUAL_HEADER_BYTES) memory.copyWithin(at + headerBytes, payload, payload + length);
+    length < LENGTH_IN_2_BYTES ? 2 : length <= 0xffff ? MEDIUM_HEADER_BYTES : HEADER_BYTES_MAX;
+  if (headerBytes !== MEDIUM_HEADER_BYTES) memory.copyWithin(at + headerBytes, payload, payload + length);
   memory[at] = WHOLE_TEXT;
-  if (headerBytes === USUAL_HEADER_BYTES) {
+  if (headerBytes === MEDIUM_HEADER_BYTES) {
     memory[at + 1] = LENGTH_IN_2_BYTES;
     memory.writeUInt16BE(length, at + 2);
   } else if (headerBytes === HEADER_BYTES_MAX) {

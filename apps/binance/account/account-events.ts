@@ -19,7 +19,7 @@ export type OrderEvent = {
 type PlacedEvent = OrderEvent & EventCursor;
 
 /** Longest wait for a command's events. After it, a node that is behind answers without the details. */
-const PATIENCE_MS = 1_000;
+const EVENTS_TIMEOUT_MS = 1_000;
 /** Time after an account's last request at which its listener is closed. */
 const IDLE_MS = 60_000;
 
@@ -135,7 +135,7 @@ export class CommandWatch {
           .after(before)
           .filter((event) => event.position === position)
           .map(readEvent);
-      const timer = setTimeout(() => resolve(read()), PATIENCE_MS);
+      const timer = setTimeout(() => resolve(read()), EVENTS_TIMEOUT_MS);
       this.#look = () => {
         const events = read();
         if (!isComplete(events)) return;

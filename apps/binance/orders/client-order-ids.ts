@@ -15,7 +15,7 @@ const TEXTS_KNOWN_MIN = 250_000;
 const ORDERS_KNOWN_MIN = 50_000;
 const ACCOUNTS_MAX = 10_000;
 /** Longest wait for an order's name, which reaches a node at about the same time as the order. */
-const PATIENCE_MS = 1_000;
+const NAME_TIMEOUT_MS = 1_000;
 const LOOK_AGAIN_MS = 20;
 
 type NamesEvent =
@@ -145,7 +145,7 @@ export class ClientOrderIds {
       (one.placedAtUs ?? 0) <= (other.placedAtUs ?? 0) ? one : other,
     );
     await this.listen(accountId, await this.#positionBefore(accountId, oldest));
-    const deadlineMs = performance.now() + PATIENCE_MS;
+    const deadlineMs = performance.now() + NAME_TIMEOUT_MS;
     while (orders.some((order) => this.#isUnknown(order)) && performance.now() < deadlineMs) {
       await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS));
     }

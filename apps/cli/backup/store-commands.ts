@@ -1,6 +1,6 @@
 import { pointText } from "@lockstep/cluster/maintenance/restore-point";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { shellWord, usualStartCommandWith } from "@lockstep/host/node/options/command-lines";
+import { shellWord, defaultStartCommandWith } from "@lockstep/host/node/options/command-lines";
 import { pausedText } from "../output/effects-text.ts";
 import { print } from "../output/terminal.ts";
 import { historyLines, nextSteps, reachLines, startText } from "./restored-cluster.ts";
@@ -55,7 +55,7 @@ function partitionLines(restores: readonly StoreRestore[], into: string): string
     ),
     transfersInDoubtText(restores.map(({ books }) => books!)),
     "Start them with the options that they had, such as --production, and these:",
-    `  ${usualStartCommandWith(options)}`,
+    `  ${defaultStartCommandWith(options)}`,
     ...restores.map(({ application, into: data }) => pausedText(application, ` --data ${shellWord(data)}`)),
   ];
 }

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeAddress } from "@lockstep/cluster/client/admin-messages";
-import { usualStartCommand } from "@lockstep/host/node/options/command-lines";
+import { defaultStartCommand } from "@lockstep/host/node/options/command-lines";
 
 /** No gateway answers, or none that can say which cluster it belongs to. */
 export class NoGatewayError extends Error {
@@ -37,7 +37,7 @@ export async function findGateway(origins: readonly string[]): Promise<FoundGate
   } catch (error) {
     const silent = (error as AggregateError).errors as SilentGateway[];
     throw new NoGatewayError(
-      `no gateway answers at ${silenceText(silent)}; is the node running? ${usualStartCommand}`,
+      `no gateway answers at ${silenceText(silent)}; is the node running? ${defaultStartCommand}`,
     );
   } finally {
     clearTimeout(timeout);

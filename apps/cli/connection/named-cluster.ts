@@ -54,9 +54,9 @@ export class DifferentClustersError extends Error {
 }
 
 /** Default addresses of nodes on this machine, for clusters that left no addresses in their directory. */
-const USUAL_GATEWAYS = [8080, 8081, 8082].map((port) => `http://127.0.0.1:${port}`);
-const USUAL_ADDRESSES = [9001, 9002, 9003].map((port) => `127.0.0.1:${port}`);
-const USUAL_DEVELOPMENT_KEY = "dev";
+const DEFAULT_GATEWAYS = [8080, 8081, 8082].map((port) => `http://127.0.0.1:${port}`);
+const DEFAULT_ADDRESSES = [9001, 9002, 9003].map((port) => `127.0.0.1:${port}`);
+const DEFAULT_DEVELOPMENT_KEY = "dev";
 
 /**
  * The cluster that a command works on, and the ways to reach it. The command line names it, else the environment;
@@ -190,8 +190,8 @@ export class NamedCluster {
       // A mistyped directory must not select the cluster at the default addresses.
       if (data !== undefined && data !== dataDirectoryOf(this.application)) secretOf(data);
     }
-    this.checkUsualPorts();
-    return USUAL_GATEWAYS;
+    this.checkDefaultPorts();
+    return DEFAULT_GATEWAYS;
   }
 
   private async addresses(): Promise<readonly string[]> {
@@ -207,8 +207,8 @@ export class NamedCluster {
       const { hostname } = new URL(origin);
       return nativeAddressesOf(cluster).map((each) => each.replace(/^(0\.0\.0\.0|\[::\]):/, `${hostname}:`));
     }
-    this.checkUsualPorts();
-    return USUAL_ADDRESSES;
+    this.checkDefaultPorts();
+    return DEFAULT_ADDRESSES;
   }
 
   /**
@@ -217,7 +217,7 @@ export class NamedCluster {
    *
    * @throws CodedError NO_LOCAL_NODE
    */
-  private checkUsualPorts(): void {
+  private checkDefaultPorts(): void {
     const data = this.given().find((names) => names.data !== undefined)?.data;
     if (data === undefined) return;
     const directories = isNodeDirectory(data) ? [data] : nodeDirectoriesIn(data);
@@ -272,7 +272,7 @@ export class NamedCluster {
       if (keyFile !== undefined) return readKeyFile(keyFile);
     }
     const left = this.names.flatMap(({ data }) => addressesIn(data));
-    return { key: left[0]?.developmentKey ?? USUAL_DEVELOPMENT_KEY };
+    return { key: left[0]?.developmentKey ?? DEFAULT_DEVELOPMENT_KEY };
   }
 }
 

@@ -15,8 +15,8 @@ const CACHE = join(repositoryRoot, isInstalled ? ".." : "node_modules", ".cache/
 /** Errors of an installation that this user may not change. */
 const READ_ONLY = ["EACCES", "EPERM", "EROFS", "ENOSPC"];
 
-/** True if a command line asks for the list of commands of the usual application. */
-export function isUsualHelp(args: readonly string[]): boolean {
+/** True if a command line asks for the list of commands of the default application. */
+export function isDefaultHelp(args: readonly string[]): boolean {
   const isNamed = ["LOCKSTEP_APP", "LOCKSTEP_DATA"].some((name) => Boolean(process.env[name]));
   return !isNamed && args.length <= 1 && ["--help", "-h", "help"].includes(args[0] ?? "help");
 }

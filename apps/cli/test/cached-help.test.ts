@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { cachedHelp, isUsualHelp } from "../output/cached-help.ts";
+import { cachedHelp, isDefaultHelp } from "../output/cached-help.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "help-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -17,8 +17,8 @@ test("the help is made once for each build", async () => {
 });
 
 test("the help of a command, or of another application, is not taken from the cache", () => {
-  expect([[], ["--help"], ["-h"], ["help"]].map(isUsualHelp)).toEqual([true, true, true, true]);
-  expect([["status"], ["help", "status"], ["--app", "theatre", "--help"]].some(isUsualHelp)).toBe(false);
+  expect([[], ["--help"], ["-h"], ["help"]].map(isDefaultHelp)).toEqual([true, true, true, true]);
+  expect([["status"], ["help", "status"], ["--app", "theatre", "--help"]].some(isDefaultHelp)).toBe(false);
   vi.stubEnv("LOCKSTEP_APP", "theatre");
-  expect(isUsualHelp(["--help"])).toBe(false);
+  expect(isDefaultHelp(["--help"])).toBe(false);
 });

@@ -7,7 +7,7 @@ import type { Asset, LockstepApi } from "@lockstep/gateway/client";
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import type { SignatureKey } from "@lockstep/gateway/requests/idempotency";
-import { patiently } from "@lockstep/gateway/requests/patiently";
+import { retryDuringElection } from "@lockstep/gateway/requests/election-retry";
 import type { FastifyRequest } from "fastify";
 import { Role } from "@lockstep/host/index";
 import type { CustomersApi, Replied } from "../api.ts";
@@ -29,7 +29,7 @@ export class Requests {
     fields: Commands[Path]["fields"],
     idempotencyKey: string | SignatureKey = randomUUID(),
   ): Promise<Commands[Path]["reply"]> {
-    return patiently(
+    return retryDuringElection(
       async () => (await this.cluster.send(this.caller, path, fields, idempotencyKey)).body as never,
     );
   }
@@ -39,14 +39,18 @@ export class Requests {
     path: Path,
     fields: Commands[Path]["fields"],
   ): Promise<Commands[Path]["reply"]> {
-    return patiently(async () => (await this.cluster.send(this.caller, path, fields)).body as never);
+    return retryDuringElection(
+      async () => (await this.cluster.send(this.caller, path, fields)).body as never,
+    );
   }
 
   ask<Path extends keyof Queries>(
     path: Path,
     fields: Queries[Path]["fields"],
   ): Promise<Queries[Path]["reply"]> {
-    return patiently(async () => (await this.cluster.query(this.caller, path, fields)).body as never);
+    return retryDuringElection(
+      async () => (await this.cluster.query(this.caller, path, fields)).body as never,
+    );
   }
 
   /** @throws Problem for an asset without a funding method */

@@ -31,7 +31,7 @@ const EARLY_BYTES_MAX = 2 ** 20;
 /** Largest difference between SendingTime and this machine's clock. */
 export const CLOCK_DIFFERENCE_MS_MAX = 120_000;
 /** Factor of the heartbeat interval after which silence is suspicious, for the way of a message. */
-const PATIENCE = 1.2;
+const SILENCE_FACTOR = 1.2;
 /** First number of more than ten digits. */
 const SEQUENCE_END = 1e10;
 /** Characters of a wrong message type that a Reject repeats. */
@@ -101,10 +101,10 @@ export class SessionRules {
     const { heartbeatMs } = this.#terms;
     if (heartbeatMs === 0) return [];
     const silenceMs = nowMs - this.#receivedMs;
-    if (silenceMs >= 2 * PATIENCE * heartbeatMs) {
+    if (silenceMs >= 2 * SILENCE_FACTOR * heartbeatMs) {
       return [end("no message arrived for two heartbeat intervals")];
     }
-    if (silenceMs >= PATIENCE * heartbeatMs && !this.#isTested) {
+    if (silenceMs >= SILENCE_FACTOR * heartbeatMs && !this.#isTested) {
       this.#isTested = true;
       return [send(MsgType.TestRequest, [[Tag.TestReqID, String(nowMs)]])];
     }

@@ -10,7 +10,7 @@ import type { PastPage } from "./thread-messages.ts";
 
 const PATH = "/v1/cluster/past";
 /** Longest wait for a history that is far behind. */
-const PATIENCE_MS = 30_000;
+const HISTORY_TIMEOUT_MS = 30_000;
 
 /** Events of one value of a channel's key. */
 export interface PastQuestion {
@@ -25,7 +25,7 @@ export type PageReader = (after: EventCursor, onPage: (page: PastPage | undefine
 /** Reads pages of a node's own history. */
 export function ownPages(history: NodeHistory, question: PastQuestion, minPosition: number): PageReader {
   return (after, onPage) =>
-    history.read({ ...question, after, minPosition }, PATIENCE_MS, (page) =>
+    history.read({ ...question, after, minPosition }, HISTORY_TIMEOUT_MS, (page) =>
       onPage(history.completeSince > after.position ? undefined : page),
     );
 }
@@ -72,7 +72,7 @@ export function pagesOf(gatewayUrl: string, secret: Uint8Array, { channel, key }
     });
     const response = await fetch(`${gatewayUrl}${PATH}?${question.toString()}`, {
       headers: { [MEMBER_HEADER]: memberProof(secret, Date.now()) },
-      signal: AbortSignal.timeout(2 * PATIENCE_MS),
+      signal: AbortSignal.timeout(2 * HISTORY_TIMEOUT_MS),
     });
     const bytes = new Uint8Array(await response.arrayBuffer());
     return response.status === 200 ? (deserialize(bytes) as PastPage) : undefined;

@@ -81,14 +81,14 @@ export function applicationFolder(name: string): string {
 
 /** Names of all applications. */
 export function applicationNames(): string[] {
-  if (isInstalled) return [...new Set([usualApplication(), ...packagedApplications])];
+  if (isInstalled) return [...new Set([defaultApplicationName(), ...packagedApplications])];
   return PLACES.filter((place) => existsSync(place)).flatMap((place) =>
     readdirSync(place).filter((name) => isApplication(join(place, name))),
   );
 }
 
 /** Application that tools use when none is named: the project in the current folder, else the default one. */
-export function usualApplication(): string {
+export function defaultApplicationName(): string {
   return (isInstalled ? projectName() : undefined) ?? DEFAULT_APPLICATION;
 }
 

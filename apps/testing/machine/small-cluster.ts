@@ -18,7 +18,7 @@ import type { Tested } from "./tested.ts";
 import type { Vocabulary } from "../drawing/vocabulary.ts";
 
 const NODES = 3;
-const PATIENCE_US = 60 * SECOND;
+const TIMEOUT_US = 60 * SECOND;
 const RESTART_US = 700 * MS;
 const SESSION_TIMEOUT_MS = 5_000;
 const QUERY: QueryOptions = { consistency: "linearizable", timeoutMs: 60_000 };
@@ -290,7 +290,7 @@ export class SmallCluster {
   }
 
   private runUntil(isDone: () => boolean, what: string): void {
-    const endUs = this.events.now + PATIENCE_US;
+    const endUs = this.events.now + TIMEOUT_US;
     while (!isDone()) {
       if (this.events.now > endUs) throw new ScenarioError(`not within a minute: ${what}`);
       this.events.runNext();

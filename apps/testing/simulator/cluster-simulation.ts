@@ -275,9 +275,9 @@ class ClusterSimulation {
     }
   }
 
-  private runUntil(isDone: () => boolean, patienceUs: number, what: string): void {
+  private runUntil(isDone: () => boolean, timeoutUs: number, what: string): void {
     const { events } = this.cluster;
-    const end = events.now + patienceUs;
+    const end = events.now + timeoutUs;
     let lookUs = events.now;
     while (events.now < end) {
       if (events.now >= lookUs) {
@@ -288,7 +288,7 @@ class ClusterSimulation {
     }
     throw new InvariantViolation(
       "a healed group makes progress",
-      `not within ${patienceUs / SECOND} s: ${what}; ${this.cluster.describe()}`,
+      `not within ${timeoutUs / SECOND} s: ${what}; ${this.cluster.describe()}`,
     );
   }
 }

@@ -13,7 +13,7 @@ import { lockstep } from "./tools.ts";
 import type { World } from "./world.ts";
 
 const READY_MS_MAX = 30_000;
-const PATIENT_MS = 120_000;
+const CLIENT_TIMEOUT_MS = 120_000;
 
 /** Any path with any fields, for scenarios that send the requests of several services. */
 export interface AnyApi extends Api {
@@ -131,7 +131,7 @@ export class SystemCluster {
   }
 
   /** Makes an HTTP client with the operator's key. */
-  clientOf(urls: readonly string[], timeoutMs: number = PATIENT_MS): HttpClient<AnyApi> {
+  clientOf(urls: readonly string[], timeoutMs: number = CLIENT_TIMEOUT_MS): HttpClient<AnyApi> {
     return new HttpClient({ urls, timeoutMs, ...this.key });
   }
 
@@ -170,7 +170,13 @@ export class SystemCluster {
     const all = [...this.urls.slice(first), ...this.urls.slice(0, first)];
     const urls = random.chance(0.4) ? all.slice(0, 1) : all;
     const followLeader = random.chance(0.3);
-    const client = new LockstepClient<A>({ urls, followLeader, timeoutMs: PATIENT_MS, ...key, ...options });
+    const client = new LockstepClient<A>({
+      urls,
+      followLeader,
+      timeoutMs: CLIENT_TIMEOUT_MS,
+      ...key,
+      ...options,
+    });
     this.#clients.push(client);
     return client;
   }

@@ -4,7 +4,7 @@ import { TOOLS_HOST } from "./runtime/network.ts";
 import type { SystemCluster } from "./system-cluster.ts";
 import type { World } from "./world.ts";
 
-const PATIENCE_MS = 120_000;
+const TOOL_TIMEOUT_MS = 120_000;
 
 export interface ToolResult {
   readonly exitCode: number;
@@ -55,7 +55,7 @@ export async function lockstep(
 export async function insist(cluster: SystemCluster, line: string, done: RegExp): Promise<void> {
   const { world } = cluster;
   let last: ToolResult;
-  const hasSucceeded = await world.within(PATIENCE_MS, async () => {
+  const hasSucceeded = await world.within(TOOL_TIMEOUT_MS, async () => {
     last = await lockstep(cluster, line);
     return last.exitCode === 0 || done.test(last.stderr);
   });

@@ -77,11 +77,11 @@ export class World {
   }
 
   /** Waits for a condition. @returns false if it does not hold within the time */
-  async within(patienceMs: number, holds: () => boolean | Promise<boolean>): Promise<boolean> {
-    const endMs = this.nowMs + patienceMs;
+  async within(timeoutMs: number, holds: () => boolean | Promise<boolean>): Promise<boolean> {
+    const endMs = this.nowMs + timeoutMs;
     while (!(await holds())) {
       if (this.nowMs >= endMs) return false;
-      await this.sleep(Math.max(POLL_MS, patienceMs / 100));
+      await this.sleep(Math.max(POLL_MS, timeoutMs / 100));
     }
     return true;
   }

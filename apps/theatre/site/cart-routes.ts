@@ -13,7 +13,7 @@ import { FORM, PAGE } from "./route-options.ts";
 import type { Site } from "./site.ts";
 import type { CustomValues } from "@lockstep/domain/contract/contract";
 import { answersIn, type Question } from "./questions.ts";
-import { saidIn } from "./said.ts";
+import { noticeFromQuery } from "./query-notice.ts";
 import { pageAfterCheckout } from "./stale-cart.ts";
 
 interface CartRoute {
@@ -45,7 +45,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     const details = {
       contact,
       typed: typed && contactIn(typed),
-      said: text ?? (complaint === undefined ? saidIn(site, request) : notice(complaint)),
+      said: text ?? (complaint === undefined ? noticeFromQuery(site, request) : notice(complaint)),
       prepaidBalance: split.balance,
       split,
       questions,

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { LockstepApi, Requester } from "../client/index.ts";
 import type { Caller } from "@lockstep/gateway/cluster-port";
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
-import { patiently } from "@lockstep/gateway/requests/patiently";
+import { retryDuringElection } from "@lockstep/gateway/requests/election-retry";
 
 export type Office = Pick<Requester<LockstepApi>, "command" | "query">;
 
@@ -13,9 +13,13 @@ export type Office = Pick<Requester<LockstepApi>, "command" | "query">;
 export function officeFor(cluster: GatewayCluster, caller: Caller): Office {
   return {
     command: (path, fields, { idempotencyKey = randomUUID() } = {}) =>
-      patiently(async () => (await cluster.send(caller, path, fields, idempotencyKey)).body as never),
+      retryDuringElection(
+        async () => (await cluster.send(caller, path, fields, idempotencyKey)).body as never,
+      ),
     query: (path, fields, { consistency = "linearizable" } = {}) =>
-      patiently(async () => (await cluster.query(caller, path, fields, { consistency })).body as never),
+      retryDuringElection(
+        async () => (await cluster.query(caller, path, fields, { consistency })).body as never,
+      ),
   };
 }
 

@@ -6,7 +6,7 @@ import { isAddress, textOf } from "./pages/contact.ts";
 import { ticketsPage } from "./pages/tickets.ts";
 import { reservationsIn } from "./reservations.ts";
 import { FORM, GUEST_FORM, PAGE } from "./route-options.ts";
-import { saidIn } from "./said.ts";
+import { noticeFromQuery } from "./query-notice.ts";
 import type { Site } from "./site.ts";
 import { owedRefundOf } from "./owed-refunds.ts";
 import type { Order } from "./guest-orders.ts";
@@ -35,7 +35,7 @@ export function orderRoutes(app: FastifyInstance, site: Site): void {
     return site.send(
       request,
       reply,
-      ticketsPage(visit, purchases, reservations, saidIn(site, request), refunds),
+      ticketsPage(visit, purchases, reservations, noticeFromQuery(site, request), refunds),
     );
   });
 

@@ -4,7 +4,7 @@ import { notice } from "./layout.ts";
 import type { Site } from "./site.ts";
 
 /** Sentences that a page shows when its address names them; true for good news. */
-const SAID = {
+const NOTICES = {
   timedOut: false,
   paymentFailed: false,
   belowMinimum: false,
@@ -34,10 +34,10 @@ const SAID = {
 } as const;
 
 /** Writes the sentence that `?said=` names: one of the site's own, or the rejection of an extension. */
-export function saidIn(site: Site, request: FastifyRequest): Html | undefined {
+export function noticeFromQuery(site: Site, request: FastifyRequest): Html | undefined {
   const { language } = site.visit(request);
-  const { said: key } = request.query as { readonly said: keyof typeof SAID };
-  return Object.hasOwn(SAID, key)
-    ? notice(language.say(key), SAID[key])
+  const { said: key } = request.query as { readonly said: keyof typeof NOTICES };
+  return Object.hasOwn(NOTICES, key)
+    ? notice(language.say(key), NOTICES[key])
     : notice(site.questions.explain(key, language));
 }

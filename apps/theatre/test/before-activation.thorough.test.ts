@@ -15,7 +15,7 @@ import { SiteVisitor } from "./site-visitor.ts";
 
 // After a rolling upgrade, a venue runs this build with version 3 until an operator activates version 4.
 
-const PATIENCE = { timeout: 50_000, interval: 50 };
+const POLLING = { timeout: 50_000, interval: 50 };
 /** Links to other languages, days and months. */
 const ENDLESS = /language=|day=|^\/calendar\/./;
 const STAFF = { "x-lockstep-key": DEVELOPMENT_KEY };
@@ -83,7 +83,7 @@ test("a guest buys tickets, and gets an email whose link opens them", async () =
   await office.command("ticketing.report-payment", { paymentId, outcome: "captured", reference: "card" });
 
   const outbox = new EmailOutbox(join(data, "outbox"));
-  await vi.waitFor(() => expect(outbox.names()).toHaveLength(1), PATIENCE);
+  await vi.waitFor(() => expect(outbox.names()).toHaveLength(1), POLLING);
   const phone = new SiteVisitor(node);
   await phone.open(/\/guests\/\S+/.exec(outbox.read(outbox.names()[0]!)!.text)![0]);
   expect((await phone.open("/tickets")).body).toMatch(/Play 1[^]*Ann Lee/);
@@ -127,7 +127,7 @@ test("after the activation the purchase is an order, and the guest's browser sti
   node = await startNodeInProcess(application, { site, data, demo: false, activate: "auto" });
   office = officeFor(node.gateway.app.cluster, { principalId: 1, roles: Role.Operator });
   const orderOfAnn = (): Promise<unknown> => office.query("ticketing.order", { orderId: "1" });
-  expect(await vi.waitFor(orderOfAnn, PATIENCE)).toMatchObject({ name: "Ann Lee", mail: "ann@example.org" });
+  expect(await vi.waitFor(orderOfAnn, POLLING)).toMatchObject({ name: "Ann Lee", mail: "ann@example.org" });
   guest.moveTo(node);
   expect((await guest.open("/tickets")).body).toMatch(/Play 1[^]*Order 1[^]*Ann Lee/);
   expect(failuresIn(await crawl(guest, "/"))).toEqual([]);

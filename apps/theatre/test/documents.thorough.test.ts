@@ -13,7 +13,7 @@ import { documentsOf } from "../books/documents.ts";
 import { type Office, officeFor } from "../site/office.ts";
 import { announceSeason, openVenue } from "../testing/season.ts";
 
-const PATIENCE = { timeout: 50_000, interval: 50 };
+const POLLING = { timeout: 50_000, interval: 50 };
 const DAY_MS = 86_400_000;
 
 let node: ApplicationNode;
@@ -45,7 +45,7 @@ const open = (path: string): Promise<string> =>
     });
     expect(statusCode, body).toBeLessThan(500);
     return body;
-  }, PATIENCE);
+  }, POLLING);
 const printed = async (path: string): Promise<string[]> =>
   (await open(path)).match(/<article[^]*?<\/article>/g) ?? [];
 
@@ -99,7 +99,7 @@ test("ten years on, after a restore and with other settings, each document print
   await node.stop();
 
   await start({ data, site, activate: "auto" });
-  await expect.poll(() => documentsOf(office, { paymentId: "1" }), PATIENCE).toHaveLength(2);
+  await expect.poll(() => documentsOf(office, { paymentId: "1" }), POLLING).toHaveLength(2);
   const paid = await invoice(payeeAccountId, "Riverside School");
   const [unpaid] = await printed("/invoices/2");
   await payAndReturn(paid);
@@ -116,9 +116,9 @@ test("ten years on, after a restore and with other settings, each document print
   await office.command("ticketing.change-show", { showId: 1, startsAt: (Date.now() + 99 * DAY_MS) * 1_000 });
   await office.command("ticketing.forget-guest", { name: "Erased Choir" });
   await expect
-    .poll(async () => (await documentsOf(office, { paymentId: "3" }))[1]!.letterhead, PATIENCE)
+    .poll(async () => (await documentsOf(office, { paymentId: "3" }))[1]!.letterhead, POLLING)
     .not.toBe("");
-  await expect.poll(() => open("/invoices/3"), PATIENCE).not.toContain("Erased Choir");
+  await expect.poll(() => open("/invoices/3"), POLLING).not.toContain("Erased Choir");
   await node.stop();
 
   const [backup, restored] = [makeDirectory(), join(makeDirectory(), "data")];
@@ -134,7 +134,7 @@ test("ten years on, after a restore and with other settings, each document print
       expect(office.query("ticketing.invoice", { paymentId: "2" })).rejects.toMatchObject({
         code: "UNKNOWN_PAYMENT",
       }),
-    PATIENCE,
+    POLLING,
   );
 
   const expected = issued.map((each) => each.replace("Erased Choir", ""));

@@ -15,7 +15,7 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /** Time for a node to start, with its demo, on a busy machine. */
 const START_MS_MAX = 300_000;
-const PATIENCE = { timeout: 60_000, interval: 50 };
+const POLLING = { timeout: 60_000, interval: 50 };
 
 let node: ApplicationNode;
 let client: LockstepClient;
@@ -209,12 +209,12 @@ test("the month has each receipt by the house's clock, and totals by tax rate an
   const issuedAtUs = await vi.waitFor(async () => {
     const { receipts } = await client.query("ticketing.receipts", { accountId: venue });
     return receipts.find(({ way }) => way === "transfer")!.issuedAtUs;
-  }, PATIENCE);
+  }, POLLING);
   const inTokyo = new Date(issuedAtUs / 1_000 + 9 * HOUR_MS).toISOString().slice(0, 16).replace("T", " ");
   const month = inTokyo.slice(0, 7);
   const download = (): Promise<LightMyRequestResponse> =>
     open(`/staff/money/month?account=${venue}&month=${month}`);
-  await vi.waitFor(async () => expect((await download()).body).toContain(",5.00,,,1,\r\n"), PATIENCE);
+  await vi.waitFor(async () => expect((await download()).body).toContain(",5.00,,,1,\r\n"), POLLING);
   const { body, headers } = await download();
   expect(headers["content-disposition"]).toContain(`tickets-${month}.csv`);
   const lines = body.trim().split("\r\n");
@@ -248,7 +248,7 @@ test("a clerk pays out the money on an account, and it is missing in the drawer"
   expect((await open("/staff/money")).body).toContain(`action="/staff/money/accounts/${accountId}"`);
   const paid = await submit(`/staff/money/accounts/${accountId}`, { asset: "1", amount: `${amount}` });
   expect(paid.headers.location).toBe("/staff/money");
-  await vi.waitFor(async () => expect(await drawer()).toEqual([cash - amount, amount]), PATIENCE);
+  await vi.waitFor(async () => expect(await drawer()).toEqual([cash - amount, amount]), POLLING);
   expect((await open("/staff/money")).body).not.toContain(`action="/staff/money/accounts/${accountId}"`);
 });
 
@@ -281,7 +281,7 @@ test("an invoice and its receipts show the same tax, which leaves out the bookin
     /This invoice is paid\. .*\$16\.25 Net amount, 0% \$37\.50/,
   );
   const link = new RegExp(`/staff/money/receipts/${payeeAccountId}\\?time=\\d+&number=1`);
-  const url = await vi.waitFor(async () => link.exec((await open("/staff/money")).body)![0], PATIENCE);
+  const url = await vi.waitFor(async () => link.exec((await open("/staff/money")).body)![0], POLLING);
   expect(await textAt(url)).toMatch(
     /Receipt 1 .* Bank transfer .* Total \$250\.25 Net amount \$234\.00 Tax, 7% \$16\.25/,
   );

@@ -15,7 +15,7 @@ import { STRIPE_KEY, TestStripeServer } from "../testing/providers/stripe-server
 import { openVenue, type SeasonVenue } from "../testing/season.ts";
 import { SiteVisitor } from "./site-visitor.ts";
 
-const PATIENCE = { timeout: 30_000, interval: 50 };
+const POLLING = { timeout: 30_000, interval: 50 };
 const ann = { name: "Ann Lee", mail: "ann@example.org" };
 const data = makeDirectory();
 let node: ApplicationNode;
@@ -75,7 +75,7 @@ async function sellCard(venue: SeasonVenue): Promise<string> {
   });
   return vi.waitUntil(
     async () => ((await cards().query("gift-cards.sold-card", { ticketId })) as { code: string }).code,
-    PATIENCE,
+    POLLING,
   );
 }
 
@@ -143,7 +143,7 @@ test("the link in the email of a telephone reservation pays by card what is due 
         .names()
         .map((name) => outbox.read(name)!.text)
         .find((text) => text.includes("by card online")),
-    PATIENCE,
+    POLLING,
   );
   const [guest, form] = [newGuest(), `/orders/${orderId}/pay`];
   expect(await guest.submit(form)).toBe("/tickets");

@@ -17,7 +17,7 @@ const accountId = 1;
 const [OLD_SECRET, NEW_SECRET] = ["whsec_old", "whsec_new"];
 /** Time for a node to start, with its demo, on a busy machine. */
 const START_MS_MAX = 300_000;
-const PATIENCE = { timeout: 60_000, interval: 20 };
+const POLLING = { timeout: 60_000, interval: 20 };
 
 let stripe: TestStripeServer;
 let node: ApplicationNode;
@@ -156,9 +156,9 @@ test("money that arrives for released seats goes back once", async () => {
   expect(await statusOf(paymentId)).toBe("refunded");
   const refunded = (): number[] =>
     stripe.refunds.filter((each) => each.payment_intent === payment_intent).map((each) => each.amount);
-  await vi.waitFor(() => expect(refunded()).toEqual([amount]), PATIENCE);
+  await vi.waitFor(() => expect(refunded()).toEqual([amount]), POLLING);
   const due = async () => (await client.query("ticketing.due-payments", {})).refunds;
-  await vi.waitFor(async () => expect(await due()).toEqual([]), PATIENCE);
+  await vi.waitFor(async () => expect(await due()).toEqual([]), POLLING);
 });
 
 /** Continues the work of the node's own provider, as the next leader does. */
@@ -183,7 +183,7 @@ test("the next leader finds the same page, and learns of a payment whose notice 
   expect(await next.pageOf(paymentId)).toBe(url);
   stripe.pay(paymentId);
   const stop = runPayments(client, next);
-  await vi.waitFor(async () => expect(await statusOf(paymentId)).toBe("bought"), PATIENCE);
+  await vi.waitFor(async () => expect(await statusOf(paymentId)).toBe("bought"), POLLING);
   stop();
 });
 
@@ -192,7 +192,7 @@ test("the page closes when the seats are free again", async () => {
   await pageOf(paymentId);
   await client.command("ticketing.release-hold", { holdId });
   const stop = runPayments(client, takeOver());
-  await vi.waitFor(async () => expect(await statusOf(paymentId)).toBe("failed"), PATIENCE);
+  await vi.waitFor(async () => expect(await statusOf(paymentId)).toBe("failed"), POLLING);
   stop();
   expect(stripe.sessionOf(paymentId).status).toBe("expired");
 });
@@ -245,12 +245,12 @@ test("a refund that the guest's bank sends back is owed again, and the office pa
     const refund = stripe.refunds.find((each) => each.payment_intent === payment_intent);
     expect(refund).toBeDefined();
     return refund!;
-  }, PATIENCE);
+  }, POLLING);
   const owed = async () =>
     (await client.query("ticketing.owed-money", {})).refunds.filter(
       (refund) => refund.accountId === accountId,
     );
-  await vi.waitFor(async () => expect(await owed()).toEqual([]), PATIENCE);
+  await vi.waitFor(async () => expect(await owed()).toEqual([]), POLLING);
   expect(await deliver("refund.failed", { ...paid, status: "failed" })).toBe(200);
   expect(await owed()).toMatchObject([{ amount, isRefused: true }]);
   await client.command("ticketing.pay-refund", { refundId: (await owed())[0]!.refundId });
@@ -282,10 +282,10 @@ test("a disputed charge is refunded neither by Stripe nor in cash, until the ven
   await deliver("charge.dispute.created", { ...dispute, status: "needs_response" });
   await giveBack();
   const waiting = [{ isUnknown: false, isDisputed: true, isRefused: false }];
-  await vi.waitFor(async () => expect((await owedMoney()).refunds).toMatchObject(waiting), PATIENCE);
+  await vi.waitFor(async () => expect((await owedMoney()).refunds).toMatchObject(waiting), POLLING);
   session.isDisputed = false;
   await deliver("charge.dispute.closed", { ...dispute, status: "won" });
-  await vi.waitFor(async () => expect((await owedMoney()).refunds).toEqual([]), PATIENCE);
+  await vi.waitFor(async () => expect((await owedMoney()).refunds).toEqual([]), POLLING);
   expect(stripe.refunds.filter((each) => each.payment_intent === payment_intent)).toMatchObject([{ amount }]);
 });
 
@@ -357,7 +357,7 @@ test("a refund in Stripe's dashboard is recorded, and the ticket's refund is les
   await giveBack();
   const amounts = () =>
     stripe.refunds.filter((each) => each.payment_intent === payment_intent).map((each) => each.amount);
-  await vi.waitFor(() => expect(amounts()).toEqual([100, amount - 100]), PATIENCE);
+  await vi.waitFor(() => expect(amounts()).toEqual([100, amount - 100]), POLLING);
 });
 
 test("a refund that waits for the guest's bank account counts neither as paid nor as refused", async () => {
@@ -375,14 +375,14 @@ test("a refund in the dashboard whose notice is lost is not paid again", async (
   const { amount, payment_intent, giveBack } = await buy();
   stripe.refundInDashboard(payment_intent, 100);
   await giveBack();
-  await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([100, amount - 100]), PATIENCE);
+  await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([100, amount - 100]), POLLING);
 });
 
 test("an inquiry does not hold back the refund that ends it", async () => {
   const { amount, payment_intent, giveBack } = await buy();
   await deliver("charge.dispute.created", stripe.dispute(payment_intent, "warning_needs_response"));
   await giveBack();
-  await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([amount]), PATIENCE);
+  await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([amount]), POLLING);
 });
 
 test("a dispute whose notices are all lost makes the refund wait, and its end is fetched", async () => {
@@ -390,10 +390,10 @@ test("a dispute whose notices are all lost makes the refund wait, and its end is
   const dispute = stripe.dispute(payment_intent, "needs_response");
   await giveBack();
   const waiting = [{ isUnknown: false, isDisputed: true, isRefused: false }];
-  await vi.waitFor(async () => expect((await owedMoney()).refunds).toMatchObject(waiting), PATIENCE);
+  await vi.waitFor(async () => expect((await owedMoney()).refunds).toMatchObject(waiting), POLLING);
   stripe.decide(dispute, "won");
   await takeOver().catchUp({ signal: new AbortController().signal, onError: expect.unreachable as never });
-  await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([amount]), PATIENCE);
+  await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([amount]), POLLING);
 });
 
 test("before version 5, a refund that finds one from the dashboard is left to the office", async () => {

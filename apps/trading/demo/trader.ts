@@ -3,7 +3,7 @@ import type { Chance } from "@lockstep/host/features/demo/chance";
 import type { Quote } from "./market-maker.ts";
 
 /** Time for which an order of a patient trader rests. */
-const PATIENCE_MS = { least: 10_000, most: 60_000 };
+const RESTING_MS = { least: 10_000, most: 60_000 };
 
 /** Buys and sells small quantities, at the market price or with an order that waits for a better one. */
 export class Trader {
@@ -40,13 +40,13 @@ export class Trader {
   async #wait(marketId: number, top: exchange.TopOfBookState): Promise<void> {
     const side = this.#chance.next() < 0.5 ? "buy" : "sell";
     const waitsTicks = this.#chance.between(0, 2 * (top.offerPriceTicks - top.bidPriceTicks));
-    const patienceMs = this.#chance.between(PATIENCE_MS.least, PATIENCE_MS.most);
+    const restingMs = this.#chance.between(RESTING_MS.least, RESTING_MS.most);
     await this.#order({
       marketId,
       side,
       priceTicks: side === "buy" ? top.offerPriceTicks - 1 - waitsTicks : top.bidPriceTicks + 1 + waitsTicks,
       timeInForce: "goodTillDate",
-      expiresAtUs: this.#client.clusterTimeUs + 1_000 * patienceMs,
+      expiresAtUs: this.#client.clusterTimeUs + 1_000 * restingMs,
     });
   }
 

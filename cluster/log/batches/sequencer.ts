@@ -37,7 +37,7 @@ export class Sequencer {
     }
   }
 
-  /** Begins anew behind a snapshot's place. */
+  /** Restarts after a snapshot's position and time. */
   beginBehind({ position, clusterTimeUs }: StampedPlace): void {
     this.lastPosition = position;
     this.lastTimeUs = clusterTimeUs;

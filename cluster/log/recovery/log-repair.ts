@@ -189,7 +189,7 @@ export function describeStuck({ wanted, trimmed, lacking, silent }: RepairStuck)
   const place = `${file}, key ${key ?? "none"}, position ${position ?? "unknown"}`;
   const whom = (nodeIds: readonly number[]): string =>
     nodeIds.map((nodeId) => `node ${nodeId}`).join(" and ");
-  const said = [
+  const findings = [
     silent.length > 0 ? `no answer from ${whom(silent)}` : "",
     lacking.length > 0 ? `lost on ${whom(lacking)} too, or never there` : "",
     trimmed.length > 0 ? `trimmed on ${whom(trimmed)}` : "",
@@ -202,6 +202,6 @@ export function describeStuck({ wanted, trimmed, lacking, silent }: RepairStuck)
         : "no member has the acknowledged batches: restore one member's data directory from a backup; the repair continues automatically";
   return (
     `this node does not take part: batches ${from} to ${to} were acknowledged and are lost here ` +
-    `(${place}: ${reason}); ${said.join("; ")}. What helps: ${advice}`
+    `(${place}: ${reason}); ${findings.join("; ")}. What helps: ${advice}`
   );
 }

@@ -9,7 +9,7 @@ const WINDOW_PIECES = 4;
 /** Limit of a transfer's share of the network, and of the sending member's disk: 64 MiB per second. */
 const BYTES_PER_MS = 67_109;
 /** Time without a piece after which it is requested again; after the attempts below, another member is asked. */
-const PATIENCE_MS = 500;
+const PIECE_TIMEOUT_MS = 500;
 const ATTEMPTS_MAX = 4;
 
 interface Transfer {
@@ -63,7 +63,7 @@ export class SnapshotReceiver {
   onOffer(message: Message): void {
     const announced = decodeOffer(message.snapshot!.data);
     if (announced === undefined) return;
-    this.offer = { message, announced: announced };
+    this.offer = { message, announced };
     const { transfer } = this;
     if (transfer === undefined) return;
     const { offered } = transfer;
@@ -111,7 +111,7 @@ export class SnapshotReceiver {
     if (this.transfer === undefined) this.begin(nowMs);
     const { transfer } = this;
     if (transfer === undefined || isComplete(transfer)) return;
-    if (nowMs - transfer.receivedMs >= PATIENCE_MS) {
+    if (nowMs - transfer.receivedMs >= PIECE_TIMEOUT_MS) {
       transfer.receivedMs = nowMs;
       transfer.asked = transfer.received;
       transfer.attempts++;
@@ -198,13 +198,13 @@ function leadsOn({ index }: { readonly index: number }, { logFirstIndex }: Snaps
 
 function offeredIn({
   message,
-  announced: said,
+  announced,
 }: {
   readonly message: Message;
   readonly announced: SnapshotOffer;
 }): OfferedSnapshot {
   const { index, term } = message.snapshot!;
-  const { hash, checksum, bytes, position } = said;
+  const { hash, checksum, bytes, position } = announced;
   return { index, term, hash, checksum, bytes, position };
 }
 

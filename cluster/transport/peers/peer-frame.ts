@@ -226,13 +226,13 @@ export function decodePeerHello(view: DataView, offset: number, headBytes: numbe
         from += memberBytes(textBytes);
         return checkedAddress({ nodeId, peerAddress });
       }),
-      ...settingsBehind(head, from),
-      given: { ...facts.given, ...termBehind(head, from) },
+      ...trailingSettings(head, from),
+      given: { ...facts.given, ...trailingTerm(head, from) },
     };
   });
 }
 
-function settingsBehind(head: DataView, from: number): Pick<PeerIdentity, "settings"> {
+function trailingSettings(head: DataView, from: number): Pick<PeerIdentity, "settings"> {
   const count = Math.floor((head.byteLength - from) / setting.bytes);
   if (count <= 0) return {};
   const settings = listOf(setting, count).read(head, from);
@@ -245,7 +245,7 @@ function settingsBehind(head: DataView, from: number): Pick<PeerIdentity, "setti
   };
 }
 
-function termBehind(head: DataView, from: number): Pick<GivenIncarnation, "term"> {
+function trailingTerm(head: DataView, from: number): Pick<GivenIncarnation, "term"> {
   const restBytes = (head.byteLength - from) % setting.bytes;
   return restBytes < ending.bytes ? {} : { term: ending.read(head, head.byteLength - restBytes).givenTerm };
 }

@@ -19,7 +19,7 @@ const AT_ONCE_BYTES = 4_096;
 /** Bytes that may wait above the bound: about 8,000 messages without batches. */
 const RESERVE_BYTES = 1_048_576;
 /** Bytes that may wait behind all else; more than a receiver asks for at a time. */
-const BEHIND_BYTES_MAX = 1_048_576;
+const LOW_PRIORITY_BYTES_MAX = 1_048_576;
 
 /** Socket methods that an outbox uses. */
 export type WritableSocket = Pick<PeerSocket, "write" | "cork" | "uncork" | "writableLength">;
@@ -65,9 +65,9 @@ export class PeerOutbox {
   private readonly full: PeerChunk[] = [];
   /** Chunks that the system has and has not yet copied. */
   private readonly written: PeerChunk[] = [];
-  /** Frames that wait behind all else. */
-  private readonly behind: Uint8Array[] = [];
-  private behindBytes = 0;
+  /** Frames that leave only when nothing else waits. */
+  private readonly lowPriority: Uint8Array[] = [];
+  private lowPriorityBytes = 0;
   private gatheredBytes = 0;
   private writtenBytes = 0;
   private isClosed = false;
@@ -115,9 +115,9 @@ export class PeerOutbox {
 
   /** Adds a frame that leaves when nothing else waits. @returns false when too many frames wait: it is dropped */
   sendBehind(frame: Uint8Array): boolean {
-    if (this.isClosed || this.behindBytes + frame.byteLength > BEHIND_BYTES_MAX) return false;
-    this.behind.push(frame);
-    this.behindBytes += frame.byteLength;
+    if (this.isClosed || this.lowPriorityBytes + frame.byteLength > LOW_PRIORITY_BYTES_MAX) return false;
+    this.lowPriority.push(frame);
+    this.lowPriorityBytes += frame.byteLength;
     return true;
   }
 
@@ -125,9 +125,9 @@ export class PeerOutbox {
   flush(): void {
     while (this.writtenBytes === 0 && !this.isClosed) {
       if (this.gatheredBytes === 0) {
-        const frame = this.behind.shift();
+        const frame = this.lowPriority.shift();
         if (frame === undefined) return;
-        this.behindBytes -= frame.byteLength;
+        this.lowPriorityBytes -= frame.byteLength;
         this.sendFrame(frame);
       }
       this.write();
@@ -139,7 +139,7 @@ export class PeerOutbox {
     this.isClosed = true;
     this.written.length = 0;
     this.full.length = 0;
-    this.behind.length = 0;
+    this.lowPriority.length = 0;
     this.open = undefined;
   }
 

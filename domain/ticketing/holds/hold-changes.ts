@@ -6,7 +6,7 @@ import { isWithin, mergeAscending } from "./seat-lists.ts";
 import { noSeat } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
-import { PATIENCE, STRICT_LIMITS } from "../ticketing-versions.ts";
+import { REPEATED_HOLDS_LIMITED, STRICT_LIMITS } from "../ticketing-versions.ts";
 import { noSlot } from "./hold-table.ts";
 import type { HoldChange } from "../extensions/hold-review.ts";
 import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
@@ -39,7 +39,7 @@ export class HoldChanges {
     show.freeSeats(old.seats, old.count);
     holdLifecycle.countSeats(show, slot, -old.count);
     const onlyGivesUp =
-      context.version >= PATIENCE && count > 0 && isWithin(seats, count, old.seats, old.count);
+      context.version >= REPEATED_HOLDS_LIMITED && count > 0 && isWithin(seats, count, old.seats, old.count);
     const extras =
       (onlyGivesUp ? undefined : checks.sale(show, buyer, count, context)) ??
       checks.seats(show, buyer, seats, slot, context) ??
@@ -53,7 +53,7 @@ export class HoldChanges {
     }
     show.holdSeats(seats, count, holdId);
     const isOther = holdLifecycle.noteUnpaid(show, slot, old.seats, old.count, context);
-    if (isOther && context.version >= PATIENCE) holds.placedAt[slot] = context.now;
+    if (isOther && context.version >= REPEATED_HOLDS_LIMITED) holds.placedAt[slot] = context.now;
     holds.firstSeat[slot] = seats[0];
     holds.count[slot] = count;
     reassignPriceTypes(show, holds, slot, old.seats);

@@ -9,7 +9,7 @@ import {
   DISCREET_REFUSALS,
   LARGER_VENUES,
   OFFICE_AT_ANY_TIME,
-  PATIENCE,
+  REPEATED_HOLDS_LIMITED,
   PAYMENTS_FIRST,
   SHARES,
   STRICT_LIMITS,
@@ -143,7 +143,7 @@ export class HoldChecks {
 
   /** Checks that the customer has not kept the seats for too long in holds without a purchase. */
   hoarding(show: Show, buyer: Buyer, seats: Int32Array, { version, now }: Context): Refusal | undefined {
-    if (buyer.isForVenue || version < PATIENCE) return undefined;
+    if (buyer.isForVenue || version < REPEATED_HOLDS_LIMITED) return undefined;
     const customerId = show.customerOf(buyer.accountId);
     const until = show.unpaid.barredUntil(seats, seats.length, customerId, now, show.terms.holdDurationUs);
     return until === 0 ? undefined : refuse(RejectionCode.HeldTooLong, until);
@@ -152,7 +152,7 @@ export class HoldChecks {
   /**
    * Checks that the seats leave no single-seat gap and take no reserved wheelchair places. They are available and in
    * ascending order.
-   * @param wheelchairs number of wheelchairs in the party, or `notSaid`
+   * @param wheelchairs number of wheelchairs in the party, or `WHEELCHAIRS_UNSPECIFIED`
    */
   neighbours(
     show: Show,

@@ -2,7 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import type { SeatRequest } from "./best-available.ts";
 import { noSlot } from "./hold-table.ts";
 import { seatPrice } from "../prices/seat-price.ts";
-import { notSaid } from "../seating/kept-seats.ts";
+import { WHEELCHAIRS_UNSPECIFIED } from "../seating/kept-seats.ts";
 import { nameSeat, parseSeatNames } from "../seating/seat-names.ts";
 import { noSeat, type Show } from "../halls/show.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
@@ -51,7 +51,7 @@ export class HoldHandlers {
     if (seats instanceof Refusal) return reject(seats, context);
     const request = this.readRequest(command, context);
     if (request instanceof Refusal) return reject(request, context);
-    const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : notSaid;
+    const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : WHEELCHAIRS_UNSPECIFIED;
     this.answerHold(holdLifecycle.holdSeats(request, seats, wheelchairs, context), context);
   }
 

@@ -22,7 +22,7 @@ import {
   EXTENDED_IN_A_PAUSE,
   FOUND_SEATS,
   MOVED_SHOWS,
-  PATIENCE,
+  REPEATED_HOLDS_LIMITED,
   PAYMENTS_FIRST,
 } from "../ticketing-versions.ts";
 import { reserved } from "./hold-deadlines.ts";
@@ -73,7 +73,7 @@ export class HoldLifecycle {
 
   /**
    * @param seats in ascending order
-   * @param wheelchairs number of wheelchairs in the party, or `notSaid`
+   * @param wheelchairs number of wheelchairs in the party, or `WHEELCHAIRS_UNSPECIFIED`
    */
   holdSeats(
     request: HoldRequest,
@@ -209,7 +209,7 @@ export class HoldLifecycle {
     }
     holds.showId[slot] = show.terms.id;
     holds.accountId[slot] = buyer.accountId;
-    holds.placedAt[slot] = context.version >= PATIENCE ? context.now : 0;
+    holds.placedAt[slot] = context.version >= REPEATED_HOLDS_LIMITED ? context.now : 0;
     holds.count[slot] = count;
     holds.firstSeat[slot] = area === noSection ? seats[0] : noSeat;
     holds.area[slot] = area;

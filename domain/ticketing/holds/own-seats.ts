@@ -4,7 +4,7 @@ import { holdAmount } from "../prices/seat-price.ts";
 import type { Show } from "../halls/show.ts";
 import { SeatState } from "../ticketing-messages.ts";
 import { reserved } from "./hold-deadlines.ts";
-import { KEPT_RESERVATIONS, PATIENCE, PAYMENTS_FIRST } from "../ticketing-versions.ts";
+import { KEPT_RESERVATIONS, REPEATED_HOLDS_LIMITED, PAYMENTS_FIRST } from "../ticketing-versions.ts";
 import type { PaymentBook } from "../payments/payment-book.ts";
 
 /** An earlier hold of the same account, from which a new hold takes seats. */
@@ -26,7 +26,7 @@ export function freeOwnSeats(
   version: number,
 ): SourceHold[] {
   const sources: SourceHold[] = [];
-  if (version < PATIENCE) return sources;
+  if (version < REPEATED_HOLDS_LIMITED) return sources;
   for (const seat of seats) {
     if (show.state[seat] !== SeatState.Held) continue;
     const slot = holds.find(show.owner[seat]);

@@ -1,7 +1,7 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { holdAmount, type PriceTerms } from "../prices/seat-price.ts";
-import { notSaid } from "../seating/kept-seats.ts";
+import { WHEELCHAIRS_UNSPECIFIED } from "../seating/kept-seats.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
 import { Show } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
@@ -25,7 +25,7 @@ import { parseSeatNames } from "../seating/seat-names.ts";
 
 /** Places that a subscription holds in each show. */
 interface SeriesPlaces extends Places {
-  /** Number of wheelchairs in the party, or `notSaid`. */
+  /** Number of wheelchairs in the party, or `WHEELCHAIRS_UNSPECIFIED`. */
   readonly wheelchairs: number;
 }
 
@@ -82,7 +82,12 @@ export class SubscriptionHandlers {
     request: Message<"HoldSeries">,
     version: number,
   ): SeriesPlaces | Refusal {
-    const { sectionNumber = 0, seatCount = 0, wheelchairCount: wheelchairs = notSaid, seatNames } = request;
+    const {
+      sectionNumber = 0,
+      seatCount = 0,
+      wheelchairCount: wheelchairs = WHEELCHAIRS_UNSPECIFIED,
+      seatNames,
+    } = request;
     const { plan } = shows[0];
     const section = sectionNumber - 1;
     if (sectionNumber > plan.sectionCount) return refuse(RejectionCode.UnknownSection, sectionNumber);

@@ -6,7 +6,7 @@ import { HoldChecks } from "../legacy/released/hold-checks.ts";
 import { Till } from "../legacy/released/money.ts";
 import { type ReleasedOffice, Ticketing } from "../legacy/released/office.ts";
 import { checkHolds, OfficeChange } from "../legacy/released/office-change.ts";
-import { notSaid } from "../seating/kept-seats.ts";
+import { WHEELCHAIRS_UNSPECIFIED } from "../seating/kept-seats.ts";
 import { encoders, RejectionCode } from "../ticketing-messages.ts";
 import { BoxOfficeHost, type Caller, customer, type Message, operator } from "./ticketing-host.ts";
 import { buy, given, hall, holdSeats, seatPrice, showTerms } from "./ticketing-office.ts";
@@ -46,7 +46,9 @@ describe.each([2, 5])("in version %i", (version) => {
   test("a hold placed and changed through wrappers has the events of the commands", () => {
     const { old, present } = offices();
     const placed = run(old, customer(2), ({ holdLifecycle, events, change }, context) => {
-      expect(holdLifecycle.holdSeats(7, 2, Int32Array.of(2, 1, 9), 2, notSaid, "", context)).toBe(0);
+      expect(
+        holdLifecycle.holdSeats(7, 2, Int32Array.of(2, 1, 9), 2, WHEELCHAIRS_UNSPECIFIED, "", context),
+      ).toBe(0);
       events.seats(context);
       for (const { slot } of [change, ...holdLifecycle.ownSeats.givers]) events.hold(slot, context);
     });

@@ -2,9 +2,9 @@ import { spawnSync } from "node:child_process";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { fileURLToPath } from "node:url";
-import { compiledModule, isInstalled, usualApplication } from "@lockstep/host/node/application-folder";
+import { compiledModule, isInstalled, defaultApplicationName } from "@lockstep/host/node/application-folder";
 import { writeProject } from "@lockstep/host/tools/create/new-project";
-import { allSamples, USUAL_SAMPLE } from "@lockstep/host/tools/create/samples";
+import { allSamples, DEFAULT_SAMPLE } from "@lockstep/host/tools/create/samples";
 import type { Command } from "commander";
 
 const samples = allSamples();
@@ -20,7 +20,7 @@ export function addCommands(program: Command): void {
     .helpOption(false) // The application has its own options.
     .allowUnknownOption()
     .action((options: readonly string[]) => {
-      const { app = usualApplication(), data } = program.opts<{ app?: string; data?: string }>();
+      const { app = defaultApplicationName(), data } = program.opts<{ app?: string; data?: string }>();
       return start(app, data === undefined ? options : [...options, "--data", data]);
     });
   program
@@ -70,9 +70,9 @@ async function askedSample(): Promise<string> {
   const names = Object.keys(samples);
   if (!process.stdin.isTTY || !process.stdout.isTTY) {
     console.log(
-      `No --like given, so the project starts from ${USUAL_SAMPLE}; available samples: ${names.join(", ")}.`,
+      `No --like given, so the project starts from ${DEFAULT_SAMPLE}; available samples: ${names.join(", ")}.`,
     );
-    return USUAL_SAMPLE;
+    return DEFAULT_SAMPLE;
   }
   const width = Math.max(...names.map(({ length }) => length)) + 2;
   const lines = names.map(

@@ -3,7 +3,7 @@ import {
   compiledModule,
   isInstalled,
   moduleOfPart,
-  usualApplication,
+  defaultApplicationName,
 } from "@lockstep/host/node/application-folder";
 import { type Command, InvalidArgumentError } from "commander";
 import { print, setExitCode } from "../../output/terminal.ts";
@@ -27,7 +27,7 @@ export function addCommands(program: Command): void {
     .option("--threads <count>", "number of seeds that run in parallel", whole, availableParallelism())
     .option("--verbose", "print every event")
     .action(async (options: object) => {
-      const { app = usualApplication() } = program.opts<{ app?: string }>();
+      const { app = defaultApplicationName() } = program.opts<{ app?: string }>();
       const applicationUrl = compiledModule(app, "application");
       const module = moduleOfPart(isInstalled ? "test-kit" : "testing", "system/simulate-system");
       const simulator = (await import(module)) as Simulator;

@@ -5,7 +5,7 @@ import { checksumOf, FixMessage, SEPARATOR } from "../../codec/message.ts";
 import { type FieldName, Tag } from "../../dictionary/fields.ts";
 
 /** Longest wait for an expected message; the longest definition has a heartbeat interval of 6 seconds. */
-const PATIENCE_MS = 30_000;
+const MESSAGE_TIMEOUT_MS = 30_000;
 
 /** Fields that the session's rules determine. Texts and times differ from engine to engine. */
 const COMPARED = [
@@ -60,7 +60,7 @@ class Line {
     const timer = setTimeout(() => {
       isLate = true;
       this.#onChange();
-    }, PATIENCE_MS);
+    }, MESSAGE_TIMEOUT_MS);
     while (this.received.length === 0 && !this.isClosed && !isLate) {
       await new Promise<void>((resolve) => (this.#onChange = resolve));
     }

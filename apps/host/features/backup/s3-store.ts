@@ -21,7 +21,7 @@ const DELETES_IN_FLIGHT = 16;
 const REQUEST_MS_MAX = 120_000;
 const BODY_ATTEMPTS_MAX = 3;
 /** How long a request waits for the store. The SDK gives up within a second, and a restore may have hours of work to lose. */
-const PATIENCE = { firstMs: 30_000, laterMs: 300_000, pauseMsMin: 250, pauseMsMax: 5_000 };
+const RETRY_LIMITS = { firstMs: 30_000, laterMs: 300_000, pauseMsMin: 250, pauseMsMax: 5_000 };
 const PASSING_STATUSES = [408, 429, 500, 502, 503, 504];
 
 const CLIENT: S3ClientConfig = {
@@ -61,20 +61,20 @@ export class S3Store implements ObjectStore {
   }
 
   get(name: string): Promise<Uint8Array | undefined> {
-    return this.patiently(() => this.download(name)).catch((error: Error) =>
+    return this.withRetries(() => this.download(name)).catch((error: Error) =>
       error.name === "NoSuchKey" ? undefined : this.fail(error),
     );
   }
 
   has(name: string): Promise<boolean> {
-    return this.patiently(() => this.client.send(new HeadObjectCommand(this.at(name)), inTime())).then(
+    return this.withRetries(() => this.client.send(new HeadObjectCommand(this.at(name)), inTime())).then(
       () => true,
       (error: Error) => (statusOf(error) === 404 ? false : this.fail(error)),
     );
   }
 
   async put(name: string, bytes: Uint8Array): Promise<void> {
-    await this.patiently(() => this.write(name, bytes, undefined)).catch(this.fail);
+    await this.withRetries(() => this.write(name, bytes, undefined)).catch(this.fail);
   }
 
   /** A 409 for a concurrent write leaves open who has won, so it is thrown, and the caller looks again. */
@@ -97,7 +97,7 @@ export class S3Store implements ObjectStore {
         ContinuationToken: token,
         MaxKeys: Math.min(PAGE_NAMES_MAX, limit - names.length),
       });
-      const page = await this.patiently(() => this.client.send(command, inTime())).catch(this.fail);
+      const page = await this.withRetries(() => this.client.send(command, inTime())).catch(this.fail);
       // Consoles and some stores keep an empty object for a folder.
       for (const { Key } of page.Contents ?? []) {
         if (!Key!.endsWith("/")) names.push(Key!.slice(prefix.length));
@@ -129,9 +129,9 @@ export class S3Store implements ObjectStore {
     }
   }
 
-  private async patiently<Result>(request: () => Promise<Result>): Promise<Result> {
+  private async withRetries<Result>(request: () => Promise<Result>): Promise<Result> {
     const beganMs = performance.now();
-    for (let pauseMs = PATIENCE.pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, PATIENCE.pauseMsMax)) {
+    for (let pauseMs = RETRY_LIMITS.pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, RETRY_LIMITS.pauseMsMax)) {
       try {
         const result = await request();
         [this.hasAnswered, this.isWaiting] = [true, false];
@@ -140,7 +140,8 @@ export class S3Store implements ObjectStore {
         const status = statusOf(error as Error);
         // A server that has never answered is more likely a wrong address than an outage.
         const mayPass = status === undefined ? this.hasAnswered : PASSING_STATUSES.includes(status);
-        const isLate = performance.now() - beganMs > (this.hasAnswered ? PATIENCE.laterMs : PATIENCE.firstMs);
+        const isLate =
+          performance.now() - beganMs > (this.hasAnswered ? RETRY_LIMITS.laterMs : RETRY_LIMITS.firstMs);
         if (this.onWait === undefined || !mayPass || isLate) throw error;
         if (!this.isWaiting) this.onWait(reasonOf(error as Error));
         this.isWaiting = true;

@@ -1,6 +1,6 @@
 import type { Caller } from "@lockstep/gateway/cluster-port";
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
-import { patiently } from "@lockstep/gateway/requests/patiently";
+import { retryDuringElection } from "@lockstep/gateway/requests/election-retry";
 import { compiledUrl, WorkerPool } from "../../node/workers/worker-pool.ts";
 import type { RelayedAnswer, RelayedRequest } from "./relayed-requests.ts";
 
@@ -24,7 +24,7 @@ export class StatementThread {
     const failures = new Map<string, unknown>();
     const relay = async ({ kind, path, fields }: RelayedRequest): Promise<RelayedAnswer> => {
       try {
-        return { reply: (await patiently(() => this.cluster[kind](caller, path, fields))).body };
+        return { reply: (await retryDuringElection(() => this.cluster[kind](caller, path, fields))).body };
       } catch (error) {
         const { code = "", message } = error as Error & { readonly code?: string };
         failures.set(message, error);

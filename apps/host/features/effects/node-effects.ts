@@ -3,7 +3,7 @@ import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import { sendAsEffect } from "../email/effect-email.ts";
 import type { Mailer } from "../email/mailer.ts";
 import { Role } from "@lockstep/domain/contract/context";
-import { patiently } from "@lockstep/gateway/requests/patiently";
+import { retryDuringElection } from "@lockstep/gateway/requests/election-retry";
 import type { FastifyInstance } from "fastify";
 import { type Application, servicesModuleOf } from "../../application.ts";
 import type { NodeHooks, NodeSetup } from "../../feature.ts";
@@ -181,7 +181,7 @@ export class NodeEffects {
   }
 
   private readonly query: EffectCall["query"] = (path, fields = {}) =>
-    patiently(
+    retryDuringElection(
       async () =>
         (await this.app.cluster.query(OPERATOR, path, fields, { consistency: "local" })).body as never,
     );

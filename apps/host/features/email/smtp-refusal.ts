@@ -51,10 +51,11 @@ export function scopeOf({ command, reply, from, to }: SmtpRefusal): RefusalScope
     return namesRecipient || /recipient|mailbox/i.test(words) ? "unclear" : "limit";
   }
   // Some servers give a closed relay or an unknown sender the code of an unknown recipient.
-  const said = text.toLowerCase().replaceAll(to.toLowerCase(), "…");
-  if (SENDER_WORDS.test(said) || said.includes(from.toLowerCase())) return "unclear";
-  const isSaidInWords = command.startsWith("RCPT") && GENERIC.test(status) && RECIPIENT_WORDS.test(said);
-  return OF_RECIPIENT.test(status) || isSaidInWords ? "email" : "unclear";
+  const masked = text.toLowerCase().replaceAll(to.toLowerCase(), "…");
+  if (SENDER_WORDS.test(masked) || masked.includes(from.toLowerCase())) return "unclear";
+  const textBlamesRecipient =
+    command.startsWith("RCPT") && GENERIC.test(status) && RECIPIENT_WORDS.test(masked);
+  return OF_RECIPIENT.test(status) || textBlamesRecipient ? "email" : "unclear";
 }
 
 /** Replaces an address in a text, and its mailbox or domain where they stand alone, in any case. */

@@ -62,7 +62,7 @@ export async function prepareDirectory(options: NodeDirectoryOptions): Promise<v
   const completions = new LogCompletions();
   const disk = await openLmdbLog({ directory, clusterId, nodeId, listener: completions });
   try {
-    if (disk.lastIndex === 0) await beginBehindSnapshot(disk, options);
+    if (disk.lastIndex === 0) await startLogAfterSnapshot(disk, options);
     if (own !== undefined) {
       disk.saveIdentity({ incarnation: incarnationOf(own), founders: stored.lease.founders });
     }
@@ -84,7 +84,7 @@ async function boundsAtLeast(log: JetStreamLog, index: number): Promise<LogBound
   }
 }
 
-async function beginBehindSnapshot(
+async function startLogAfterSnapshot(
   disk: Awaited<ReturnType<typeof openLmdbLog>>,
   { copies, directory }: NodeDirectoryOptions,
 ): Promise<void> {

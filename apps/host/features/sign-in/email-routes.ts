@@ -3,7 +3,7 @@ import { FIRST_SIGNED_UP_ID } from "@lockstep/domain/access/sign-in-part";
 import { type BrowserSessions, GATEWAY, type Identity } from "@lockstep/gateway/access/browser-sessions";
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
-import { patiently } from "@lockstep/gateway/requests/patiently";
+import { retryDuringElection } from "@lockstep/gateway/requests/election-retry";
 import { CODE_S, EmailCodes, type EmailProof } from "./email-codes.ts";
 import { limitEmails } from "./email-limit.ts";
 import { localPath, type PageAddress } from "./page-address.ts";
@@ -124,7 +124,7 @@ The code is valid for ${CODE_S / 60} minutes and works once. If you did not requ
       kind: proof.kind,
       identity: proof.identity,
     };
-    await patiently(() => app.cluster.send(GATEWAY, "access.link-identity", address));
+    await retryDuringElection(() => app.cluster.send(GATEWAY, "access.link-identity", address));
     return begin(request, reply, proof);
   });
 

@@ -7,7 +7,7 @@ import {
 } from "@lockstep/gateway/access/browser-sessions";
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
-import { patiently } from "@lockstep/gateway/requests/patiently";
+import { retryDuringElection } from "@lockstep/gateway/requests/election-retry";
 import type {
   AuthenticationResponseJSON,
   GenerateRegistrationOptionsOpts,
@@ -83,7 +83,9 @@ export function passkeyRoutes(
     const { challenge: sessionId, ...passkey } = await createdPasskey(request, VISITOR);
     await app.signInPolicy?.countEntry?.(request);
     // A registration is not signed, so it proves nothing about a passkey that exists: that is rejected as taken.
-    await patiently(() => app.cluster.send(GATEWAY, "access.sign-up", { ...passkey, name }, sessionId));
+    await retryDuringElection(() =>
+      app.cluster.send(GATEWAY, "access.sign-up", { ...passkey, name }, sessionId),
+    );
     await sessions.begin(request, reply, { ...passkey, sessionId }, SIGNED_IN_S).catch(refuse);
     return {};
   });
@@ -112,7 +114,9 @@ export function passkeyRoutes(
     const { principalId } = request.principal!;
     const { challenge: _challenge, ...passkey } = await createdPasskey(request, principalId);
     if (principalId >= FIRST_SIGNED_UP_ID) await app.signInPolicy?.countEntry?.(request);
-    await patiently(() => app.cluster.send(GATEWAY, "access.link-identity", { ...passkey, principalId }));
+    await retryDuringElection(() =>
+      app.cluster.send(GATEWAY, "access.link-identity", { ...passkey, principalId }),
+    );
     return {};
   });
 

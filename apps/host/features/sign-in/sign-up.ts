@@ -2,7 +2,7 @@ import { GATEWAY, type Identity } from "@lockstep/gateway/access/browser-session
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
 import type { Allowance } from "@lockstep/gateway/http/allowance";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
-import { patiently } from "@lockstep/gateway/requests/patiently";
+import { retryDuringElection } from "@lockstep/gateway/requests/election-retry";
 import type { FastifyRequest } from "fastify";
 
 /** What a feature's plugin may change about sign-in, as `app.signInPolicy`. */
@@ -44,7 +44,7 @@ export async function signUp(
   visitor: Identity & { readonly name: string },
 ): Promise<void> {
   try {
-    await patiently(() => cluster.send(GATEWAY, "access.sign-up", visitor));
+    await retryDuringElection(() => cluster.send(GATEWAY, "access.sign-up", visitor));
   } catch (error) {
     if (!(error instanceof RejectedError && error.code === "IDENTITY_TAKEN")) throw error;
   }

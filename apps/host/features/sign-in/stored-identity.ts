@@ -1,7 +1,7 @@
 import { GATEWAY, type Identity } from "@lockstep/gateway/access/browser-sessions";
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
 import { RejectedError } from "@lockstep/gateway/problem";
-import { patiently } from "@lockstep/gateway/requests/patiently";
+import { retryDuringElection } from "@lockstep/gateway/requests/election-retry";
 
 /** Identity that the log links to a principal. */
 export interface StoredIdentity extends Identity {
@@ -16,7 +16,9 @@ export async function findIdentity(
   { kind, identity }: Identity,
 ): Promise<StoredIdentity | undefined> {
   try {
-    const { body } = await patiently(() => cluster.query(GATEWAY, "access.identity", { kind, identity }));
+    const { body } = await retryDuringElection(() =>
+      cluster.query(GATEWAY, "access.identity", { kind, identity }),
+    );
     return body as unknown as StoredIdentity;
   } catch (error) {
     if (error instanceof RejectedError && error.code === "UNKNOWN_IDENTITY") return undefined;

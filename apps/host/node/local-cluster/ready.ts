@@ -31,7 +31,8 @@ export function readyText(
   const first =
     developmentKey === undefined
       ? [...firstSteps, `${tool} create-key 1`]
-      : (application.firstSteps?.({ url, developmentKey, tool, site }) ?? usualFirstSteps(application, tool));
+      : (application.firstSteps?.({ url, developmentKey, tool, site }) ??
+        defaultFirstSteps(application, tool));
   const steps = [...settings(application, data), ...first, ...(nodes.length > 1 ? [`${tool} status`] : [])];
   const rows = [
     ["in a browser", `${url}/`],
@@ -54,7 +55,7 @@ Ctrl-C stops ${nodes.length === 1 ? "it" : "all of them"}.
 }
 
 /** Default first steps: list the contract, then send its first command and query. They work for any contract. */
-function usualFirstSteps({ protocols }: Application, tool: string): string[] {
+function defaultFirstSteps({ protocols }: Application, tool: string): string[] {
   const { requests } = new Catalog(ownFirst(protocols));
   const steps = (["command", "query"] as const).flatMap((kind) => {
     const first = requests.find((request) => request.kind === kind);
@@ -68,8 +69,8 @@ function usualFirstSteps({ protocols }: Application, tool: string): string[] {
 
 /** Settings that point the tools to this cluster; none if it is their default one. */
 function settings(application: Application, data: string): string[] {
-  const usual = resolve(isInstalled ? "" : repositoryRoot, dataDirectoryOf(application));
-  return resolve(data) === usual ? [] : [`export LOCKSTEP_DATA=${shellWord(resolve(data))}`];
+  const defaultData = resolve(isInstalled ? "" : repositoryRoot, dataDirectoryOf(application));
+  return resolve(data) === defaultData ? [] : [`export LOCKSTEP_DATA=${shellWord(resolve(data))}`];
 }
 
 function headline({ name }: Application, nodes: readonly Ready[], isMember: boolean): string {

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { isInstalled, repositoryRoot, usualApplication } from "../application-folder.ts";
+import { isInstalled, repositoryRoot, defaultApplicationName } from "../application-folder.ts";
 import type { Application } from "../../application.ts";
 
 /** Only a clone can run npm's scripts. The image has a clone's layout without them, and the CLI on its path. */
@@ -14,15 +14,15 @@ export function startCommandOf(application: Application, options: string): strin
 }
 
 /** Command that starts the default application. */
-export const usualStartCommand: string = hasScripts ? "npm start" : `${CLI} start`;
+export const defaultStartCommand: string = hasScripts ? "npm start" : `${CLI} start`;
 
-export function usualStartCommandWith(options: string): string {
-  return `${usualStartCommand}${hasScripts ? " --" : ""} ${options}`;
+export function defaultStartCommandWith(options: string): string {
+  return `${defaultStartCommand}${hasScripts ? " --" : ""} ${options}`;
 }
 
 /** Command that calls the command line tool for an application. */
 export function toolCommandOf({ name }: Pick<Application, "name">): string {
-  return name === usualApplication() ? CLI : `${CLI} --app ${name}`;
+  return name === defaultApplicationName() ? CLI : `${CLI} --app ${name}`;
 }
 
 /** Returns the arguments of this process as shell words, without some of the options and their values. */

@@ -68,8 +68,8 @@ function jointVersionOf(
   editions: readonly ContractEdition[],
 ): number | undefined {
   const ofService = editions.filter(({ schemaId }) => schemaId === contract.schemaId);
-  const said = ofService.findLast(({ jointVersion }) => jointVersion !== undefined);
-  if (said !== undefined) return said.jointVersion;
+  const declared = ofService.findLast(({ jointVersion }) => jointVersion !== undefined);
+  if (declared !== undefined) return declared.jointVersion;
   const joint = editions.filter(({ serviceVersion }) => serviceVersion === undefined);
   const ofContract = ofService.flatMap((one) => (joint.includes(one) ? (contractVersionIn(one) ?? []) : []));
   const ofPackage = jointVersionOfPackage(contract);

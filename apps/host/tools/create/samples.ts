@@ -33,7 +33,7 @@ export function allSamples(): Readonly<Record<string, Sample>> {
 }
 
 /** Sample of a project for which none was named. */
-export const USUAL_SAMPLE = "classes";
+export const DEFAULT_SAMPLE = "classes";
 
 /**
  * Returns a sample with the new name in place of its own.

@@ -8,7 +8,7 @@ import {
 } from "@lockstep/cluster/log/batches/batch";
 import { LogReader } from "@lockstep/cluster/log/log-reader";
 import { NewDataDirectory } from "@lockstep/cluster/maintenance/data-directory";
-import { sealedAnew } from "@lockstep/cluster/maintenance/forced-recovery";
+import { resealBatch } from "@lockstep/cluster/maintenance/forced-recovery";
 import { carryKeyrings } from "@lockstep/cluster/personal/stored-keys";
 import type { PastLog } from "@lockstep/cluster/time-travel/past";
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
@@ -51,7 +51,7 @@ export async function convertDirectory(
     const source = convertedLog(log, convert);
     for (let next = 1; next <= log.lastIndex; await target.room()) {
       next = source.read(next, READ_BYTES, (bytes) =>
-        target.log.append(sealedAnew(Uint8Array.from(bytes), target.log, clusterId)),
+        target.log.append(resealBatch(Uint8Array.from(bytes), target.log, clusterId)),
       );
     }
     carryKeyrings([directory], target.unfinished);

@@ -1,5 +1,5 @@
 import { MemoryLog } from "@lockstep/cluster/log/memory-log";
-import { sealedAnew } from "@lockstep/cluster/maintenance/forced-recovery";
+import { resealBatch } from "@lockstep/cluster/maintenance/forced-recovery";
 import type { Node } from "@lockstep/cluster/node/node";
 import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { Service } from "@lockstep/domain/contract/context";
@@ -57,7 +57,7 @@ export class RestoredCopy {
       listener,
       completion: "manual",
     });
-    for (const bytes of backup.batches) log.append(sealedAnew(bytes, log, CLUSTER_ID));
+    for (const bytes of backup.batches) log.append(resealBatch(bytes, log, CLUSTER_ID));
     log.complete();
     log.saveHardState({ term: log.lastTerm, vote: 0 });
     log.saveIdentity({ incarnation: 1, founders: [1] });

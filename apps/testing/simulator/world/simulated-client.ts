@@ -18,7 +18,7 @@ import type { Workload, WorkloadCommand } from "../workloads/workload.ts";
 /** Greatest number of unanswered commands; above it, the client sends no more. */
 const OUTSTANDING_MAX = 256;
 /** Possible time-outs of a client's request, in milliseconds. */
-const PATIENCES_MS = [50, 500, 5_000, Infinity];
+const TIMEOUTS_MS = [50, 500, 5_000, Infinity];
 
 export interface SimulatedClientOptions {
   readonly number: number;
@@ -75,7 +75,7 @@ export class SimulatedClient implements AnswerListener {
   /** Sends several commands at once, unless too many are unanswered. */
   burst(count: number): void {
     const { random, workload, number } = this.options;
-    const timeoutMs = random.pick(PATIENCES_MS);
+    const timeoutMs = random.pick(TIMEOUTS_MS);
     for (let left = Math.min(count, OUTSTANDING_MAX - this.waiting.size); left > 0; left--) {
       this.submit(workload.draw(random, number), timeoutMs);
     }

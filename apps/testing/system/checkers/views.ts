@@ -13,8 +13,8 @@ export interface View {
 }
 
 /** Checks that a view comes to equal a fresh query, once nothing changes any more. @throws InvariantViolation */
-export async function checkView(view: View, patienceMs = 10_000): Promise<void> {
-  const endMs = performance.now() + patienceMs;
+export async function checkView(view: View, timeoutMs = 10_000): Promise<void> {
+  const endMs = performance.now() + timeoutMs;
   for (;;) {
     const fresh = await view.fresh();
     const kept = await view.kept();

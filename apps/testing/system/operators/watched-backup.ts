@@ -36,13 +36,13 @@ export class WatchedBackup {
   /** Sends a command, and waits until the leader reports it as backed up. */
   async catchUp(
     invariant: Invariant = "a healed group makes progress",
-    patienceMs: number = REPAIR_MS_MAX,
+    timeoutMs: number = REPAIR_MS_MAX,
   ): Promise<void> {
     const { cluster, depositor } = this;
     await depositor.deposit();
     const position = depositor.deposits.at(-1)!.position!;
     const figures = () => cluster.leader?.status?.backup;
-    const hasIt = await cluster.world.within(patienceMs, () => (figures()?.position ?? 0) >= position);
+    const hasIt = await cluster.world.within(timeoutMs, () => (figures()?.position ?? 0) >= position);
     cluster.world.check(
       invariant,
       hasIt,

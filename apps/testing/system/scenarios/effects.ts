@@ -103,9 +103,9 @@ async function checkDelivered(
   world: World,
   { messages }: Receiver,
   count: number,
-  patienceMs = 60_000,
+  timeoutMs = 60_000,
 ): Promise<void> {
-  const hasAll = await world.within(patienceMs, () => messages.size >= count);
+  const hasAll = await world.within(timeoutMs, () => messages.size >= count);
   world.check(
     "one bad item delays nothing else",
     hasAll,

@@ -13,7 +13,7 @@ import { OPERATOR } from "./people.ts";
 import { submit } from "./setup.ts";
 
 const OPERATOR_ID = 200;
-const PATIENT_MS = 60_000;
+const CLIENT_TIMEOUT_MS = 60_000;
 /** Time for a client to connect again after the longest pause between its attempts. */
 const SETTLING_MS = 20_000;
 
@@ -57,7 +57,7 @@ export class Watchers {
   static async open(cluster: Cluster, random: Random, undo: UndoList): Promise<Watchers> {
     const urls = cluster.members.map((nodeId) => cluster.urlOf(nodeId));
     const key = await addUser(cluster, OPERATOR_ID, Roles.Operator);
-    const operator = new HttpClient<AnyApi>({ urls, timeoutMs: PATIENT_MS, ...key });
+    const operator = new HttpClient<AnyApi>({ urls, timeoutMs: CLIENT_TIMEOUT_MS, ...key });
     const addTrader = (principalId: number): Promise<SignedKey> =>
       addUser(cluster, principalId, Roles.Trader);
     const all: Watched[] = [];

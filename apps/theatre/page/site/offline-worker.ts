@@ -9,7 +9,7 @@ interface FetchEvent extends Event {
 declare function skipWaiting(): Promise<void>;
 
 /** Longest wait for a weak network in front of the door. */
-const PATIENCE_MS = 4_000;
+const NETWORK_TIMEOUT_MS = 4_000;
 /** Addresses at which a guest looks for tickets: their page, and the link in an email. */
 const TICKETS = /^\/(guests\/[^/]+\/)?tickets$/;
 
@@ -25,9 +25,9 @@ function answer(event: FetchEvent): void {
   if (request.mode === "navigate") {
     // An address with a query follows a change of the tickets, for which the guest waits.
     if (TICKETS.test(pathname)) {
-      event.respondWith(orKept(request, "/tickets", search === "" ? PATIENCE_MS : undefined));
+      event.respondWith(orKept(request, "/tickets", search === "" ? NETWORK_TIMEOUT_MS : undefined));
     } else if (pathname === "/") event.respondWith(orKept(request, "/tickets"));
-  } else if (pathname === "/logo") event.respondWith(orKept(request, pathname, PATIENCE_MS));
+  } else if (pathname === "/logo") event.respondWith(orKept(request, pathname, NETWORK_TIMEOUT_MS));
   else if (pathname.startsWith("/assets/")) event.respondWith(orKept(request, pathname, 0)); // They never change.
 }
 

@@ -28,7 +28,7 @@ const SAME_CODE_MS = 4_000;
 const AT_HAND_US = 12 * 3_600_000_000;
 
 /** Longest wait for the ticket office at the door. */
-const PATIENCE_MS = 3_000;
+const SCAN_TIMEOUT_MS = 3_000;
 /** Interval at which the list for a time without network is loaded anew. */
 const LIST_MS = 300_000;
 
@@ -102,7 +102,7 @@ export async function passByHand({ ticketId, showId }: Pick<Scanned, "ticketId" 
 
 /** Waits for the ticket office as long as a guest can wait. @returns undefined if no node answers */
 async function inTime<Answer>(asked: Promise<Answer>): Promise<Answer | undefined> {
-  const late = new Promise<undefined>((resolve) => setTimeout(() => resolve(undefined), PATIENCE_MS));
+  const late = new Promise<undefined>((resolve) => setTimeout(() => resolve(undefined), SCAN_TIMEOUT_MS));
   const answered = asked.catch((error: unknown) => {
     if (isUnanswered(error)) return undefined;
     throw error;

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { RejectedError } from "@lockstep/gateway/problem";
 import { type GuestTicket, isOwnTicket, purchasesOf, type TicketsOfPerformance } from "../guest-tickets.ts";
-import { saidIn } from "../said.ts";
+import { noticeFromQuery } from "../query-notice.ts";
 import { pageIn } from "../pages/listings.ts";
 import type { Performance } from "../programme.ts";
 import { FORM, PAGE } from "../route-options.ts";
@@ -64,7 +64,7 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     const visit = site.visit(request);
     const page = changePage(visit, {
       held,
-      said: saidIn(site, request),
+      said: noticeFromQuery(site, request),
       returnableUntil: returnableUntil(site.venue, held.performance, site.nowUs),
       isChangeable: isChangeable(held.performance, site.nowUs),
       fee: returnFee(site.venue, held.performance),

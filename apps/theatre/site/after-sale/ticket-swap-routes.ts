@@ -19,32 +19,32 @@ interface ExchangeRoute {
 export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
   const { guests, programme } = site;
 
-  /** Finds the tickets of a wish, and their holder. @returns the page that refuses, unless the visitor may exchange them all */
+  /** Finds the tickets of a swap, and their holder. @returns the page that refuses, unless the visitor may exchange them all */
   async function ticketsIn(
     request: FastifyRequest,
-    wish: ExchangeWish,
+    swap: SwapRequest,
   ): Promise<{ readonly guest: Guest; readonly held: readonly GuestTicket[] } | string> {
     const { performances } = await purchasesOf(site, request);
     if (performances.length === 0) return "/tickets";
     const held = performances
       .filter(({ performance }) => isChangeable(performance, site.nowUs))
       .flatMap(({ performance, tickets }) => tickets.filter((ticket) => isOwnTicket(performance, ticket)))
-      .filter(({ ticketId }) => wish.ticket.includes(ticketId));
+      .filter(({ ticketId }) => swap.ticket.includes(ticketId));
     const obstacle =
-      held.length === 0 || held.length < new Set(wish.ticket).size ? "refused" : obstacleToExchange(held);
+      held.length === 0 || held.length < new Set(swap.ticket).size ? "refused" : obstacleToExchange(held);
     return obstacle === undefined
       ? { guest: await guests.ownerOf(held[0]!.accountId), held }
       : `/tickets?said=${obstacle}`;
   }
 
   app.get<ExchangeRoute>("/shows/:showId/exchange", PAGE, async (request, reply) => {
-    const wish = wishIn(new URL(request.url, "http://site").searchParams);
-    const found = await ticketsIn(request, wish);
+    const swap = readSwapRequest(new URL(request.url, "http://site").searchParams);
+    const found = await ticketsIn(request, swap);
     if (typeof found === "string") return reply.redirect(found, 303);
     const { guest, held } = found;
     const showId = Number(request.params.showId);
     try {
-      const price = await guest.office.query("ticketing.exchange-price", { showId, ...placesOf(wish) });
+      const price = await guest.office.query("ticketing.exchange-price", { showId, ...placesOf(swap) });
       const visit = site.visit(request);
       const performance = await programme.performance(showId);
 
@@ -52,60 +52,60 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
         performance,
         old: held.map(({ place }) => visit.language.place(place)),
         places: await Promise.all(
-          wish.seat.map(async (seat) =>
+          swap.seat.map(async (seat) =>
             visit.language.place(await programme.placeOf(performance, Number(seat))),
           ),
         ),
-        section: performance.sections.find(({ number }) => String(number) === wish.section[0])?.name,
-        fields: fieldsOf(wish),
+        section: performance.sections.find(({ number }) => String(number) === swap.section[0])?.name,
+        fields: fieldsOf(swap),
         difference: price.paidAmount - price.refundedAmount,
         said: "changed" in request.query ? notice(visit.language.say("exchangeChanged")) : undefined,
       });
       return await site.send(request, reply, page);
     } catch (error) {
-      return reply.redirect(addressOf(showId, wish, refusalQuery(error)), 303);
+      return reply.redirect(addressOf(showId, swap, refusalQuery(error)), 303);
     }
   });
 
   app.post<ExchangeRoute>("/shows/:showId/exchange", FORM, async (request, reply) => {
-    const wish = wishIn(request.body);
-    const found = await ticketsIn(request, wish);
+    const swap = readSwapRequest(request.body);
+    const found = await ticketsIn(request, swap);
     if (typeof found === "string") return reply.redirect(found, 303);
     const { guest } = found;
     const showId = Number(request.params.showId);
     const difference = Number(request.body.get("difference") ?? Number.NaN);
-    const unconfirmed = addressOf(`${showId}/exchange`, wish, new URLSearchParams({ changed: "" }));
+    const unconfirmed = addressOf(`${showId}/exchange`, swap, new URLSearchParams({ changed: "" }));
     if (!Number.isSafeInteger(difference)) return reply.redirect(unconfirmed, 303);
     if ((await programme.performance(showId)).isOver) return reply.redirect("/tickets?said=refused", 303);
     return answerProved(site, request, reply, guest, {
       async act() {
-        const exchange = { showId, difference, ...placesOf(wish) };
+        const exchange = { showId, difference, ...placesOf(swap) };
         const { paymentId } = await guest.office.command("ticketing.exchange-tickets", exchange);
         return paymentId === undefined ? "/tickets?said=exchanged" : `/payments/${paymentId}`;
       },
       refused: (query) =>
-        query.get("refused") === "PRICE_CHANGED" ? unconfirmed : addressOf(showId, wish, query),
+        query.get("refused") === "PRICE_CHANGED" ? unconfirmed : addressOf(showId, swap, query),
     });
   });
 }
 
 /** Tickets and new places of an exchange, as the forms name them. */
-interface ExchangeWish {
+interface SwapRequest {
   readonly ticket: readonly string[];
   readonly seat: readonly string[];
   readonly section: readonly string[];
 }
 
-function wishIn(form: URLSearchParams): ExchangeWish {
+function readSwapRequest(form: URLSearchParams): SwapRequest {
   return { ticket: form.getAll("ticket"), seat: form.getAll("seat"), section: form.getAll("section") };
 }
 
-function fieldsOf(wish: ExchangeWish): [name: string, value: string][] {
+function fieldsOf(swap: SwapRequest): [name: string, value: string][] {
   const names = ["ticket", "seat", "section"] as const;
-  return names.flatMap((name) => wish[name].map((value): [string, string] => [name, value]));
+  return names.flatMap((name) => swap[name].map((value): [string, string] => [name, value]));
 }
 
-function placesOf({ ticket, seat, section: [section] }: ExchangeWish): {
+function placesOf({ ticket, seat, section: [section] }: SwapRequest): {
   readonly tickets: readonly { readonly ticketId: string }[];
   readonly seats: readonly { readonly seat: number }[];
   readonly sectionNumber?: number;
@@ -118,7 +118,7 @@ function placesOf({ ticket, seat, section: [section] }: ExchangeWish): {
 }
 
 /** Returns the address of a page of the show that keeps the choice. */
-function addressOf(page: string | number, wish: ExchangeWish, query: URLSearchParams): string {
-  for (const [name, value] of fieldsOf(wish)) query.append(name, value);
+function addressOf(page: string | number, swap: SwapRequest, query: URLSearchParams): string {
+  for (const [name, value] of fieldsOf(swap)) query.append(name, value);
   return `/shows/${page}?${query.toString()}`;
 }

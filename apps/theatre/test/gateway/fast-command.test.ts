@@ -2,7 +2,7 @@ import { protocol } from "@lockstep/domain/contract/protocol";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { ticketingCodecs } from "@lockstep/domain/ticketing/ticketing-messages";
 import { expect, test } from "vitest";
-import { compareReadings } from "../../../../gateway/test/usual-commands.ts";
+import { compareReadings } from "../../../../gateway/test/fast-commands.ts";
 
 const ticketing = protocol(ticketingContract, ticketingCodecs);
 

@@ -12,7 +12,7 @@ import { type Office, officeFor } from "../../site/office.ts";
 import { application } from "../../testing/gift-card-application.ts";
 import { announceSeason, openVenue } from "../../testing/season.ts";
 
-const PATIENCE = { timeout: 60_000, interval: 50 };
+const POLLING = { timeout: 60_000, interval: 50 };
 const picture = join(import.meta.dirname, "../../../../docs/theatre/counter-1440.png");
 
 describe.skipIf(!hasBrowser)("the counter in production", () => {
@@ -52,13 +52,13 @@ describe.skipIf(!hasBrowser)("the counter in production", () => {
         .map((name) => outbox.read(name)!)
         .filter(({ to }) => (typeof to === "string" ? to : to.address) === address)
         .map(({ text }) => text);
-    return vi.waitUntil(() => pattern.exec(texts().join("\n"))?.[0], PATIENCE);
+    return vi.waitUntil(() => pattern.exec(texts().join("\n"))?.[0], POLLING);
   }
   async function signIn(name: string, role: "operator" | "clerk"): Promise<void> {
     const mail = `${role}@example.org`;
     await office.command("access.add-user", { name, mail, roles: [role] });
     page = await (await sharedBrowser()).newPage({ viewport: { width: 1_440, height: 900 } });
-    page.setDefaultTimeout(PATIENCE.timeout);
+    page.setDefaultTimeout(POLLING.timeout);
     page.on("pageerror", (error) => errors.push(error));
     await page.goto(`${node.url}/staff/#sign-in`);
     await enter(/email/i, mail);

@@ -3,7 +3,7 @@ import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
 import { expect, test } from "vitest";
 import { Catalog } from "@lockstep/gateway/catalog";
-import { compareReadings, readInFull, readUsually } from "../../../../gateway/test/usual-commands.ts";
+import { compareReadings, readInFull, readFast } from "../../../../gateway/test/fast-commands.ts";
 
 const exchange = protocol(exchangeContract, exchangeCodecs);
 const catalog = new Catalog([exchange]);
@@ -18,7 +18,7 @@ test.each([
   ["with an id of text", order.replace('"id":7', '"id":"a-7"')],
   ["with a number as its client order id", order.replace('"41"', "41")],
 ])("an order %s is read from its bytes", (_, text) => {
-  expect(readUsually(text, catalog)).toEqual(readInFull(text, catalog));
+  expect(readFast(text, catalog)).toEqual(readInFull(text, catalog));
 });
 
 test.each([
@@ -35,7 +35,7 @@ test.each([
   ["a further member", '"id":7', '"id":7,"minPosition":1'],
   ["text behind the object", '"first"}', '"first"}x'],
 ])("an order with %s is left to the full parser", (_, part, other) => {
-  expect(readUsually(order.replace(part, other), catalog)).toBeUndefined();
+  expect(readFast(order.replace(part, other), catalog)).toBeUndefined();
 });
 
 test("every command that is read from its bytes, damaged or not, is the one that the full parser reads", () => {

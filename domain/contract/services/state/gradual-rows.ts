@@ -3,7 +3,7 @@ import { readUtf8, utf8Length, writeUtf8 } from "../../values/text.ts";
 
 /** About a millisecond of work. */
 const STEP_ROWS = 256;
-const USUAL_ROW_BYTES = 128;
+const ESTIMATED_ROW_BYTES = 128;
 /** Members that stand for the values which JSON lacks. No field has such a name. */
 const [BYTES, BIGINT] = ["(bytes)", "(bigint)"];
 
@@ -18,7 +18,7 @@ export class GradualRows implements GradualCopy {
     private readonly rows: readonly unknown[],
     private readonly onEnd?: () => void,
   ) {
-    this.bytes = rows.length * USUAL_ROW_BYTES;
+    this.bytes = rows.length * ESTIMATED_ROW_BYTES;
   }
 
   step(): boolean {

@@ -73,10 +73,10 @@ export function messageEncoder(shape: Shape, direction: Direction): WriterClass 
       isMade = true;
     }
 
-    /** @param wished parts that are newer than this version are left out, even if they are set */
-    claim(output: Output, wished: number = Infinity): this {
+    /** @param versionMax parts that are newer than this version are left out, even if they are set */
+    claim(output: Output, versionMax: number = Infinity): this {
       let version = first;
-      for (let i = 0; i < steps.length && steps[i] <= wished; i++) version = steps[i];
+      for (let i = 0; i < steps.length && steps[i] <= versionMax; i++) version = steps[i];
       const bytes = empty(version);
       const at = output.claim(bytes.length);
       const { view } = output;

@@ -66,9 +66,9 @@ interface Writer<T> {
 interface MessageWriter {
   /**
    * Begins a message in which every field is zero, absent or empty until it is set.
-   * @param wished parts that are newer than this version are left out, even if they are set
+   * @param versionMax parts that are newer than this version are left out, even if they are set
    */
-  claim(output: Output, wished?: number): this;
+  claim(output: Output, versionMax?: number): this;
 }
 
 interface ReplyWriter {

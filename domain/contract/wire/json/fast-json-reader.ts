@@ -1,12 +1,12 @@
 /**
- * Reads the JSON that programs usually send, straight from its bytes: objects whose members are whole numbers from 0 on,
+ * The fast path for JSON. Reads, straight from their bytes, objects whose members are whole numbers from 0 on,
  * booleans, and printable ASCII without escapes. Every method returns `undefined` or false for all other JSON and for
  * malformed text. The caller then leaves the whole text to `parseJson`, which also names faults. Hot path.
  *
  * Without this reader and `valuesEncoder`, a node takes 11 % more CPU time per order of a JSON WebSocket. To measure it, let
- * `readUsualCommand` return undefined, and run `npm run loadtest -- against HEAD --loads ws`.
+ * `readFastCommand` return undefined, and run `npm run loadtest -- against HEAD --loads ws`.
  */
-export class UsualJson {
+export class FastJsonReader {
   private bytes: Uint8Array = new Uint8Array(0);
   /** Offset of the next byte. A caller sets it back to read a value in another way. */
   at = 0;
@@ -65,7 +65,7 @@ export class UsualJson {
     return this.digits();
   }
 
-  /** Reads a safe integer. A point or an exponent behind it stays unread, so that the next step fails. */
+  /** Reads a safe integer. A point or an exponent after it stays unread, so that the next step fails. */
   private digits(): number | undefined {
     const { bytes, at: begin } = this;
     let end = begin;

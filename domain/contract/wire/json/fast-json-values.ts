@@ -2,16 +2,16 @@ import type { Contract } from "../../contract.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import { camel } from "../schema/names.ts";
 import { absentValue, type Member } from "./json.ts";
-import { type UsualJson, Words } from "./usual-json.ts";
+import { type FastJsonReader, Words } from "./fast-json-reader.ts";
 
 /**
- * Reads the values of a message like `JsonForm.valuesOf`, from the bytes of a usual object.
+ * Reads the values of a message like `JsonForm.valuesOf`, on the fast path: see `FastJsonReader`.
  *
  * @returns the values, valid until the next call; `undefined` for other JSON, and for an object that `valuesOf` refuses
  */
-export type UsualValues = (json: UsualJson) => readonly unknown[] | undefined;
+export type FastValuesReader = (json: FastJsonReader) => readonly unknown[] | undefined;
 
-export function usualValues(contract: Contract, members: readonly Member[]): UsualValues {
+export function fastValuesReader(contract: Contract, members: readonly Member[]): FastValuesReader {
   const names = new Words(
     members.map(({ name, field, form }, at) => {
       const values = field.kind === "enum" ? Object.entries(contract.enums[field.of].values) : undefined;
@@ -21,7 +21,7 @@ export function usualValues(contract: Contract, members: readonly Member[]): Usu
   );
   const values: unknown[] = members.map(() => undefined);
 
-  const readMembers = (json: UsualJson): boolean => {
+  const readMembers = (json: FastJsonReader): boolean => {
     do {
       const member = json.member(names);
       if (member === undefined || values[member.at] !== undefined) return false;

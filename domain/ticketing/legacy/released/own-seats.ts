@@ -1,7 +1,7 @@
 import type { BoxOffice } from "../../office/box-office.ts";
 import { freeOwnSeats, repriceSources, restoreSources, type SourceHold } from "../../holds/own-seats.ts";
 import type { Show } from "../../halls/show.ts";
-import { PATIENCE } from "../../ticketing-versions.ts";
+import { REPEATED_HOLDS_LIMITED } from "../../ticketing-versions.ts";
 
 export type Giver = SourceHold;
 
@@ -18,7 +18,7 @@ export class OwnSeats {
       show,
       accountId,
       seats.subarray(0, count),
-      Math.max(version, PATIENCE),
+      Math.max(version, REPEATED_HOLDS_LIMITED),
     );
     this.givers.splice(0, Infinity, ...sources);
   }
