@@ -88,8 +88,9 @@ export class KeyringKeeper {
   /** Reason to refuse a request that needs the keyring; undefined while it may wait. */
   get failure(): string | undefined {
     const { nodeId, nowMs, table } = this.parts;
-    if (this.lackingSinceMs === undefined || nowMs() - this.lackingSinceMs < KEYRING_TIMEOUT_MS)
+    if (this.lackingSinceMs === undefined || nowMs() - this.lackingSinceMs < KEYRING_TIMEOUT_MS) {
       return undefined;
+    }
     const failures = new Map([...this.requests.failures, ...this.offers.failures]);
     const ofMembers = Array.from(failures, ([member, reason]) => `node ${member}: ${reason}`);
     const causes = [this.diskFailure ?? [], ofMembers].flat().join("; ");

@@ -71,8 +71,7 @@ export class Connection {
     const nowMs = Date.now();
     for (const text of this.#reader.push(bytes)) {
       const message = this.#session === undefined ? FixMessage.parse(text) : this.#layouts.parse(text);
-      if (this.#session !== undefined && isReset(message))
-        void this.#resetSequenceNumbers(message, this.#session);
+      if (this.#session !== undefined && isReset(message)) void this.#resetSequence(message, this.#session);
       else if (this.#session !== undefined) this.#session.receive(message, nowMs);
       else if (this.#client === undefined) void this.#logOn(message);
       else if (!isRefused) this.#drop("the client did not wait for the answer to its Logon");
@@ -90,7 +89,7 @@ export class Connection {
   }
 
   /** Resets the session's sequence numbers on the same connection. */
-  async #resetSequenceNumbers(logon: FixMessage, before: FixSession): Promise<void> {
+  async #resetSequence(logon: FixMessage, before: FixSession): Promise<void> {
     this.#session = undefined;
     await before.close(true).catch(this.#warnUnsaved); // The log forgets the numbers all the same.
     this.#client?.close();

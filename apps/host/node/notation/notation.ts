@@ -3,8 +3,8 @@
 //
 //   the client sends    { "accountId": 1, "market": "BTC-USD", "side": "buy", "price": "65200", "quantity": "0.05" }
 //   the exchange gets   { accountId: 1, marketId: 2, side: "buy", priceTicks: 65200, quantityLots: 5 }
-//   it replies          { orderId: 7, executedLots: 0, remainingLots: 5, … }
-//   the client gets     { "orderId": 7, "executedLots": 0, "executed": "0.00", "remainingLots": 5, "remaining": "0.05", … }
+//   it replies          { executedLots: 0, remainingLots: 5, … }
+//   the client gets     { "executedLots": 0, "executed": "0.00", "remainingLots": 5, "remaining": "0.05", … }
 //
 // `Notation.read`, below, takes a request through these steps:
 //
