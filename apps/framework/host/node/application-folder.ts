@@ -86,7 +86,7 @@ export function applicationFolder(name: string): string {
 
 /** Names of all applications. */
 export function applicationNames(): string[] {
-  if (isInstalled) return [...new Set([usualApplication(), ...packagedApplications])];
+  if (isInstalled) return [...new Set([defaultApplicationName(), ...packagedApplications])];
   return applicationFolders().map((folder) => basename(folder));
 }
 
@@ -99,7 +99,7 @@ function applicationFolders(): string[] {
 }
 
 /** Application that tools use when none is named: the project in the current folder, else the default one. */
-export function usualApplication(): string {
+export function defaultApplicationName(): string {
   return (isInstalled ? projectName() : undefined) ?? DEFAULT_APPLICATION;
 }
 
