@@ -7,7 +7,7 @@ import { demoHall } from "../halls/demo-hall.ts";
 import { ticketingContract } from "../ticketing-contract.ts";
 import { BoxOfficeHost } from "./ticketing-host.ts";
 
-const manual = ["shows", "tickets"]
+const manual = ["open-a-theatre", "sell-tickets"]
   .map((name) => readFileSync(new URL(`../../../docs/theatre/${name}.md`, import.meta.url), "utf8"))
   .join("\n");
 

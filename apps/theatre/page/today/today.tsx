@@ -37,7 +37,7 @@ export function Today(): JSX.Element {
       <div>
         <h2>For guests</h2>
         {firstScreen() === undefined ? (
-          <a href="/manual/theatre" target="_blank">
+          <a href="/manual/open-a-theatre" target="_blank">
             Set up the public site
           </a>
         ) : (

@@ -11,7 +11,7 @@ export interface Payout {
   readonly destination: string;
 }
 
-/** The provider that docs/operating/funding.md prints, with shorter waits. */
+/** The provider that docs/building/money-and-banks.md prints, with shorter waits. */
 export const bankProvider: Feature = defineFeature({
   name: "bank",
   effects: async () =>
