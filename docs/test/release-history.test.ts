@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
 
-/** The page about releases, and those for contributors, who compare builds and keep old data readable. */
-const MAY_HAVE_HISTORY = /^(docs\/operating\/upgrades\.md|docs\/internals\/|loadtest\/)/;
+/** The pages about releases, and those for contributors, who compare builds and keep old data readable. */
+const MAY_HAVE_HISTORY =
+  /^(docs\/(operating\/upgrade|reference\/(release-notes|formats))\.md|docs\/internals\/|loadtest\/)/;
 
 const HISTORY: readonly RegExp[] = [
   /\b(earlier|older|old|previous|past|last) releases?\b/gi,
@@ -21,7 +22,7 @@ function historyIn(page: string): string[] {
   return HISTORY.flatMap((pattern) => prose.match(pattern) ?? []);
 }
 
-test("pages for users leave earlier releases to upgrades.md", () => {
+test("pages for users leave earlier releases to the release notes", () => {
   const pages = repositoryFiles(".", "docs/*.md", "*README.md").filter(
     (page) => !MAY_HAVE_HISTORY.test(page),
   );

@@ -255,7 +255,7 @@ function builds({ nodes }: Examination): Finding[] {
   return [
     warning(
       `the nodes run different builds (${split})`,
-      "finish the upgrade, or roll it back: docs/operating/upgrades.md",
+      "finish the upgrade, or roll it back: docs/operating/upgrade.md",
     ),
   ];
 }

@@ -7,7 +7,7 @@ import { asInManual, snippetsOf } from "../../../docs/test/page-snippets.ts";
 import { startNodeInProcess } from "../../host/test/node-in-process.ts";
 import { application } from "@lockstep/exchange/application";
 
-const PAGE = "docs/building/client.md";
+const PAGE = "docs/building/client-library.md";
 
 let node: ApplicationNode;
 beforeAll(async () => {

@@ -7,7 +7,7 @@ import { newMachine } from "@lockstep/test-kit/machine/machine-run";
 import { expect, test } from "vitest";
 import { application } from "../application.ts";
 
-const page = readFileSync("docs/operating/limits.md", "utf8");
+const page = readFileSync("docs/reference/limits.md", "utf8");
 const section = page.split("\n## What frees each table\n")[1].split("\n## ")[0];
 /** Cells of the rows: table, maximum, answer when it is full, and what frees its entries. */
 const rows = section

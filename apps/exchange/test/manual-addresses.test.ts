@@ -44,7 +44,7 @@ test.each([
   ["IOC", "exchange"],
   ["VAT", "payments"],
   ["general admission", "open-a-theatre"],
-  ["idempotency", "client"],
+  ["idempotency", "client-library"],
   ["webhook", "webhooks"],
   ["GDPR", "sell-tickets"],
   ["crypto-shredding", "personal-data"],

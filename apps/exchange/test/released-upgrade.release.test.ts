@@ -69,7 +69,7 @@ test.skipIf(RELEASE === "").for(["its latest", "an earlier"])(
       );
     }
 
-    // The steps of docs/operating/upgrades.md, the leader last.
+    // The steps of docs/operating/upgrade.md, the leader last.
     for (const nodeId of (await cluster.leaderAndFollowers()).toReversed()) {
       expect(await balancer.command(`set server lockstep/node${nodeId} state drain`)).toBe("");
       await pause(1);

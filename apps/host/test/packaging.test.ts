@@ -29,7 +29,7 @@ test("the package has the numbers files of its services, and none of a test", ()
 });
 
 test("the manual lists the entry points", () => {
-  const table = read("docs/building/packages.md").split("\n## Entry points\n")[1].split("\n#")[0];
+  const table = read("docs/reference/package.md").split("\n## Entry points\n")[1].split("\n#")[0];
   const listed = [...table.matchAll(/^\| `(lockstep[^`]*)` \|/gm)].map(([, name]) => name);
   expect(listed).toEqual(Object.keys(entryPointTable));
 });

@@ -1,4 +1,4 @@
-// The entry point `lockstep/ui`, for browsers (docs/building/screens.md).
+// The entry point `lockstep/ui`, for browsers (docs/building/web-ui.md).
 export { useEffect, useMemo, useRef, useState } from "preact/hooks";
 export { addPanel, addScreen, type PanelDefinition, type ScreenDefinition } from "./additions.tsx";
 export { Button, Choice, Form, TextField } from "./forms.tsx";

@@ -12,7 +12,7 @@ import { positiveInteger } from "../../input/positive-integer.ts";
 /** Time for the activation, which is committed and applied within a round trip. */
 const ACTIVATE_TIMEOUT_MS = 10_000;
 
-/** Adds the commands that show the versions of the services, and activate the next ones (docs/operating/upgrades.md). */
+/** Adds the commands that show the versions of the services, and activate the next ones (docs/operating/upgrade.md). */
 export function addCommands(program: Command, cluster: NamedCluster): void {
   const upgrade = program
     .command("upgrade")

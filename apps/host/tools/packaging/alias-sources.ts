@@ -2,7 +2,7 @@ import { type Alias, REFERENCE } from "./aliases.ts";
 import { isPlace } from "./move-table.ts";
 import { type Exports, relativeImport, type Surface, writeSurface } from "./surface.ts";
 
-const DEPRECATED = "/** @deprecated Import from an entry point: see docs/building/packages.md. */";
+const DEPRECATED = "/** @deprecated Import from an entry point: see docs/reference/package.md. */";
 
 /**
  * Writes an alias as a module of the package. It has the released names and no others; its types mark them as deprecated.
