@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { snippetsOf } from "../../../docs/test/page-snippets.ts";
 
 test("the page shows the lines that the client libraries are tested with", () => {
-  const shown = snippetsOf(readFileSync("docs/exchange/bots.md", "utf8")).filter(
+  const shown = snippetsOf(readFileSync("docs/exchange/binance-api.md", "utf8")).filter(
     ({ language }) => language === "js",
   );
   expect(shown).toHaveLength(5);

@@ -65,7 +65,7 @@ test("each request about running a market is answered as its page says", async (
 
 test("each request about orders is answered as its page says", async () => {
   await answersTo(marketSetup);
-  const requests = requestsOf("exchange");
+  const requests = requestsOf("place-orders");
   expect(requests.length).toBeGreaterThan(8);
   expect(await answersTo(requests)).toMatchObject(requests.map(shownAnswer));
 });

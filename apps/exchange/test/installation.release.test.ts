@@ -111,7 +111,7 @@ test("a program for an earlier release encodes and decodes an order, and recogni
 test("the quickstart works on three nodes, and so does the first program of the client with nothing but its package", async () => {
   const reader = await PageRunner.in(folder);
   onTestFinished(() => reader.stop());
-  const page = readFileSync("docs/getting-started/first-steps.md", "utf8");
+  const page = readFileSync("docs/getting-started/quickstart.md", "utf8");
   // The page names `npx lockstep` for both.
   await reader.follow(
     page.replace("\nnpm start\n", "\nnpx lockstep start\n").replace("npm run -s lockstep --", CLI),

@@ -16,7 +16,7 @@ test("the gateway's table of the standard follows from QuickFIX's dictionary", a
 });
 
 test("the manual lists the fields of each message", () => {
-  const page = readFileSync("docs/exchange/fix.md", "utf8");
+  const page = readFileSync("docs/reference/exchange-reference.md", "utf8");
   const rows = Object.entries(messages).flatMap(([name, { type, isAdmin, members }]) =>
     isAdmin === true ? [] : [`| ${name} (${type}) | ${members.map(shown).join(", ")} |`],
   );

@@ -23,7 +23,7 @@ type Terms = Readonly<Record<number, string>>;
 const LATER = "20991231-00:00:00";
 const STOP: Terms = { 40: "4", 99: "300" };
 const TWAP: Terms = { 847: "1000", 5003: "2", 5004: "60" };
-const manual = readFileSync("docs/exchange/fix.md", "utf8");
+const manual = readFileSync("docs/reference/exchange-reference.md", "utf8");
 const tagOf = (name: string): number => knownFields.findIndex((field) => field?.name === name);
 const rowOf = (title: string): string => manual.split("\n").find((line) => line.startsWith(`| ${title} |`))!;
 let count = 0;
