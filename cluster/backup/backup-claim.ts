@@ -46,7 +46,7 @@ export function requiredBatchOf({ index, hash, position }: ChunkEnd): RequiredBa
   const text =
     `BACKUP_AHEAD: the backup has commands up to position ${position} that this node lacks, so it takes no commands. ` +
     "Stop it and run lockstep restore, but keep its directory: the backup has none of the commands that it has taken since it fell behind. " +
-    "For the other choice, see docs/operating/backup.md#a-node-behind-its-backup";
+    "For the other choice, see docs/operating/restore.md#a-node-behind-its-backup";
   return { index, hash, text };
 }
 

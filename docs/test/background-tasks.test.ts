@@ -36,7 +36,8 @@ const EXEMPT: Readonly<Record<string, string>> = {
 };
 
 test("the manual lists every background task", () => {
-  const manual = readFileSync("docs/operating/monitoring.md", "utf8");
+  const page = readFileSync("docs/reference/operations-reference.md", "utf8");
+  const manual = page.split("\n## Background tasks\n")[1]!.split("\n## ")[0]!;
   expect(tasks).toEqual(expect.arrayContaining(Object.keys(REPORTED)));
   expect(tasks.filter((task) => !manual.includes(`| \`${task}\` |`))).toEqual([]);
 });

@@ -79,9 +79,9 @@ export function nextSteps({ application, into }: RestoredCluster): string[] {
   const site =
     "The venue's folder is not part of a backup: put your own copy in place, and name it with --site";
   return [
-    "At its first start, ids and numbers jump beyond those that the old cluster may have given out since (docs/operating/backup.md)",
+    "At its first start, ids and numbers jump beyond those that the old cluster may have given out since (docs/operating/restore.md)",
     pausedText(application, ` --data ${shellWord(into)}`),
-    `Once it runs, ${toolCommandOf(application)} effects --data ${shellWord(into)} lists what is waiting. Before you resume, see docs/operating/reconcile.md`,
+    `Once it runs, ${toolCommandOf(application)} effects --data ${shellWord(into)} lists what is waiting. Before you resume, see docs/operating/restore.md#reconcile-after-a-restore`,
     ...(application.site === undefined ? [] : [site]),
   ];
 }

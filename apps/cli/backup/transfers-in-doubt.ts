@@ -33,7 +33,7 @@ export function transfersInDoubtText(all: readonly PartitionBooks[]): string {
     );
   if (rows.length + warnings.length === 0) return "No transfer between partitions is in doubt.";
   const table = textTable(["transfer", "from", "to", "account", "asset", "amount", "finding"], rows);
-  return ["Transfers in doubt (docs/operating/backup.md):", table, ...warnings].join("\n");
+  return ["Transfers in doubt (docs/operating/restore.md):", table, ...warnings].join("\n");
 }
 
 /** A link numbers its requests without gaps, and the receiver applies them in order, so two numbers tell who is ahead. */

@@ -34,7 +34,7 @@ export type NodeReport =
 
 /** For members that all wait with empty directories. Waiting longer does not help them. */
 export const EMPTY_CLUSTER_ADVICE: string =
-  "if the disks were lost, run lockstep restore (docs/operating/backup.md); for a new cluster, start all members with the same --init";
+  "if the disks were lost, run lockstep restore (docs/operating/restore.md); for a new cluster, start all members with the same --init";
 
 /** True for a node that has never been part of a cluster. */
 export function isEmptyNode({ term, lastPosition, leaderId }: NodeStatus): boolean {

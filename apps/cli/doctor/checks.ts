@@ -22,7 +22,7 @@ export interface CheckResult {
   readonly findings: readonly Finding[];
 }
 
-/** Holds a cluster against the advice in docs/operating/doctor.md. */
+/** Holds a cluster against the advice in docs/reference/operations-reference.md. */
 export function runChecks(examination: Examination): CheckResult[] {
   const { nodes, unreachable } = examination;
   const isComplete =
@@ -108,7 +108,7 @@ function healthOfAll(examination: Examination): Finding[] {
 
 function health(node: ExaminedNode): Finding | undefined {
   if (node.health !== "good" && !node.health.startsWith(FAILING)) {
-    return error(node.health, "run lockstep status, and see docs/operating/operations.md");
+    return error(node.health, "run lockstep status, and see docs/operating/troubleshooting.md");
   }
   if (node.isPaused !== true) return undefined;
   return warning(

@@ -55,7 +55,9 @@ const found = (examination: Examination): string[] =>
   );
 
 test("a sound cluster passes every check that the manual lists", () => {
-  const listed = [...readFileSync("docs/operating/doctor.md", "utf8").matchAll(/^\| `([a-z-]+)` \|/gm)];
+  const page = readFileSync("docs/reference/operations-reference.md", "utf8");
+  const section = page.split("\n## Doctor's checks\n")[1]!.split("\n## ")[0]!;
+  const listed = [...section.matchAll(/^\| `([a-z-]+)` \|/gm)];
   expect(runChecks(cluster())).toEqual(listed.map(([, check]) => ({ check, status: "ok", findings: [] })));
 });
 

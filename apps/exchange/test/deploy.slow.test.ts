@@ -62,7 +62,7 @@ test("the unit file starts a cluster with the settings of the manual", async () 
   const secrets = makeDirectory();
   const { stdout } = await lockstep("init", "--data", secrets);
   const settings = [
-    ...readFileSync("docs/operating/service.md", "utf8").matchAll(/^ +(LOCKSTEP_\w+)=(.*)$/gm),
+    ...readFileSync("docs/operating/deploy.md", "utf8").matchAll(/^ +(LOCKSTEP_\w+)=(.*)$/gm),
   ];
   expect(settings.map(([, name]) => name)).toEqual(["LOCKSTEP_NODE", "LOCKSTEP_MEMBERS", "LOCKSTEP_OPTIONS"]);
   const start = /^ExecStart=(.+)$/m.exec(read("lockstep.service"))![1];

@@ -48,7 +48,7 @@ test.each([
   ["webhook", "webhooks"],
   ["GDPR", "sell-tickets"],
   ["crypto-shredding", "personal-data"],
-  ["disaster recovery", "backup"],
+  ["disaster recovery", "restore"],
   ["autocannon", "performance"],
 ])("a search for %s finds the page %s first", async (search, name) => {
   const { body } = await served.gateway.app.inject({ url: "/manual", query: { search } });

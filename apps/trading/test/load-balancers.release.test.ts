@@ -68,5 +68,5 @@ test("behind HAProxy and nginx, with and without gateway processes, no request f
 test("the manual shows the end of the HAProxy configuration that is tested", () => {
   const configuration = readFileSync("docs/deploy/haproxy.cfg", "utf8");
   const shown = configuration.slice(configuration.indexOf("frontend"));
-  expect(readFileSync("docs/operating/service.md", "utf8")).toContain(shown);
+  expect(readFileSync("docs/operating/deploy.md", "utf8")).toContain(shown);
 });

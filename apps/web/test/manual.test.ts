@@ -51,7 +51,7 @@ test("every link in the manual leads to a page, a heading or a file of the node"
 });
 
 test("a page loads nothing from other places, and its policy admits only its own script", async () => {
-  const { body, headers } = await served.gateway.app.inject("/manual/keys");
+  const { body, headers } = await served.gateway.app.inject("/manual/access-control");
   expect(body).not.toMatch(/<script |<link|src="http/);
   expect(Buffer.byteLength(body)).toBeLessThan(60_000);
   const hash = createHash("sha256").update(/<script>(.*)<\/script>/s.exec(body)![1]!);

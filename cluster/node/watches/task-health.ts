@@ -4,7 +4,8 @@ import type { TaskFailure } from "../../client/admin-messages.ts";
  * Knows which of a node's background tasks fail. Nobody waits for such a task, so its failure would otherwise show only in
  * the log. While one fails, `lockstep status` does not say "good", `lockstep doctor` has an error, and an alert fires.
  *
- * A task's name is a metric's label, so there are few names. docs/operating/monitoring.md lists them.
+ * A task's name is a metric's label, so there are few names.
+ * docs/reference/operations-reference.md lists them.
  */
 export class TaskHealth {
   private readonly problems = new Map<string, () => string | undefined>();

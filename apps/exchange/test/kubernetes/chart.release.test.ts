@@ -72,7 +72,7 @@ describe.skipIf(!canRun)(`the Helm chart (needs root, ${TOOLS.join(", ")})`, () 
     const [, keyId, secret] = /key\s+(key-\S+)\s+secret\s+(\S+)/.exec(await cli("create-key", "1"))!;
     clients = new ServiceClients(kubelet, { keyId, secret });
     await clients.openAccount();
-    for (const path of ["/", "/manual/kubernetes", "/docs"]) {
+    for (const path of ["/", "/manual/deploy", "/docs"]) {
       expect((await fetch(`http://${kubelet.pods[0].address}:8080${path}`)).status, path).toBe(200);
     }
     const { stdout, stderr } = await kubelet.pods[0].exec(["sh", "-c", "id -u; touch file"]).ended;

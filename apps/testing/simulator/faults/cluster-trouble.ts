@@ -273,7 +273,7 @@ export class ClusterTrouble {
     const at = this.drawSite();
     const { configuration, faults } = this.world;
     if (configuration.voters.length < 3 || !this.areAllWhole) return;
-    // With an empty disk and its token, the only founder of a cluster founds another one (docs/operating/members.md).
+    // With an empty disk and its token, the only founder of a cluster founds another one (docs/operating/troubleshooting.md).
     if (faults.nodes === 1 && at === 1) return;
     this.act({ kind, at, salt: this.salt() });
   }
