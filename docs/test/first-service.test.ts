@@ -12,8 +12,8 @@ test("the page shows the counter and its test as they are", () => {
   }
 });
 
-test("the page on production shows the appointment service as it is", () => {
-  const [{ file, text }] = snippetsOf(readFileSync("docs/building/one-file.md", "utf8"));
+test("the page on services shows the appointment service as it is", () => {
+  const [{ file, text }] = snippetsOf(readFileSync("docs/building/services.md", "utf8"));
   expect(text).toBe(readFileSync(file!, "utf8"));
   expect(text.split("\n").length).toBeLessThanOrEqual(120);
 });

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { snippetsOf } from "./page-snippets.ts";
 
-const page = readFileSync("docs/building/tutorial.md", "utf8");
-const snippets = snippetsOf(page);
+const [tutorial] = readFileSync("docs/building/services-in-classes.md", "utf8").split("\n## Next steps\n");
+const snippets = snippetsOf(tutorial!);
 
 /** The name that the reader gives to it, and the one under which it is compiled and tested here. */
 const inExample = (text: string): string =>

@@ -140,7 +140,7 @@ const chance = "use context.random(bound) or context.nextId()";
 const later = "set a timer with context.schedule(deadline, kind, key)";
 const never = "finish synchronously: a handler is done when it returns";
 const effect =
-  "declare an effect that makes the call, and start it in the handler (docs/building/effects.md)";
+  "declare an effect that makes the call, and start it in the handler (docs/building/effects-and-webhooks.md)";
 const outside = "have a client send the value in a command";
 const locale = "compare and format without a locale: locales and their tables may differ between nodes";
 

@@ -9,7 +9,8 @@ import { CleanClone } from "./clean-clone.ts";
 
 const KEY = { "x-lockstep-key": "dev" };
 const FOLDER = "apps/saleroom";
-const [creating, writing] = readFileSync("docs/building/tutorial.md", "utf8").split("\n## 2. ");
+const [tutorial] = readFileSync("docs/building/services-in-classes.md", "utf8").split("\n## Next steps\n");
+const [creating, writing] = tutorial!.split("\n## 2. ");
 
 // The tutorial begins with `npm run create`. The first test checks that service before the second one rewrites it.
 let clone: CleanClone;

@@ -13,7 +13,7 @@ interface Selection {
   readonly after?: number;
 }
 
-/** Adds the commands for effects that have not ended (docs/building/effects.md). */
+/** Adds the commands for effects that have not ended (docs/building/effects-and-webhooks.md). */
 export function addCommands(program: Command, cluster: NamedCluster): void {
   const effects = program
     .command("effects")

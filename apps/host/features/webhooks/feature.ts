@@ -19,7 +19,7 @@ export interface WebhookMessages {
   readonly rejection: "UnknownWebhook" | "TooManyWebhooks" | "NotNext" | "Backlog";
 }
 
-/** Delivers the events of any channel to URLs, in order and signed (docs/building/webhooks.md). */
+/** Delivers the events of any channel to URLs, in order and signed (docs/building/effects-and-webhooks.md). */
 export const webhooks: Feature<unknown, WebhookMessages> = defineFeature({
   ...service,
   plugins: async () => [(await import("./webhooks-plugin.ts")).webhooksPlugin],

@@ -92,7 +92,7 @@ export class ChangedAnswersError extends Error {
         ...found,
         "Choose one:",
         `- start the build that answered${commit === undefined ? "" : `, commit ${commit}`}`,
-        "- put the new behaviour under a version above the active one, which is activated when all nodes have it (docs/building/versions.md)",
+        "- put the new behaviour under a version above the active one, which is activated when all nodes have it (docs/building/change-a-live-service.md)",
         `- accept the new answers, with all nodes stopped, on each: ${tool} node accept-answers ${nodeId} --from ${position}`,
         `${tool} replay --data ${shellWord(directory)} shows more.`,
       ].join("\n"),

@@ -171,7 +171,7 @@ export class ContractChangedError extends Error {
     super(
       `the contract ${name}, version ${version}, differs from the contract that ${directory} was written with (${found}): ` +
         `stored messages would be misread. Revert the change, or make it version ${next} of the contract, with ` +
-        `since(${next}, …) for each new field, at the end of its kind (docs/building/versions.md), or start with an empty ` +
+        `since(${next}, …) for each new field, at the end of its kind (docs/building/change-a-live-service.md), or start with an empty ` +
         "directory with --data",
     );
   }

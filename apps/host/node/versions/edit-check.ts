@@ -114,7 +114,7 @@ function editsError(
     [
       `these edits would change version ${version} of ${name}:`,
       ...editLines(edits),
-      `${last} See docs/building/versions.md.`,
+      `${last} See docs/building/change-a-live-service.md.`,
     ].join("\n"),
   );
 }

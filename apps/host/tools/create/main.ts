@@ -37,7 +37,7 @@ ${files.map((file) => `  ${file}`).join("\n")}
 Next:
 ${next.map(([command, what]) => `  ${command!.padEnd(width)}${what}`).join("\n")}
 
-docs/building/tutorial.md builds a service step by step.
+docs/building/services-in-classes.md builds a service step by step.
 `);
 }
 

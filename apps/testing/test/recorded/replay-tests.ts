@@ -26,7 +26,7 @@ const RANDOM_SEED = 7;
 const SNAPSHOT_BATCHES = 60;
 
 const WHAT_TO_DO =
-  "If that is meant, give the application one version more and branch on context.version (docs/building/versions.md), so that this " +
+  "If that is meant, give the application one version more and branch on context.version (docs/building/change-a-live-service.md), so that this " +
   "log stays what it was. If the version was never in use, record it anew: npm run record.";
 
 export function newMachine(made: Application): StateMachine {

@@ -6,7 +6,7 @@ import { ALICE, BOB, FEES, FUNDS, inExchange, MONEY, moneyOf, operator, trade } 
 const BUDGET = 4;
 
 test("the manual shows this cashback", () => {
-  expect(readFileSync("docs/building/acting.md", "utf8")).toContain(
+  expect(readFileSync("docs/building/extensions.md", "utf8")).toContain(
     readFileSync("apps/trading/test/extensions/cashback.ts", "utf8"),
   );
 });
