@@ -43,12 +43,12 @@ test.each([
   ["OCO", "exchange"],
   ["IOC", "exchange"],
   ["VAT", "payments"],
-  ["general admission", "shows"],
-  ["idempotency", "client"],
+  ["general admission", "open-a-theatre"],
+  ["idempotency", "client-library"],
   ["webhook", "webhooks"],
-  ["GDPR", "erasure"],
+  ["GDPR", "sell-tickets"],
   ["crypto-shredding", "personal-data"],
-  ["disaster recovery", "backup"],
+  ["disaster recovery", "restore"],
   ["autocannon", "performance"],
 ])("a search for %s finds the page %s first", async (search, name) => {
   const { body } = await served.gateway.app.inject({ url: "/manual", query: { search } });
