@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { layers } from "../../apps/framework/tools/layers.ts";
+import { layerDocs } from "../../apps/framework/tools/fork/layer-docs.ts";
 import { anchorsOf } from "../../apps/framework/tools/fork/pages.ts";
 import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
 
@@ -62,13 +63,16 @@ test("every page that the code names exists", () => {
 /** True for a page that a fork has deleted with its layer. */
 function isOfLayer(page: string): boolean {
   return layers.some(
-    ({ folders, docs = [] }) =>
-      !existsSync(folders[0]) && docs.some((path) => page.startsWith(`docs/${path}`)),
+    ({ name, folders }) =>
+      !existsSync(folders[0]) && (layerDocs[name] ?? []).some((path) => page.startsWith(`docs/${path}`)),
   );
 }
 
 test("every page and section that a layer lists for npm run keep exists", () => {
-  const listed = layers.filter(({ folders }) => existsSync(folders[0])).flatMap(({ docs = [] }) => docs);
+  const listed = layers
+    .filter(({ folders }) => existsSync(folders[0]))
+    .flatMap(({ name }) => layerDocs[name] ?? []);
+  expect(layers.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(layerDocs)));
   const missing = listed.filter((each) => {
     const [path, heading] = `docs/${each}`.split("#");
     return (

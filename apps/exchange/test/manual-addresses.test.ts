@@ -40,12 +40,12 @@ test("every address that a release served leads to a page or a file, and every r
 
 test.each([
   ["event sourcing", "concepts"],
-  ["OCO", "exchange"],
-  ["IOC", "exchange"],
+  ["OCO", "place-orders"],
+  ["IOC", "place-orders"],
   ["VAT", "payments"],
   ["general admission", "open-a-theatre"],
   ["idempotency", "client-library"],
-  ["webhook", "webhooks"],
+  ["webhook", "effects-and-webhooks"],
   ["GDPR", "sell-tickets"],
   ["crypto-shredding", "personal-data"],
   ["disaster recovery", "restore"],

@@ -13,8 +13,6 @@ export interface Layer {
   readonly uses: readonly string[];
   /** What it belongs to; absent if every fork keeps it. */
   readonly of?: "trading" | "theatre" | "demo";
-  /** Folders and pages in `docs` that go with it; `page.md#Heading` is a section of a shared page. */
-  readonly docs?: readonly string[];
 }
 
 const DOMAIN = ["contract", "shared services"];
@@ -43,22 +41,20 @@ export const layers: readonly Layer[] = [
     folders: ["domain/exchange/deprecated"],
     uses: [...DOMAIN, "exchange rules"],
   },
-  { name: "trading", of: "trading", folders: ["apps/trading"], uses: TRADING, docs: [/*trading*/] },
+  { name: "trading", of: "trading", folders: ["apps/trading"], uses: TRADING },
   {
     name: "customers",
     of: "trading",
     folders: ["apps/trading/adapters/customers"],
     uses: TRADING,
-    docs: [/*customers*/],
   },
   {
     name: "binance",
     of: "trading",
     folders: ["apps/trading/adapters/binance"],
     uses: [...TRADING, "customers"],
-    docs: [/*binance*/],
   },
-  { name: "fix", of: "trading", folders: ["apps/trading/adapters/fix"], uses: TRADING, docs: [/*fix*/] },
+  { name: "fix", of: "trading", folders: ["apps/trading/adapters/fix"], uses: TRADING },
   {
     name: "trading application",
     of: "trading",
@@ -78,14 +74,6 @@ export const layers: readonly Layer[] = [
     of: "trading",
     folders: ["loadtest/trading"],
     uses: [...TRADING, ...ADAPTERS, "load tests"],
-    docs: [
-      "../loadtest/README.md#Exchange",
-      "../loadtest/README.md#The order flow",
-      "../loadtest/README.md#Baselines",
-      "../loadtest/README.md#Compare the ways to trade",
-      "../loadtest/README.md#Compare with a release",
-      "../loadtest/README.md#Compare matching engines",
-    ],
   },
 
   { name: "ticketing rules", of: "theatre", folders: ["domain/ticketing"], uses: DOMAIN },
@@ -95,13 +83,12 @@ export const layers: readonly Layer[] = [
     folders: ["domain/ticketing/deprecated"],
     uses: [...DOMAIN, "ticketing rules"],
   },
-  { name: "theatre", of: "theatre", folders: ["apps/theatre"], uses: THEATRE, docs: [/*theatre*/] },
+  { name: "theatre", of: "theatre", folders: ["apps/theatre"], uses: THEATRE },
   {
     name: "theatre load tests",
     of: "theatre",
     folders: ["loadtest/theatre"],
     uses: [...THEATRE, "load tests"],
-    docs: ["../loadtest/README.md#Ticket office"],
   },
 
   {
@@ -109,7 +96,6 @@ export const layers: readonly Layer[] = [
     of: "demo",
     folders: ["apps/exchange", "apps/client", "loadtest/demo"],
     uses: [...PRODUCTS, "trading application", "load tests", "trading load tests"],
-    docs: [/*demo*/],
   },
   { name: "deprecated", of: "demo", folders: ["apps/deprecated"], uses: [...PRODUCTS, "demo"] },
 ];

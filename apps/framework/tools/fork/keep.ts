@@ -2,6 +2,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { isInside, layers, type Product, products } from "../layers.ts";
+import { layerDocs } from "./layer-docs.ts";
 import { pruneManifests, pruneReferences } from "./manifests.ts";
 import { withIntroduction, withoutDeadLinks, withoutDeadRows, withoutSection } from "./pages.ts";
 import { repositoryFiles, unsavedFiles } from "./repository-files.ts";
@@ -26,7 +27,9 @@ export function keep(root: string, name: string): string[] {
   const folders = listed.filter(
     (folder) => !listed.some((outer) => outer !== folder && isInside(folder, outer)),
   );
-  const docs = others.flatMap((layer) => layer.docs ?? []).map((page) => `docs/${page}`.split("#"));
+  const docs = others
+    .flatMap((layer) => layerDocs[layer.name] ?? [])
+    .map((page) => `docs/${page}`.split("#"));
   const paths = [...folders, ...docs.flatMap(([page, heading]) => (heading === undefined ? page : []))];
   refuseUncommitted(root, paths);
 
@@ -66,7 +69,9 @@ function rewritePages(root: string, files: readonly string[], product: Product, 
     );
   }
   for (const folder of ["apps", "docs"]) {
-    rewrite(join(root, folder, "README.md"), (text) => withoutDeadRows(text, (path) => exists(join(folder, path))));
+    rewrite(join(root, folder, "README.md"), (text) =>
+      withoutDeadRows(text, (path) => exists(join(folder, path))),
+    );
   }
   for (const path of files.filter((each) => each.endsWith(".md") || each.startsWith("docs/deploy/"))) {
     rewrite(join(root, path), (text) => {
