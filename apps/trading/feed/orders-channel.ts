@@ -216,7 +216,10 @@ class OrderStream implements FeedStream, FollowerListener {
     const read = { consistency: "local", minPosition } as const;
     const answer = await listings.setup.cluster
       .query(principal, "exchange.order", order, read)
-      .catch(() => undefined);
+      .catch((error: unknown) => {
+        const { code } = toProblem(error, listings.setup.logger);
+        listings.setup.logger.warn({ code, orderId }, "a bust goes out without its order's state");
+      });
     const { clientOrderId, clientOrderName, status, executedLots, remainingLots } = answer?.body ?? {};
     this.#forgotten = { orderId, clientOrderId, clientOrderName, status, executedLots, remainingLots };
     this.#isLoading = false;
