@@ -6,24 +6,17 @@ import { type FeedRequest, isFeedRequest } from "../feed/feed-request.ts";
 import { type CheckedRequest, FeedSubscriptions } from "../feed/feed-subscriptions.ts";
 import { logIdOf } from "../requests/log-id.ts";
 import { checkIdempotencyKey, type CommandIdentity, holdPlace } from "../requests/idempotency.ts";
-import {
-  type Fields,
-  hasOtherForms,
-  type NamedKey,
-  readForms,
-  type Translation,
-} from "../http/field-forms.ts";
+import { type Fields, hasOtherForms, readForms, type Translation } from "../http/field-forms.ts";
 import { Problem, type ProblemBody } from "../problem.ts";
 import { invalidParameter, parseReadOptions } from "../requests/request-options.ts";
 import { bytesAt, outcomeProblem } from "../requests/requests.ts";
 import type { RequestSource } from "../requests/rejection-texts.ts";
 import { toProblem } from "../requests/to-problem.ts";
-import { ChannelSubscription } from "./channel-subscription.ts";
+import { ChannelSubscriptions } from "./channel-subscriptions.ts";
 import { RequestItem, RequestKind } from "./binary-frame.ts";
 import { BinaryReplies } from "./binary-replies.ts";
 import { BinaryRun } from "./binary-run.ts";
 import { type SessionSocket, CloseCode, type TurnEnd } from "./client-socket.ts";
-import { channelOf, existedAt, fetchSnapshot } from "./channel-snapshot.ts";
 import { isBatch, messagesIn } from "./json-batch.ts";
 import {
   type ClientMessage,
@@ -31,7 +24,6 @@ import {
   parseMessage,
   parseSession,
   parseSubscription,
-  type SubscriptionRequest,
   verbOf,
 } from "./json-message.ts";
 import type { Watch } from "../client/requests/watches.ts";
@@ -46,7 +38,7 @@ import {
 
 /** WebSocket with JSON messages, which gateway/README.md lists. */
 export class JsonSession extends ClientSession implements WebSocketSession {
-  readonly #subscriptions = new Map<string, ChannelSubscription>();
+  readonly #channels: ChannelSubscriptions;
   /** Made for the first request that names a channel of the feed. */
   #streams: FeedSubscriptions | undefined;
   readonly #queue = new RequestQueue();
@@ -62,6 +54,13 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   ) {
     super(services, socket, principal);
     this.#turnEnd = turnEnd;
+    this.#channels = new ChannelSubscriptions({
+      services,
+      socket,
+      login: this.login,
+      send: (message) => this.#send(message),
+      addInFlight: (change) => void (this.inFlight += change),
+    });
   }
 
   onMessage(data: Buffer, isBinary: boolean): void {
@@ -87,17 +86,13 @@ export class JsonSession extends ClientSession implements WebSocketSession {
 
   heartbeat(position: number, timeUs: number, leaderId: number): void {
     if (this.socket.isSlow) return; // The waiting messages have newer facts.
-    const channels = [...this.#subscriptions.values()].map(({ channel, shownKey, sequence }) => ({
-      channel: channel.path,
-      key: shownKey,
-      sequence,
-    }));
+    const channels = this.#channels.list();
     const streams = this.#streams?.list();
     this.#send({ type: "heartbeat", position, timeUs, leaderId, channels, streams, ...this.#abilities });
   }
 
   flush(nowMs: number): void {
-    for (const subscription of this.#subscriptions.values()) subscription.flush(nowMs);
+    this.#channels.flush(nowMs);
     this.#streams?.flush(nowMs);
     this.socket.checkPace(nowMs);
   }
@@ -107,8 +102,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   }
 
   override onClose(): void {
-    for (const subscription of this.#subscriptions.values()) subscription.close();
-    this.#subscriptions.clear();
+    this.#channels.close();
     this.#streams?.close();
     this.socket.closed();
     // In turn: a cancel on disconnect must not overtake the orders that are still waiting.
@@ -257,7 +251,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         }
         if (!this.#queue.isEmpty) this.admit();
         this.#inTurn(message.id, undefined, undefined, () =>
-          this.#unsubscribe(message.id, message.unsubscribe),
+          this.#channels.unsubscribe(message.id, message.unsubscribe),
         );
         break;
       case "login":
@@ -457,103 +451,13 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   }
 
   #subscribeInTurn(id: RequestId, request: unknown): void {
-    const { catalog, cluster, forms } = this.services;
     void this.login.principal;
     const asked = parseSubscription(request);
-    const { key, from } = asked;
-    const channel = catalog.channel(asked.channel);
-    const readKey =
-      channel?.key === undefined || NUMBER.test(key) ? undefined : forms?.keyReader?.(channel.key);
-    const lookUp = async (): Promise<NamedKey & { readonly wasSameKey: boolean }> => {
-      const named = await readKey!(key);
-      const resumes = from !== undefined && channel!.identity === undefined;
-      return { ...named, wasSameKey: resumes && (await existedAt(cluster, catalog, channel!, named, from)) };
-    };
+    const lookUp = this.#channels.lookUpOf(asked);
     this.admit();
-    this.#inTurn(id, undefined, readKey && lookUp, (named) => {
-      if (!this.socket.isClosed) this.#subscribe(id, asked, named?.key ?? key, named?.wasSameKey);
+    this.#inTurn(id, undefined, lookUp, (resolved) => {
+      if (!this.socket.isClosed) this.#channels.subscribe(id, asked, resolved);
     });
-  }
-
-  /** @param eventKey key as events have it; messages show the client's own */
-  #subscribe(
-    id: RequestId,
-    asked: SubscriptionRequest,
-    eventKey: string,
-    wasSameKey: boolean | undefined,
-  ): void {
-    const { catalog, cluster, limits } = this.services;
-    const { principal } = this.login;
-    const { channel, key, from, logId, intervalMs } = asked;
-    const entry = channelOf(catalog, { ...asked, key: eventKey }, principal);
-    const name = subscriptionName(channel, key);
-    if (this.#subscriptions.size >= limits.clientSubscriptionsMax && !this.#subscriptions.has(name)) {
-      throw new Problem(
-        "TOO_MANY_SUBSCRIPTIONS",
-        `A connection has at most ${limits.clientSubscriptionsMax} subscriptions.`,
-      );
-    }
-    const replaced = this.#subscriptions.get(name);
-    const renews = replaced?.key === eventKey ? replaced.reached : undefined;
-    replaced?.close();
-    const options = {
-      channel: entry,
-      key: eventKey,
-      shownKey: key,
-      from,
-      logId,
-      wasSameKey,
-      intervalMs,
-      socket: this.socket,
-      login: this.login,
-      onFailed: (failed: ChannelSubscription, problem: ProblemBody) => {
-        failed.close();
-        this.#subscriptions.delete(name);
-        this.#send({ type: "error", id, channel, key, error: problem });
-      },
-    };
-    const logs = cluster.logsOf(entry, eventKey).map(({ hub, requests }) => ({
-      hub,
-      fetchSnapshot: fetchSnapshot(catalog, (message, read, handler) => {
-        this.inFlight++;
-        requests.query(principal, message, read, {
-          onAnswer: (outcome, bytes, position) => {
-            this.inFlight--;
-            handler.onAnswer(outcome, bytes, position);
-          },
-        });
-      }),
-    }));
-    const { image } = entry;
-    const join = image && cluster.port.joinOf?.(`${image.service}.${image.name}`);
-    const subscription = new ChannelSubscription({ ...options, logs, join, renews });
-    this.#subscriptions.set(name, subscription);
-    const { hub } = logs[0];
-    const { position, step } = hub.cursorOf(entry);
-    // A cursor in several logs cannot be resumed from.
-    this.#send({
-      type: "subscribed",
-      id,
-      channel,
-      key,
-      position,
-      // Neither a snapshot nor an event may come before the connection is lost, and the client needs a cursor then.
-      place: image === undefined && from === undefined ? `${position}.${step}` : undefined,
-      logId: logs.length === 1 ? hub.logId : undefined,
-    });
-    subscription.start();
-  }
-
-  #unsubscribe(id: RequestId, request: unknown): void {
-    const { channel, key } = parseSubscription(request);
-    const name = subscriptionName(channel, key);
-    const subscription = this.#subscriptions.get(name);
-    if (subscription === undefined) {
-      throw new Problem("NOT_SUBSCRIBED", `There is no subscription to ${channel} ${key}.`);
-    }
-    subscription.close();
-    this.#subscriptions.delete(name);
-    this.#send({ type: "unsubscribed", id, channel, key });
   }
 
   #logIn(id: RequestId, login: unknown): void {
@@ -606,9 +510,6 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   }
 }
 
-/** Keys that are meant as an id, or are missing; all others may be names. */
-const NUMBER = /^[-+\d.\s]*$/;
-
 function replyText(
   { replies }: RequestEntry,
   { name, body }: Answer & { kind: "reply" },
@@ -629,8 +530,4 @@ export function tooLarge(bytes: number, bytesMax: number): Problem {
 /** Converts the address of a gateway, `http://host:port`, to that of its WebSocket. */
 export function webSocketUrl(gatewayUrl: string): string {
   return `${gatewayUrl.replace(/^http/, "ws").replace(/\/$/, "")}/v1/ws`;
-}
-
-function subscriptionName(channel: string, key: string): string {
-  return `${channel} ${key}`;
 }
