@@ -51,7 +51,7 @@ import { NodeHistory } from "./history/node-history.ts";
 import { openSecretBox } from "./node/files/key-file.ts";
 import { checkKeyFile } from "./node/files/key-file-check.ts";
 import { sharedOptionsOf } from "./node/options/shared-options.ts";
-import { linkTargets } from "./node/options/links.ts";
+import { linkTargets } from "./node/link-targets.ts";
 import { hostAndPort, reachable } from "./node/options/members.ts";
 import { writeAddresses } from "./node/node-addresses.ts";
 import { nodePlugin } from "./node/node-plugin.ts";

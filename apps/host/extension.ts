@@ -47,7 +47,7 @@ import { RunningExtension } from "@lockstep/domain/contract/services/extensions/
 import type { ApiOf } from "@lockstep/domain/contract/wire/json/api-types";
 import { type MessageTypes, type Protocol, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
-import { defineEffects, type EffectCall } from "./features/effects/effect-functions.ts";
+import { defineEffects, type EffectCall } from "./ports/effect-functions.ts";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
 import { withMigrationParts } from "@lockstep/domain/contract/services/declaration/migrations";
 import { devService } from "./node/versions/dev-service.ts";
@@ -60,12 +60,7 @@ import {
   readNumbers,
 } from "./node/versions/numbers-file.ts";
 
-export {
-  type EffectCall,
-  EffectFailed,
-  EffectPostponed,
-  EffectUnknown,
-} from "./features/effects/effect-functions.ts";
+export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./ports/effect-functions.ts";
 export { Role } from "@lockstep/domain/contract/context";
 export { defineRoles } from "@lockstep/domain/contract/roles";
 export { renamedFrom, table } from "@lockstep/domain/contract/services/declaration/declaration";

@@ -6,7 +6,7 @@ import type { runApplication as run } from "./run-application.ts";
 export * from "./service.ts";
 export { defineExtension, type Extension } from "./extension.ts";
 export type { Acting, Asking } from "@lockstep/domain/contract/services/extensions/product-requests";
-export { defineEffects, EffectThrottled } from "./features/effects/effect-functions.ts";
+export { defineEffects, EffectThrottled } from "./ports/effect-functions.ts";
 export type {
   CommandContext,
   QueryContext,
@@ -36,7 +36,7 @@ export { pagePlugin } from "@lockstep/web/page-plugin";
 
 // Demo data.
 export { accepted, ClusterChannel } from "./cluster-channel.ts";
-export type { DemoData, FeatureDemo } from "./features/demo/demo-data.ts";
+export type { DemoData, FeatureDemo } from "./ports/demo-data.ts";
 export { DEVELOPER_PRINCIPAL_ID } from "./node/developer.ts";
 
 export type { ApplicationNode } from "./application-node.ts";

@@ -2,11 +2,9 @@ import { type Application, hasKeys } from "./application.ts";
 import type { Feature } from "./feature.ts";
 import { parseBackupAddress } from "./features/backup/backup-address.ts";
 import { startDemoProgram } from "./features/demo/demo-program.ts";
-import type { Effects } from "./features/effects/node-effects.ts";
 import { parseMailServer } from "./features/email/mail-server.ts";
 import { parseLogAddress } from "./features/jetstream/log-address.ts";
 import { parseStreamAddress } from "./features/publish/stream-address.ts";
-import type { Mailer } from "./features/sign-in/email-routes.ts";
 import { parseIssuer } from "./features/sign-in/provider-options.ts";
 import { withEmail } from "./features/sign-in/with-sign-in.ts";
 import { moduleOfPart } from "./node/application-folder.ts";
@@ -15,43 +13,6 @@ import { checkedBy, diskSize, integer } from "./node/options/node-option.ts";
 import type { NodeOptions } from "./node/options/options.ts";
 import { parseOrigins } from "./node/options/origins.ts";
 import { isOfPackage } from "./node/versions/package-contracts.ts";
-
-/** Values of the built-in features' options. */
-export interface BuiltInOptions {
-  /** NATS servers that keep the log (features/jetstream/log-address.ts); undefined if the nodes keep it. */
-  readonly log?: string | undefined;
-  /** Directory of the public site, for an application that has one. */
-  readonly site?: string | undefined;
-  /** Server for emails (features/email/mail-server.ts); undefined to keep them in the outbox. */
-  readonly mail?: string | undefined;
-  /** File with the password for that server. */
-  readonly mailPasswordFile?: string | undefined;
-  /** Sender of emails; undefined for the user of the server. */
-  readonly mailFrom?: string | undefined;
-  /** Issuer of the OpenID Connect provider, where people sign in. */
-  readonly openid?: string | undefined;
-  /** Name of this client at the provider. */
-  readonly openidClient?: string | undefined;
-  /** File with the client's secret. */
-  readonly openidSecretFile?: string | undefined;
-  /** Stream of a NATS server that receives all events. */
-  readonly publish?: string | undefined;
-  /** Place of the continuous backup (features/backup/backup-address.ts). */
-  readonly backup?: string | undefined;
-  /** File with the key that encrypts it. */
-  readonly backupKeyFile?: string | undefined;
-  /** Its retention period. */
-  readonly backupDays?: number | undefined;
-  readonly demo: boolean;
-}
-
-declare module "fastify" {
-  interface FastifyInstance {
-    /** Sends emails; undefined for an application without a mailer. */
-    mailer: Mailer | undefined;
-    effects: Effects;
-  }
-}
 
 /** Lists the features of an application's nodes. The host's core reaches features only through this file. */
 export function featuresOf(application: Application): Feature[] {

@@ -13,7 +13,8 @@ import {
   type Running,
   stopOnSignals,
 } from "./node/local-cluster/signals.ts";
-import { type NodeOptions, parseOptions } from "./node/options/options.ts";
+import type { NodeOptions } from "./node/options/options.ts";
+import { parseOptions } from "./node/options/option-parser.ts";
 import { startPartitioned } from "./node/partitioned-start.ts";
 import { startError } from "./node/start-error.ts";
 import { keepNumbers, releaseFirstVersions } from "./node/versions/numbers-file.ts";

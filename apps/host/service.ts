@@ -14,7 +14,7 @@ import { withMigrationParts } from "@lockstep/domain/contract/services/declarati
 import { type Codecs, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import type { Application } from "./application.ts";
-import { defineEffects, type EffectCall } from "./features/effects/effect-functions.ts";
+import { defineEffects, type EffectCall } from "./ports/effect-functions.ts";
 import { withSignIn } from "./features/sign-in/with-sign-in.ts";
 import { devService } from "./node/versions/dev-service.ts";
 import {
@@ -24,12 +24,7 @@ import {
   releasedNumbers,
 } from "./node/versions/numbers-file.ts";
 
-export {
-  type EffectCall,
-  EffectFailed,
-  EffectPostponed,
-  EffectUnknown,
-} from "./features/effects/effect-functions.ts";
+export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./ports/effect-functions.ts";
 export { Role } from "@lockstep/domain/contract/context";
 export { defineRoles } from "@lockstep/domain/contract/roles";
 export { renamedFrom, table } from "@lockstep/domain/contract/services/declaration/declaration";

@@ -37,11 +37,26 @@ describe("layers", () => {
     expect(cyclesOf(dependencies)).toEqual([]);
   });
 
+  test("the host's files form no cycle, not even for types", () => {
+    const ofHost = dependencies.filter(({ from }) => /^apps\/host\/(?!test\/)/.test(from));
+    expect(ofHost.length).toBeGreaterThan(500);
+    expect(cyclesOf(ofHost.map((each) => ({ ...each, isLoaded: true })))).toEqual([]);
+  });
+
+  test("the definitions of applications and features reach no feature, not even for a type", () => {
+    const reached = new Set(["apps/host/application.ts", "apps/host/feature.ts"]);
+    for (const file of reached) {
+      for (const { from, to } of dependencies) if (from === file) reached.add(to);
+    }
+    expect(reached).toContain("apps/host/ports/mailer.ts");
+    expect([...reached].filter((file) => file.startsWith("apps/host/features/"))).toEqual([]);
+  });
+
   test.each([
     ["a node loads no development tool", /^apps\/host\/(?!tools\/|test\/|.*\.mjs$)/, "apps/host/tools/"],
     [
       "the host's core knows no feature",
-      /^apps\/host\/(node\/|application-node|run-application)/,
+      /^apps\/host\/(node\/|ports\/|application-node|run-application)/,
       "apps/host/features/",
     ],
     ["the history knows no feature", /^apps\/host\/history\//, "apps/host/features/"],

@@ -2,7 +2,7 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { Problem } from "@lockstep/gateway/problem";
-import { HOUSE_PRINCIPAL_ID } from "@lockstep/host/features/demo/demo-data";
+import { HOUSE_PRINCIPAL_ID } from "@lockstep/host/ports/demo-data";
 import type { FastifyInstance } from "fastify";
 import { Role } from "@lockstep/host/index";
 import type { Simulation } from "../api.ts";

@@ -6,7 +6,7 @@ import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
 import type { Application } from "@lockstep/host/application";
 import { withImpliedFeatures } from "@lockstep/host/node-features";
 import { readyText } from "@lockstep/host/node/local-cluster/ready";
-import { parseOptions } from "@lockstep/host/node/options/options";
+import { parseOptions } from "@lockstep/host/node/options/option-parser";
 import { checkContracts } from "@lockstep/host/node/versions/contract-editions";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { expect, test } from "vitest";

@@ -6,7 +6,7 @@ import { roleNaming, type Roles } from "@lockstep/domain/contract/roles";
 import { isOfPackage } from "./versions/package-contracts.ts";
 
 /** A feature or an application. */
-interface WithRoles {
+export interface WithRoles {
   readonly name: string;
   readonly roles?: Roles;
   readonly protocols?: readonly Protocol[];

@@ -1,7 +1,6 @@
 import { Role } from "@lockstep/domain/contract/context";
 import type { Caller } from "@lockstep/domain/contract/cluster-port";
-import type { Application } from "../application.ts";
-import { ownRoleBits } from "./application-roles.ts";
+import { ownRoleBits, type WithRoles } from "./application-roles.ts";
 
 export const DEVELOPER_PRINCIPAL_ID = 1;
 
@@ -12,6 +11,6 @@ export const DEVELOPER: Caller = {
 };
 
 /** Returns that principal with the roles that an application has defined itself, too. */
-export function developerOf(application: Application): Caller {
+export function developerOf(application: WithRoles): Caller {
   return { ...DEVELOPER, roles: DEVELOPER.roles | ownRoleBits(application) };
 }

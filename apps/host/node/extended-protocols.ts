@@ -1,6 +1,6 @@
 import { extendedContract } from "@lockstep/domain/contract/services/extensions/extended-contract";
 import { type Protocol, withContract } from "@lockstep/domain/contract/protocol";
-import type { Feature } from "../feature.ts";
+import type { Feature } from "../application.ts";
 
 /** Gives the protocol of a product's service, or of its history, the rejections and custom fields of the product's extensions. */
 export function extendedProtocol(protocol: Protocol, features: readonly Feature[]): Protocol {

@@ -8,8 +8,8 @@ import {
   EffectUnknown,
 } from "@lockstep/domain/contract/services/effects/effect-errors";
 import type { EffectPolicy } from "@lockstep/domain/contract/services/effects/effect-types";
-import type { Email } from "../email/mailer.ts";
-import type { NodeOptions } from "../../node/options/options.ts";
+import type { Email } from "./mailer.ts";
+import type { NodeOptions } from "../node/options/options.ts";
 
 export { EffectFailed, EffectPostponed, EffectUnknown };
 
@@ -62,6 +62,24 @@ export interface EffectFunctions {
 
 /** Loads functions of effects. Only nodes and their worker threads call it. */
 export type EffectsLoader = () => Promise<EffectFunctions>;
+
+/** Methods of `app.effects` for plugins. */
+export interface Effects {
+  /** True if this node may act on the outside now: it leads, and the cluster is no paused restore. */
+  readonly mayAct: boolean;
+  /** True on every node of a restored cluster, until an operator resumes its effects. */
+  readonly isPaused: boolean;
+  /** Provides functions that need something of a plugin, such as a connection. They run in the main thread. */
+  provide(functions: EffectFunctions): void;
+  /** Provides functions for those effects that have no other when the node is ready. */
+  provideDefault(functions: EffectFunctions): void;
+}
+
+declare module "fastify" {
+  interface FastifyInstance {
+    effects: Effects;
+  }
+}
 
 /** Gives effects of a contract their functions. @throws RangeError for an effect that the contract does not have */
 export function defineEffects<C extends Contract>(

@@ -46,6 +46,24 @@ export interface Mailer {
   close(): void;
 }
 
+/** As much of a mailer as sign-in needs for its codes, and as a feature's `mailer` must have. */
+export interface TextMailer {
+  send(mail: {
+    readonly to: string;
+    readonly sender?: string;
+    readonly subject: string;
+    readonly text: string;
+  }): Promise<void>;
+  close(): void;
+}
+
+declare module "fastify" {
+  interface FastifyInstance {
+    /** Sends emails; undefined for an application without a mailer. */
+    mailer: TextMailer | undefined;
+  }
+}
+
 /** An email with a wrong address, or one that the server refuses for good. */
 export class EmailRefusedError extends CodedError {
   constructor(reason: string, options?: ErrorOptions) {

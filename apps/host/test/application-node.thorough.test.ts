@@ -8,7 +8,7 @@ import type { Application } from "../application.ts";
 import { type ApplicationNode, startApplicationNode } from "../application-node.ts";
 import type { Feature } from "../feature.ts";
 import { checkFounders } from "../node/options/founders.ts";
-import { parseOptions } from "../node/options/options.ts";
+import { parseOptions } from "../node/options/option-parser.ts";
 
 let data: string | undefined;
 let node: ApplicationNode | undefined;

@@ -5,7 +5,7 @@ import { protocol } from "@lockstep/domain/contract/protocol";
 import * as codec from "@lockstep/domain/contract/runtime";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { describe, expect, it } from "vitest";
-import { defineEffects } from "../features/effects/effect-functions.ts";
+import { defineEffects } from "../ports/effect-functions.ts";
 import { application } from "./pager.ts";
 
 const ann = { principalId: 1, roles: Role.Trader };

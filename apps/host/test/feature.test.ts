@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import type { Application } from "../application.ts";
 import { access, accounts, defineApplication, defineFeature, type Feature } from "../features.ts";
 import { integer } from "../node/options/node-option.ts";
-import { parseOptions } from "../node/options/options.ts";
+import { parseOptions } from "../node/options/option-parser.ts";
 import { sharedOptionsOf } from "../node/options/shared-options.ts";
 
 const applicationOf = (...features: readonly Feature[]): Application =>

@@ -5,7 +5,8 @@ import { clientSecretPath, openClientSecret } from "@lockstep/cluster/client-pro
 import { afterAll, expect, test } from "vitest";
 import { application as account } from "../../examples/account/application.ts";
 import { application as atm } from "../../examples/atm/application.ts";
-import { linkTargets, linkText, parseLink } from "../node/options/links.ts";
+import { linkText, parseLink } from "../node/options/links.ts";
+import { linkTargets } from "../node/link-targets.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "lockstep-links-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

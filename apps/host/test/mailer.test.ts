@@ -1,7 +1,7 @@
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { parseMailServer } from "../features/email/mail-server.ts";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { addressProblem } from "../features/email/mailer.ts";
+import { addressProblem } from "../ports/mailer.ts";
 import { openMailer } from "../features/email/open-mailer.ts";
 import { EmailOutbox } from "../features/email/outbox.ts";
 import { type ReceivedEmail, TestMailServer } from "@lockstep/test-kit/providers/mail-server";

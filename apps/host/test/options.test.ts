@@ -2,7 +2,8 @@ import type { Application } from "../application.ts";
 import { describe, expect, test, vi } from "vitest";
 import { parseLogAddress } from "../features/jetstream/log-address.ts";
 import { localMembers, membersText, parseMembers } from "../node/options/members.ts";
-import { parseOptions, type ParsedOptions } from "../node/options/options.ts";
+import type { ParsedOptions } from "../node/options/options.ts";
+import { parseOptions } from "../node/options/option-parser.ts";
 import { parseOrigins } from "../node/options/origins.ts";
 import { parseProxies } from "../node/options/proxies.ts";
 

@@ -6,7 +6,7 @@ import { withImpliedFeatures } from "@lockstep/host/node-features";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { takeSecrets } from "@lockstep/host/node/files/key-file";
 import { readyText } from "@lockstep/host/node/local-cluster/ready";
-import { parseOptions } from "@lockstep/host/node/options/options";
+import { parseOptions } from "@lockstep/host/node/options/option-parser";
 import { startError } from "@lockstep/host/node/start-error";
 import { until } from "../until.ts";
 import { dropShellSettings, type Ended, nodesInProcess, Program } from "./program.ts";

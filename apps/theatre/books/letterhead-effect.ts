@@ -2,7 +2,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { assetWithId } from "@lockstep/gateway/client/units/all-rows";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { defineEffects } from "@lockstep/host/features/effects/effect-functions";
+import { defineEffects } from "@lockstep/host/ports/effect-functions";
 import type {} from "@lockstep/host/node/node-plugin"; // app.effects
 import { LiveVenue } from "../site/live-venue.ts";
 import { officeFor } from "../site/office.ts";

@@ -3,7 +3,7 @@ import { DEMO_CHART_ID } from "@lockstep/domain/ticketing/halls/demo-shows";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { decodeTicketingReply, TicketingClient } from "@lockstep/domain/ticketing/ticketing-messages";
 import { accepted } from "@lockstep/host/cluster-channel";
-import { BOTS_PRINCIPAL_ID, type DemoData, type FeatureDemo } from "@lockstep/host/features/demo/demo-data";
+import { BOTS_PRINCIPAL_ID, type DemoData, type FeatureDemo } from "@lockstep/host/ports/demo-data";
 
 /** Number of bots that buy tickets. They have the last accounts of the bots' principal. */
 export const THEATREGOER_COUNT = 2;

@@ -1,7 +1,7 @@
 import { BUSY_SHOW_ID } from "@lockstep/domain/ticketing/halls/demo-shows";
 import { keepActing, PURSES_MS, refill, unlessRefused } from "@lockstep/host/features/demo/bots";
 import type { Chance } from "@lockstep/host/features/demo/chance";
-import { BOTS_PRINCIPAL_ID } from "@lockstep/host/features/demo/demo-data";
+import { BOTS_PRINCIPAL_ID } from "@lockstep/host/ports/demo-data";
 import type { LockstepClient } from "../client/index.ts";
 import { THEATREGOER_COUNT } from "./demo.ts";
 import { Theatregoer } from "./theatregoer.ts";

@@ -5,7 +5,7 @@ import {
   type EffectCall,
   EffectFailed,
   EffectPostponed,
-} from "@lockstep/host/features/effects/effect-functions";
+} from "@lockstep/host/ports/effect-functions";
 import { effectErrorOf } from "@lockstep/host/features/email/effect-email";
 import type { FastifyBaseLogger, FastifyInstance } from "fastify";
 import { LOCAL } from "../site/office.ts";

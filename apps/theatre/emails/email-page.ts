@@ -1,5 +1,5 @@
 import { type Html, html } from "@lockstep/host/features/pages/html";
-import type { Attachment } from "@lockstep/host/features/email/mailer";
+import type { Attachment } from "@lockstep/host/ports/mailer";
 import type { Venue } from "../site/venue.ts";
 
 export type EmailLine = readonly [text: string, amount: string];

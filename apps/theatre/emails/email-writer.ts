@@ -1,4 +1,4 @@
-import type { Attachment, Email } from "@lockstep/host/features/email/mailer";
+import type { Attachment, Email } from "@lockstep/host/ports/mailer";
 import type { ticketing } from "../client/index.ts";
 import { calendarOf, printTickets } from "../documents/printed-tickets.ts";
 import { type Order, ordersOfBuyer, readOrder } from "../site/guest-orders.ts";

@@ -1,4 +1,4 @@
-import { EffectFailed } from "@lockstep/host/features/effects/effect-functions";
+import { EffectFailed } from "@lockstep/host/ports/effect-functions";
 import type { FastifyBaseLogger, FastifyInstance } from "fastify";
 import { emailSender } from "../emails/email-effects.ts";
 import { onLeader, poll, POLL_MS, type PollOptions } from "../polling.ts";

@@ -1,6 +1,6 @@
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { CHECKS_PER_PAYMENT } from "@lockstep/domain/ticketing/ticketing-versions";
-import { defineEffects } from "@lockstep/host/features/effects/effect-functions";
+import { defineEffects } from "@lockstep/host/ports/effect-functions";
 import type { FastifyInstance } from "fastify";
 import type { PaymentProvider } from "../payments/payment-provider.ts";
 import { pollPayments } from "../payments/payment-runner.ts";

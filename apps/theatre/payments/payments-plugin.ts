@@ -1,6 +1,6 @@
 import { Role } from "@lockstep/domain/contract/context";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
-import { defineEffects, EffectFailed } from "@lockstep/host/features/effects/effect-functions";
+import { defineEffects, EffectFailed } from "@lockstep/host/ports/effect-functions";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
 import type {} from "@lockstep/host/node/node-plugin"; // app.nodeOptions

@@ -7,7 +7,7 @@ import { ANONYMOUS } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
 import type { WorkerPool } from "@lockstep/host/node/workers/worker-pool";
 import { assetTags } from "@lockstep/web/page-assets";
-import type { Mailer } from "@lockstep/host/features/email/mailer";
+import type { Mailer } from "@lockstep/host/ports/mailer";
 import type { HostedPayments } from "../payments/payment-provider.ts";
 import type {} from "../payments/payments-plugin.ts"; // app.payments
 import { ProofOfWork } from "../documents/proof-of-work.ts";

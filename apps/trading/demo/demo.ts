@@ -13,7 +13,7 @@ import {
   type DemoData,
   type FeatureDemo,
   HOUSE_PRINCIPAL_ID,
-} from "@lockstep/host/features/demo/demo-data";
+} from "@lockstep/host/ports/demo-data";
 import { livelyMarkets, makerAccountId, traderAccountIds } from "./cast.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { type LockstepClient, LockstepError } from "../client/index.ts";
 import { livelyMarkets, makerAccountId, purseDollars, purseLots, traderAccountIds } from "./cast.ts";
 import { keepActing, PURSES_MS, refill, unlessRefused } from "@lockstep/host/features/demo/bots";
-import { BOTS_PRINCIPAL_ID } from "@lockstep/host/features/demo/demo-data";
+import { BOTS_PRINCIPAL_ID } from "@lockstep/host/ports/demo-data";
 import type { Chance } from "@lockstep/host/features/demo/chance";
 import { MarketMaker } from "./market-maker.ts";
 import { Trader } from "./trader.ts";

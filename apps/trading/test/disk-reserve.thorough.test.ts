@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { startApplicationNode } from "@lockstep/host/application-node";
-import { parseOptions } from "@lockstep/host/node/options/options";
+import { parseOptions } from "@lockstep/host/node/options/option-parser";
 import { application } from "../application.ts";
 
 test("a node whose disk has less free than --disk-reserve comes up, answers questions and refuses commands", async () => {

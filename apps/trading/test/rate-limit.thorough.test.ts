@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { startApplicationNode } from "@lockstep/host/application-node";
-import { parseOptions } from "@lockstep/host/node/options/options";
+import { parseOptions } from "@lockstep/host/node/options/option-parser";
 import { application } from "../application.ts";
 
 test("--rate-limit is how many requests a second one key may make", async () => {

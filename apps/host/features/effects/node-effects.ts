@@ -1,7 +1,7 @@
 import type { Attempt, AttemptEnd } from "@lockstep/cluster/effects/effect-runner";
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import { sendAsEffect } from "../email/effect-email.ts";
-import type { Mailer } from "../email/mailer.ts";
+import type { Mailer } from "../../ports/mailer.ts";
 import { Role } from "@lockstep/domain/contract/context";
 import { patiently } from "@lockstep/gateway/requests/patiently";
 import type { FastifyInstance } from "fastify";
@@ -12,17 +12,15 @@ import {
   type EffectCall,
   type EffectFunction,
   type EffectFunctions,
+  type Effects,
   endOf,
-} from "./effect-functions.ts";
+} from "../../ports/effect-functions.ts";
 import { effectMetrics } from "./effect-metrics.ts";
 import { effectRoutes } from "./effect-routes.ts";
 import { StrayErrors } from "./stray-errors.ts";
 import type { ThreadAttempt } from "./thread-attempt.ts";
 
 const OPERATOR = { principalId: 0, roles: Role.Operator };
-
-/** Methods of `app.effects` for plugins. */
-export type Effects = Pick<NodeEffects, "mayAct" | "isPaused" | "provide" | "provideDefault">;
 
 /** Effects of a gateway that has no node: plugins may provide functions, but only nodes run them. */
 export const NO_EFFECTS: Effects = {
@@ -47,7 +45,7 @@ export function effectHooks({ application }: NodeSetup): NodeHooks {
 }
 
 /** Connects the functions of effects with the node that runs them. */
-export class NodeEffects {
+export class NodeEffects implements Effects {
   private readonly provided = new Set<string>();
   private readonly defaults: EffectFunctions[] = [];
   private readonly strayErrors = new StrayErrors();
@@ -58,13 +56,11 @@ export class NodeEffects {
     private readonly application: Application,
   ) {}
 
-  /** True if this node may act on the outside now: it leads, and the cluster is no paused restore. */
   get mayAct(): boolean {
     const { nodeState, report } = this.node.node;
     return nodeState.isLeader && !report.isPaused;
   }
 
-  /** True on every node of a restored cluster, until an operator resumes its effects. */
   get isPaused(): boolean {
     return this.node.node.report.isPaused;
   }
@@ -76,12 +72,10 @@ export class NodeEffects {
     }
   }
 
-  /** Provides functions that need something of a plugin, such as a connection. They run in the main thread. */
   provide(functions: EffectFunctions): void {
     this.connect(functions, undefined);
   }
 
-  /** Provides functions for those effects that have no other when the node is ready. */
   provideDefault(functions: EffectFunctions): void {
     this.defaults.push(functions);
   }

@@ -4,7 +4,7 @@ import type { Application } from "../../application.ts";
 import { openSecretBox } from "../../node/files/key-file.ts";
 import type { NodeOptions } from "../../node/options/options.ts";
 import type { Ask } from "../../node/workers/worker-pool.ts";
-import { attempt } from "./effect-functions.ts";
+import { attempt } from "../../ports/effect-functions.ts";
 
 export interface ThreadAttempt {
   readonly module: ServicesModule;

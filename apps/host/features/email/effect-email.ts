@@ -1,5 +1,5 @@
-import { EffectFailed, EffectPostponed } from "../effects/effect-functions.ts";
-import { type Email, EmailRefusedError, type Mailer, SendingLimitError } from "./mailer.ts";
+import { EffectFailed, EffectPostponed } from "../../ports/effect-functions.ts";
+import { type Email, EmailRefusedError, type Mailer, SendingLimitError } from "../../ports/mailer.ts";
 import { without } from "./smtp-refusal.ts";
 
 const LIMIT_PAUSE_MS = 15 * 60_000;

@@ -4,7 +4,7 @@ import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import type { NodeOptions } from "../../node/options/options.ts";
 import { secretOf } from "../../node/options/secret.ts";
 import { parseMailServer } from "./mail-server.ts";
-import { addressProblem, type Mailer } from "./mailer.ts";
+import { addressProblem, type Mailer } from "../../ports/mailer.ts";
 import { EmailOutbox } from "./outbox.ts";
 
 type MailOptions = Pick<NodeOptions, "data" | "mail" | "mailFrom" | "mailPasswordFile">;

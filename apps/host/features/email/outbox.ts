@@ -1,7 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { addressProblem, type Attachment, type Email, type Mailer, EmailRefusedError } from "./mailer.ts";
+import {
+  addressProblem,
+  type Attachment,
+  type Email,
+  type Mailer,
+  EmailRefusedError,
+} from "../../ports/mailer.ts";
 import type { PersonalData } from "@lockstep/cluster/personal/personal-data";
 
 /** An email in the outbox. */

@@ -7,7 +7,7 @@ import {
   type Mailer,
   EmailRefusedError,
   SendingLimitError,
-} from "./mailer.ts";
+} from "../../ports/mailer.ts";
 import { scopeOf } from "./smtp-refusal.ts";
 
 const CONNECT_MS = 20_000;

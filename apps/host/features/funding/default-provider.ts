@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { defineEffects, EffectFailed, EffectUnknown } from "../effects/effect-functions.ts";
+import { defineEffects, EffectFailed, EffectUnknown } from "../../ports/effect-functions.ts";
 import type {} from "../../node/node-plugin.ts"; // app.effects
 
 const SIMULATED_MS = 1_500;

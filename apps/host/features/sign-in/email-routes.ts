@@ -4,6 +4,7 @@ import { type BrowserSessions, GATEWAY, type Identity } from "@lockstep/gateway/
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { patiently } from "@lockstep/gateway/requests/patiently";
+import type { TextMailer } from "../../ports/mailer.ts";
 import { CODE_S, EmailCodes, type EmailProof } from "./email-codes.ts";
 import { limitEmails } from "./email-limit.ts";
 import { localPath, type PageAddress } from "./page-address.ts";
@@ -11,17 +12,6 @@ import { SIGN_IN, SIGNED_IN } from "./route-options.ts";
 import { SIGNED_IN_S } from "./session-routes.ts";
 import { checkSignUpOpen, signUp, visitorName } from "./sign-up.ts";
 import { findIdentity } from "./stored-identity.ts";
-
-/** Sends emails of the venue. */
-export interface Mailer {
-  send(mail: {
-    readonly to: string;
-    readonly sender?: string;
-    readonly subject: string;
-    readonly text: string;
-  }): Promise<void>;
-  close(): void;
-}
 
 interface CodeRequest {
   readonly mail?: unknown;
@@ -50,7 +40,7 @@ export function emailRoutes(
     address,
     page,
   }: {
-    readonly mailer: Mailer;
+    readonly mailer: TextMailer;
     readonly title: () => Promise<string>;
     readonly address: PageAddress;
     readonly page?: string | undefined;

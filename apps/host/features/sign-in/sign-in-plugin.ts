@@ -4,7 +4,8 @@ import { allowance } from "@lockstep/gateway/http/allowance";
 import type { FastifyInstance } from "fastify";
 import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import type {} from "../../node/node-plugin.ts"; // app.secretFor
-import { type Mailer, emailRoutes } from "./email-routes.ts";
+import type { TextMailer } from "../../ports/mailer.ts";
+import { emailRoutes } from "./email-routes.ts";
 import { PageAddress } from "./page-address.ts";
 import { passkeyRoutes } from "./passkey-routes.ts";
 import { providerOf, type ProviderOptions } from "./provider-options.ts";
@@ -48,7 +49,7 @@ export interface SignInOptions {
   /** Returns the title, if it can change while the node runs. */
   readonly currentTitle?: () => Promise<string>;
   /** Undefined if the nodes send no emails. */
-  readonly mailer?: Mailer | undefined;
+  readonly mailer?: TextMailer | undefined;
   /** Undefined if the venue has no OpenID Connect provider. */
   readonly provider?: ProviderOptions | undefined;
   /** Address of the pages that people type, such as `https://tickets.example`; undefined for those of the nodes. */

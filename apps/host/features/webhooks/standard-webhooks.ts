@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import { EffectThrottled, EffectUnknown } from "../effects/effect-functions.ts";
+import { EffectThrottled, EffectUnknown } from "../../ports/effect-functions.ts";
 
 /** Longest wait that a receiver may ask for, so that a mistake in its header cannot end the deliveries unnoticed. */
 const RETRY_AFTER_MS_MAX = 86_400_000;

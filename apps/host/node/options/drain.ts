@@ -1,10 +1,5 @@
 import type { NodeOptions } from "./options.ts";
 
-export interface DrainOption {
-  /** Time for which a stopping node serves on while `/readyz` answers 503. */
-  readonly drainSeconds?: number | undefined;
-}
-
 /** Longest drain that leaves time for the rest of a stop, which takes 25 s at most. */
 export const DRAIN_SECONDS_MAX = 10;
 /** HAProxy's default check, three failures 2 s apart, takes 6 s. */

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { AnyDeclaration } from "@lockstep/domain/contract/services/declaration/any-declaration";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
-import type { Application } from "../../application.ts";
 
 /** File in a node's directory with the declared services of the build that ran last. */
 export const DECLARED_FILE = "declared-services.json";
@@ -19,6 +18,14 @@ export interface DeclaredService {
   readonly released: Numbers | undefined;
 }
 
+/** An application or a feature. */
+interface WithNumbers {
+  readonly numbers?:
+    | { readonly path: string; readonly text: string; readonly service?: DeclaredService }
+    | undefined;
+  readonly features?: readonly WithNumbers[];
+}
+
 /** What the next build needs to know of a declared service that has run. */
 export interface ServiceNote {
   readonly name: string;
@@ -29,9 +36,7 @@ export interface ServiceNote {
   readonly accepted: readonly string[];
 }
 
-export function declaredServicesOf(
-  application: Pick<Application, "numbers" | "features">,
-): DeclaredService[] {
+export function declaredServicesOf(application: WithNumbers): DeclaredService[] {
   const all = [application, ...(application.features ?? [])].flatMap(({ numbers }) => numbers?.service ?? []);
   return [...new Set(all)];
 }
@@ -50,7 +55,7 @@ export function noteOf({ name, numbers, released, declaration }: DeclaredService
 }
 
 /** @param directory that of the node @throws the system's errors */
-export function writeServiceNotes(directory: string, application: Application): void {
+export function writeServiceNotes(directory: string, application: WithNumbers): void {
   const notes = declaredServicesOf(application).map(noteOf);
   const [path, text] = [join(directory, DECLARED_FILE), `${JSON.stringify(notes)}\n`];
   if (existsSync(path) ? readFileSync(path, "utf8") === text : notes.length === 0) return;

@@ -9,7 +9,7 @@ import { type ApplicationNode, startApplicationNode } from "../../application-no
 import { featuresOf } from "../../node-features.ts";
 import { takeSecrets } from "../../node/files/key-file.ts";
 import type { Ready } from "../../node/local-cluster/ready.ts";
-import { parseOptions } from "../../node/options/options.ts";
+import { parseOptions } from "../../node/options/option-parser.ts";
 import { readServiceNotes, writeServiceNotes } from "../../node/versions/declared-services.ts";
 import { asOnNode } from "../../node/node-application.ts";
 import { convertDirectory } from "./converted-log.ts";

@@ -1,4 +1,4 @@
-import { EffectPostponed, EffectUnknown } from "@lockstep/host/features/effects/effect-functions";
+import { EffectPostponed, EffectUnknown } from "@lockstep/host/ports/effect-functions";
 import type { FastifyBaseLogger } from "fastify";
 import { Stripe } from "stripe";
 import { type Office, unlessInactive, unlessUnknown } from "../../site/office.ts";

@@ -1,4 +1,4 @@
-import { addressProblem } from "@lockstep/host/features/email/mailer";
+import { addressProblem } from "@lockstep/host/ports/mailer";
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Visit } from "../layout.ts";
 import { utf8Length } from "@lockstep/domain/contract/values/text";

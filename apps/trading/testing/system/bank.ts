@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
-import { defineEffects, EffectFailed } from "@lockstep/host/features/effects/effect-functions";
+import { defineEffects, EffectFailed } from "@lockstep/host/ports/effect-functions";
 import { defineFeature, type Feature } from "@lockstep/host/features";
 import type { Random } from "@lockstep/test-kit/drawing/random";
 import type { World } from "@lockstep/test-kit/system/world";
