@@ -15,7 +15,7 @@ export type JournalProblem =
   | "full";
 
 /** What a product tells the journal during one command: what it expects, and what a match means. */
-export interface Books<Refusal extends object> {
+export interface Books<Rejection extends object> {
   readonly now: number;
   readonly principalId: number;
   readonly limits: {
@@ -30,14 +30,14 @@ export interface Books<Refusal extends object> {
   expected(entry: Entry): readonly (readonly Part[])[];
   /** Lists the transfers that no entry has confirmed yet, as money out, by payment file. @param fileId 0 for all files */
   unconfirmedFiles(assetId: number, fileId: number): readonly (readonly Part[])[];
-  /** Books a part, with its bank side. @returns the id of the product's own record, or a refusal that has changed nothing */
-  post(entryId: number, entry: Entry, part: Part): number | Refusal;
-  /** Books the opposite of a posting. A refusal has changed nothing. */
-  undo(entryId: number, entry: Entry, posting: Posting): Refusal | undefined;
+  /** Books a part, with its bank side. @returns the id of the product's own record, or a rejection that has changed nothing */
+  post(entryId: number, entry: Entry, part: Part): number | Rejection;
+  /** Books the opposite of a posting. A rejection has changed nothing. */
+  undo(entryId: number, entry: Entry, posting: Posting): Rejection | undefined;
 
   /** Destroys the keys of texts that the journal no longer has. */
   erase(entryId: number, texts: Pick<Entry, "payer" | "purpose" | "iban">): void;
   /** Sets a timer that calls `Journal.dropTexts`. */
   dropTextsAt(entryId: number, timeUs: number): void;
-  refuse(problem: JournalProblem, value?: number): Refusal;
+  rejectionOf(problem: JournalProblem, value?: number): Rejection;
 }

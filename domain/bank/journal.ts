@@ -41,22 +41,23 @@ export const TEXTS_KEPT_US = 30 * 86_400_000_000;
 const RETRIED_MAX = 50;
 const AUTOMATIC = 0;
 
-/** The journal during one command. Each method returns a refusal, or undefined if it has succeeded. */
-export class Journal<Refusal extends object> {
+/** The journal during one command. Each method returns a rejection, or undefined if it has succeeded. */
+export class Journal<Rejection extends object> {
   constructor(
     private readonly tables: JournalTables,
-    private readonly books: Books<Refusal>,
+    private readonly books: Books<Rejection>,
   ) {}
 
   /** Adds an entry of an upload, or what the upload knows about an earlier one. It is safe to repeat. */
-  record(command: Values<typeof recordEntryFields>): Refusal | undefined {
+  record(command: Values<typeof recordEntryFields>): Rejection | undefined {
     const { uploadId: _uploadId, revision: _revision, entryId, isHeld, sumId, ...reported } = command;
-    if (this.isOvertaken(command)) return this.books.refuse("overtaken");
-    if (entryId === 0 || reported.amount === 0 || !isDay(reported.day)) return this.books.refuse("badEntry");
+    if (this.isOvertaken(command)) return this.books.rejectionOf("overtaken");
+    if (entryId === 0 || reported.amount === 0 || !isDay(reported.day))
+      return this.books.rejectionOf("badEntry");
     const known = this.tables.journal.get(entryId);
     if (known === undefined) {
-      const refusal = this.add(entryId, { state: isHeld ? Held : Open, ...reported });
-      if (refusal !== undefined) return refusal;
+      const rejection = this.add(entryId, { state: isHeld ? Held : Open, ...reported });
+      if (rejection !== undefined) return rejection;
     } else {
       const state = isCounted(known) || isHeld ? known.state : Open;
       if (known.day !== reported.day) this.moveTotals(known, reported.day);
@@ -71,9 +72,9 @@ export class Journal<Refusal extends object> {
     return undefined;
   }
 
-  recordBalance(command: Values<typeof recordBalanceFields>): Refusal | undefined {
-    if (this.isOvertaken(command)) return this.books.refuse("overtaken");
-    if (!isDay(command.day)) return this.books.refuse("badEntry");
+  recordBalance(command: Values<typeof recordBalanceFields>): Rejection | undefined {
+    if (this.isOvertaken(command)) return this.books.rejectionOf("overtaken");
+    if (!isDay(command.day)) return this.books.rejectionOf("badEntry");
     changeDay(this.tables, command, (before) => ({
       balance: command.balance,
       isInterim: command.isInterim && (before.isInterim || before.balance !== command.balance),
@@ -84,23 +85,23 @@ export class Journal<Refusal extends object> {
   }
 
   /** Adds an entry that is certainly new, and posts it if the product expects it. */
-  add(entryId: number, given: Partial<Entry> & Pick<Entry, "amount">): Refusal | undefined {
+  add(entryId: number, given: Partial<Entry> & Pick<Entry, "amount">): Rejection | undefined {
     const { entriesMax, waitingMax } = this.books.limits;
     const entry = { ...BLANK_ENTRY, ...given, openAmount: given.amount };
     const parts = this.expectedParts(entry);
     if (parts === undefined && entry.amount > 0 && headOf(this.tables).waitingCount >= waitingMax) {
-      return this.books.refuse("full", waitingMax);
+      return this.books.rejectionOf("full", waitingMax);
     }
-    if (!this.makeRoom()) return this.books.refuse("full", entriesMax);
+    if (!this.makeRoom()) return this.books.rejectionOf("full", entriesMax);
     const isPosted = parts !== undefined && this.post(entryId, entry, parts, AUTOMATIC) === undefined;
     if (!isPosted) this.store(entryId, entry);
     return undefined;
   }
 
   /** Posts money as staff say. That also decides that a held entry is no duplicate. */
-  assign(entryId: number, assigned: readonly Part[]): Refusal | undefined {
+  assign(entryId: number, assigned: readonly Part[]): Rejection | undefined {
     const entry = this.tables.journal.get(entryId);
-    if (entry === undefined || !isWaiting(entry)) return this.books.refuse("unknownEntry", entryId);
+    if (entry === undefined || !isWaiting(entry)) return this.books.rejectionOf("unknownEntry", entryId);
     const parts = assigned.flatMap((part) =>
       part.target === Target.File ? this.books.unconfirmedFiles(entry.assetId, part.targetId).flat() : [part],
     );
@@ -111,31 +112,31 @@ export class Journal<Refusal extends object> {
       total > 0 &&
       total <= open &&
       parts.every((part) => part.target === Target.Own || part.amount * entry.amount > 0);
-    if (!isWithin) return this.books.refuse("wrongAmount", open);
+    if (!isWithin) return this.books.rejectionOf("wrongAmount", open);
     if (postingsInForce(entry).length + parts.length > POSTINGS_MAX) {
-      return this.books.refuse("full", POSTINGS_MAX);
+      return this.books.rejectionOf("full", POSTINGS_MAX);
     }
     return this.post(entryId, entry, parts, this.books.principalId);
   }
 
   /** Takes back postings, as far as the product allows. Their money waits for staff again. */
-  undo(entryId: number, isMeant: (posting: Posting) => boolean = () => true): Refusal | undefined {
+  undo(entryId: number, isMeant: (posting: Posting) => boolean = () => true): Rejection | undefined {
     const { books } = this;
     const entry = this.tables.journal.get(entryId);
-    if (entry === undefined) return books.refuse("unknownEntry", entryId);
+    if (entry === undefined) return books.rejectionOf("unknownEntry", entryId);
     const undone: Posting[] = [];
     const latestFirst = postingsInForce(entry).filter(isMeant).reverse();
     // The venue's own money comes last, so that a fee stays with a payment that the product refuses to undo.
     const isOwn = ({ target }: Posting): number => Number(target === Target.Own);
     for (const posting of latestFirst.sort((one, other) => isOwn(one) - isOwn(other))) {
-      const refusal =
+      const rejection =
         posting.target === Target.Own
           ? void this.bookAsOwn(entry, -posting.amount)
           : books.undo(entryId, entry, posting);
-      if (refusal !== undefined && undone.length === 0) return refusal;
-      if (refusal === undefined) undone.push(posting);
+      if (rejection !== undefined && undone.length === 0) return rejection;
+      if (rejection === undefined) undone.push(posting);
     }
-    if (undone.length === 0) return books.refuse("nothingToUndo");
+    if (undone.length === 0) return books.rejectionOf("nothingToUndo");
     const stamp = { isInForce: false, principalId: books.principalId, postedAtUs: books.now };
     const postings = [
       ...entry.postings.map((each) => (undone.includes(each) ? { ...each, isInForce: false } : each)),
@@ -148,11 +149,11 @@ export class Journal<Refusal extends object> {
   }
 
   /** Decides whether other entries already have the money of an entry without postings. */
-  decide(entryId: number, isDuplicate: boolean): Refusal | undefined {
+  decide(entryId: number, isDuplicate: boolean): Rejection | undefined {
     const entry = this.tables.journal.get(entryId);
-    if (entry === undefined) return this.books.refuse("unknownEntry", entryId);
+    if (entry === undefined) return this.books.rejectionOf("unknownEntry", entryId);
     const isUsed = entry.openAmount === 0 || entry.openAmount !== entry.amount || entry.sumId !== 0;
-    if (isDuplicate && isUsed) return this.books.refuse("stillPosted");
+    if (isDuplicate && isUsed) return this.books.rejectionOf("stillPosted");
     const twin = isDuplicate ? this.tables.journal.get(entry.twinId) : undefined;
     if (twin?.state === Open && entry.twinId !== entryId) {
       // The copy may have the reference or the payer's account that its twin lacks.
@@ -208,13 +209,13 @@ export class Journal<Refusal extends object> {
     return fitting.find(({ length }) => length === 1)?.[0];
   }
 
-  /** Posts the parts that the product takes. @returns its refusal if it takes none */
+  /** Posts the parts that the product takes. @returns its rejection if it takes none */
   private post(
     entryId: number,
     entry: Entry,
     parts: readonly Part[],
     principalId: number,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const { books } = this;
     const posted: Posting[] = [];
     for (const part of parts) {

@@ -1,17 +1,30 @@
-import type { Context } from "../contract/context.ts";
+import type { Context } from "./context.ts";
 
 /**
- * The reason why a rule rejects a request. A check returns one, or undefined, so checks chain with `??`. Only the handler of
- * the command sends it.
+ * The reason why a rule rejects a request. A check returns `Rejection | undefined`, so checks chain with `??`. An operation
+ * returns its result or a `Rejection`. Only the request's handler sends it, because a timer or a late payment continues after one.
  */
 export class Rejection {
-  /** @param value number that explains it, such as the bound that was exceeded */
+  /**
+   * @param code a `RejectionCode`, or the code of an extension's rejection
+   * @param value number that explains it, such as the bound that was exceeded
+   */
   constructor(
     readonly code: number,
-    readonly value?: number | undefined,
+    readonly value?: number,
   ) {}
+}
 
-  send(context: Pick<Context, "reject">): void {
-    context.reject(this.code, this.value);
+/** Answers the current request with a rejection. */
+export function reject({ code, value }: Rejection, context: Pick<Context, "reject">): undefined {
+  context.reject(code, value);
+}
+
+/** Stands in for the context during one call, because hooks and custom fields would send their rejection. */
+export class RejectionCatcher {
+  rejection: Rejection | undefined;
+
+  reject(code: number, value?: number): void {
+    this.rejection = new Rejection(code, value);
   }
 }

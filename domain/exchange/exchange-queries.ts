@@ -1,4 +1,5 @@
 import type { Context } from "../contract/context.ts";
+import { reject, Rejection } from "../contract/rejection.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "./exchange-messages.ts";
 import { bookChecksum } from "./markets/book-checksum.ts";
 import { BOOK_LEVELS_MAX } from "./exchange-limits.ts";
@@ -10,7 +11,6 @@ import { pageOfIds } from "../contract/values/id-pages.ts";
 import { findOrder, referenceOf } from "./commands/order-lookup.ts";
 import { type KnownOrder, Order } from "./orders/order.ts";
 import { termsOf } from "./orders/requested-terms.ts";
-import { Rejection } from "./rejection.ts";
 
 /** Single orders of each side in a snapshot of a book. */
 const BOOK_SNAPSHOT_ORDERS_MAX = 10_000;
@@ -21,7 +21,7 @@ export class ExchangeQueries {
 
   onOrder(query: Decoder<"Order">, context: Context): void {
     const order = findOrder(this.trading, referenceOf(query), context);
-    if (order instanceof Rejection) return order.send(context);
+    if (order instanceof Rejection) return reject(order, context);
     new encoders.OrderState().reply(context).set(stateOf(this.trading, order));
   }
 

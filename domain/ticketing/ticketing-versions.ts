@@ -19,7 +19,7 @@ export const OFFICE_AT_ANY_TIME = 2;
 /** Wheelchair places are reserved for parties with a wheelchair. */
 export const WHEELCHAIR_PLACES = 2;
 /** Rejections do not disclose the holder of a hold. */
-export const DISCREET_REFUSALS = 2;
+export const DISCREET_REJECTIONS = 2;
 /** A hold in a general-admission area is changed by its number of places. */
 export const COUNTED_CHANGES = 2;
 /** Searches for the best seats may return seats in several rows. */

@@ -127,7 +127,7 @@ class CustomerBooks implements Books<Refusal> {
     this.context.schedule("EntryTextsExpire", timeUs, entryId);
   }
 
-  refuse(problem: JournalProblem, value?: number): Refusal {
+  rejectionOf(problem: JournalProblem, value?: number): Refusal {
     return this.context.reject(REJECTIONS[problem], value);
   }
 }

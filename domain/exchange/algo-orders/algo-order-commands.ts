@@ -1,5 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import type { PrincipalRoles } from "../../contract/principal-roles.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { InnerOrders } from "../commands/inner-orders.ts";
 import type { Cancellations } from "../commands/cancellations.ts";
 import type { OrderEntry } from "../commands/order-entry.ts";
@@ -22,7 +23,6 @@ import { ALGO_ORDERS_OF_ACCOUNT_MAX, algoOrderCommands } from "./algo-order-mess
 import type { AlgoOrder } from "./algo-orders.ts";
 import { requestOf } from "../orders/order-request.ts";
 import type { PlacedReply } from "../output/order-answers.ts";
-import { Rejection } from "../rejection.ts";
 
 const TWAP_PARTS_MAX = 1_000;
 const LADDER_PARTS_MAX = 100;
@@ -50,22 +50,22 @@ export class AlgoOrderCommands {
     const { priceTicks = 0, ...terms } = command.toObject();
     const { durationUs, partCount } = terms;
     const invalid = this.checkParent(command, TWAP_PARTS_MAX, context);
-    if (invalid !== undefined) return invalid.send(context);
+    if (invalid !== undefined) return reject(invalid, context);
     if (command.hasPriceTicks && priceTicks === 0) return context.reject(RejectionCode.BadPrice, 0);
     const shortestUs = partCount * this.trading.limits.childIntervalUsMin;
     if (durationUs < shortestUs) return context.reject(RejectionCode.BadDuration, shortestUs);
     if (durationUs > DURATION_US_MAX) return context.reject(RejectionCode.BadDuration, DURATION_US_MAX);
     const customFields = this.trading.hooks.admitFields(command.customFields, context);
-    if (customFields instanceof Rejection) return customFields.send(context);
+    if (customFields instanceof Rejection) return reject(customFields, context);
     const order = newOrder({ ...terms, priceTicks, toPriceTicks: 0, customFields }, context);
     if (context.version >= ALGO_RULES) {
       const tooLarge = this.checkTwap(order);
-      if (tooLarge !== undefined) return tooLarge.send(context);
+      if (tooLarge !== undefined) return reject(tooLarge, context);
       const principalIds = new Set([context.principalId, this.trading.accounts.ownerOf(order.accountId)]);
       order.principalIds = [...principalIds].filter((principalId) => this.mayTrade(principalId));
     }
     const rejection = this.placeChild(order, context);
-    if (rejection !== undefined) return rejection.send(context);
+    if (rejection !== undefined) return reject(rejection, context);
     this.begin(order, context);
   }
 
@@ -86,10 +86,10 @@ export class AlgoOrderCommands {
     const customFields =
       this.checkParent(command, LADDER_PARTS_MAX, context) ??
       this.trading.hooks.admitFields(command.customFields, context);
-    if (customFields instanceof Rejection) return customFields.send(context);
+    if (customFields instanceof Rejection) return reject(customFields, context);
     const order = newOrder({ ...command.toObject(), durationUs: 0, customFields }, context);
     const rejection = this.checkLadder(order, context) ?? this.placeSteps(order, context);
-    if (rejection !== undefined && order.placedCount === 0) return rejection.send(context);
+    if (rejection !== undefined && order.placedCount === 0) return reject(rejection, context);
     order.rejection = rejection?.code ?? 0;
     order.isCancelled = order.rejection !== 0;
     if (order.isCancelled) this.cancelOrders(order, context);

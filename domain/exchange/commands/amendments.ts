@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import {
   CancelReason,
   type Decoder,
@@ -12,7 +13,6 @@ import type { Market } from "../markets/market.ts";
 import type { Order } from "../orders/order.ts";
 import { checkTerms } from "../orders/requested-terms.ts";
 import { listFills } from "../output/order-fills.ts";
-import { Rejection } from "../rejection.ts";
 import type { Execution } from "../trading/order-execution.ts";
 import type { Resizing } from "../trading/order-lifecycle.ts";
 import {
@@ -47,7 +47,8 @@ export class Amendments {
   constructor(private readonly trading: Trading) {}
 
   onAmendOrder(message: Decoder<"AmendOrder">, context: Context): void {
-    this.amend(message, context)?.send(context);
+    const rejection = this.amend(message, context);
+    if (rejection !== undefined) reject(rejection, context);
   }
 
   private amend(message: Decoder<"AmendOrder">, context: Context): Rejection | undefined {

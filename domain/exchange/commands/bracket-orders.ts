@@ -1,5 +1,6 @@
 // The exits of a bracket, a take profit and a stop loss, which are placed with its entry: all three orders, or none.
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { RejectionCode, SelfTradePrevention, Side, TimeInForce } from "../exchange-messages.ts";
 import { type IncomingTerms, limitTerms } from "../extensions/hook-subjects.ts";
 import type { Market } from "../markets/market.ts";
@@ -8,7 +9,6 @@ import type { Bracket, BracketExits, LegIds } from "../orders/brackets.ts";
 import { isResting, type Order, opposite } from "../orders/order.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
 import { ENTRY } from "../orders/order-terms.ts";
-import { Rejection } from "../rejection.ts";
 import { placeLegs } from "../trading/leg-placement.ts";
 import { isPrice } from "../trading/order-rules.ts";
 import type { Trading } from "../trading/trading.ts";

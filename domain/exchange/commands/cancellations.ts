@@ -1,5 +1,6 @@
 import { BlockChanges } from "../../accounts/blocks/block-changes.ts";
 import { type Context, Role } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import {
   CancelCondition,
@@ -13,7 +14,6 @@ import { MANY_MARKETS } from "../exchange-versions.ts";
 import { replyCancelConfirmed } from "../generated/message-writers.ts";
 import type { Market } from "../markets/market.ts";
 import type { Order } from "../orders/order.ts";
-import { Rejection } from "../rejection.ts";
 import type { Trading } from "../trading/trading.ts";
 import { findOrderToChange } from "./order-lookup.ts";
 
@@ -25,7 +25,7 @@ export class Cancellations {
 
   onCancelOrder(message: Decoder<"CancelOrder">, context: Context): void {
     const order = findOrderToChange(this.trading, message, context);
-    if (order instanceof Rejection) return order.send(context);
+    if (order instanceof Rejection) return reject(order, context);
     if (message.hasOnlyWhen && (order.executed === 0) !== (message.onlyWhen === CancelCondition.New)) {
       return context.reject(RejectionCode.OtherOrderStatus, order.executed);
     }
@@ -49,7 +49,7 @@ export class Cancellations {
     const { algoOrders, markets, rules } = this.trading;
     const { accountId } = message;
     const forbidden = rules.checkCaller(accountId, context);
-    if (forbidden !== undefined) return forbidden.send(context);
+    if (forbidden !== undefined) return reject(forbidden, context);
     if (message.hasMarketId && markets.find(message.marketId) === undefined) {
       return context.reject(RejectionCode.UnknownMarket, message.marketId);
     }

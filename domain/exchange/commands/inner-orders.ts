@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
+import type { Rejection } from "../../contract/rejection.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
-import type { Rejection } from "../rejection.ts";
 import { InnerContext } from "./inner-context.ts";
 import type { OrderEntry, Placement } from "./order-entry.ts";
 

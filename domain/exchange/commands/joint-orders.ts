@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import {
   CancelReason,
   type Decoder,
@@ -24,7 +25,6 @@ import type { FailedReplacement } from "../orders/failed-replacements.ts";
 import type { KnownOrder, Order } from "../orders/order.ts";
 import { type OrderRequest, requestOf } from "../orders/order-request.ts";
 import { retryHashOf } from "../orders/requested-terms.ts";
-import { Rejection } from "../rejection.ts";
 import { findOpenOrder } from "./order-lookup.ts";
 
 /**
@@ -45,7 +45,7 @@ export class JointOrders {
   onReplaceOrder(command: Decoder<"ReplaceOrder">, context: Context): void {
     const reply =
       this.trading.rules.checkCaller(command.accountId, context) ?? this.replace(command.toObject(), context);
-    if (reply instanceof Rejection) return reply.send(context);
+    if (reply instanceof Rejection) return reject(reply, context);
     new encoders.OrderReplaced().reply(context).set(reply);
   }
 
@@ -114,13 +114,13 @@ export class JointOrders {
     const { accountId, marketId, bidPriceTicks, bidQuantityLots, offerPriceTicks, offerQuantityLots } =
       command;
     const market = this.trading.rules.checkCaller(accountId, context) ?? this.trading.findMarket(marketId);
-    if (market instanceof Rejection) return market.send(context);
+    if (market instanceof Rejection) return reject(market, context);
     const isCrossed = bidQuantityLots > 0 && offerQuantityLots > 0 && bidPriceTicks >= offerPriceTicks;
     if (isCrossed && context.version >= WHOLE_QUOTES) {
       return context.reject(RejectionCode.BadPrice, bidPriceTicks);
     }
     const rejection = rehearseQuote(this.trading, command, market, context);
-    if (rejection !== undefined) return rejection.send(context);
+    if (rejection !== undefined) return reject(rejection, context);
 
     const isReplaced = (order: Order): boolean => order.isQuote && order.marketId === marketId;
     this.cancellations.cancelWhere(accountId, isReplaced, CancelReason.Replaced, context);
@@ -184,7 +184,7 @@ export class JointOrders {
     };
     const exits = { takeProfitPriceTicks, stopPriceTicks, stopTriggerSide, ids };
     const placed = this.parts.submit({ ...entry, exits }, context);
-    if (placed instanceof Rejection) return placed.send(context);
+    if (placed instanceof Rejection) return reject(placed, context);
     const { reply } = placed;
     const bracket = placed.bracket ?? this.repeatedBracket(reply.orderId, context);
     const isOver = reply.status === OrderStatus.Cancelled && reply.executedLots === 0;

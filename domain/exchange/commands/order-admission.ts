@@ -1,9 +1,9 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { RejectionCode } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
 import { checkTerms } from "../orders/requested-terms.ts";
-import { Rejection } from "../rejection.ts";
 import {
   costOfWaiting,
   quantityOf,

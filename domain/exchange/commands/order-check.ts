@@ -1,5 +1,6 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { customValuesOf } from "../../contract/values/custom-values.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "../exchange-messages.ts";
 import { CHECKED_LINKS } from "../exchange-versions.ts";
@@ -8,7 +9,6 @@ import { admittedTerms, fillOf, sideName } from "../extensions/hook-subjects.ts"
 import { feeOf } from "../orders/fees.ts";
 import { type OrderRequest, requestOf } from "../orders/order-request.ts";
 import { hasInactiveTerms } from "../orders/requested-terms.ts";
-import { Rejection } from "../rejection.ts";
 import { type Forecast, forecastMatch } from "../trading/match-forecast.ts";
 import type { Trading } from "../trading/trading.ts";
 import { type Admission, admit, amountToHold } from "./order-admission.ts";
@@ -27,7 +27,7 @@ export class OrderCheck {
     const check = (): Estimate =>
       this.check({ ...requestOf("place", order, context), isForecast: true }, context);
     const estimate = market === undefined ? check() : market.keepingBand(check);
-    if (estimate instanceof Rejection) return estimate.send(context);
+    if (estimate instanceof Rejection) return reject(estimate, context);
     new encoders.OrderChecked().reply(context).set(estimate);
   }
 

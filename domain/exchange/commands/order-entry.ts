@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { type Decoder, encoders, OrderStatus } from "../exchange-messages.ts";
 import { admittedTerms } from "../extensions/hook-subjects.ts";
 import { replyOrderPlaced } from "../generated/message-writers.ts";
@@ -6,7 +7,6 @@ import type { Bracket } from "../orders/brackets.ts";
 import type { Order } from "../orders/order.ts";
 import { type OrderRequest, readRequest } from "../orders/order-request.ts";
 import { firstReplyTo, type PlacedReply } from "../output/order-answers.ts";
-import { Rejection } from "../rejection.ts";
 import type { Trading } from "../trading/trading.ts";
 import { exitTerms, placeExits } from "./bracket-orders.ts";
 import { acceptOrder } from "./order-acceptance.ts";
@@ -25,7 +25,7 @@ export class OrderEntry {
 
   onPlaceOrder(message: Decoder<"PlaceOrder">, context: Context): void {
     const placement = this.place(readRequest(message, context), context);
-    if (placement instanceof Rejection) placement.send(context);
+    if (placement instanceof Rejection) reject(placement, context);
   }
 
   /** Places an order and replies, or returns the rejection. */

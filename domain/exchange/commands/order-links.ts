@@ -1,11 +1,11 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { RejectionCode } from "../exchange-messages.ts";
 import { EXACT_BRACKET_LEGS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { triggersOf } from "../markets/triggers.ts";
 import { type KnownOrder, Order } from "../orders/order.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
-import { Rejection } from "../rejection.ts";
 import type { Trading } from "../trading/trading.ts";
 
 /** Orders that a new one names. */

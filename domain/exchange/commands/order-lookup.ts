@@ -1,9 +1,9 @@
 // Finds the order that a request names, if the caller may act for its account.
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { type Decoder, RejectionCode } from "../exchange-messages.ts";
 import { GUARDED_MARKETS, PAST_ORDERS_KNOWN } from "../exchange-versions.ts";
 import { type KnownOrder, type Order, RememberedOrder } from "../orders/order.ts";
-import { Rejection } from "../rejection.ts";
 import type { Trading } from "../trading/trading.ts";
 
 /** Names an order by exactly one of its ids; the other is 0. */

@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { RejectionCode } from "../exchange-messages.ts";
 import { NAMED_ORDERS } from "../exchange-versions.ts";
 import { type KnownOrder, RememberedOrder } from "../orders/order.ts";
@@ -6,7 +7,6 @@ import type { OrderRequest } from "../orders/order-request.ts";
 import type { Orders } from "../orders/orders.ts";
 import { retryHashOf } from "../orders/requested-terms.ts";
 import { type PlacedReply, repeatedReplyTo } from "../output/order-answers.ts";
-import { Rejection } from "../rejection.ts";
 import type { Trading } from "../trading/trading.ts";
 
 /**

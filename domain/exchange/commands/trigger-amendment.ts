@@ -1,8 +1,8 @@
+import { Rejection } from "../../contract/rejection.ts";
 import { type Decoder, RejectionCode } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import { observedPrice, risesFor } from "../markets/trigger-prices.ts";
 import type { Order } from "../orders/order.ts";
-import { Rejection } from "../rejection.ts";
 import { isPrice } from "../trading/order-rules.ts";
 
 export function movesTrigger(message: Decoder<"AmendOrder">): boolean {

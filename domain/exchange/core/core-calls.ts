@@ -1,5 +1,6 @@
 import type { Ledger } from "../../accounts/ledger.ts";
 import type { Context } from "../../contract/context.ts";
+import { reject } from "../../contract/rejection.ts";
 import { NO_CUSTOM_VALUES } from "../../contract/values/custom-values.ts";
 import { type Decoder, decoders, type OrderStatus, type Side } from "../exchange-messages.ts";
 import { incomingOrder } from "../extensions/hook-subjects.ts";
@@ -143,7 +144,7 @@ function hookCalls({ hooks, markets, orders: { pool } }: Trading, core: RunningC
       const terms = { priceTicks, quantityLots, notional: market.notionalOf(priceTicks, quantityLots) };
       const context = core.suspend();
       const rejection = hooks.checkOpen("amend", new Order(pool, slot), terms, market, context);
-      rejection?.send(context);
+      if (rejection !== undefined) reject(rejection, context);
       core.resume(rejection !== undefined);
       return rejection === undefined;
     },

@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection, RejectionCatcher } from "../../contract/rejection.ts";
 import type { CustomFields } from "../../contract/services/extensions/custom-fields.ts";
 import type { Extensions } from "../../contract/services/extensions/extensions.ts";
 import type { Hook } from "../../contract/services/extensions/hook.ts";
@@ -11,7 +12,6 @@ import type { ClosedOrder, Fill, IncomingOrder, OrderCause, Party, Trade } from 
 import { closedOrder, incomingOrder, type IncomingTerms, sideName, tradeOf } from "./hook-subjects.ts";
 import { OrderCustomFields } from "./order-custom-fields.ts";
 import type { Order } from "../orders/order.ts";
-import { Rejection } from "../rejection.ts";
 import type { Match } from "../trading/settlement.ts";
 
 export class ExtensionRejection extends Rejection {
@@ -51,9 +51,9 @@ export class OrderHooks {
   /** Checks the `customFields` of a request. @returns the text to store */
   admitFields(text: string, context: Context): string | Rejection {
     if (context.version < EXTENSIONS) return "";
-    const rejecter = new Rejecter();
-    const admitted = this.declared.admit(text, RejectionCode.UndeclaredCustomField, rejecter);
-    if (admitted === undefined) return rejecter.rejection!;
+    const catcher = new RejectionCatcher();
+    const admitted = this.declared.admit(text, RejectionCode.UndeclaredCustomField, catcher);
+    if (admitted === undefined) return catcher.rejection!;
     const hasRoom = admitted === "" || this.customFields.byOrderId.size < this.ordersWithFieldsMax;
     return hasRoom ? admitted : new Rejection(RejectionCode.BookFull, this.ordersWithFieldsMax);
   }
@@ -159,25 +159,16 @@ export class OrderHooks {
     customFields: string,
     context: Context,
   ): ExtensionRejection | undefined {
-    const rejecter = new Rejecter();
+    const catcher = new RejectionCatcher();
     for (const terms of orders) {
       const subject = incomingOrder(cause, terms, market, customValuesOf(customFields));
-      if (this.beforeOrder.ask(subject, context, rejecter)) continue;
-      return new ExtensionRejection(rejecter.rejection!, this.beforeOrder.refusal!.name);
+      if (this.beforeOrder.ask(subject, context, catcher)) continue;
+      return new ExtensionRejection(catcher.rejection!, this.beforeOrder.refusal!.name);
     }
     return undefined;
   }
 
   private closedOrder(order: Order, status: OrderStatus, market: Market): ClosedOrder {
     return closedOrder(order, status, market, this.customFields.valuesOf(order));
-  }
-}
-
-/** Receives the rejection of one call into the framework, which would otherwise send it. */
-class Rejecter {
-  rejection: Rejection | undefined;
-
-  reject(code: number, value?: number): void {
-    this.rejection = new Rejection(code, value);
   }
 }

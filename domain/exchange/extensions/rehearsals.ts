@@ -1,11 +1,11 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { type Decoder, type Message, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { Trading } from "../trading/trading.ts";
 import { type IncomingTerms, limitTerms } from "./hook-subjects.ts";
 import { observedPrice } from "../markets/trigger-prices.ts";
 import { Order, opposite } from "../orders/order.ts";
-import { Rejection } from "../rejection.ts";
 
 // A replace and a quote cancel orders before they place others. These functions check the custom fields and ask the
 // extensions first, so that a rejection costs the trader no order.

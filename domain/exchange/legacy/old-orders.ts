@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import type { InnerOrders } from "../commands/inner-orders.ts";
 import {
   encoders,
@@ -15,7 +16,6 @@ import { BUY } from "../markets/order-book.ts";
 import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
 import type { OrderCost } from "../trading/order-rules.ts";
 import { requestOf } from "../orders/order-request.ts";
-import { Rejection } from "../rejection.ts";
 
 /** Checks a market order of version 1, which holds all of its lots at the worst price, and has no smallest notional. */
 export function costOfMarketOrder1(side: Side, quantity: number, market: Market): OrderCost | Rejection {
@@ -59,7 +59,7 @@ export function placeBracket2(
     return { orderId: placed.reply.orderId, rejection: 0 };
   };
   const first = parts.submit(requestOf("bracket", order, context), context);
-  if (first instanceof Rejection) return first.send(context);
+  if (first instanceof Rejection) return reject(first, context);
   const { reply } = first;
   const { orderId, executedLots, status } = reply;
   const none = { takeProfitRejection: 0, stopRejection: 0 };

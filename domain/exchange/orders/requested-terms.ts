@@ -1,6 +1,6 @@
 // Checks, stores, hashes and shows the terms that clients set, as order-terms.ts declares them.
+import { Rejection } from "../../contract/rejection.ts";
 import { type Message, RejectionCode } from "../exchange-messages.ts";
-import { Rejection } from "../rejection.ts";
 import type { Order } from "./order.ts";
 import type { OrderRequest } from "./order-request.ts";
 import { terms } from "./order-terms.ts";

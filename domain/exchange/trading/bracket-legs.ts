@@ -1,9 +1,9 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { CancelReason, RejectionCode, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { Bracket } from "../orders/brackets.ts";
 import type { Order } from "../orders/order.ts";
-import { Rejection } from "../rejection.ts";
 import { placeLegs } from "./leg-placement.ts";
 import type { Trading } from "./trading.ts";
 

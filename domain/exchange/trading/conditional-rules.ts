@@ -1,5 +1,6 @@
 // Rules for orders that wait, spend an amount, or are valid for a part of the day.
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import {
   MarketPhase,
   OrderType,
@@ -18,7 +19,6 @@ import { observedPrice, risesFor } from "../markets/trigger-prices.ts";
 import { withoutFee } from "../orders/fees.ts";
 import { isResting } from "../orders/order.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
-import { Rejection } from "../rejection.ts";
 import type { Sweep } from "./market-sweep.ts";
 import {
   checkLimitOrder,

@@ -1,5 +1,6 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { mayAdd } from "../../contract/values/shares.ts";
 import { type ExchangeLimits, FIRST_MARKETS } from "../exchange-limits.ts";
 import {
@@ -18,7 +19,6 @@ import type { AccountTerms } from "../orders/account-terms.ts";
 import { isResting, type Order } from "../orders/order.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
 import type { Orders } from "../orders/orders.ts";
-import { Rejection } from "../rejection.ts";
 import { type Sweep, sweepBook } from "./market-sweep.ts";
 
 /** How far an order may trade, and for what it holds money or lots. */

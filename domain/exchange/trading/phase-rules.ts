@@ -1,8 +1,8 @@
+import { Rejection } from "../../contract/rejection.ts";
 import { MarketPhase, OrderType, RejectionCode } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import { isResting } from "../orders/order.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
-import { Rejection } from "../rejection.ts";
 import { willWait } from "./conditional-rules.ts";
 
 const { Closed, Halted, LimitOnly, Open, PostOnly } = MarketPhase;

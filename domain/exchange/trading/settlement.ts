@@ -1,11 +1,11 @@
 import { AMOUNT_MAX, type Accounts } from "../../accounts/accounts.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import { RejectionCode, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { AccountTerms } from "../orders/account-terms.ts";
 import { chargeOrder, worstFee } from "../orders/fees.ts";
 import type { Order } from "../orders/order.ts";
-import { Rejection } from "../rejection.ts";
 
 /** A trade between two orders. Amounts are minor units of the quote asset; a negative fee is a rebate. */
 export interface Match {

@@ -1,5 +1,6 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { Extensions } from "../../contract/services/extensions/extensions.ts";
 import { OrderHooks } from "../extensions/order-hooks.ts";
 import { AccountTerms } from "../orders/account-terms.ts";
@@ -24,7 +25,6 @@ import { TriggeredOrders } from "./triggered-orders.ts";
 import { AlgoOrders } from "../algo-orders/algo-orders.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Order } from "../orders/order.ts";
-import { Rejection } from "../rejection.ts";
 import { OrderLifecycle } from "./order-lifecycle.ts";
 import { SelfTrades } from "./self-trades.ts";
 

@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { InnerContext } from "../commands/inner-context.ts";
 import {
   CancelReason,
@@ -15,7 +16,6 @@ import type { Market } from "../markets/market.ts";
 import { observeTrades } from "../markets/trigger-prices.ts";
 import { withoutFee } from "../orders/fees.ts";
 import { isResting, type Order } from "../orders/order.ts";
-import { Rejection } from "../rejection.ts";
 import { BracketLegs } from "./bracket-legs.ts";
 import { checkLimitOrder, checkPrice, costAt, type OrderCost } from "./order-rules.ts";
 import type { Trading } from "./trading.ts";

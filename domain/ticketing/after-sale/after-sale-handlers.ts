@@ -1,5 +1,6 @@
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { noPlaces, type Payment } from "../payments/payment-book.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
 import { type SeatName, seatNameOf } from "../seating/seat-names.ts";
@@ -13,7 +14,6 @@ import { selectTickets } from "./ticket-selection.ts";
 import { placeOf } from "../extensions/hook-subjects.ts";
 import { payResale } from "../legacy/account-money.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, reject } from "../office/refusal.ts";
 import type { Buyer } from "../office/permissions.ts";
 import { checkResaleUntilClosed } from "../legacy/closed-resale.ts";
 
@@ -53,7 +53,7 @@ export class AfterSaleHandlers {
     if (selected === undefined) return undefined;
     const { refunds, events } = this.office;
     const refund = refunds.return(selected.ticketIds, keptAmount, context);
-    if (refund instanceof Refusal) return reject(refund, context);
+    if (refund instanceof Rejection) return reject(refund, context);
     refunds.reply(refund, context);
     events.refund(refund, context);
     return selected.show;
@@ -71,8 +71,8 @@ export class AfterSaleHandlers {
     const { show, accountId } = selected;
     const isOther = show.customerOf(accountId) !== show.customerOf(toAccountId);
     const recipient = { accountId: toAccountId, isForVenue: isOffice(context) };
-    const refusal = isOther ? this.office.checks.limit(show, recipient, ticketCount) : undefined;
-    if (refusal) return reject(refusal, context);
+    const rejection = isOther ? this.office.checks.limit(show, recipient, ticketCount) : undefined;
+    if (rejection) return reject(rejection, context);
     const orderId = this.office.placement.open(toAccountId, show.terms.id, context);
     const moved = { accountId: toAccountId, ticketCount, amount: 0, orderId: orderId || undefined };
     new encoders.TicketsMoved().reply(context).set(moved);
@@ -104,12 +104,12 @@ export class AfterSaleHandlers {
     if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
     const show = shows.get(tickets.showOf(ticketId))!;
     const buyer = permissions.authorize(accountId, show, context);
-    if (buyer instanceof Refusal) return reject(buyer, context);
-    const refusal =
+    if (buyer instanceof Rejection) return reject(buyer, context);
+    const rejection =
       context.version >= STRICT_LIMITS
         ? checks.resale(show, buyer, context)
         : checkResaleUntilClosed(checks, show, buyer, context);
-    if (refusal) return reject(refusal, context);
+    if (rejection) return reject(rejection, context);
     const { assetId } = show.terms;
     const isCovered = accounts.freeOf(accountId, assetId) >= price;
     const isRequested = context.version >= REFUND_METHODS && !isCovered && !buyer.isForVenue;
@@ -142,7 +142,7 @@ export class AfterSaleHandlers {
     buyer: Buyer,
     price: number,
     context: Context,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const { hooks, tickets } = this.office;
     if (!hooks.reviewsHolds) return undefined;
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
@@ -186,7 +186,7 @@ export class AfterSaleHandlers {
     if (show === undefined || !isOffered || show.phase === SalePhase.Cancelled) return false;
     const buyer = { accountId: paid.accountId, isForVenue };
     if (this.office.checks.limitAtPayment(show, buyer, 1, context)) return false;
-    if (money.collect(show, paid) instanceof Refusal) return false;
+    if (money.collect(show, paid) instanceof Rejection) return false;
     // A payment from before version 4 has no order yet.
     const orderId = paid.orderId || this.office.placement.open(paid.accountId, show.terms.id, context);
     const charge = { ...paid, orderId };
@@ -204,7 +204,7 @@ export class AfterSaleHandlers {
       return isOwnCard || part.isUnpaid === true ? part : { ...part, ...onAccount };
     });
     const repayment = money.payBack(show, proceeds, 0, context);
-    invariant(!(repayment instanceof Refusal)); // The payee has just received the money.
+    invariant(!(repayment instanceof Rejection)); // The payee has just received the money.
     charges.add(ticketId, charge);
     tickets.notePaymentMethod(ticketId, charge.way, charge.paymentId);
     events.charged(charge, show, context);

@@ -1,10 +1,10 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { parsePlaces, priceExchange, type WantedPlaces } from "./exchanged-price.ts";
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, reject } from "../office/refusal.ts";
 import { noSection } from "../holds/places.ts";
 
 /** Answers what an exchange would cost now, so that a customer knows the difference before it is paid. */
@@ -20,7 +20,7 @@ export function quoteExchange(
   const show = shows.get(showId);
   if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
   const wanted = parsePlaces(show, places, context);
-  if (wanted instanceof Refusal) return reject(wanted, context);
+  if (wanted instanceof Rejection) return reject(wanted, context);
   const { area, seats } = wanted;
   if (area === noSection) {
     const isForAll = seats.length === selected.ticketIds.length;
@@ -31,9 +31,9 @@ export function quoteExchange(
     return context.reject(RejectionCode.UnknownSection, area + 1);
   }
   const prices = quotedPrices(office, selected, wanted, context);
-  if (prices instanceof Refusal) return reject(prices, context);
+  if (prices instanceof Rejection) return reject(prices, context);
   const priced = priceExchange(office, selected, { ...wanted, prices }, context);
-  if (priced instanceof Refusal) return reject(priced, context);
+  if (priced instanceof Rejection) return reject(priced, context);
   const { difference } = priced;
   const amounts = { paidAmount: Math.max(0, difference), refundedAmount: Math.max(0, -difference) };
   new encoders.ExchangePriceDetails().reply(context).set(amounts);
@@ -45,13 +45,13 @@ function quotedPrices(
   selected: SelectedTickets,
   wanted: WantedPlaces,
   context: Context,
-): number[] | Refusal {
+): number[] | Rejection {
   const { hooks, permissions } = office;
   if (!hooks.setsPrices) return [];
   const buyer = permissions.authorize(selected.accountId, wanted.show, context);
-  if (buyer instanceof Refusal) return buyer;
+  if (buyer instanceof Rejection) return buyer;
   const draft = exchangeDraft(office, selected, wanted, buyer, context);
-  if (draft instanceof Refusal) return draft;
+  if (draft instanceof Rejection) return draft;
   const prices = hooks.prices(draft, context);
   hooks.drop();
   return prices;

@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import type { Office } from "../office/office.ts";
 import { type Charge, divide, rebook } from "../payments/ticket-charges.ts";
-import { Refusal } from "../office/refusal.ts";
 import type { PricedExchange } from "./exchanged-price.ts";
 
 /** The money of an exchange, which has moved. */
@@ -21,17 +21,17 @@ export function settleExchange(
   { selected, wanted, differences, difference }: PricedExchange,
   source: Charge,
   context: Context,
-): ExchangeSettlement | Refusal {
+): ExchangeSettlement | Rejection {
   const { tickets, charges, money, events, receipts, invoiceHandlers } = office;
   const { ticketIds, show: from } = selected;
   const before = ticketIds.map((id) => charges.of(id));
   const { booked, paidBack } = rebook(before, differences, { ...source, orderId: 0 });
   const surcharge = { ...source, amount: Math.max(0, difference) };
-  const refusal = money.collect(from, surcharge);
-  if (refusal) return refusal;
+  const rejection = money.collect(from, surcharge);
+  if (rejection) return rejection;
   const isRepaid = difference <= 0 && paidBack.length > 0;
   const repayment = isRepaid ? money.payBack(from, paidBack, 0, context) : undefined;
-  if (repayment instanceof Refusal) return repayment;
+  if (repayment instanceof Rejection) return repayment;
   // The order of each ticket pays its own part of the difference.
   const after = ticketIds.map((id, nth) =>
     booked[nth].map((charge) => ({ ...charge, orderId: charge.orderId || tickets.orderOf(id) })),

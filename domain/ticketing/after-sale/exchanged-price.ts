@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { partOf } from "../prices/share.ts";
 import type { PriceList } from "../prices/tariff.ts";
@@ -8,7 +9,6 @@ import { RejectionCode } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
 import type { SelectedTickets } from "./ticket-selection.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 import { noSection } from "../holds/places.ts";
 import { parseSeatNames } from "../seating/seat-names.ts";
 
@@ -44,9 +44,9 @@ export function parsePlaces(
   show: Show,
   { sectionNumber, seats, seatNames }: NamedPlaces,
   { version }: Context,
-): WantedPlaces | Refusal {
+): WantedPlaces | Rejection {
   const named = parseSeatNames(show.plan.chart, seatNames, version);
-  if (named instanceof Refusal) return named;
+  if (named instanceof Rejection) return named;
   const area = sectionNumber === undefined ? noSection : sectionNumber - 1;
   return { show, area, seats: Int32Array.from([...seats.map(({ seat }) => seat), ...named]).sort() };
 }
@@ -57,13 +57,13 @@ export function priceExchange(
   selected: SelectedTickets,
   wanted: WantedPlaces,
   context: Context,
-): PricedExchange | Refusal {
+): PricedExchange | Rejection {
   const differences: number[] = [];
   for (const [nth, ticketId] of selected.ticketIds.entries()) {
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const { price } = exchangedPrice(selected.show, page, at, wanted, nth, context);
-    if (price < 0) return refuse(RejectionCode.UnknownPriceType, page.priceType[at]);
+    if (price < 0) return new Rejection(RejectionCode.UnknownPriceType, page.priceType[at]);
     differences.push((wanted.prices?.[nth] ?? price) - (page.price[at] - page.fee[at]));
   }
   return { selected, wanted, differences, difference: differences.reduce((sum, one) => sum + one, 0) };

@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { noSlot } from "../holds/hold-table.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
@@ -27,7 +28,6 @@ import { PAYMENT_LEDGER, REFUND_METHODS, STRICT_LIMITS } from "../ticketing-vers
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse, reject } from "../office/refusal.ts";
 import { areaPlaces, noSection, seatPlaces } from "../holds/places.ts";
 import type { Buyer } from "../office/permissions.ts";
 import { placesOfTickets } from "../tickets/ticket-places.ts";
@@ -75,23 +75,23 @@ export class TicketExchange {
     if (selected === undefined) return undefined;
     const { ticketIds, accountId } = selected;
     const show = shows.get(request.showId);
-    if (show === undefined) return reject(refuse(RejectionCode.UnknownShow, request.showId), context);
+    if (show === undefined) return reject(new Rejection(RejectionCode.UnknownShow, request.showId), context);
     const used = ticketIds.find((id) => tickets.pageOf(id).enteredAt[tickets.rowOf(id)] !== 0);
-    if (used !== undefined) return reject(refuse(RejectionCode.TicketUsed, used), context);
+    if (used !== undefined) return reject(new Rejection(RejectionCode.TicketUsed, used), context);
     const wanted = parsePlaces(show, request, context);
-    if (wanted instanceof Refusal) return reject(wanted, context);
+    if (wanted instanceof Rejection) return reject(wanted, context);
     const buyer = permissions.authorize(accountId, show, context);
-    if (buyer instanceof Refusal) return reject(buyer, context);
+    if (buyer instanceof Rejection) return reject(buyer, context);
 
     this.release(selected);
     const priced =
       this.check(selected, wanted, buyer, context) ?? this.review(selected, wanted, buyer, context);
-    if (priced instanceof Refusal) {
+    if (priced instanceof Rejection) {
       this.occupy(selected);
       return this.abort(priced, context);
     }
     const settlement = this.settle(priced, buyer, request, context);
-    if (settlement instanceof Refusal) {
+    if (settlement instanceof Rejection) {
       this.occupy(selected);
       const mayUseCard = context.version >= REFUND_METHODS && !buyer.isForVenue;
       if (settlement.code !== RejectionCode.InsufficientFunds || !mayUseCard) {
@@ -114,9 +114,9 @@ export class TicketExchange {
   }
 
   /** Rejects an exchange to which extensions may have consented. */
-  private abort(refusal: Refusal, context: Context): undefined {
+  private abort(rejection: Rejection, context: Context): undefined {
     this.office.hooks.drop();
-    return reject(refusal, context);
+    return reject(rejection, context);
   }
 
   /** Prices the exchange, with the prices and the consent of extensions. */
@@ -125,13 +125,13 @@ export class TicketExchange {
     wanted: WantedPlaces,
     buyer: Buyer,
     context: Context,
-  ): PricedExchange | Refusal {
+  ): PricedExchange | Rejection {
     const { office } = this;
     if (!office.hooks.reviewsHolds) return priceExchange(office, selected, wanted, context);
     const draft = exchangeDraft(office, selected, wanted, buyer, context);
-    if (draft instanceof Refusal) return draft;
+    if (draft instanceof Rejection) return draft;
     const extras = office.hooks.review(draft, context);
-    if (extras instanceof Refusal) return extras;
+    if (extras instanceof Rejection) return extras;
     return priceExchange(office, selected, { ...wanted, prices: extras.prices }, context);
   }
 
@@ -140,10 +140,10 @@ export class TicketExchange {
     buyer: Buyer,
     request: Message<"ExchangeTickets">,
     context: Context,
-  ): ExchangeSettlement | Refusal {
+  ): ExchangeSettlement | Rejection {
     if (context.version < REFUND_METHODS) return settleThroughHolder(this.office, priced, buyer, context);
     const { difference: expected = priced.difference, isByCard } = request;
-    if (expected !== priced.difference) return refuse(RejectionCode.PriceChanged);
+    if (expected !== priced.difference) return new Rejection(RejectionCode.PriceChanged);
     return settleExchange(
       this.office,
       priced,
@@ -165,9 +165,10 @@ export class TicketExchange {
     const { ticketIds, accountId, show: from } = selected;
     const { show, area, seats, prices = [] } = wanted;
     const underWay = payments.underWayForTicket(ticketIds[0], accountId);
-    if (underWay !== undefined) return this.abort(refuse(RejectionCode.PaymentUnderWay, underWay), context);
-    const refusal = checks.holdQuota(accountId, context);
-    if (refusal) return this.abort(refusal, context);
+    if (underWay !== undefined)
+      return this.abort(new Rejection(RejectionCode.PaymentUnderWay, underWay), context);
+    const rejection = checks.holdQuota(accountId, context);
+    if (rejection) return this.abort(rejection, context);
     const { id: showId, assetId } = show.terms;
     // A ticket may keep a place that another one of them has now.
     const free = seats.filter((seat) => !ticketIds.includes(show.owner[seat]));
@@ -233,10 +234,10 @@ export class TicketExchange {
     const prices = records.payments.get(paymentId)?.[0].prices ?? [];
     const wanted = { show, area, seats: Int32Array.from(seats), priceList, prices };
     this.release(selected);
-    const refusal = this.exchangePaid(selected, wanted, charge, context);
-    if (refusal) this.occupy(selected);
+    const rejection = this.exchangePaid(selected, wanted, charge, context);
+    if (rejection) this.occupy(selected);
     else waitingListHandlers.offerFreed(from, context);
-    return refusal === undefined;
+    return rejection === undefined;
   }
 
   /** Moves released tickets whose price difference has arrived. */
@@ -245,20 +246,20 @@ export class TicketExchange {
     wanted: WantedPlaces,
     charge: Charge,
     context: Context,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const { accountId, ticketIds } = selected;
     const addedCount = wanted.show === selected.show ? 0 : ticketIds.length;
     const customer = { accountId, isForVenue: false };
-    const refusal = this.office.checks.limitAtPayment(wanted.show, customer, addedCount, context);
-    if (refusal) return refusal;
+    const rejection = this.office.checks.limitAtPayment(wanted.show, customer, addedCount, context);
+    if (rejection) return rejection;
     // The request has passed the other rules for customers, and the extensions.
     const venue = { accountId, isForVenue: true };
     const priced =
       this.check(selected, wanted, venue, context) ?? priceExchange(this.office, selected, wanted, context);
-    if (priced instanceof Refusal) return priced;
-    if (priced.difference !== charge.amount) return refuse(RejectionCode.PriceChanged);
+    if (priced instanceof Rejection) return priced;
+    if (priced.difference !== charge.amount) return new Rejection(RejectionCode.PriceChanged);
     const settlement = settleExchange(this.office, priced, charge, context);
-    if (settlement instanceof Refusal) return settlement;
+    if (settlement instanceof Rejection) return settlement;
     this.move(priced, customer, settlement, context);
     return undefined;
   }
@@ -299,20 +300,20 @@ export class TicketExchange {
     wanted: WantedPlaces,
     buyer: Buyer,
     context: Context,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const { checks, tickets } = this.office;
     const { show, area, seats } = wanted;
     const count = ticketIds.length;
     const isSamePayee = show.terms.payeeAccountId === from.terms.payeeAccountId;
     if (!isSamePayee || show.terms.assetId !== from.terms.assetId) {
-      return refuse(RejectionCode.OtherShow, show.terms.id);
+      return new Rejection(RejectionCode.OtherShow, show.terms.id);
     }
-    const refusal =
+    const rejection =
       checks.sale(show, buyer, count, context) ??
       (show === from ? undefined : checks.admission(show, buyer, context));
-    if (refusal) return refusal;
+    if (rejection) return rejection;
     if (area !== noSection) return checks.area(show, area, count);
-    if (seats.length !== count) return refuse(RejectionCode.CountOutOfRange, seats.length);
+    if (seats.length !== count) return new Rejection(RejectionCode.CountOutOfRange, seats.length);
     const wheelchairs = wheelchairsAmong(from, placesOfTickets(tickets, ticketIds).seats);
     return (
       checks.seats(show, buyer, seats, noSlot, context) ??

@@ -24,27 +24,27 @@ export function selectTickets(
   context: Context,
 ): SelectedTickets | undefined {
   const ticketIds = given.map(({ ticketId }) => ticketId).sort((a, b) => a - b);
-  const refuse = (code: number, value?: number): undefined => {
+  const rejectWith = (code: number, value?: number): undefined => {
     context.reject(code, value);
   };
   const [first] = ticketIds;
-  if (first === undefined) return refuse(RejectionCode.CountOutOfRange, 0);
+  if (first === undefined) return rejectWith(RejectionCode.CountOutOfRange, 0);
   const show = shows.get(tickets.showOf(first));
   const isForCaller = areOwn
     ? isOffice(context) || (show !== undefined && permissions.isOwn(tickets.accountOf(first), context))
     : permissions.maySell(show, context);
   // Tickets of other customers are rejected like unknown ones.
   if (!isForCaller) {
-    return areOwn ? refuse(RejectionCode.UnknownTicket, first) : refuse(RejectionCode.Forbidden);
+    return areOwn ? rejectWith(RejectionCode.UnknownTicket, first) : rejectWith(RejectionCode.Forbidden);
   }
-  if (show === undefined) return refuse(RejectionCode.UnknownTicket, first);
+  if (show === undefined) return rejectWith(RejectionCode.UnknownTicket, first);
   const accountId = tickets.accountOf(first);
   for (const [at, ticketId] of ticketIds.entries()) {
-    if (!tickets.has(ticketId)) return refuse(RejectionCode.UnknownTicket, ticketId);
+    if (!tickets.has(ticketId)) return rejectWith(RejectionCode.UnknownTicket, ticketId);
     const isAlike = tickets.showOf(ticketId) === show.terms.id && tickets.accountOf(ticketId) === accountId;
-    if (!isAlike || ticketIds[at - 1] === ticketId) return refuse(RejectionCode.NotOneAccount, ticketId);
+    if (!isAlike || ticketIds[at - 1] === ticketId) return rejectWith(RejectionCode.NotOneAccount, ticketId);
     if (tickets.statusOf(ticketId) === TicketStatus.Refunded) {
-      return refuse(RejectionCode.TicketRefunded, ticketId);
+      return rejectWith(RejectionCode.TicketRefunded, ticketId);
     }
   }
   return { ticketIds, accountId, show };

@@ -3,8 +3,8 @@ import { Target } from "../../bank/journal-fields.ts";
 import { knownEntries, listEntries, statusOf } from "../../bank/journal-queries.ts";
 import { BLANK_ENTRY, isWaiting } from "../../bank/journal-state.ts";
 import type { Context } from "../../contract/context.ts";
+import { reject, type Rejection } from "../../contract/rejection.ts";
 import type { Office } from "../office/office.ts";
-import { type Refusal, reject } from "../office/refusal.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { layoutsMax } from "./bank-part.ts";
 import { candidatesMax } from "./journal-part.ts";
@@ -22,8 +22,8 @@ export class JournalHandlers {
   }
 
   onRecordBankBalance(command: Decoder<"RecordBankBalance">, context: Context): void {
-    const refusal = new OfficeBooks(this.office, context).journal.recordBalance(command.toObject());
-    if (refusal) return reject(refusal, context);
+    const rejection = new OfficeBooks(this.office, context).journal.recordBalance(command.toObject());
+    if (rejection) return reject(rejection, context);
     new encoders.BankBalanceNoted().reply(context).assetId = command.assetId;
   }
 
@@ -99,11 +99,11 @@ export class JournalHandlers {
   private change(
     entryId: number,
     context: Context,
-    step: (journal: OfficeBooks["journal"]) => Refusal | undefined,
+    step: (journal: OfficeBooks["journal"]) => Rejection | undefined,
   ): void {
     const books = new OfficeBooks(this.office, context);
-    const refusal = step(books.journal);
-    if (refusal) return reject(refusal, context);
+    const rejection = step(books.journal);
+    if (rejection) return reject(rejection, context);
     new encoders.BankEntryStatus()
       .reply(context)
       .set({ isLate: books.isLate, ...statusOf(this.office.bank, entryId) });

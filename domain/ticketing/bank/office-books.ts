@@ -5,10 +5,10 @@ import { Journal } from "../../bank/journal.ts";
 import { Target } from "../../bank/journal-fields.ts";
 import { type Entry, type Posting, sumOf } from "../../bank/journal-state.ts";
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { isReversed } from "../ledger/ledger-payment.ts";
 import { isSameAccount } from "../ledger/refund-accounts.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 import { encoders, RejectionCode } from "../ticketing-messages.ts";
 import { byTransfer, isReceivedTransfer } from "./expectations.ts";
 
@@ -28,11 +28,11 @@ const REJECTIONS: Readonly<Record<JournalProblem, number>> = {
 };
 
 /** What a match means in the ticket office, during one request. A posting's `bookingId` is its order. Cold path. */
-export class OfficeBooks implements Books<Refusal> {
-  readonly journal: Journal<Refusal>;
+export class OfficeBooks implements Books<Rejection> {
+  readonly journal: Journal<Rejection>;
   readonly now: number;
   readonly principalId: number;
-  readonly limits: Books<Refusal>["limits"];
+  readonly limits: Books<Rejection>["limits"];
   /** True once this request has paid an invoice whose seats are gone. */
   isLate = false;
 
@@ -54,16 +54,16 @@ export class OfficeBooks implements Books<Refusal> {
     return [...this.office.expectations.files(assetId, fileId).values()];
   }
 
-  post(entryId: number, entry: Entry, part: Part): number | Refusal {
+  post(entryId: number, entry: Entry, part: Part): number | Rejection {
     const orderId = this.book(entryId, entry, part);
-    if (!(orderId instanceof Refusal)) this.settle(entry, part.amount);
+    if (!(orderId instanceof Rejection)) this.settle(entry, part.amount);
     return orderId;
   }
 
-  undo(entryId: number, entry: Entry, posting: Posting): Refusal | undefined {
-    const refusal = this.unbook(entryId, entry, posting);
-    if (refusal === undefined) this.settle(entry, -posting.amount);
-    return refusal;
+  undo(entryId: number, entry: Entry, posting: Posting): Rejection | undefined {
+    const rejection = this.unbook(entryId, entry, posting);
+    if (rejection === undefined) this.settle(entry, -posting.amount);
+    return rejection;
   }
 
   erase(entryId: number, { payer, purpose, iban }: Pick<Entry, "payer" | "purpose" | "iban">): void {
@@ -78,14 +78,14 @@ export class OfficeBooks implements Books<Refusal> {
     new encoders.BankTextsExpire().schedule(this.context, timeUs, entryId);
   }
 
-  refuse(problem: JournalProblem, value?: number): Refusal {
-    return refuse(REJECTIONS[problem], value);
+  rejectionOf(problem: JournalProblem, value?: number): Rejection {
+    return new Rejection(REJECTIONS[problem], value);
   }
 
-  private book(entryId: number, entry: Entry, { target, targetId, amount }: Part): number | Refusal {
+  private book(entryId: number, entry: Entry, { target, targetId, amount }: Part): number | Rejection {
     const { expectations, ledgerBook, incoming, payouts } = this.office;
     const { context } = this;
-    const unknown = refuse(RejectionCode.UnknownPayment, targetId);
+    const unknown = new Rejection(RejectionCode.UnknownPayment, targetId);
     if (target === Target.Payout) {
       const payout = payouts.get(targetId);
       if (payout?.amount !== Math.abs(amount) || !expectations.awaits(payout, entry)) return unknown;
@@ -98,7 +98,7 @@ export class OfficeBooks implements Books<Refusal> {
       const claim = ledgerBook.get(targetId);
       if (claim?.assetId !== entry.assetId || amount < 0) return unknown;
       const confirmed = incoming.confirm(targetId, amount, { ...entry, entryId }, context);
-      return confirmed instanceof Refusal ? confirmed : claim.orderId;
+      return confirmed instanceof Rejection ? confirmed : claim.orderId;
     }
     if (amount > 0) return this.receive(entryId, entry, targetId, amount);
     const equal = byTransfer(expectations.receivedFor(targetId, entry)).filter(
@@ -109,7 +109,7 @@ export class OfficeBooks implements Books<Refusal> {
     return recalled[0]?.orderId ?? unknown;
   }
 
-  private unbook(entryId: number, entry: Entry, posting: Posting): Refusal | undefined {
+  private unbook(entryId: number, entry: Entry, posting: Posting): Rejection | undefined {
     const { ledgerBook, incoming, payouts } = this.office;
     const [{ context }, { target, targetId, amount, bookingId }] = [this, posting];
     if (target === Target.Payout) {
@@ -119,7 +119,7 @@ export class OfficeBooks implements Books<Refusal> {
     const payment = ledgerBook
       .of(bookingId)
       .findLast((each) => isReceivedTransfer(each) && each.entryId === entryId && each.amount === amount);
-    if (payment === undefined) return refuse(RejectionCode.BankPaymentGone);
+    if (payment === undefined) return new Rejection(RejectionCode.BankPaymentGone);
     return target === Target.Claim
       ? incoming.unconfirm(payment.ledgerId, context)
       : incoming.reverse(payment.ledgerId, context);
@@ -128,7 +128,7 @@ export class OfficeBooks implements Books<Refusal> {
   private undoRecall(
     entry: Entry,
     { targetId, amount, bookingId, postedAtUs }: Posting,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const reversed = this.office.ledgerBook
       .of(bookingId)
       .filter((each) => isReversed(each) && each.paymentId === targetId && each.changedAt === postedAtUs);
@@ -137,15 +137,15 @@ export class OfficeBooks implements Books<Refusal> {
     };
     // The debit was somebody else's, and so is its account.
     const received = this.receive(entryId, { ...entry, iban: "", holder: "" }, targetId, -amount);
-    return received instanceof Refusal ? received : undefined;
+    return received instanceof Rejection ? received : undefined;
   }
 
-  private receive(entryId: number, entry: Entry, paymentId: number, amount: number): number | Refusal {
+  private receive(entryId: number, entry: Entry, paymentId: number, amount: number): number | Rejection {
     const { expectations, incoming } = this.office;
     const invoice = expectations.invoiceOf(paymentId);
-    if (invoice?.assetId !== entry.assetId) return refuse(RejectionCode.InvoiceNotOpen, paymentId);
-    const refusal = incoming.check(invoice, amount);
-    if (refusal !== undefined) return refusal;
+    if (invoice?.assetId !== entry.assetId) return new Rejection(RejectionCode.InvoiceNotOpen, paymentId);
+    const rejection = incoming.check(invoice, amount);
+    if (rejection !== undefined) return rejection;
     if (incoming.receive(invoice, amount, { ...entry, entryId }, this.context).isLate) this.isLate = true;
     return invoice.orderId;
   }

@@ -3,8 +3,8 @@ import { EntryState, Target } from "../../bank/journal-fields.ts";
 import { findByFingerprints } from "../../bank/journal-queries.ts";
 import { type Entry, isWaiting, type Posting, postingsInForce, sumOf } from "../../bank/journal-state.ts";
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import type { Office } from "../office/office.ts";
-import { type Refusal, refuse, reject } from "../office/refusal.ts";
 import { isOpen, type Payment } from "../payments/payment-book.ts";
 import { AssignedAs, type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { BANK_JOURNAL } from "../ticketing-versions.ts";
@@ -53,8 +53,8 @@ export class TransferHandlers {
     else if (arrived.amount === 0) context.reject(RejectionCode.AmountOutOfRange, 0);
     else if (transferId === 0) context.reject(RejectionCode.UnknownTransfer, 0);
     else {
-      const refusal = books.journal.add(transferId, entry);
-      if (refusal) reject(refusal, context);
+      const rejection = books.journal.add(transferId, entry);
+      if (rejection) reject(rejection, context);
       else this.reply(transferId, { wasKnown: false, isLate: books.isLate }, context);
     }
     // The log has the payer of a known or rejected transfer, too.
@@ -76,11 +76,11 @@ export class TransferHandlers {
     }
     if (invoice === undefined) return context.reject(RejectionCode.InvoiceNotOpen, paymentId);
     const books = new OfficeBooks(this.office, context);
-    const refusal =
+    const rejection =
       assignment.assignedAs === AssignedAs.Recorded
         ? this.confirm(books, assignment, invoice)
         : this.pay(books, assignment, entry, invoice);
-    if (refusal) return reject(refusal, context);
+    if (rejection) return reject(rejection, context);
     this.reply(transferId, { wasKnown: true, isLate: books.isLate }, context);
   }
 
@@ -93,8 +93,8 @@ export class TransferHandlers {
     }
     const { journal } = new OfficeBooks(this.office, context);
     const own = { target: Target.Own, targetId: 0, amount: entry.openAmount };
-    const refusal = own.amount === 0 ? undefined : journal.assign(transferId, [own]);
-    if (refusal) return reject(refusal, context);
+    const rejection = own.amount === 0 ? undefined : journal.assign(transferId, [own]);
+    if (rejection) return reject(rejection, context);
     this.reply(transferId, { wasKnown: true }, context);
   }
 
@@ -137,9 +137,9 @@ export class TransferHandlers {
     { journal }: OfficeBooks,
     { transferId, amount }: Assignment,
     invoice: Payment,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const parts = this.office.expectations.confirming(invoice, amount);
-    if (sumOf(parts) < amount) return refuse(RejectionCode.TooMuchAssigned, sumOf(parts));
+    if (sumOf(parts) < amount) return new Rejection(RejectionCode.TooMuchAssigned, sumOf(parts));
     return amount === 0 ? undefined : journal.assign(transferId, parts);
   }
 
@@ -149,7 +149,7 @@ export class TransferHandlers {
     assignment: Assignment,
     entry: Entry,
     invoice: Payment,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const { ledger, incoming } = this.office;
     const { transferId, paymentId, amount, assignedAs } = assignment;
     const isFormer = ({ target, targetId }: Posting): boolean =>
@@ -157,10 +157,10 @@ export class TransferHandlers {
     // Only UndoBankEntry takes back a payment that has issued tickets.
     const replaced = sumOf(this.partPaymentsOf(entry).filter(isFormer));
     const due = assignedAs === AssignedAs.Overpayment ? Infinity : ledger.dueOn(invoice);
-    if (!this.isListed(entry)) return refuse(RejectionCode.UnknownTransfer, transferId);
-    if (due === 0) return refuse(RejectionCode.InvoiceNotOpen, paymentId);
+    if (!this.isListed(entry)) return new Rejection(RejectionCode.UnknownTransfer, transferId);
+    if (due === 0) return new Rejection(RejectionCode.InvoiceNotOpen, paymentId);
     const amountMax = invoice.assetId === entry.assetId ? Math.min(entry.openAmount, due) + replaced : 0;
-    if (amount > amountMax) return refuse(RejectionCode.TooMuchAssigned, amountMax);
+    if (amount > amountMax) return new Rejection(RejectionCode.TooMuchAssigned, amountMax);
     if (amount === replaced) return undefined;
     return (
       (amount === 0 ? undefined : incoming.check(invoice, amount)) ??

@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { noSlot } from "../holds/hold-table.ts";
 import {
   type CreditLine,
@@ -20,7 +21,6 @@ import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
 import { ORDER_LEDGER, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
 import { creditLinesMax } from "./books-part.ts";
-import { Refusal, reject } from "../office/refusal.ts";
 
 const listMax = 500;
 
@@ -56,15 +56,15 @@ export class InvoiceHandlers {
     if (recipient.trim() === "") return context.reject(RejectionCode.NameEmpty);
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
-    if (asked instanceof Refusal) return reject(asked, context);
+    if (asked instanceof Rejection) return reject(asked, context);
     const payees = holdIds.map((id) => holds.showAt(holds.find(id)).terms.payeeAccountId);
     const other = payees.findIndex((payee) => payee !== payees[0]);
     if (other > 0) return context.reject(RejectionCode.NotPaidTogether, holdIds[other]);
     const split = checkouts.splitInvoice(holdIds, context);
-    if (split instanceof Refusal) return reject(split, context);
+    if (split instanceof Rejection) return reject(split, context);
     for (const id of holdIds) {
       const hold = holdLifecycle.reserveHold(id, payBy, context);
-      if (hold instanceof Refusal) {
+      if (hold instanceof Rejection) {
         if (split) hooks.drop();
         return reject(hold, context);
       }

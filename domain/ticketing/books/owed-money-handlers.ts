@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { Takings } from "../shows/takings.ts";
 import {
   type Decoder,
@@ -11,7 +12,6 @@ import {
 } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
-import { Refusal, reject } from "../office/refusal.ts";
 import { isDue, type LedgerPayment } from "../ledger/ledger-payment.ts";
 import { payoutOf } from "../ledger/payouts.ts";
 
@@ -64,7 +64,7 @@ export class OwedMoneyHandlers {
     if (context.version < PAYMENT_LEDGER) return storedRefunds.pay(command, context);
     const { refundId, isByTransfer, isInCash = false, amount } = command.toObject();
     const entry = payouts.payable(refundId, amount);
-    if (entry instanceof Refusal) return reject(entry, context);
+    if (entry instanceof Rejection) return reject(entry, context);
     if (isInCash && entry.refund.fileId !== 0) return context.reject(RejectionCode.RefundNotOwed, refundId);
     this.noted.reply(context).refundId = refundId;
     const planned = isByTransfer ? PaymentWay.Transfer : entry.refund.method;

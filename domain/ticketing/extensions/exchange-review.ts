@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { exchangedPrice, type WantedPlaces } from "../after-sale/exchanged-price.ts";
 import type { SelectedTickets } from "../after-sale/ticket-selection.ts";
 import { noSeat } from "../halls/show.ts";
@@ -6,7 +7,6 @@ import { RejectionCode } from "../ticketing-messages.ts";
 import { placeOf } from "./hook-subjects.ts";
 import type { HoldDraft } from "./office-hooks.ts";
 import type { Office } from "../office/office.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 import { noSection } from "../holds/places.ts";
 import type { Buyer } from "../office/permissions.ts";
 
@@ -17,7 +17,7 @@ export function exchangeDraft(
   wanted: WantedPlaces,
   buyer: Buyer,
   context: Context,
-): HoldDraft | Refusal {
+): HoldDraft | Rejection {
   const { tickets, records, hooks } = office;
   const { ticketIds, accountId } = selected;
   const { show, area, seats } = wanted;
@@ -29,7 +29,7 @@ export function exchangeDraft(
     return placeOf(show, area === noSection ? seats[nth] : noSeat, area, page.priceType[at], price);
   });
   const unpriced = places.find(({ price }) => price < 0);
-  if (unpriced !== undefined) return refuse(RejectionCode.UnknownPriceType, unpriced.priceType);
+  if (unpriced !== undefined) return new Rejection(RejectionCode.UnknownPriceType, unpriced.priceType);
   const customFields = records.customFieldsOf(tickets.holdOf(ticketIds[0]), accountId);
   return {
     reason: "exchange",

@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import type { Rejection } from "../../contract/rejection.ts";
 import { discountOf } from "../fairness/voucher-seats.ts";
 import type { Show } from "../halls/show.ts";
 import { emptyNote } from "../holds/hold-table.ts";
@@ -8,7 +9,6 @@ import { type HoldExtras, isEmpty } from "./extension-records.ts";
 import { type HeldPlaces, placesOf, withPrices } from "./hook-subjects.ts";
 import type { HoldDraft } from "./office-hooks.ts";
 import type { Office } from "../office/office.ts";
-import type { Refusal } from "../office/refusal.ts";
 import type { Places } from "../holds/places.ts";
 import type { HoldRequest } from "../holds/hold-lifecycle.ts";
 
@@ -34,7 +34,7 @@ export class HoldReview {
     held: Places,
     context: Context,
     terms: Partial<PriceTerms> = {},
-  ): HoldExtras | Refusal {
+  ): HoldExtras | Rejection {
     const { accountId, isForVenue: isByOffice } = buyer;
     const discount = discountOf(this.office, show, accountId, held, context.version);
     const places = placesOf(show, held, show.tariff.at(context.now), { ...emptyNote, ...discount, ...terms });
@@ -42,7 +42,7 @@ export class HoldReview {
     return this.office.hooks.review(draft, context);
   }
 
-  ofChange(slot: number, changed: HoldChange, context: Context): HoldExtras | Refusal {
+  ofChange(slot: number, changed: HoldChange, context: Context): HoldExtras | Rejection {
     const { holds, hooks } = this.office;
     const show = holds.showAt(slot);
     const next = { ...holds.placesOf(slot), ...holds.noteOf(slot), ...holds.extrasOf(slot), ...changed };

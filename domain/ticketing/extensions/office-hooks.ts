@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection, RejectionCatcher } from "../../contract/rejection.ts";
 import type { CustomFields } from "../../contract/services/extensions/custom-fields.ts";
 import type { Hook } from "../../contract/services/extensions/hook.ts";
 import { customValuesOf } from "../../contract/values/custom-values.ts";
@@ -20,7 +21,6 @@ import type {
   WantedHold,
 } from "./theatre-hooks.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 
 /** A hold as it would be after a command. Extensions see it before anything changes. */
 export interface HoldDraft {
@@ -79,36 +79,37 @@ export class OfficeHooks {
   }
 
   /** Checks the answers of a request; required ones may follow later. @returns the text to store */
-  admit(customFields: string): string | Refusal {
-    const catcher = new RefusalCatcher();
+  admit(customFields: string): string | Rejection {
+    const catcher = new RejectionCatcher();
     return (
-      this.fields.admit(customFields, RejectionCode.UndeclaredCustomField, catcher, false) ?? catcher.refusal!
+      this.fields.admit(customFields, RejectionCode.UndeclaredCustomField, catcher, false) ??
+      catcher.rejection!
     );
   }
 
   /** Asks for the prices of a hold, and then for consent. */
-  review(draft: HoldDraft, context: Context): HoldExtras | Refusal {
+  review(draft: HoldDraft, context: Context): HoldExtras | Rejection {
     const prices = this.prices(draft, context);
-    if (prices instanceof Refusal) return prices;
-    const refusal = this.approve({ ...draft, places: withPrices(draft.places, prices) }, context);
-    return refusal ?? { prices, customFields: draft.customFields };
+    if (prices instanceof Rejection) return prices;
+    const rejection = this.approve({ ...draft, places: withPrices(draft.places, prices) }, context);
+    return rejection ?? { prices, customFields: draft.customFields };
   }
 
   /** @returns a price for each place, or none without the hook */
-  prices(draft: HoldDraft, context: Context): number[] | Refusal {
+  prices(draft: HoldDraft, context: Context): number[] | Rejection {
     if (!this.ticketPrice.isUsed) return [];
     const prices: number[] = [];
     for (const [index, place] of draft.places.entries()) {
       const ticket = { ...holdFactsOf(draft), ...place, index, ticketCount: draft.places.length };
-      const refusal = ask(this.ticketPrice, ticket, context);
-      if (refusal) return refusal;
+      const rejection = ask(this.ticketPrice, ticket, context);
+      if (rejection) return rejection;
       prices.push(ticket.price);
     }
     return prices;
   }
 
   /** Asks for consent to places whose prices are final. */
-  approve(draft: HoldDraft, context: Context): Refusal | undefined {
+  approve(draft: HoldDraft, context: Context): Rejection | undefined {
     if (!this.beforeHold.isUsed) return undefined;
     const { places: tickets, previousCount, previousShowId } = draft;
     const hold = { ...holdFactsOf(draft), tickets, previousCount, previousShowId };
@@ -120,7 +121,7 @@ export class OfficeHooks {
     { accountId, assetId, amount }: Pick<Checkout, "accountId" | "assetId" | "amount">,
     slots: readonly number[],
     context: Context,
-  ): number | Refusal {
+  ): number | Rejection {
     if (!this.prepaidAccount.isUsed || context.version < ORDER_LEDGER) return 0;
     const { holds, deposits } = this.office;
     const isPartlyPrepaid = deposits.of(holds.noteOf(slots[0]).orderId).some(isPrepaid);
@@ -144,7 +145,7 @@ export class OfficeHooks {
     ticketIds: readonly number[],
     amountOf: () => number,
     context: Context,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     if (!this.beforeRefund.isUsed || show.phase === SalePhase.Cancelled) return undefined;
     const refund = this.refundOf(show, ticketIds, amountOf());
     return ask(this.beforeRefund, refund, context);
@@ -211,22 +212,13 @@ export class OfficeHooks {
   }
 }
 
-/** Stands in for the context during one call, because hooks and custom fields would send their rejection. */
-class RefusalCatcher {
-  refusal: Refusal | undefined;
-
-  reject(code: number, value?: number): void {
-    this.refusal = refuse(code, value);
-  }
-}
-
 function ask<Subject extends object>(
   hook: Hook<Subject>,
   subject: Subject,
   context: Context,
-): Refusal | undefined {
-  const catcher = new RefusalCatcher();
-  return hook.ask(subject, context, catcher) ? undefined : catcher.refusal;
+): Rejection | undefined {
+  const catcher = new RejectionCatcher();
+  return hook.ask(subject, context, catcher) ? undefined : catcher.rejection;
 }
 
 function holdFactsOf({ reason, show, accountId, holdId, isByOffice, customFields }: HoldDraft) {

@@ -1,11 +1,11 @@
 import type { Context } from "../../contract/context.ts";
+import { reject } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
 import { isSlip } from "../shows/typed-time.ts";
 import { holdDurationUsMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { WaitingRoom } from "./waiting-room.ts";
 import type { Office } from "../office/office.ts";
-import { reject } from "../office/refusal.ts";
 
 const second = 1_000_000;
 /** Number of admission steps in a second. */
@@ -49,8 +49,8 @@ export class QueueHandlers {
 
   onJoinQueue({ showId, accountId }: Decoder<"JoinQueue">, context: Context): void {
     const { permissions, shows } = this.office;
-    const refusal = permissions.checkOwner(accountId, context);
-    if (refusal) return reject(refusal, context);
+    const rejection = permissions.checkOwner(accountId, context);
+    if (rejection) return reject(rejection, context);
     const queue = this.find(showId, context);
     if (queue === undefined) return;
     queue.join(shows.get(showId)!.customerOf(accountId));

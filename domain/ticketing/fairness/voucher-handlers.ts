@@ -1,11 +1,11 @@
 import { utf8Length } from "../../contract/values/text.ts";
 import type { Context } from "../../contract/context.ts";
+import { reject } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { LAPSED_VOUCHERS } from "../ticketing-versions.ts";
 import type { Voucher } from "./vouchers.ts";
 import type { Office } from "../office/office.ts";
-import { reject } from "../office/refusal.ts";
 
 const million = 1_000_000;
 const listMax = 500;
@@ -69,8 +69,8 @@ export class VoucherHandlers {
   /** Applies a voucher to a customer. It replaces the customer's earlier voucher for the show. */
   onUseVoucher({ showId, accountId, code: typed }: Decoder<"UseVoucher">, context: Context): void {
     const { permissions, shows } = this.office;
-    const refusal = permissions.checkOwner(accountId, context);
-    if (refusal) return reject(refusal, context);
+    const rejection = permissions.checkOwner(accountId, context);
+    if (rejection) return reject(rejection, context);
     const show = shows.get(showId);
     const voucher = show?.vouchers.byCode.get(plain(typed));
     const isThere = voucher !== undefined && !voucher.isWithdrawn;

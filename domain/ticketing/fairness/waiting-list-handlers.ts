@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
 import { countAccessible } from "../seating/accessible-seats.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
@@ -6,7 +7,6 @@ import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-m
 import { UNPAID_SEATS_RETURN } from "../ticketing-versions.ts";
 import type { WaitingParty } from "./waiting-list.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, reject } from "../office/refusal.ts";
 import type { HoldResult } from "../holds/hold-lifecycle.ts";
 
 /** Shortest time for which an offer lasts, whatever the show's hold duration is. */
@@ -45,9 +45,9 @@ export class WaitingListHandlers {
     const show = shows.get(showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     const buyer = permissions.authorize(accountId, show, context);
-    if (buyer instanceof Refusal) return reject(buyer, context);
-    const refusal = checks.sale(show, buyer, seatCount, context) ?? checks.admission(show, buyer, context);
-    if (refusal) return reject(refusal, context);
+    if (buyer instanceof Rejection) return reject(buyer, context);
+    const rejection = checks.sale(show, buyer, seatCount, context) ?? checks.admission(show, buyer, context);
+    if (rejection) return reject(rejection, context);
     if (hasBegun(show, context)) return context.reject(RejectionCode.SaleClosed);
     const isSold = category === 0 || show.tariff.lists[0].listed.some((price) => price.category === category);
     if (!isSold) return context.reject(RejectionCode.CategoryOutOfRange, category);
@@ -94,7 +94,7 @@ export class WaitingListHandlers {
         }
         // A party that an extension rejects keeps its place, and the next one gets the seats.
         const hold = holdLifecycle.holdForParty(show, party, context);
-        if (!(hold instanceof Refusal)) holds.set(party.accountId, this.offer(hold, party, context));
+        if (!(hold instanceof Rejection)) holds.set(party.accountId, this.offer(hold, party, context));
         else if (hold.code === RejectionCode.SoldOut) unmet.add(party);
       }
     }

@@ -1,12 +1,12 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import { type Context, Role } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { mayAdd } from "../../contract/values/shares.ts";
 import type { Chart } from "./chart.ts";
 import { proofUsMax } from "../fairness/proofs.ts";
 import type { SeatingPlan } from "./seating-plan.ts";
 import { checkFee, type GivenPrice, listPrices } from "../prices/listed-prices.ts";
 import { PriceList, type ServiceFee, Tariff } from "../prices/tariff.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 import { Show, type ShowTerms } from "./show.ts";
 import { IdSet } from "../shows/id-set.ts";
 import { isSlip } from "../shows/typed-time.ts";
@@ -22,7 +22,7 @@ import { LARGER_VENUES, REOPENED_SALES, SHARES, TYPED_PRICES } from "../ticketin
 
 /**
  * Charts and shows, as operators set them up. `ChartBuilder` makes the charts. Methods return undefined on
- * success; otherwise they return the refusal and change nothing. Cold path.
+ * success; otherwise they return the rejection and change nothing. Cold path.
  */
 export class Catalogue {
   readonly charts: Map<number, Chart> = new Map();
@@ -46,24 +46,24 @@ export class Catalogue {
     prices: readonly GivenPrice[],
     fee: ServiceFee,
     { now, version, roles = Role.Operator }: Pick<Context, "now" | "version"> & { readonly roles?: number },
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const chart = this.charts.get(chartId);
-    if (terms.id < 1 || terms.id > idMax) return refuse(RejectionCode.IdOutOfRange, terms.id);
+    if (terms.id < 1 || terms.id > idMax) return new Rejection(RejectionCode.IdOutOfRange, terms.id);
     const isTaken = this.shows.has(terms.id) || this.pastShowIds.has(terms.id);
-    if (isTaken) return refuse(RejectionCode.ShowExists, terms.id);
+    if (isTaken) return new Rejection(RejectionCode.ShowExists, terms.id);
     const showsMax =
       version >= LARGER_VENUES ? this.limits.showsMax : Math.min(this.limits.showsMax, showsMaxAtFirst);
     const hasShare = version >= SHARES && (roles & Role.Operator) === 0;
     const hasRoom = hasShare
       ? mayAdd(this.shows.size, showsMax, () => this.showCountOf(terms))
       : this.shows.size < showsMax;
-    if (!hasRoom) return refuse(RejectionCode.LimitReached, showsMax);
-    if (chart === undefined) return refuse(RejectionCode.UnknownChart, chartId);
-    if (!chart.sealed) return refuse(RejectionCode.ChartNotSealed, chartId);
-    const refused = this.checkTerms(terms, { now, version }) ?? checkFee(fee);
-    if (refused !== undefined) return refused;
+    if (!hasRoom) return new Rejection(RejectionCode.LimitReached, showsMax);
+    if (chart === undefined) return new Rejection(RejectionCode.UnknownChart, chartId);
+    if (!chart.sealed) return new Rejection(RejectionCode.ChartNotSealed, chartId);
+    const rejection = this.checkTerms(terms, { now, version }) ?? checkFee(fee);
+    if (rejection !== undefined) return rejection;
     const listed = listPrices(chart, prices, version);
-    if (listed instanceof Refusal) return listed;
+    if (listed instanceof Rejection) return listed;
     const show = new Show(terms, this.plans.get(chartId)!, new Tariff(), this.accounts);
     show.tariff.lists.push(new PriceList(0, listed, fee));
     show.phase = now >= terms.onSaleAt ? SalePhase.OnSale : SalePhase.Announced;
@@ -106,27 +106,27 @@ export class Catalogue {
     terms: ShowTerms,
     { now, version }: Pick<Context, "now" | "version">,
     before?: ShowTerms,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const { accounts } = this;
-    if (!accounts.hasAsset(terms.assetId)) return refuse(RejectionCode.UnknownAsset, terms.assetId);
+    if (!accounts.hasAsset(terms.assetId)) return new Rejection(RejectionCode.UnknownAsset, terms.assetId);
     const unknown = [terms.payeeAccountId, terms.feeAccountId, terms.organiserAccountId].find(
       (id) => !accounts.hasAccount(id),
     );
-    if (unknown !== undefined) return refuse(RejectionCode.UnknownAccount, unknown);
+    if (unknown !== undefined) return new Rejection(RejectionCode.UnknownAccount, unknown);
     const { holdDurationUs, extensionUs } = terms;
     const durationMax = version >= LARGER_VENUES ? holdDurationUsMax : holdDurationUsMaxAtFirst;
     if (holdDurationUs < 1 || holdDurationUs > durationMax) {
-      return refuse(RejectionCode.DurationOutOfRange, holdDurationUs);
+      return new Rejection(RejectionCode.DurationOutOfRange, holdDurationUs);
     }
-    if (extensionUs > durationMax) return refuse(RejectionCode.DurationOutOfRange, extensionUs);
+    if (extensionUs > durationMax) return new Rejection(RejectionCode.DurationOutOfRange, extensionUs);
     return version >= TYPED_PRICES ? checkTyping(terms, now, before) : undefined;
   }
 
-  changeSale(showId: number, sale: number, { now, version }: Context): Refusal | undefined {
+  changeSale(showId: number, sale: number, { now, version }: Context): Rejection | undefined {
     const show = this.shows.get(showId);
-    if (show === undefined) return refuse(RejectionCode.UnknownShow, showId);
+    if (show === undefined) return new Rejection(RejectionCode.UnknownShow, showId);
     if (show.phase === SalePhase.Closed && version < REOPENED_SALES) {
-      return refuse(RejectionCode.SaleClosed, showId);
+      return new Rejection(RejectionCode.SaleClosed, showId);
     }
     if (sale === SaleSwitch.Close) show.phase = SalePhase.Closed;
     else if (sale === SaleSwitch.Pause) show.phase = SalePhase.Paused;
@@ -142,19 +142,20 @@ function hashOf(text: string): number {
   return hash >>> 0;
 }
 
-/** Refuses typing errors that would make a show without buyers or put it on sale at once. */
-function checkTyping(terms: ShowTerms, now: number, before?: ShowTerms): Refusal | undefined {
+/** Rejects typing errors that would make a show without buyers or put it on sale at once. */
+function checkTyping(terms: ShowTerms, now: number, before?: ShowTerms): Rejection | undefined {
   const { accountSeatsMax, onSaleAt, saleEndsAt, startsAt, payLaterUs, proofUs, commissionPpm, name } = terms;
-  if (accountSeatsMax === 0) return refuse(RejectionCode.CountOutOfRange, accountSeatsMax);
-  if (name.trim() === "") return refuse(RejectionCode.NameEmpty);
+  if (accountSeatsMax === 0) return new Rejection(RejectionCode.CountOutOfRange, accountSeatsMax);
+  if (name.trim() === "") return new Rejection(RejectionCode.NameEmpty);
   const kept = [before?.onSaleAt, before?.saleEndsAt, before?.startsAt];
   const slip = [onSaleAt, saleEndsAt, startsAt].find((time, at) => {
     return time !== 0 && time !== kept[at] && isSlip(time, now);
   });
-  if (slip !== undefined) return refuse(RejectionCode.TimeOutOfRange, slip);
-  if (saleEndsAt !== 0 && saleEndsAt <= onSaleAt) return refuse(RejectionCode.TimesOutOfOrder, saleEndsAt);
-  if (payLaterUs > holdDurationUsMax) return refuse(RejectionCode.DurationOutOfRange, payLaterUs);
-  if (proofUs > proofUsMax) return refuse(RejectionCode.DurationOutOfRange, proofUs);
-  if (commissionPpm > 1_000_000) return refuse(RejectionCode.PriceOutOfRange, commissionPpm);
+  if (slip !== undefined) return new Rejection(RejectionCode.TimeOutOfRange, slip);
+  if (saleEndsAt !== 0 && saleEndsAt <= onSaleAt)
+    return new Rejection(RejectionCode.TimesOutOfOrder, saleEndsAt);
+  if (payLaterUs > holdDurationUsMax) return new Rejection(RejectionCode.DurationOutOfRange, payLaterUs);
+  if (proofUs > proofUsMax) return new Rejection(RejectionCode.DurationOutOfRange, proofUs);
+  if (commissionPpm > 1_000_000) return new Rejection(RejectionCode.PriceOutOfRange, commissionPpm);
   return undefined;
 }

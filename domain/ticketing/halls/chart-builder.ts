@@ -1,9 +1,9 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import type { Catalogue } from "./catalogue.ts";
 import { Chart, type ChartSection } from "./chart.ts";
 import type { ChartSeat } from "./chart-seats.ts";
 import type { HallPlan } from "./hall-plan.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 import { LastSection } from "../seating/last-section.ts";
 import { SeatingPlan } from "./seating-plan.ts";
 import {
@@ -34,35 +34,36 @@ export class ChartBuilder {
     this.limits = limits;
   }
 
-  createChart(chartId: number, name: string, focalX: number, focalY: number): Refusal | undefined {
-    if (chartId < 1 || chartId > idMax) return refuse(RejectionCode.IdOutOfRange, chartId);
-    if (this.charts.has(chartId)) return refuse(RejectionCode.ChartExists, chartId);
+  createChart(chartId: number, name: string, focalX: number, focalY: number): Rejection | undefined {
+    if (chartId < 1 || chartId > idMax) return new Rejection(RejectionCode.IdOutOfRange, chartId);
+    if (this.charts.has(chartId)) return new Rejection(RejectionCode.ChartExists, chartId);
     if (this.charts.size >= this.limits.chartsMax) {
-      return refuse(RejectionCode.LimitReached, this.limits.chartsMax);
+      return new Rejection(RejectionCode.LimitReached, this.limits.chartsMax);
     }
     const badCoordinate = [focalX, focalY].find(isOutOfPlan);
-    if (badCoordinate !== undefined) return refuse(RejectionCode.CoordinateOutOfRange, badCoordinate);
+    if (badCoordinate !== undefined) return new Rejection(RejectionCode.CoordinateOutOfRange, badCoordinate);
     this.charts.set(chartId, new Chart(chartId, name, focalX, focalY));
     return undefined;
   }
 
-  addSection(chartId: number, sectionNumber: number, section: ChartSection): Refusal | undefined {
+  addSection(chartId: number, sectionNumber: number, section: ChartSection): Rejection | undefined {
     const chart = this.charts.get(chartId);
-    if (chart === undefined) return refuse(RejectionCode.UnknownChart, chartId);
-    if (chart.sealed) return refuse(RejectionCode.ChartIsSealed, chartId);
+    if (chart === undefined) return new Rejection(RejectionCode.UnknownChart, chartId);
+    if (chart.sealed) return new Rejection(RejectionCode.ChartIsSealed, chartId);
     const { sections } = chart;
     if (sections.length >= this.limits.sectionsPerChartMax) {
-      return refuse(RejectionCode.LimitReached, this.limits.sectionsPerChartMax);
+      return new Rejection(RejectionCode.LimitReached, this.limits.sectionsPerChartMax);
     }
-    if (sectionNumber !== sections.length + 1) return refuse(RejectionCode.OutOfTurn, sections.length + 1);
+    if (sectionNumber !== sections.length + 1)
+      return new Rejection(RejectionCode.OutOfTurn, sections.length + 1);
     const { kind, category, capacity } = section;
     if (kind === SectionKind.Seated) {
-      if (category !== 0) return refuse(RejectionCode.CategoryOutOfRange, category);
-      if (capacity !== 0) return refuse(RejectionCode.CapacityOutOfRange, capacity);
+      if (category !== 0) return new Rejection(RejectionCode.CategoryOutOfRange, category);
+      if (capacity !== 0) return new Rejection(RejectionCode.CapacityOutOfRange, capacity);
     } else {
-      if (!isCategory(category)) return refuse(RejectionCode.CategoryOutOfRange, category);
+      if (!isCategory(category)) return new Rejection(RejectionCode.CategoryOutOfRange, category);
       if (capacity < 1 || capacity > generalAdmissionPlacesMax) {
-        return refuse(RejectionCode.CapacityOutOfRange, capacity);
+        return new Rejection(RejectionCode.CapacityOutOfRange, capacity);
       }
     }
     sections.push(section);
@@ -79,41 +80,41 @@ export class ChartBuilder {
     seats: readonly Omit<ChartSeat, "row">[],
     { version }: Pick<Context, "version">,
     rowY: number = 0,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const { chartId, firstSeat, sectionNumber, rowNumber, rowName } = place;
     const { rowsPerChartMax, seatsPerChartMax } = this.limits;
     const chart = this.charts.get(chartId);
-    if (chart === undefined) return refuse(RejectionCode.UnknownChart, chartId);
-    if (chart.sealed) return refuse(RejectionCode.ChartIsSealed, chartId);
+    if (chart === undefined) return new Rejection(RejectionCode.UnknownChart, chartId);
+    if (chart.sealed) return new Rejection(RejectionCode.ChartIsSealed, chartId);
     if (chart.sections[sectionNumber - 1]?.kind !== SectionKind.Seated) {
-      return refuse(RejectionCode.UnknownSection, sectionNumber);
+      return new Rejection(RejectionCode.UnknownSection, sectionNumber);
     }
     const { rows } = chart;
     const lastRow = rows.at(-1);
     const section = sectionNumber - 1;
-    if (firstSeat !== chart.seats.length) return refuse(RejectionCode.OutOfTurn, chart.seats.length);
+    if (firstSeat !== chart.seats.length) return new Rejection(RejectionCode.OutOfTurn, chart.seats.length);
     const goesOn = rowNumber === rows.length && lastRow?.section === section && lastRow.name === rowName;
     if (!goesOn && (rowNumber !== rows.length + 1 || section < (lastRow?.section ?? 0))) {
-      return refuse(RejectionCode.OutOfTurn, rows.length + 1);
+      return new Rejection(RejectionCode.OutOfTurn, rows.length + 1);
     }
-    if (seats.length === 0) return refuse(RejectionCode.NoSeats);
-    if (rowNumber > rowsPerChartMax) return refuse(RejectionCode.LimitReached, rowsPerChartMax);
+    if (seats.length === 0) return new Rejection(RejectionCode.NoSeats);
+    if (rowNumber > rowsPerChartMax) return new Rejection(RejectionCode.LimitReached, rowsPerChartMax);
     if (chart.seats.length + seats.length > seatsPerChartMax) {
-      return refuse(RejectionCode.LimitReached, seatsPerChartMax);
+      return new Rejection(RejectionCode.LimitReached, seatsPerChartMax);
     }
     const lastSection = this.lastSectionOf(chart, section);
     if (lastSection.seatCount + seats.length > seatsPerSectionMax) {
-      return refuse(RejectionCode.LimitReached, seatsPerSectionMax);
+      return new Rejection(RejectionCode.LimitReached, seatsPerSectionMax);
     }
     for (let nth = 0; nth < seats.length; nth++) {
       const { x, y, category } = seats[nth];
-      if (isOutOfPlan(x)) return refuse(RejectionCode.CoordinateOutOfRange, x);
-      if (isOutOfPlan(y + rowY)) return refuse(RejectionCode.CoordinateOutOfRange, y + rowY);
-      if (!isCategory(category)) return refuse(RejectionCode.CategoryOutOfRange, category);
+      if (isOutOfPlan(x)) return new Rejection(RejectionCode.CoordinateOutOfRange, x);
+      if (isOutOfPlan(y + rowY)) return new Rejection(RejectionCode.CoordinateOutOfRange, y + rowY);
+      if (!isCategory(category)) return new Rejection(RejectionCode.CategoryOutOfRange, category);
     }
     if (version >= NAMED_SEATS) {
       const taken = lastSection.findDuplicateName(rowName, seats);
-      if (taken !== undefined) return refuse(RejectionCode.SeatNameTaken, taken);
+      if (taken !== undefined) return new Rejection(RejectionCode.SeatNameTaken, taken);
     }
     if (!goesOn) rows.push({ name: rowName, section });
     chart.seats.pushRow(rows.length - 1, rowY, seats);
@@ -126,11 +127,11 @@ export class ChartBuilder {
     return (this.lastSection = new LastSection(chart, section));
   }
 
-  sealChart(chartId: number): Refusal | undefined {
+  sealChart(chartId: number): Rejection | undefined {
     const chart = this.charts.get(chartId);
-    if (chart === undefined) return refuse(RejectionCode.UnknownChart, chartId);
-    if (chart.sealed) return refuse(RejectionCode.ChartIsSealed, chartId);
-    if (chart.categories() === 0) return refuse(RejectionCode.ChartEmpty, chartId);
+    if (chart === undefined) return new Rejection(RejectionCode.UnknownChart, chartId);
+    if (chart.sealed) return new Rejection(RejectionCode.ChartIsSealed, chartId);
+    if (chart.categories() === 0) return new Rejection(RejectionCode.ChartEmpty, chartId);
     chart.sealed = true;
     this.lastSection = undefined;
     this.plans.set(chartId, new SeatingPlan(chart));
@@ -138,23 +139,23 @@ export class ChartBuilder {
   }
 
   /** Makes a complete chart, or none. */
-  buildChart(plan: HallPlan, context: Pick<Context, "version">): Refusal | undefined {
+  buildChart(plan: HallPlan, context: Pick<Context, "version">): Rejection | undefined {
     const { chartId, name, focalX, focalY, sections } = plan;
-    const refusal = this.createChart(chartId, name, focalX, focalY);
-    if (refusal !== undefined) return refusal;
-    const refused = this.addParts(chartId, sections, context) ?? this.sealChart(chartId);
-    if (refused !== undefined) {
+    const notCreated = this.createChart(chartId, name, focalX, focalY);
+    if (notCreated !== undefined) return notCreated;
+    const rejection = this.addParts(chartId, sections, context) ?? this.sealChart(chartId);
+    if (rejection !== undefined) {
       this.charts.delete(chartId);
       this.lastSection = undefined;
     }
-    return refused;
+    return rejection;
   }
 
   private addParts(
     chartId: number,
     sections: HallPlan["sections"],
     context: Pick<Context, "version">,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const { rows, seats } = this.charts.get(chartId)!;
     const planned = sections.flatMap((section) => ("rows" in section ? section.rows : []));
     const seatCount = planned.reduce((sum, row) => sum + row.seats.length, 0);
@@ -171,8 +172,8 @@ export class ChartBuilder {
           rowNumber: rows.length + 1,
           rowName: row.name,
         };
-        const refused = this.addSeats(place, row.seats, context, row.y);
-        if (refused !== undefined) return refused;
+        const rejection = this.addSeats(place, row.seats, context, row.y);
+        if (rejection !== undefined) return rejection;
       }
     }
     return undefined;

@@ -1,8 +1,8 @@
 import { type Context, Role } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { mayAdd } from "../../contract/values/shares.ts";
 import { ChartBuilder } from "./chart-builder.ts";
 import type { Chart } from "./chart.ts";
-import { Refusal, reject } from "../office/refusal.ts";
 import { readHallText } from "../seating/hall-text.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { ORGANISERS_HALLS, SHARES } from "../ticketing-versions.ts";
@@ -22,19 +22,19 @@ export class ChartHandlers {
   onCreateChart(command: Decoder<"CreateChart">, context: Context): void {
     if (!this.allowNew(context)) return;
     const { chartId, name, focalX, focalY } = command.toObject();
-    const refusal = this.builder.createChart(chartId, name, focalX, focalY);
-    this.answerNew(refusal, chartId, context);
+    const rejection = this.builder.createChart(chartId, name, focalX, focalY);
+    this.answerNew(rejection, chartId, context);
   }
 
   onBuildChart(command: Decoder<"BuildChart">, context: Context): void {
     if (!this.allowNew(context)) return;
     const { chartId, name, plan } = command.toObject();
     const sections = readHallText(plan, context.version);
-    const refusal =
-      sections instanceof Refusal
+    const rejection =
+      sections instanceof Rejection
         ? sections
         : this.builder.buildChart({ chartId, name, focalX: 0, focalY: 0, sections }, context);
-    this.answerNew(refusal, chartId, context);
+    this.answerNew(rejection, chartId, context);
   }
 
   onAddSection(command: Decoder<"AddSection">, context: Context): void {
@@ -85,15 +85,15 @@ export class ChartHandlers {
     return isOperator(context) || (mayBuild(context) && chart?.organiserId === context.principalId);
   }
 
-  private answerNew(refusal: Refusal | undefined, chartId: number, context: Context): void {
-    if (refusal === undefined && !isOperator(context)) {
+  private answerNew(rejection: Rejection | undefined, chartId: number, context: Context): void {
+    if (rejection === undefined && !isOperator(context)) {
       this.office.catalogue.charts.get(chartId)!.organiserId = context.principalId;
     }
-    this.answer(refusal, chartId, context);
+    this.answer(rejection, chartId, context);
   }
 
-  private answer(refusal: Refusal | undefined, chartId: number, context: Context): void {
-    if (refusal !== undefined) return reject(refusal, context);
+  private answer(rejection: Rejection | undefined, chartId: number, context: Context): void {
+    if (rejection !== undefined) return reject(rejection, context);
     const chart = this.office.catalogue.charts.get(chartId) as Chart;
     const changed = new encoders.ChartChanged().reply(context);
     changed.chartId = chartId;

@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { priceTypesAt, reassignPriceTypes } from "../prices/price-types.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
@@ -13,12 +14,11 @@ import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
 import { changedDiscount } from "../fairness/voucher-seats.ts";
 import { TOKEN_PREFIX } from "../../contract/values/personal.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 import { areaPlaces, noChangedPlaces, noSection, type Places, seatPlaces } from "./places.ts";
 import type { PendingHold } from "./hold-checks.ts";
 import type { HoldResult } from "./hold-lifecycle.ts";
 
-/** Changes the seats, places and guests of pending holds. A method that returns a `Refusal` has changed nothing. */
+/** Changes the seats, places and guests of pending holds. A method that returns a `Rejection` has changed nothing. */
 export class HoldChanges {
   constructor(
     private readonly office: Pick<
@@ -28,13 +28,13 @@ export class HoldChanges {
   ) {}
 
   /** Exchanges the seats of a hold for others, in ascending order. The hold keeps its seats if those are not available. */
-  exchangeSeats(holdId: number, seats: Int32Array, context: Context): HoldResult | Refusal {
+  exchangeSeats(holdId: number, seats: Int32Array, context: Context): HoldResult | Rejection {
     const { holdLifecycle, holds, checks, review } = this.office;
     const hold = checks.changeable(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     const { slot, show, buyer } = hold;
     const old = holds.placesOf(slot);
-    if (old.area !== noSection) return refuse(RejectionCode.NotExchangeable);
+    if (old.area !== noSection) return new Rejection(RejectionCode.NotExchangeable);
     const count = seats.length;
     show.freeSeats(old.seats, old.count);
     holdLifecycle.countSeats(show, slot, -old.count);
@@ -46,7 +46,7 @@ export class HoldChanges {
       checks.neighbours(show, buyer, seats, wheelchairsAmong(show, old.seats), context) ??
       checks.hoarding(show, buyer, seats, context) ??
       this.reviewPlaces(hold, old, seatPlaces(seats), context);
-    if (extras instanceof Refusal) {
+    if (extras instanceof Rejection) {
       show.holdSeats(old.seats, old.count, holdId);
       holdLifecycle.countSeats(show, slot, old.count);
       return extras;
@@ -66,34 +66,34 @@ export class HoldChanges {
   }
 
   /** Reduces a hold to its first seats. */
-  keepSeats(holdId: number, count: number, context: Context): HoldResult | Refusal {
+  keepSeats(holdId: number, count: number, context: Context): HoldResult | Rejection {
     const { holds, checks } = this.office;
     const hold = checks.changeable(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     const old = holds.placesOf(hold.slot);
-    if (count > old.count) return refuse(RejectionCode.NoSeats); // The command must name additional seats.
+    if (count > old.count) return new Rejection(RejectionCode.NoSeats); // The command must name additional seats.
     return this.exchangeSeats(holdId, old.seats.slice(0, count), context);
   }
 
   /** Changes the number of places in the same general-admission area. */
-  exchangePlaces(holdId: number, count: number, context: Context): HoldResult | Refusal {
+  exchangePlaces(holdId: number, count: number, context: Context): HoldResult | Rejection {
     const { holds, checks, holdLifecycle, review } = this.office;
     const hold = checks.changeable(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     const { slot, show, buyer } = hold;
     const area = holds.area[slot];
-    if (area === noSection) return refuse(RejectionCode.NoSeats);
-    if (count < 1 || count > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, count);
+    if (area === noSection) return new Rejection(RejectionCode.NoSeats);
+    if (count < 1 || count > seatsPerHoldMax) return new Rejection(RejectionCode.CountOutOfRange, count);
     const more = count - holds.count[slot];
     // A hold of the office is not counted, so a customer could otherwise enlarge it again and again.
     const uncounted = holds.byOffice[slot] === 1 && context.version >= STRICT_LIMITS ? count : more;
-    const refusal = more > 0 ? checks.sale(show, buyer, uncounted, context) : undefined;
-    if (refusal) return refusal;
-    if (more > show.sectionFree[area]) return refuse(RejectionCode.SoldOut, show.sectionFree[area]);
+    const rejection = more > 0 ? checks.sale(show, buyer, uncounted, context) : undefined;
+    if (rejection) return rejection;
+    if (more > show.sectionFree[area]) return new Rejection(RejectionCode.SoldOut, show.sectionFree[area]);
     holdLifecycle.countSeats(show, slot, -holds.count[slot]);
     const places = areaPlaces(area, count);
     const extras = this.reviewPlaces(hold, holds.placesOf(slot), places, context);
-    if (extras instanceof Refusal) {
+    if (extras instanceof Rejection) {
       holdLifecycle.countSeats(show, slot, holds.count[slot]);
       return extras;
     }
@@ -107,34 +107,36 @@ export class HoldChanges {
   }
 
   /** Sets the price type of each seat of a hold, in the order of the seats. */
-  choosePriceTypes(holdId: number, priceTypes: readonly number[], context: Context): HoldResult | Refusal {
+  choosePriceTypes(holdId: number, priceTypes: readonly number[], context: Context): HoldResult | Rejection {
     const { holds, checks } = this.office;
     const hold = checks.changeable(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     const { slot, show } = hold;
     if (priceTypes.length > holds.count[slot]) {
-      return refuse(RejectionCode.CountOutOfRange, priceTypes.length);
+      return new Rejection(RejectionCode.CountOutOfRange, priceTypes.length);
     }
     const list = show.tariff.lists[holds.priceList[slot]];
     let seat = holds.firstSeat[slot];
     for (const priceType of priceTypes) {
       const isPriced = list.total(categoryOf(show, seat, holds.area[slot]), priceType) >= 0;
-      if (!isPriced) return refuse(RejectionCode.UnknownPriceType, priceType);
+      if (!isPriced) return new Rejection(RejectionCode.UnknownPriceType, priceType);
       if (seat !== noSeat) seat = show.seatAfter(seat);
     }
     return this.changeTerms(hold, { priceTypes }, context);
   }
 
   /** Replaces the answers of a hold. */
-  setCustomFields(holdId: number, given: string, context: Context): HoldResult | Refusal {
+  setCustomFields(holdId: number, given: string, context: Context): HoldResult | Rejection {
     const { checks, hooks, holds, keyLinks } = this.office;
     const slot = holds.find(holdId);
     // The log has the answers, whether they are accepted or not.
     if (slot !== noSlot && given.includes(TOKEN_PREFIX)) keyLinks.addHold(holds.accountId[slot], holdId);
     const hold = checks.changeable(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     const customFields = hooks.admit(given);
-    return customFields instanceof Refusal ? customFields : this.changeTerms(hold, { customFields }, context);
+    return customFields instanceof Rejection
+      ? customFields
+      : this.changeTerms(hold, { customFields }, context);
   }
 
   /** Sets the price of a hold that keeps its places. */
@@ -142,10 +144,10 @@ export class HoldChanges {
     { slot, show }: PendingHold,
     terms: Pick<HoldChange, "priceTypes" | "customFields">,
     context: Context,
-  ): HoldResult | Refusal {
+  ): HoldResult | Rejection {
     const { holds, review } = this.office;
     const extras = review.isNeededFor(slot) ? review.ofChange(slot, terms, context) : noExtras;
-    if (extras instanceof Refusal) return extras;
+    if (extras instanceof Rejection) return extras;
     if (terms.priceTypes !== undefined) holds.changeNote(slot, { priceTypes: terms.priceTypes });
     review.apply(slot, extras, context);
     return { slot, show, changed: noChangedPlaces };
@@ -157,7 +159,7 @@ export class HoldChanges {
     old: Places,
     places: Places,
     context: Context,
-  ): HoldExtras | Refusal {
+  ): HoldExtras | Rejection {
     const { holds, review } = this.office;
     if (!review.isNeededFor(slot)) return noExtras;
     const priceTypes =

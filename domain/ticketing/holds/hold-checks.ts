@@ -1,4 +1,5 @@
 import { type Context, Role } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { noSlot } from "./hold-table.ts";
 import { keptSeat } from "../seating/kept-seats.ts";
 import { type Show, noSeat } from "../halls/show.ts";
@@ -6,7 +7,7 @@ import { seatLeftAlone } from "./single-seat-rule.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
 import { HoldStatus, RejectionCode, SalePhase, SeatState } from "../ticketing-messages.ts";
 import {
-  DISCREET_REFUSALS,
+  DISCREET_REJECTIONS,
   LARGER_VENUES,
   OFFICE_AT_ANY_TIME,
   PATIENCE,
@@ -16,7 +17,6 @@ import {
   WHEELCHAIR_PLACES,
 } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 import type { Buyer } from "../office/permissions.ts";
 
 /** A pending hold that the caller may act on. */
@@ -29,8 +29,8 @@ export interface PendingHold {
 /**
  * The rules of who may have which seats. They change nothing.
  *
- * A chain of checks stops at the first refusal. So a caller to which one rule does not apply leaves that rule out: to
- * ignore its refusal would skip the later rules too.
+ * A chain of checks stops at the first rejection. So a caller to which one rule does not apply leaves that rule out: to
+ * ignore its rejection would skip the later rules too.
  */
 export class HoldChecks {
   constructor(
@@ -41,7 +41,7 @@ export class HoldChecks {
   ) {}
 
   /** Checks that the buyer may get `count` more places from the venue. */
-  sale(show: Show, buyer: Buyer, count: number, context: Context): Refusal | undefined {
+  sale(show: Show, buyer: Buyer, count: number, context: Context): Rejection | undefined {
     return (
       this.account(buyer) ??
       this.phase(show, buyer, context) ??
@@ -52,7 +52,7 @@ export class HoldChecks {
   }
 
   /** Checks that the buyer may get a ticket from its holder. Resale continues after the sale has closed. */
-  resale(show: Show, buyer: Buyer, context: Context): Refusal | undefined {
+  resale(show: Show, buyer: Buyer, context: Context): Rejection | undefined {
     return (
       this.account(buyer) ??
       (show.phase === SalePhase.Closed ? undefined : this.phase(show, buyer, context)) ??
@@ -61,92 +61,93 @@ export class HoldChecks {
     );
   }
 
-  account({ accountId }: Buyer): Refusal | undefined {
+  account({ accountId }: Buyer): Rejection | undefined {
     const isSuspended = this.office.accounts.isSuspended(accountId);
-    return isSuspended ? refuse(RejectionCode.AccountSuspended, accountId) : undefined;
+    return isSuspended ? new Rejection(RejectionCode.AccountSuspended, accountId) : undefined;
   }
 
   /** Checks that the show is on sale to the buyer. The venue and operators also buy outside the public sale. */
-  phase(show: Show, buyer: Buyer, { version, roles }: Context): Refusal | undefined {
-    if (show.phase === SalePhase.Cancelled) return refuse(RejectionCode.ShowCancelled);
+  phase(show: Show, buyer: Buyer, { version, roles }: Context): Rejection | undefined {
+    if (show.phase === SalePhase.Cancelled) return new Rejection(RejectionCode.ShowCancelled);
     const isOperator = version >= OFFICE_AT_ANY_TIME && (roles & Role.Operator) !== 0;
     return buyer.isForVenue || isOperator || isPresale(show, buyer) ? undefined : this.publicSale(show);
   }
 
-  publicSale({ phase, terms }: Show): Refusal | undefined {
+  publicSale({ phase, terms }: Show): Rejection | undefined {
     if (phase === SalePhase.OnSale) return undefined;
-    if (phase === SalePhase.Announced) return refuse(RejectionCode.NotOnSale, terms.onSaleAt);
-    return refuse(phase === SalePhase.Paused ? RejectionCode.SalePaused : RejectionCode.SaleClosed);
+    if (phase === SalePhase.Announced) return new Rejection(RejectionCode.NotOnSale, terms.onSaleAt);
+    return new Rejection(phase === SalePhase.Paused ? RejectionCode.SalePaused : RejectionCode.SaleClosed);
   }
 
   /** Checks that the customer has passed the show's bot protection. */
-  proof(show: Show, { accountId, isForVenue }: Buyer, { now }: Context): Refusal | undefined {
+  proof(show: Show, { accountId, isForVenue }: Buyer, { now }: Context): Rejection | undefined {
     const isProved = isForVenue || this.office.proofs.isProved(accountId, show.terms.proofUs, now);
-    return isProved ? undefined : refuse(RejectionCode.ProofNeeded);
+    return isProved ? undefined : new Rejection(RejectionCode.ProofNeeded);
   }
 
-  partySize(count: number, { version }: Context): Refusal | undefined {
+  partySize(count: number, { version }: Context): Rejection | undefined {
     const countMax = version >= LARGER_VENUES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
-    return count < 1 || count > countMax ? refuse(RejectionCode.CountOutOfRange, count) : undefined;
+    return count < 1 || count > countMax ? new Rejection(RejectionCode.CountOutOfRange, count) : undefined;
   }
 
   /** Checks that `count` more places are within the customer's ticket limit. */
-  limit(show: Show, { accountId, isForVenue }: Buyer, count: number): Refusal | undefined {
+  limit(show: Show, { accountId, isForVenue }: Buyer, count: number): Rejection | undefined {
     if (isForVenue) return undefined;
     const left = show.seatsLeftFor(accountId);
-    return count > left ? refuse(RejectionCode.AccountLimit, left) : undefined;
+    return count > left ? new Rejection(RejectionCode.AccountLimit, left) : undefined;
   }
 
   /** Checks the limit again when money arrives for places that have not counted against it since the request. */
-  limitAtPayment(show: Show, buyer: Buyer, count: number, { version }: Context): Refusal | undefined {
+  limitAtPayment(show: Show, buyer: Buyer, count: number, { version }: Context): Rejection | undefined {
     return version >= STRICT_LIMITS ? this.limit(show, buyer, count) : undefined;
   }
 
   /** Checks that the waiting room has admitted the customer. Only new holds need the admission. */
-  admission(show: Show, { accountId, isForVenue }: Buyer, { now }: Context): Refusal | undefined {
+  admission(show: Show, { accountId, isForVenue }: Buyer, { now }: Context): Rejection | undefined {
     if (show.queue === undefined || isForVenue) return undefined;
     const isAdmitted = show.queue.admittedUntil(show.customerOf(accountId)) > now;
-    return isAdmitted ? undefined : refuse(RejectionCode.NotAdmitted);
+    return isAdmitted ? undefined : new Rejection(RejectionCode.NotAdmitted);
   }
 
   /** Checks that the account may have one more pending hold. */
-  holdQuota(accountId: number, { version }: Context): Refusal | undefined {
+  holdQuota(accountId: number, { version }: Context): Rejection | undefined {
     const { holds } = this.office;
     const isFull = version >= SHARES ? !holds.hasRoomFor(accountId) : holds.isFull;
-    return isFull ? refuse(RejectionCode.LimitReached, holds.pendingMax) : undefined;
+    return isFull ? new Rejection(RejectionCode.LimitReached, holds.pendingMax) : undefined;
   }
 
   /**
    * Checks that all seats, in ascending order, are available.
    * @param slot of the hold that gets the seats, or `noSlot`
    */
-  seats(show: Show, buyer: Buyer, seats: Int32Array, slot: number, context: Context): Refusal | undefined {
+  seats(show: Show, buyer: Buyer, seats: Int32Array, slot: number, context: Context): Rejection | undefined {
     for (let i = 0; i < seats.length; i++) {
       const seat = seats[i];
-      if (seat < 0 || seat >= show.plan.seatCount) return refuse(RejectionCode.UnknownSeat, seat >>> 0);
-      if (i > 0 && seats[i - 1] === seat) return refuse(RejectionCode.SeatRepeated, seat);
+      if (seat < 0 || seat >= show.plan.seatCount)
+        return new Rejection(RejectionCode.UnknownSeat, seat >>> 0);
+      if (i > 0 && seats[i - 1] === seat) return new Rejection(RejectionCode.SeatRepeated, seat);
       const state = show.state[seat];
       if (state === SeatState.Free) continue;
       if (state === SeatState.House && this.mayHaveHouseSeat(show, buyer, seat, slot, context)) continue;
       const isTaken = state === SeatState.Held || state === SeatState.Sold;
-      return refuse(isTaken ? RejectionCode.SeatTaken : RejectionCode.SeatNotForSale, seat);
+      return new Rejection(isTaken ? RejectionCode.SeatTaken : RejectionCode.SeatNotForSale, seat);
     }
     return undefined;
   }
 
   /** Checks that the section is a general-admission area with `count` free places. */
-  area(show: Show, area: number, count: number): Refusal | undefined {
-    if (!(show.plan.sectionCapacity[area] > 0)) return refuse(RejectionCode.UnknownSection, area + 1);
+  area(show: Show, area: number, count: number): Rejection | undefined {
+    if (!(show.plan.sectionCapacity[area] > 0)) return new Rejection(RejectionCode.UnknownSection, area + 1);
     const free = show.sectionFree[area];
-    return free < count ? refuse(RejectionCode.SoldOut, Math.max(0, free)) : undefined;
+    return free < count ? new Rejection(RejectionCode.SoldOut, Math.max(0, free)) : undefined;
   }
 
   /** Checks that the customer has not kept the seats for too long in holds without a purchase. */
-  hoarding(show: Show, buyer: Buyer, seats: Int32Array, { version, now }: Context): Refusal | undefined {
+  hoarding(show: Show, buyer: Buyer, seats: Int32Array, { version, now }: Context): Rejection | undefined {
     if (buyer.isForVenue || version < PATIENCE) return undefined;
     const customerId = show.customerOf(buyer.accountId);
     const until = show.unpaid.barredUntil(seats, seats.length, customerId, now, show.terms.holdDurationUs);
-    return until === 0 ? undefined : refuse(RejectionCode.HeldTooLong, until);
+    return until === 0 ? undefined : new Rejection(RejectionCode.HeldTooLong, until);
   }
 
   /**
@@ -160,62 +161,66 @@ export class HoldChecks {
     seats: Int32Array,
     wheelchairs: number,
     { version }: Context,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     if (buyer.isForVenue) return undefined;
     const { isApart, isNoneApart } = show.plan;
     const kept = version >= WHEELCHAIR_PLACES ? keptSeat(show, seats, seats.length, wheelchairs) : noSeat;
-    if (kept !== noSeat) return refuse(RejectionCode.KeptForWheelchairs, kept);
+    if (kept !== noSeat) return new Rejection(RejectionCode.KeptForWheelchairs, kept);
     const alone = seatLeftAlone(
       show,
       seats,
       seats.length,
       version >= WHEELCHAIR_PLACES ? isApart : isNoneApart,
     );
-    return alone === noSeat ? undefined : refuse(RejectionCode.LeavesSingleSeat, alone);
+    return alone === noSeat ? undefined : new Rejection(RejectionCode.LeavesSingleSeat, alone);
   }
 
   /** Finds a pending hold that the caller may act on. */
-  pending(holdId: number, context: Context): PendingHold | Refusal {
+  pending(holdId: number, context: Context): PendingHold | Rejection {
     const { holds, permissions } = this.office;
     const slot = holds.find(holdId);
-    if (slot === noSlot) return refuse(RejectionCode.UnknownHold, holdId);
-    const refusal = permissions.checkOwner(holds.accountId[slot], context);
+    if (slot === noSlot) return new Rejection(RejectionCode.UnknownHold, holdId);
+    const rejection = permissions.checkOwner(holds.accountId[slot], context);
     // Before version 2, the rejection disclosed the owner of the hold.
-    if (refusal) {
-      return context.version >= DISCREET_REFUSALS ? refuse(RejectionCode.UnknownHold, holdId) : refusal;
+    if (rejection) {
+      return context.version >= DISCREET_REJECTIONS
+        ? new Rejection(RejectionCode.UnknownHold, holdId)
+        : rejection;
     }
     const status = holds.status[slot];
-    if (status === HoldStatus.Posted) return refuse(RejectionCode.HoldPosted, holds.firstTicketId[slot]);
-    if (status === HoldStatus.Voided) return refuse(RejectionCode.HoldVoided);
-    if (status === HoldStatus.TimedOut) return refuse(RejectionCode.HoldTimedOut, holds.deadline[slot]);
+    if (status === HoldStatus.Posted)
+      return new Rejection(RejectionCode.HoldPosted, holds.firstTicketId[slot]);
+    if (status === HoldStatus.Voided) return new Rejection(RejectionCode.HoldVoided);
+    if (status === HoldStatus.TimedOut)
+      return new Rejection(RejectionCode.HoldTimedOut, holds.deadline[slot]);
     const show = holds.showAt(slot);
-    if (show.phase === SalePhase.Cancelled) return refuse(RejectionCode.ShowCancelled);
+    if (show.phase === SalePhase.Cancelled) return new Rejection(RejectionCode.ShowCancelled);
     const buyer = permissions.authorize(holds.accountId[slot], show, context);
-    return buyer instanceof Refusal ? buyer : { slot, show, buyer };
+    return buyer instanceof Rejection ? buyer : { slot, show, buyer };
   }
 
   /** Finds a pending hold that the caller may change: no payment service is taking money for it. */
-  changeable(holdId: number, context: Context): PendingHold | Refusal {
+  changeable(holdId: number, context: Context): PendingHold | Rejection {
     const hold = this.pending(holdId, context);
-    if (hold instanceof Refusal || context.version < PAYMENTS_FIRST) return hold;
+    if (hold instanceof Rejection || context.version < PAYMENTS_FIRST) return hold;
     const paymentId = this.office.payments.underWayFor(holdId);
-    return paymentId === undefined ? hold : refuse(RejectionCode.PaymentUnderWay, paymentId);
+    return paymentId === undefined ? hold : new Rejection(RejectionCode.PaymentUnderWay, paymentId);
   }
 
   /** Finds a pending hold that the caller may buy: it has all required custom fields. */
-  buyable(holdId: number, context: Context): PendingHold | Refusal {
+  buyable(holdId: number, context: Context): PendingHold | Rejection {
     const { holds, payments, hooks } = this.office;
     const hold = this.pending(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     if (context.version < STRICT_LIMITS && !hooks.reviewsHolds) return hold;
     // The hold of an exchange does not count against the limit, and extensions have seen it only as that exchange.
     const payment = payments.open.get(payments.underWayFor(holdId) ?? 0);
     if (payment !== undefined && payment.exchangedIds.length > 0) {
-      return refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
+      return new Rejection(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
     if (!hooks.reviewsHolds) return hold;
     const missing = hooks.fields.missingIn(holds.extrasOf(hold.slot).customFields);
-    return missing === undefined ? hold : refuse(missing.code);
+    return missing === undefined ? hold : new Rejection(missing.code);
   }
 
   /**

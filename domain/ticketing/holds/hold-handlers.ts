@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import type { SeatRequest } from "./best-available.ts";
 import { noSlot } from "./hold-table.ts";
 import { seatPrice } from "../prices/seat-price.ts";
@@ -9,7 +10,6 @@ import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SeatAttributes } from "../ticketing-messages.ts";
 import { COUNTED_CHANGES, NAMED_SEATS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse, reject } from "../office/refusal.ts";
 import { areaPlaces, noSection } from "./places.ts";
 import type { HoldRequest, HoldResult } from "./hold-lifecycle.ts";
 import { sortAscending } from "./seat-lists.ts";
@@ -48,9 +48,9 @@ export class HoldHandlers {
   onHoldSeats(command: Decoder<"HoldSeats">, context: Context): void {
     const { holdLifecycle, shows } = this.office;
     const seats = readSeats(command, shows.get(command.showId), context);
-    if (seats instanceof Refusal) return reject(seats, context);
+    if (seats instanceof Rejection) return reject(seats, context);
     const request = this.readRequest(command, context);
-    if (request instanceof Refusal) return reject(request, context);
+    if (request instanceof Rejection) return reject(request, context);
     const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : notSaid;
     this.answerHold(holdLifecycle.holdSeats(request, seats, wheelchairs, context), context);
   }
@@ -64,7 +64,7 @@ export class HoldHandlers {
       return context.reject(RejectionCode.CategoryOutOfRange, category);
     }
     const request = this.readRequest(command, context);
-    if (request instanceof Refusal) return reject(request, context);
+    if (request instanceof Rejection) return reject(request, context);
     const wanted: SeatRequest = {
       count: command.seatCount,
       section: command.hasSectionNumber ? sectionNumber - 1 : noSection,
@@ -81,7 +81,7 @@ export class HoldHandlers {
 
   onHoldPlaces(command: Decoder<"HoldPlaces">, context: Context): void {
     const request = this.readRequest(command, context);
-    if (request instanceof Refusal) return reject(request, context);
+    if (request instanceof Rejection) return reject(request, context);
     const places = areaPlaces(command.sectionNumber - 1, command.seatCount);
     this.answerHold(this.office.holdLifecycle.holdPlaces(request, places, context), context);
   }
@@ -89,15 +89,15 @@ export class HoldHandlers {
   onExchangeHold(command: Decoder<"ExchangeHold">, context: Context): void {
     const hold = this.exchangeHold(command, context);
     this.answerHold(hold, context);
-    if (!(hold instanceof Refusal)) this.office.waitingListHandlers.offerFreed(hold.show, context);
+    if (!(hold instanceof Rejection)) this.office.waitingListHandlers.offerFreed(hold.show, context);
   }
 
-  private exchangeHold(command: Decoder<"ExchangeHold">, context: Context): HoldResult | Refusal {
+  private exchangeHold(command: Decoder<"ExchangeHold">, context: Context): HoldResult | Rejection {
     const { holdChanges, holds, shows } = this.office;
     const { holdId } = command;
     const slot = holds.find(holdId);
     const seats = readSeats(command, slot === noSlot ? undefined : shows.get(holds.showId[slot]), context);
-    if (seats instanceof Refusal) return seats;
+    if (seats instanceof Rejection) return seats;
     if (context.version >= COUNTED_CHANGES && seats.length === 0 && slot !== noSlot) {
       const count = command.hasSeatCount ? command.seatCount : holds.count[slot] - 1;
       if (holds.area[slot] !== noSection) return holdChanges.exchangePlaces(holdId, count, context);
@@ -120,7 +120,7 @@ export class HoldHandlers {
     const { holdLifecycle, holds, events } = this.office;
     const { holdId } = command;
     const hold = holdLifecycle.extendHold(holdId, context);
-    if (hold instanceof Refusal) return reject(hold, context);
+    if (hold instanceof Rejection) return reject(hold, context);
     const extended = this.holdExtended.reply(context);
     extended.holdId = holdId;
     extended.deadline = holds.deadline[hold.slot];
@@ -131,9 +131,9 @@ export class HoldHandlers {
     const { holdId } = command;
     const { holdLifecycle, holds, hooks, events, checkouts, emailHandlers } = this.office;
     const split = checkouts.splitReservation(holdId, context);
-    if (split instanceof Refusal) return reject(split, context);
+    if (split instanceof Rejection) return reject(split, context);
     const hold = holdLifecycle.reserveHold(holdId, command.hasPayBy ? command.payBy : 0, context);
-    if (hold instanceof Refusal) {
+    if (hold instanceof Rejection) {
       if (split) hooks.drop();
       return reject(hold, context);
     }
@@ -154,7 +154,7 @@ export class HoldHandlers {
     const { holdId } = command;
     const orderId = this.office.reservationNotices.orderOf(this.office.holds.find(holdId), context);
     const hold = holdLifecycle.releaseHold(holdId, context);
-    if (hold instanceof Refusal) return reject(hold, context);
+    if (hold instanceof Rejection) return reject(hold, context);
     this.holdReleased.reply(context).holdId = holdId;
     events.holdAndSeats(hold, context);
     this.office.reservationNotices.ended(hold.slot, orderId, context);
@@ -164,7 +164,7 @@ export class HoldHandlers {
   onBuyHold({ holdId }: Decoder<"BuyHold">, context: Context): void {
     const { till, events } = this.office;
     const purchase = till.buyHold(holdId, context);
-    if (purchase instanceof Refusal) return reject(purchase, context);
+    if (purchase instanceof Rejection) return reject(purchase, context);
     const bought = this.holdBought.reply(context);
     bought.holdId = holdId;
     bought.firstTicketId = purchase.firstTicketId;
@@ -177,7 +177,7 @@ export class HoldHandlers {
   onRefundTickets({ ticketId, ticketCount }: Decoder<"RefundTickets">, context: Context): void {
     const { refunds, events, waitingListHandlers } = this.office;
     const refund = refunds.refundTickets(ticketId, ticketCount, context);
-    if (refund instanceof Refusal) return reject(refund, context);
+    if (refund instanceof Rejection) return reject(refund, context);
     refunds.reply(refund, context);
     events.refund(refund, context);
     waitingListHandlers.offerFreed(refund.show, context);
@@ -206,19 +206,19 @@ export class HoldHandlers {
   private readRequest(
     command: Decoder<"HoldSeats"> | Decoder<"HoldBestAvailable"> | Decoder<"HoldPlaces">,
     context: Context,
-  ): HoldRequest | Refusal {
+  ): HoldRequest | Rejection {
     const { hooks, shows, permissions } = this.office;
     const customFields = hooks.admit(command.customFields);
-    if (customFields instanceof Refusal) return customFields;
+    if (customFields instanceof Rejection) return customFields;
     const show = shows.get(command.showId);
-    if (show === undefined) return refuse(RejectionCode.UnknownShow, command.showId);
+    if (show === undefined) return new Rejection(RejectionCode.UnknownShow, command.showId);
     const buyer = permissions.authorize(command.accountId, show, context);
-    return buyer instanceof Refusal ? buyer : { reason: "hold", show, buyer, customFields };
+    return buyer instanceof Rejection ? buyer : { reason: "hold", show, buyer, customFields };
   }
 
-  private answerHold(hold: HoldResult | Refusal, context: Context): void {
+  private answerHold(hold: HoldResult | Rejection, context: Context): void {
     const { holds, events } = this.office;
-    if (hold instanceof Refusal) return reject(hold, context);
+    if (hold instanceof Rejection) return reject(hold, context);
     const { slot, show } = hold;
     const placed = this.holdPlaced.reply(context);
     placed.holdId = holds.id[slot];
@@ -245,14 +245,14 @@ function readSeats(
   command: Decoder<"HoldSeats"> | Decoder<"ExchangeHold">,
   show: Show | undefined,
   { version }: Context,
-): Int32Array | Refusal {
+): Int32Array | Rejection {
   const given = command.seats;
   const seats = new Int32Array(given.count);
   for (let nth = 0; given.next(); nth++) seats[nth] = given.seat; // An index above 2^31 becomes negative, which is unknown, too.
   sortAscending(seats, seats.length);
   if (seats.length > 0 || version < NAMED_SEATS || show === undefined) return seats;
   const named = parseSeatNames(show.plan.chart, command.seatNames, version);
-  if (named instanceof Refusal) return named;
-  if (named.length > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, named.length);
+  if (named instanceof Rejection) return named;
+  if (named.length > seatsPerHoldMax) return new Rejection(RejectionCode.CountOutOfRange, named.length);
   return Int32Array.from(named).sort();
 }

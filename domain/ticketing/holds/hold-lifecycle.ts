@@ -1,5 +1,6 @@
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import type { SeatRequest } from "./best-available.ts";
 import { OneRowFinder } from "../legacy/old-seating.ts";
 import { changedDiscount } from "../fairness/voucher-seats.ts";
@@ -30,7 +31,6 @@ import type { HoldExtras } from "../extensions/extension-records.ts";
 import type { HoldReason } from "../extensions/theatre-hooks.ts";
 import { priceTypesAt } from "../prices/price-types.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 import { areaPlaces, type ChangedPlaces, noSection, type Places, seatPlaces } from "./places.ts";
 import type { Buyer } from "../office/permissions.ts";
 import type { PendingHold } from "./hold-checks.ts";
@@ -57,7 +57,7 @@ export interface HoldResult {
 
 /**
  * Places holds, which reserve seats until a deadline, and ends them. `HoldChanges` changes pending holds. A method that
- * returns a `Refusal` has changed nothing.
+ * returns a `Rejection` has changed nothing.
  */
 export class HoldLifecycle {
   private readonly oneRowFinder = new OneRowFinder();
@@ -80,13 +80,13 @@ export class HoldLifecycle {
     seats: Int32Array,
     wheelchairs: number,
     context: Context,
-  ): HoldResult | Refusal {
+  ): HoldResult | Rejection {
     const { show, buyer } = request;
     const sources = freeOwnSeats(this.office, show, buyer.accountId, seats, context.version);
     const hold =
       this.checkSeats(show, buyer, seats, wheelchairs, context) ??
       this.placeReviewed(request, seatPlaces(seats), context, sources);
-    if (hold instanceof Refusal) restoreSources(this.office.holds, show, sources);
+    if (hold instanceof Rejection) restoreSources(this.office.holds, show, sources);
     return hold;
   }
 
@@ -97,7 +97,7 @@ export class HoldLifecycle {
     seats: Int32Array,
     wheelchairs: number,
     context: Context,
-  ): Refusal | undefined {
+  ): Rejection | undefined {
     const { checks } = this.office;
     return (
       checks.sale(show, buyer, seats.length, context) ??
@@ -114,7 +114,7 @@ export class HoldLifecycle {
     wanted: SeatRequest,
     wheelchairs: number,
     context: Context,
-  ): HoldResult | Refusal {
+  ): HoldResult | Rejection {
     const { checks } = this.office;
     const { show, buyer } = request;
     const seats =
@@ -122,7 +122,7 @@ export class HoldLifecycle {
       checks.admission(show, buyer, context) ??
       checks.holdQuota(buyer.accountId, context) ??
       this.findBest(show, wanted, wheelchairs, context);
-    if (seats instanceof Refusal) return seats;
+    if (seats instanceof Rejection) return seats;
     return (
       checks.hoarding(show, buyer, seats, context) ?? this.placeReviewed(request, seatPlaces(seats), context)
     );
@@ -133,30 +133,30 @@ export class HoldLifecycle {
     wanted: SeatRequest,
     wheelchairs: number,
     { version }: Context,
-  ): Int32Array | Refusal {
+  ): Int32Array | Rejection {
     const { section, count } = wanted;
     if (section >= show.plan.sectionCount || (section >= 0 && show.plan.sectionCapacity[section] > 0)) {
-      return refuse(RejectionCode.UnknownSection, section + 1);
+      return new Rejection(RejectionCode.UnknownSection, section + 1);
     }
     const free = section < 0 ? show.freeCount : show.sectionFree[section];
-    if (free < count) return refuse(RejectionCode.SoldOut, free);
+    if (free < count) return new Rejection(RejectionCode.SoldOut, free);
     const finder = version < FOUND_SEATS ? this.oneRowFinder : this.finder;
     const seats = finder.choose(show, wanted, wheelchairs);
     if (seats !== undefined) return seats;
     const accessible = wheelchairs > 0 ? finder.countAccessible(show, wanted) : 0;
-    if (accessible < wheelchairs) return refuse(RejectionCode.SoldOut, accessible);
+    if (accessible < wheelchairs) return new Rejection(RejectionCode.SoldOut, accessible);
     const suited = finder.countFree(show, wanted);
-    return refuse(suited < count ? RejectionCode.SoldOut : RejectionCode.NotTogether, suited);
+    return new Rejection(suited < count ? RejectionCode.SoldOut : RejectionCode.NotTogether, suited);
   }
 
   /** @param places in a general-admission area */
-  holdPlaces(request: HoldRequest, places: Places, context: Context): HoldResult | Refusal {
+  holdPlaces(request: HoldRequest, places: Places, context: Context): HoldResult | Rejection {
     const { show, buyer } = request;
     return this.checkPlaces(show, buyer, places, context) ?? this.placeReviewed(request, places, context);
   }
 
   /** Checks that the buyer may hold places of a general-admission area. */
-  checkPlaces(show: Show, buyer: Buyer, { area, count }: Places, context: Context): Refusal | undefined {
+  checkPlaces(show: Show, buyer: Buyer, { area, count }: Places, context: Context): Rejection | undefined {
     const { checks } = this.office;
     return (
       checks.sale(show, buyer, count, context) ??
@@ -175,7 +175,7 @@ export class HoldLifecycle {
     places: Places,
     context: Context,
     sources: readonly SourceHold[] = [],
-  ): HoldResult | Refusal {
+  ): HoldResult | Rejection {
     const { hooks, review, holds } = this.office;
     const { show, buyer } = request;
     if (!hooks.reviewsHolds && sources.length === 0) return this.place(show, buyer, places, context);
@@ -184,11 +184,11 @@ export class HoldLifecycle {
       if (holds.count[slot] === 0 || !review.isNeededFor(slot)) continue;
       const priceTypes = priceTypesAt(show, holds, slot, before, holds.placesOf(slot).seats);
       const ofSource = review.ofChange(slot, { priceTypes, previousCount: before.length }, context);
-      if (ofSource instanceof Refusal) return ofSource;
+      if (ofSource instanceof Rejection) return ofSource;
       reviewed.set(slot, ofSource);
     }
     const extras = review.ofNew(request, places, context);
-    if (extras instanceof Refusal) return extras;
+    if (extras instanceof Rejection) return extras;
     const hold = this.place(show, buyer, places, context);
     this.settleSources(hold, sources, context);
     for (const [slot, each] of reviewed.set(hold.slot, extras)) review.apply(slot, each, context);
@@ -224,17 +224,17 @@ export class HoldLifecycle {
     return { slot, show, changed: places };
   }
 
-  extendHold(holdId: number, context: Context): PendingHold | Refusal {
+  extendHold(holdId: number, context: Context): PendingHold | Rejection {
     const { holds, checks, deadlines } = this.office;
     const hold = checks.pending(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     const { slot, show } = hold;
     // The sale may be paused because payments fail. Customers then need more time.
-    const refusal = context.version >= EXTENDED_IN_A_PAUSE ? undefined : checks.publicSale(show);
-    if (refusal) return refusal;
-    if (show.terms.extensionUs === 0) return refuse(RejectionCode.NotExtendable);
+    const rejection = context.version >= EXTENDED_IN_A_PAUSE ? undefined : checks.publicSale(show);
+    if (rejection) return rejection;
+    if (show.terms.extensionUs === 0) return new Rejection(RejectionCode.NotExtendable);
     if (holds.extended[slot] !== 0) {
-      return refuse(RejectionCode.HoldAlreadyExtended, holds.deadline[slot]);
+      return new Rejection(RejectionCode.HoldAlreadyExtended, holds.deadline[slot]);
     }
     holds.extended[slot] = 1;
     const later = holds.deadline[slot] + show.terms.extensionUs;
@@ -243,9 +243,9 @@ export class HoldLifecycle {
     return hold;
   }
 
-  releaseHold(holdId: number, context: Context): HoldResult | Refusal {
+  releaseHold(holdId: number, context: Context): HoldResult | Rejection {
     const hold = this.office.checks.pending(holdId, context);
-    return hold instanceof Refusal ? hold : this.voidHold(hold.slot, context);
+    return hold instanceof Rejection ? hold : this.voidHold(hold.slot, context);
   }
 
   /**
@@ -253,20 +253,20 @@ export class HoldLifecycle {
    * allows. The office may choose any date.
    * @param payBy 0 for the latest date that the show allows
    */
-  reserveHold(holdId: number, payBy: number, context: Context): PendingHold | Refusal {
+  reserveHold(holdId: number, payBy: number, context: Context): PendingHold | Rejection {
     const { holds, checks } = this.office;
     const hold = checks.pending(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     const { slot, show, buyer } = hold;
     const { payLaterUs, startsAt } = show.terms;
-    if (!buyer.isForVenue && payLaterUs === 0) return refuse(RejectionCode.NotExtendable);
+    if (!buyer.isForVenue && payLaterUs === 0) return new Rejection(RejectionCode.NotExtendable);
     if (!buyer.isForVenue && holds.extended[slot] === reserved) {
-      return refuse(RejectionCode.HoldAlreadyExtended, holds.deadline[slot]);
+      return new Rejection(RejectionCode.HoldAlreadyExtended, holds.deadline[slot]);
     }
     const latest = buyer.isForVenue ? context.now + holdDurationUsMax : context.now + payLaterUs;
     const wanted = payBy === 0 ? context.now + payLaterUs : payBy;
     const isInTime = wanted > context.now && wanted <= latest;
-    if (!isInTime) return refuse(RejectionCode.PayByOutOfRange, latest);
+    if (!isInTime) return new Rejection(RejectionCode.PayByOutOfRange, latest);
     holds.extended[slot] = reserved;
     holds.deadline[slot] = startsAt > context.now ? Math.min(wanted, startsAt) : wanted;
     this.holdEnds.schedule(context, holds.deadline[slot], holdId);
@@ -308,14 +308,14 @@ export class HoldLifecycle {
     return slot;
   }
 
-  /** Holds places for a party of the waiting list. The refusal is `SoldOut`, or that of an extension. */
-  holdForParty(show: Show, party: WaitingParty, context: Context): HoldResult | Refusal {
+  /** Holds places for a party of the waiting list. The rejection is `SoldOut`, or that of an extension. */
+  holdForParty(show: Show, party: WaitingParty, context: Context): HoldResult | Rejection {
     const places = this.findForParty(show, party);
-    if (places === undefined) return refuse(RejectionCode.SoldOut);
+    if (places === undefined) return new Rejection(RejectionCode.SoldOut);
     const buyer = { accountId: party.accountId, isForVenue: false };
     // Defaults that do not fit must not cost the party its turn. `buyable` asks for required answers later.
     const defaults = this.office.hooks.admit("");
-    const customFields = defaults instanceof Refusal ? "" : defaults;
+    const customFields = defaults instanceof Rejection ? "" : defaults;
     return this.placeReviewed({ reason: "waitingList", show, buyer, customFields }, places, context);
   }
 

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import type { Office } from "../office/office.ts";
-import { type Refusal, refuse, reject } from "../office/refusal.ts";
 import type { Payment } from "../payments/payment-book.ts";
 import {
   type Decoder,
@@ -27,7 +27,7 @@ export function isReversible(payment: LedgerPayment): boolean {
   return isUnconfirmed(payment) || (isAtWindow && payment.receivedAt !== 0 && !isReversed(payment));
 }
 
-/** Receives, confirms and reverses payments. A method that returns a `Refusal` has changed nothing. Cold path. */
+/** Receives, confirms and reverses payments. A method that returns a `Rejection` has changed nothing. Cold path. */
 export class IncomingPayments {
   constructor(
     private readonly office: Pick<
@@ -36,12 +36,14 @@ export class IncomingPayments {
     >,
   ) {}
 
-  check(invoice: Payment, amount: number): Refusal | undefined {
+  check(invoice: Payment, amount: number): Rejection | undefined {
     const { ledger } = this.office;
-    if (invoice.orderId === 0) return refuse(RejectionCode.InvoiceNotOpen, invoice.paymentId);
+    if (invoice.orderId === 0) return new Rejection(RejectionCode.InvoiceNotOpen, invoice.paymentId);
     if (amount > 0 && amount === ledger.dueOn(invoice)) return undefined;
-    if (amount === 0 || amount > paymentMax) return refuse(RejectionCode.AmountOutOfRange, amount);
-    return ledger.hasRoom(invoice.orderId) ? undefined : refuse(RejectionCode.LimitReached, depositsMax);
+    if (amount === 0 || amount > paymentMax) return new Rejection(RejectionCode.AmountOutOfRange, amount);
+    return ledger.hasRoom(invoice.orderId)
+      ? undefined
+      : new Rejection(RejectionCode.LimitReached, depositsMax);
   }
 
   /** Books a transfer that `check` has accepted. `isLate` is true if it completes the invoice too late for the seats. */
@@ -64,20 +66,22 @@ export class IncomingPayments {
   }
 
   /** @returns the confirmed payment. A part gets a new id, and the rest stays unconfirmed. */
-  confirm(ledgerId: number, amount: number, entry: BankEntry, context: Context): number | Refusal {
+  confirm(ledgerId: number, amount: number, entry: BankEntry, context: Context): number | Rejection {
     const { ledgerBook, funding } = this.office;
     const claim = ledgerBook.get(ledgerId);
-    if (claim === undefined || !isUnconfirmed(claim)) return refuse(RejectionCode.UnknownPayment, ledgerId);
-    if (amount === 0 || amount > claim.amount) return refuse(RejectionCode.TooMuchAssigned, claim.amount);
+    if (claim === undefined || !isUnconfirmed(claim))
+      return new Rejection(RejectionCode.UnknownPayment, ledgerId);
+    if (amount === 0 || amount > claim.amount)
+      return new Rejection(RejectionCode.TooMuchAssigned, claim.amount);
     const shown = amount === claim.amount ? claim : funding.split(claim, amount);
     this.change(shown, confirmedBy(entry), context);
     return shown.ledgerId;
   }
 
-  unconfirm(ledgerId: number, context: Context): Refusal | undefined {
+  unconfirm(ledgerId: number, context: Context): Rejection | undefined {
     const payment = this.office.ledgerBook.get(ledgerId);
     if (payment?.state !== LedgerState.Confirmed || payment.method !== PaymentWay.Transfer) {
-      return refuse(RejectionCode.UnknownPayment, ledgerId);
+      return new Rejection(RejectionCode.UnknownPayment, ledgerId);
     }
     this.change(
       payment,
@@ -91,10 +95,11 @@ export class IncomingPayments {
    * Takes a payment out of the books. Its tickets may be printed, given away or used, so they stay valid, as after a
    * chargeback. The order owes their price until another payment takes them over, or they are returned.
    */
-  reverse(ledgerId: number, context: Context): Refusal | undefined {
+  reverse(ledgerId: number, context: Context): Rejection | undefined {
     const { ledgerBook, receipts, timeline } = this.office;
     const payment = ledgerBook.get(ledgerId);
-    if (payment === undefined || isReversed(payment)) return refuse(RejectionCode.UnknownPayment, ledgerId);
+    if (payment === undefined || isReversed(payment))
+      return new Rejection(RejectionCode.UnknownPayment, ledgerId);
     const { assetId, amount, method: way, recordedBy } = payment;
     receipts.deposit(depositOf(payment, amount), true, context, way, recordedBy);
     timeline.note(payment, OrderStep.PaymentReversed, { assetId, amount, way }, context);
@@ -109,10 +114,10 @@ export class IncomingPayments {
   onReversePayment({ orderId, ledgerId }: Decoder<"ReversePayment">, context: Context): void {
     const payment = this.office.ledgerBook.get(ledgerId);
     if (payment?.orderId !== orderId) return context.reject(RejectionCode.UnknownPayment, ledgerId);
-    const refusal = isReversible(payment)
+    const rejection = isReversible(payment)
       ? this.reverse(ledgerId, context)
-      : refuse(RejectionCode.NotReversible);
-    if (refusal) return reject(refusal, context);
+      : new Rejection(RejectionCode.NotReversible);
+    if (rejection) return reject(rejection, context);
     new encoders.OrderUpdated().reply(context).orderId = orderId;
   }
 

@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import type { EmailKind } from "../emails/emails-part.ts";
 import type { Office } from "../office/office.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 import { effects, OrderStep, PaymentWay, RefundState, RejectionCode } from "../ticketing-messages.ts";
 import { depositOf } from "./deposits.ts";
 import type { RefundEntry } from "./ledger-book.ts";
@@ -23,7 +23,7 @@ export type Payout = LedgerRefund & Pick<LedgerPayment, "orderId" | "assetId">;
 const { Owed, Filed, Paid, Confirmed, Returned, Discarded } = RefundState;
 
 /**
- * Pays the refunds that no payment service pays. A method that returns a `Refusal` has changed nothing. Cold path.
+ * Pays the refunds that no payment service pays. A method that returns a `Rejection` has changed nothing. Cold path.
  *
  * A transfer goes from owed over filed and paid to confirmed, and may skip steps. Once it is filed or paid, its id, amount
  * and account are fixed. If it fails, the money is owed under a new id, so that the bank never sees one id twice.
@@ -81,13 +81,14 @@ export class Payouts {
   }
 
   /** Finds a refund that the office may pay. The payment service pays the others, and the guest would get them twice. */
-  payable(refundId: number, amount: number | undefined): RefundEntry | Refusal {
+  payable(refundId: number, amount: number | undefined): RefundEntry | Rejection {
     const entry = this.around(refundId).find(({ refund }) => refund.refundId === refundId && isDue(refund));
-    if (entry === undefined) return refuse(RejectionCode.UnknownPayment, refundId);
+    if (entry === undefined) return new Rejection(RejectionCode.UnknownPayment, refundId);
     const { payment, refund } = entry;
-    if ((amount ?? refund.amount) !== refund.amount) return refuse(RejectionCode.PriceChanged, refund.amount);
+    if ((amount ?? refund.amount) !== refund.amount)
+      return new Rejection(RejectionCode.PriceChanged, refund.amount);
     const mayPay = isOfOffice(refund) && !this.office.payments.reversals.isDisputed(payment);
-    return mayPay || refund.state === Filed ? entry : refuse(RejectionCode.UnknownPayment, refundId);
+    return mayPay || refund.state === Filed ? entry : new Rejection(RejectionCode.UnknownPayment, refundId);
   }
 
   /** True if a refund rests on a claim: it is of a transfer that the bank has not shown, or is a surplus beside one. */
@@ -114,21 +115,21 @@ export class Payouts {
     this.announce(method === PaymentWay.Cash ? "cash-back" : "money-back", entry, context);
   }
 
-  confirm(payoutId: number, entryId: number, context: Context): Refusal | undefined {
+  confirm(payoutId: number, entryId: number, context: Context): Rejection | undefined {
     const entry = this.find(payoutId);
-    if (entry?.refund.entryId !== 0) return refuse(RejectionCode.UnknownPayment, payoutId);
+    if (entry?.refund.entryId !== 0) return new Rejection(RejectionCode.UnknownPayment, payoutId);
     const { state } = entry.refund;
-    const refusal = state === Discarded ? this.withdrawRetry(entry) : undefined;
-    if (refusal) return refusal;
+    const rejection = state === Discarded ? this.withdrawRetry(entry) : undefined;
+    if (rejection) return rejection;
     this.change(entry, { entryId, state: state === Returned ? Returned : Confirmed }, context);
     if (state !== Paid && state !== Returned) this.announce("money-back", entry, context);
     return undefined;
   }
 
-  unconfirm(payoutId: number, context: Context): Refusal | undefined {
+  unconfirm(payoutId: number, context: Context): Rejection | undefined {
     const entry = this.find(payoutId);
     if (entry === undefined || entry.refund.entryId === 0) {
-      return refuse(RejectionCode.UnknownPayment, payoutId);
+      return new Rejection(RejectionCode.UnknownPayment, payoutId);
     }
     const state = entry.refund.state === Returned ? Returned : progressOf({ ...entry.refund, entryId: 0 });
     this.change(entry, { entryId: 0, state }, context);
@@ -136,11 +137,11 @@ export class Payouts {
   }
 
   /** Owes a refund again that the bank has sent back. No file takes it until someone saves an account. */
-  return(payoutId: number, context: Context): Refusal | undefined {
+  return(payoutId: number, context: Context): Rejection | undefined {
     const entry = this.find(payoutId);
     if (entry?.refund.state === Returned) return undefined;
     if (entry === undefined || entry.refund.state === Owed || entry.refund.state === Discarded) {
-      return refuse(RejectionCode.UnknownPayment, payoutId);
+      return new Rejection(RejectionCode.UnknownPayment, payoutId);
     }
     this.fail(entry, Returned, context);
     this.office.refundAccounts.setRefused(entry.payment.orderId, entry.refund, true);
@@ -148,11 +149,11 @@ export class Payouts {
     return undefined;
   }
 
-  undoReturn(payoutId: number, context: Context): Refusal | undefined {
+  undoReturn(payoutId: number, context: Context): Rejection | undefined {
     const entry = this.find(payoutId);
-    if (entry?.refund.state !== Returned) return refuse(RejectionCode.UnknownPayment, payoutId);
-    const refusal = this.withdrawRetry(entry);
-    if (refusal) return refusal;
+    if (entry?.refund.state !== Returned) return new Rejection(RejectionCode.UnknownPayment, payoutId);
+    const rejection = this.withdrawRetry(entry);
+    if (rejection) return rejection;
     this.office.refundAccounts.setRefused(entry.payment.orderId, entry.refund, false);
     this.change(entry, { state: progressOf(entry.refund) }, context);
     return undefined;
@@ -175,14 +176,14 @@ export class Payouts {
   }
 
   /** Takes back what `fail` has owed again, unless that money has been used since. */
-  private withdrawRetry({ payment, refund: failed }: RefundEntry): Refusal | undefined {
+  private withdrawRetry({ payment, refund: failed }: RefundEntry): Rejection | undefined {
     const retry = this.refundsOf(payment).find(({ refund }) => {
       const isSame = failed.isDeposit
         ? refund.isDeposit
         : refund.refundId === failed.refundId && refund.method === failed.method;
       return isSame && refund.state === Owed && refund.amount >= failed.amount;
     });
-    if (retry === undefined) return refuse(RejectionCode.RefundNotOwed, failed.refundId);
+    if (retry === undefined) return new Rejection(RejectionCode.RefundNotOwed, failed.refundId);
     this.office.ledgerBook.setRefund(payment, { ...retry.refund, amount: 0 });
     return undefined;
   }

@@ -1,5 +1,6 @@
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { isExtensionPrincipal } from "../../contract/services/extensions/extension-numbers.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Office } from "../office/office.ts";
@@ -7,7 +8,6 @@ import { isPrepaid, payingAccountOf, prepaidReference } from "../payments/ticket
 import { type Decoder, encoders, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { Deposit } from "./deposits.ts";
 import type { Received } from "./order-ledger.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 import type { Checkout } from "../extensions/theatre-hooks.ts";
 
 /**
@@ -21,14 +21,14 @@ export class Prepayments {
   constructor(private readonly office: Pick<Office, "accounts" | "deposits" | "ledger" | "hooks">) {}
 
   /** Checks that the account can prepay the amount. */
-  check(accountId: number, assetId: number, amount: number): Refusal | undefined {
+  check(accountId: number, assetId: number, amount: number): Rejection | undefined {
     const { accounts } = this.office;
     if (!isExtensionPrincipal(accounts.ownerOf(accountId))) {
-      return refuse(RejectionCode.NotOwner, accountId);
+      return new Rejection(RejectionCode.NotOwner, accountId);
     }
-    if (accounts.isSuspended(accountId)) return refuse(RejectionCode.AccountSuspended, accountId);
+    if (accounts.isSuspended(accountId)) return new Rejection(RejectionCode.AccountSuspended, accountId);
     const free = accounts.freeOf(accountId, assetId);
-    return amount <= free ? undefined : refuse(RejectionCode.InsufficientFunds, free);
+    return amount <= free ? undefined : new Rejection(RejectionCode.InsufficientFunds, free);
   }
 
   /** Holds an amount that `check` has accepted. */
@@ -51,9 +51,9 @@ export class Prepayments {
     checkout: Pick<Checkout, "accountId" | "assetId" | "amount">,
     slots: readonly number[],
     context: Context,
-  ): number | Refusal {
+  ): number | Rejection {
     const accountId = this.office.hooks.prepaidAccountOf(checkout, slots, context);
-    if (accountId instanceof Refusal || accountId === 0) return accountId;
+    if (accountId instanceof Rejection || accountId === 0) return accountId;
     return this.check(accountId, checkout.assetId, 0) ?? accountId;
   }
 

@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import {
   key,
   number,
@@ -10,7 +11,6 @@ import {
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { ibanIn } from "../../contract/values/iban.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse, reject } from "../office/refusal.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { type Decoder, encoders, type Message, RefundState, RejectionCode } from "../ticketing-messages.ts";
 import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
@@ -47,24 +47,24 @@ export class RefundFileHandlers {
     const fileId = this.create(request, context);
     // The log has the accounts of a rejected command, too.
     for (const account of request.refunds) this.office.refundAccounts.release(account, context);
-    if (fileId instanceof Refusal) return reject(fileId, context);
+    if (fileId instanceof Rejection) return reject(fileId, context);
     new encoders.RefundFileNoted().reply(context).fileId = fileId;
   }
 
-  private create({ refunds, ...debtor }: Message<"CreateRefundFile">, context: Context): number | Refusal {
+  private create({ refunds, ...debtor }: Message<"CreateRefundFile">, context: Context): number | Rejection {
     const { refundFiles, payments, payouts } = this.office;
-    if (ibanIn(debtor.iban) !== debtor.iban) return refuse(RejectionCode.BadIban);
+    if (ibanIn(debtor.iban) !== debtor.iban) return new Rejection(RejectionCode.BadIban);
     const entries = new Map<number, RefundEntry & { readonly account: PayerAccount }>();
     for (const { refundId, amount, ...account } of refunds) {
       const entry = this.fileable(refundId, amount);
-      if (entry instanceof Refusal) return entry;
+      if (entry instanceof Rejection) return entry;
       if (account.iban === "" || !isSameAccount(account, entry.payment)) {
-        return refuse(RejectionCode.RefundNeedsAccount, refundId);
+        return new Rejection(RejectionCode.RefundNeedsAccount, refundId);
       }
       entries.set(entry.refund.payoutId, { ...entry, account });
     }
     const assetIds = new Set(Array.from(entries.values(), ({ payment }) => payment.assetId));
-    if (assetIds.size !== 1) return refuse(RejectionCode.RefundsUnfit);
+    if (assetIds.size !== 1) return new Rejection(RejectionCode.RefundsUnfit);
     // Earlier files are named after a refund, so this counter repeats none of their ids, not even after a restore.
     let fileId = ++payments.lastRefundId;
     while (refundFiles.has(fileId)) fileId = ++payments.lastRefundId;
@@ -81,7 +81,7 @@ export class RefundFileHandlers {
   append({ refundId, fileId, amount }: Message<"FileRefund">, context: Context): void {
     const { refundFiles, payouts } = this.office;
     const entry = this.fileable(refundId, amount);
-    if (entry instanceof Refusal) return reject(entry, context);
+    if (entry instanceof Rejection) return reject(entry, context);
     const file = refundFiles.get(fileId) ?? emptyFile(fileId, context.now);
     const isOpen =
       file.iban === "" && payouts.ofFile(fileId).every(({ state }) => state === RefundState.Filed);
@@ -109,13 +109,13 @@ export class RefundFileHandlers {
       .set({ ...file, refundCount: file.payoutIds.length, refunds: refunds.slice(0, fileRefundsMax) });
   }
 
-  private fileable(refundId: number, amount: number): RefundEntry | Refusal {
+  private fileable(refundId: number, amount: number): RefundEntry | Rejection {
     const { payouts } = this.office;
     const entry = payouts.payable(refundId, amount);
-    if (entry instanceof Refusal) return entry;
-    if (entry.refund.state !== RefundState.Owed) return refuse(RejectionCode.UnknownPayment, refundId);
-    if (payouts.restsOnClaim(entry)) return refuse(RejectionCode.RefundUnconfirmed, refundId);
-    return entry.payment.isAccountRefused ? refuse(RejectionCode.RefundNeedsAccount, refundId) : entry;
+    if (entry instanceof Rejection) return entry;
+    if (entry.refund.state !== RefundState.Owed) return new Rejection(RejectionCode.UnknownPayment, refundId);
+    if (payouts.restsOnClaim(entry)) return new Rejection(RejectionCode.RefundUnconfirmed, refundId);
+    return entry.payment.isAccountRefused ? new Rejection(RejectionCode.RefundNeedsAccount, refundId) : entry;
   }
 }
 

@@ -1,13 +1,13 @@
 // Versions 1 and 2 kept no charges of a ticket, so refunds, exchanges and resales went through its holder's account.
 import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Show } from "../halls/show.ts";
 import type { Office } from "../office/office.ts";
 import type { OfficeEvents } from "../office/office-events.ts";
 import { encoders, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { RefundedMoney, RefundedTicket, RefundResult, RefundTerms } from "../tickets/ticket-refunds.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 import type { Buyer } from "../office/permissions.ts";
 import type { RefundShare } from "./ticket-costs.ts";
 import type { DueRefund } from "../payments/payment-book.ts";
@@ -19,7 +19,7 @@ export function refundThroughHolder(
   office: Pick<Office, "accounts" | "shows" | "tickets" | "payments" | "ticketCosts">,
   ticketIds: readonly number[],
   { keptAmount, isFeeRefunded }: RefundTerms,
-): RefundedMoney | Refusal {
+): RefundedMoney | Rejection {
   const { tickets, accounts, shows, ticketCosts } = office;
   const [first] = ticketIds;
   const { payeeAccountId, feeAccountId, assetId } = shows.get(tickets.showOf(first))!.terms;
@@ -44,13 +44,13 @@ export function refundThroughHolder(
   const price = total - fee;
   const code = price === 0 ? 0 : accounts.transfer(payeeAccountId, to, assetId, price);
   if (code === AccountsRejection.InsufficientFunds) {
-    return refuse(RejectionCode.RefundNotCovered, accounts.freeOf(payeeAccountId, assetId));
+    return new Rejection(RejectionCode.RefundNotCovered, accounts.freeOf(payeeAccountId, assetId));
   }
-  if (code !== 0) return refuse(code);
+  if (code !== 0) return new Rejection(code);
   const charged = fee === 0 ? 0 : accounts.transfer(feeAccountId, to, assetId, fee);
   if (charged !== 0) {
     if (price > 0) accounts.transfer(to, payeeAccountId, assetId, price);
-    return refuse(RejectionCode.RefundNotCovered, accounts.freeOf(feeAccountId, assetId));
+    return new Rejection(RejectionCode.RefundNotCovered, accounts.freeOf(feeAccountId, assetId));
   }
   for (const { accountId: earlierId, amount } of allShares) {
     invariant(accounts.transfer(accountId, earlierId, assetId, amount) === 0); // The holder has just received the money.
@@ -94,7 +94,7 @@ export function settleThroughHolder(
   { selected, wanted, differences, difference }: PricedExchange,
   { accountId, isForVenue }: Buyer,
   context: Context,
-): ExchangeSettlement | Refusal {
+): ExchangeSettlement | Rejection {
   const { payeeAccountId, assetId } = selected.show.terms;
   const isOutside =
     isForVenue &&
@@ -106,7 +106,7 @@ export function settleThroughHolder(
   const [from, to] = isRefund ? [payeeAccountId, holder] : [holder, payeeAccountId];
   const code = amount === 0 ? 0 : accounts.transfer(from, to, assetId, amount);
   if (code !== 0) {
-    return refuse(isRefund ? RejectionCode.RefundNotCovered : code, accounts.freeOf(from, assetId));
+    return new Rejection(isRefund ? RejectionCode.RefundNotCovered : code, accounts.freeOf(from, assetId));
   }
   for (const [nth, ticketId] of selected.ticketIds.entries()) {
     // The payment leaves memory together with its show.

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
+import type { Rejection } from "../../contract/rejection.ts";
 import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { Refusal } from "../office/refusal.ts";
 import type { Buyer } from "../office/permissions.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import type { Show } from "../halls/show.ts";
@@ -11,7 +11,7 @@ export function checkResaleUntilClosed(
   show: Show,
   buyer: Buyer,
   context: Context,
-): Refusal | undefined {
-  const refusal = checks.sale(show, buyer, 1, context);
-  return refusal?.code === RejectionCode.SaleClosed ? undefined : refusal;
+): Rejection | undefined {
+  const rejection = checks.sale(show, buyer, 1, context);
+  return rejection?.code === RejectionCode.SaleClosed ? undefined : rejection;
 }

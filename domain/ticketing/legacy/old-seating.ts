@@ -1,8 +1,8 @@
+import { Rejection } from "../../contract/rejection.ts";
 import type { Chart } from "../halls/chart.ts";
 import type { Show } from "../halls/show.ts";
 import { BestAvailable, type SeatRequest } from "../holds/best-available.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 
 /** The `SeatFinder` of version 1: it finds a block in one row, and to it every free seat suits every party. */
 export class OneRowFinder extends BestAvailable {
@@ -24,14 +24,14 @@ const unclear = -1;
 const indexes = new WeakMap<Chart, ReadonlyMap<string, number>>();
 
 /** Reads names by the rules before `SEAT_RANGES`. */
-export function readSingleNames(chart: Chart, names: string): number[] | Refusal {
+export function readSingleNames(chart: Chart, names: string): number[] | Rejection {
   const seats: number[] = [];
   const index = indexes.get(chart) ?? indexOf(chart);
   const given = names.split(/[,;\n]/).filter((name) => plainSeatName(name) !== "");
   for (const [at, name] of given.entries()) {
     const seat = index.get(wordsOf(name)) ?? index.get(plainSeatName(name));
-    if (seat === undefined) return refuse(RejectionCode.UnknownSeatName, at + 1);
-    if (seat === unclear) return refuse(RejectionCode.SeatNameUnclear, at + 1);
+    if (seat === undefined) return new Rejection(RejectionCode.UnknownSeatName, at + 1);
+    if (seat === unclear) return new Rejection(RejectionCode.SeatNameUnclear, at + 1);
     seats.push(seat);
   }
   return seats;

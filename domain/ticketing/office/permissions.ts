@@ -1,10 +1,10 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import { type Context, Role } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import { CLERKS_RUN_NO_SHOWS, ORGANISERS, OWNERS_SELL } from "../ticketing-versions.ts";
-import { type Refusal, refuse } from "./refusal.ts";
 
 /** The account that gets seats, with the caller's rights in this request. */
 export interface Buyer {
@@ -59,16 +59,16 @@ export class Permissions {
   }
 
   /** Checks that the caller may act for the account. */
-  checkOwner(accountId: number, context: Context): Refusal | undefined {
+  checkOwner(accountId: number, context: Context): Rejection | undefined {
     const code = this.mayRead(accountId, context);
-    return code === 0 ? undefined : refuse(code, accountId);
+    return code === 0 ? undefined : new Rejection(code, accountId);
   }
 
   /**
    * Checks that the caller may buy for the account. Staff that use their own account are customers, unless the show pays
    * that account: the box office holds seats with it, and in a small theatre its owner is the clerk.
    */
-  authorize(accountId: number, show: Show, context: Context): Buyer | Refusal {
+  authorize(accountId: number, show: Show, context: Context): Buyer | Rejection {
     const isPayee = accountId === show.terms.payeeAccountId && context.version >= OWNERS_SELL;
     const isForVenue = isOffice(context) && (isPayee || !this.isOwn(accountId, context));
     return this.checkOwner(accountId, context) ?? { accountId, isForVenue };

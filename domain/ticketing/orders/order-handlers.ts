@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { DAY_US } from "../../contract/values/wall-clock.ts";
 import { noSeat } from "../halls/show.ts";
 import { checkPurchase } from "../payments/held-together.ts";
@@ -23,7 +24,6 @@ import { ORDER_LEDGER, PAYMENT_LEDGER } from "../ticketing-versions.ts";
 import { payWholeOrder } from "../legacy/before-ledger.ts";
 import { depositsMax, paymentMax, type Unpaid } from "../ledger/order-ledger.ts";
 import { BY_TRANSFER } from "../ledger/deposits.ts";
-import { type Refusal, refuse, reject } from "../office/refusal.ts";
 import { paidAmong } from "../payments/ticket-charges.ts";
 
 /** Handles the office's commands for one order, and the queries of orders. Cold path. */
@@ -102,8 +102,8 @@ export class OrderHandlers {
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     const unpaid = ledger.unpaidOf(orderId, accountId);
-    const refusal = this.checkPayment(paid, unpaid, context);
-    if (refusal) return reject(refusal, context);
+    const rejection = this.checkPayment(paid, unpaid, context);
+    if (rejection) return reject(rejection, context);
     new encoders.OrderUpdated().reply(context).orderId = orderId;
     const { slots, payment } = unpaid;
     if (payment?.invoiceNumber === 0 && amount === unpaid.dueAmount) {
@@ -178,7 +178,7 @@ export class OrderHandlers {
     new encoders.BuyerOrderList().reply(context).set({ orders: orderIds.map((id) => ({ orderId: id })) });
   }
 
-  private checkPayment(paid: Message<"PayOrder">, unpaid: Unpaid, context: Context): Refusal | undefined {
+  private checkPayment(paid: Message<"PayOrder">, unpaid: Unpaid, context: Context): Rejection | undefined {
     const { accounts, ledger, prepayments } = this.office;
     const { orderId, way, amount, prepaidAccountId } = paid;
     const { slots, payment, dueAmount } = unpaid;
@@ -190,27 +190,27 @@ export class OrderHandlers {
       prepaidAccountId === undefined
         ? isTransfer || way === PaymentWay.Cash || way === PaymentWay.Terminal
         : way === PaymentWay.Prepaid && accounts.ownerOf(prepaidAccountId) === context.principalId;
-    if (!isFit) return refuse(RejectionCode.PaymentWayUnfit);
+    if (!isFit) return new Rejection(RejectionCode.PaymentWayUnfit);
     const isWhole = invoice === undefined || invoice.places.length === slots.length;
-    if (needsSeats && (slots.length === 0 || !isWhole)) return refuse(RejectionCode.NothingToPay);
+    if (needsSeats && (slots.length === 0 || !isWhole)) return new Rejection(RejectionCode.NothingToPay);
     if ((paid.dueAmount ?? dueAmount) !== dueAmount) {
-      return refuse(RejectionCode.PriceChanged, dueAmount);
+      return new Rejection(RejectionCode.PriceChanged, dueAmount);
     }
     if (amount !== dueAmount) {
       // The box office gives change. A transfer has arrived as it is.
       const mayDiffer = context.version >= ORDER_LEDGER && (isTransfer || amount < dueAmount);
-      if (!mayDiffer) return refuse(RejectionCode.PriceChanged, dueAmount);
-      if (amount === 0 || amount > paymentMax) return refuse(RejectionCode.AmountOutOfRange, amount);
-      if (!ledger.hasRoom(orderId)) return refuse(RejectionCode.LimitReached, depositsMax);
+      if (!mayDiffer) return new Rejection(RejectionCode.PriceChanged, dueAmount);
+      if (amount === 0 || amount > paymentMax) return new Rejection(RejectionCode.AmountOutOfRange, amount);
+      if (!ledger.hasRoom(orderId)) return new Rejection(RejectionCode.LimitReached, depositsMax);
     }
-    const refusal = needsSeats ? this.checkSeats(unpaid, context) : undefined;
-    if (refusal || prepaidAccountId === undefined) return refusal;
+    const rejection = needsSeats ? this.checkSeats(unpaid, context) : undefined;
+    if (rejection || prepaidAccountId === undefined) return rejection;
     return prepayments.check(prepaidAccountId, this.assetOf(orderId, slots), amount);
   }
 
-  private checkSeats({ slots, payment }: Unpaid, context: Context): Refusal | undefined {
+  private checkSeats({ slots, payment }: Unpaid, context: Context): Rejection | undefined {
     if (payment?.status === PaymentStatus.Authorised) {
-      return refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
+      return new Rejection(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
     const holdIds = slots.map((slot) => this.office.holds.id[slot]);
     return checkPurchase(this.office, holdIds, context);

@@ -1,9 +1,9 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { reserved } from "../holds/hold-deadlines.ts";
 import { noSlot } from "../holds/hold-table.ts";
 import { replacedBalance } from "../legacy/replaced-prepayment.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse, reject } from "../office/refusal.ts";
 import { type Decoder, encoders, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import { SHARED_CHECKOUT } from "../ticketing-versions.ts";
 import { checkPurchase } from "./held-together.ts";
@@ -51,7 +51,7 @@ export class Checkouts {
     const holdIds = holds.map(({ holdId }) => holdId);
     const split = checkPurchase(this.office, holdIds, context) ?? this.split(holdIds, context, minimumAmount);
     this.office.hooks.drop();
-    if (split instanceof Refusal) return reject(split, context);
+    if (split instanceof Rejection) return reject(split, context);
     const { prepaidAmount, addedAmount, dueAmount } = split;
     const balance =
       context.version < SHARED_CHECKOUT
@@ -66,14 +66,14 @@ export class Checkouts {
    *
    * @param minimumAmount smallest rest that the other method can pay. Prepaid money leaves that much, or nothing
    */
-  split(holdIds: readonly number[], context: Context, minimumAmount: number = 0): Split | Refusal {
+  split(holdIds: readonly number[], context: Context, minimumAmount: number = 0): Split | Rejection {
     const { holds, hooks, deposits, ledger, placement, prepayments } = this.office;
     const slots = holdIds.map((holdId) => holds.find(holdId));
     const { assetId } = holds.showAt(slots[0]).terms;
     const amount = slots.reduce((sum, slot) => sum + holds.amount[slot], 0);
     const checkout = { accountId: holds.accountId[slots[0]], assetId, amount };
     const prepaidAccountId = amount === 0 ? 0 : prepayments.findAccount(checkout, slots, context);
-    if (prepaidAccountId instanceof Refusal) {
+    if (prepaidAccountId instanceof Rejection) {
       hooks.drop();
       return prepaidAccountId;
     }
@@ -91,14 +91,14 @@ export class Checkouts {
     holdIds: readonly number[],
     seenAmount: number | undefined,
     context: Context,
-  ): Split | Refusal | undefined {
+  ): Split | Rejection | undefined {
     const { holds, hooks } = this.office;
     if (seenAmount === undefined && !this.mayBePrepaid(context)) return undefined;
     const split = this.split(holdIds, context);
-    if (split instanceof Refusal) return split;
+    if (split instanceof Rejection) return split;
     if (seenAmount !== undefined && seenAmount !== split.dueAmount) {
       hooks.drop();
-      return refuse(RejectionCode.PriceChanged, split.dueAmount);
+      return new Rejection(RejectionCode.PriceChanged, split.dueAmount);
     }
     const price = split.slots.reduce((sum, slot) => sum + holds.amount[slot], 0);
     // A till that names no amount knows nothing of deposits, and has taken the price.
@@ -108,7 +108,7 @@ export class Checkouts {
   }
 
   /** Divides the price of an invoice. @returns undefined if no extension prepays */
-  splitInvoice(holdIds: readonly number[], context: Context): Split | Refusal | undefined {
+  splitInvoice(holdIds: readonly number[], context: Context): Split | Rejection | undefined {
     return this.mayBePrepaid(context) ? this.split(holdIds, context) : undefined;
   }
 
@@ -117,7 +117,7 @@ export class Checkouts {
    *
    * @returns undefined if no extension prepays, if the hold has been through a checkout, or if it could not be bought yet
    */
-  splitReservation(holdId: number, context: Context): Split | Refusal | undefined {
+  splitReservation(holdId: number, context: Context): Split | Rejection | undefined {
     const { holds, ledger, payments, placement } = this.office;
     const slot = holds.find(holdId);
     if (!this.mayBePrepaid(context) || slot === noSlot || holds.extended[slot] === reserved) return undefined;

@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 
 /**
  * Checks that the caller may buy the holds in one step: each is pending and named once, and subscriptions are
@@ -11,14 +11,14 @@ export function checkPurchase(
   { checks, holds }: Pick<Office, "holds" | "checks">,
   holdIds: readonly number[],
   context: Context,
-): Refusal | undefined {
-  if (holdIds.length === 0) return refuse(RejectionCode.CountOutOfRange, 0);
+): Rejection | undefined {
+  if (holdIds.length === 0) return new Rejection(RejectionCode.CountOutOfRange, 0);
   const repeated = holdIds.find((holdId, at) => holdIds.indexOf(holdId) !== at);
-  if (repeated !== undefined) return refuse(RejectionCode.UnknownHold, repeated);
+  if (repeated !== undefined) return new Rejection(RejectionCode.UnknownHold, repeated);
   const subscriptions: number[] = [];
   for (const holdId of holdIds) {
     const hold = checks.buyable(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     subscriptions.push(holds.noteOf(hold.slot).subscriptionId);
   }
   const missing = holdIds.findIndex((holdId, at) => {
@@ -26,17 +26,17 @@ export function checkPurchase(
     const isWhole = subscriptions.filter((one) => one === subscriptionId).length === subscriptionCount;
     return subscriptions[at] !== 0 && !isWhole;
   });
-  return missing < 0 ? undefined : refuse(RejectionCode.BoughtTogether, subscriptions[missing]);
+  return missing < 0 ? undefined : new Rejection(RejectionCode.BoughtTogether, subscriptions[missing]);
 }
 
 /** Checks that the holds are of one account and in one currency. */
 export function checkOnePayer(
   { holds }: Pick<Office, "holds">,
   slots: readonly number[],
-): Refusal | undefined {
+): Rejection | undefined {
   const [accountId, { assetId }] = [holds.accountId[slots[0]], holds.showAt(slots[0]).terms];
   const other = slots.find(
     (slot) => holds.accountId[slot] !== accountId || holds.showAt(slot).terms.assetId !== assetId,
   );
-  return other === undefined ? undefined : refuse(RejectionCode.NotPaidTogether, holds.id[other]);
+  return other === undefined ? undefined : new Rejection(RejectionCode.NotPaidTogether, holds.id[other]);
 }

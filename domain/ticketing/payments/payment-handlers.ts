@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { noSlot } from "../holds/hold-table.ts";
 import {
   type Decoder,
@@ -20,7 +21,6 @@ import { nameGuest } from "../legacy/before-orders.ts";
 import { replacePrepayment } from "../legacy/replaced-prepayment.ts";
 import type { Split } from "./checkouts.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse, reject } from "../office/refusal.ts";
 import type { Purchase } from "../tickets/till.ts";
 
 type Sale = Pick<Purchase, "amount" | "ticketCount" | "orderId">;
@@ -72,8 +72,8 @@ export class PaymentHandlers {
   onBuyHolds(command: Decoder<"BuyHolds">, context: Context): void {
     const { till, events } = this.office;
     const holdIds = command.toObject().holds.map(({ holdId }) => holdId);
-    const refusal = checkPurchase(this.office, holdIds, context) ?? till.reserveAll(holdIds, context);
-    if (refusal) return reject(refusal, context);
+    const rejection = checkPurchase(this.office, holdIds, context) ?? till.reserveAll(holdIds, context);
+    if (rejection) return reject(rejection, context);
     this.office.placement.join(holdIds, "", context);
     const purchases = holdIds.map((holdId) => {
       const purchase = till.buyReserved(holdId, context);
@@ -90,12 +90,12 @@ export class PaymentHandlers {
     const { holds, checkouts } = this.office;
     const split =
       checkPurchase(this.office, holdIds, context) ?? checkouts.splitSale(holdIds, dueAmount, context);
-    if (split instanceof Refusal) return reject(split, context);
+    if (split instanceof Rejection) return reject(split, context);
     const sold =
       split === undefined
         ? this.sellAtWindow(holdIds, isByCard, guestName, context)
         : this.sellRest(split, isByCard, guestName, context);
-    if (sold instanceof Refusal) return reject(sold, context);
+    if (sold instanceof Rejection) return reject(sold, context);
     const firstTicketId = holds.firstTicketId[holds.find(holdId)];
     const orderId = sold.orderId || undefined;
     new encoders.HoldBought().reply(context).set({ holdId, firstTicketId, ...sold, orderId });
@@ -120,7 +120,7 @@ export class PaymentHandlers {
   }
 
   /** Sells holds of which cash or the terminal pays only a part. */
-  private sellRest(split: Split, isByCard: boolean, guestName: string, context: Context): Sale | Refusal {
+  private sellRest(split: Split, isByCard: boolean, guestName: string, context: Context): Sale | Rejection {
     const { checkouts, holds, hooks, ledger, payments, placement } = this.office;
     const { slots, dueAmount: amount } = split;
     const holdIds = slots.map((slot) => holds.id[slot]);
@@ -128,12 +128,12 @@ export class PaymentHandlers {
       ...new Set(holdIds.flatMap((id) => payments.open.get(payments.underWayFor(id) ?? 0) ?? [])),
     ];
     const binding = open.find((each) => !isCardPayment(each) || each.status === PaymentStatus.Authorised);
-    const refusal = binding
-      ? refuse(RejectionCode.PaymentUnderWay, binding.paymentId)
+    const rejection = binding
+      ? new Rejection(RejectionCode.PaymentUnderWay, binding.paymentId)
       : checkOnePayer(this.office, slots);
-    if (refusal) {
+    if (rejection) {
       hooks.drop();
-      return refusal;
+      return rejection;
     }
     hooks.keep(context);
     for (const payment of open) this.abandon(payment, context);
@@ -154,9 +154,9 @@ export class PaymentHandlers {
     const { holds, hooks, payments, checkouts, paymentRequests } = this.office;
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
-    if (asked instanceof Refusal) return reject(asked, context);
+    if (asked instanceof Rejection) return reject(asked, context);
     const split = checkouts.split(holdIds, context, minimumAmount);
-    if (split instanceof Refusal) return reject(split, context);
+    if (split instanceof Rejection) return reject(split, context);
     const { slots } = split;
     hooks.keep(context);
     const deadline = Math.min(...slots.map((slot) => holds.deadline[slot]));

@@ -1,12 +1,12 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { encoders, OrderStep, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import { checkOnePayer, checkPurchase } from "./held-together.ts";
 import { noPlaces, type PaidPlaces, type Payment } from "./payment-book.ts";
 import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
 import type { Office } from "../office/office.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 
 type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToken" | "places" | "orderId"> &
   Partial<
@@ -26,10 +26,10 @@ export class PaymentRequests {
   ) {}
 
   /** Checks that one payment can buy the holds. @returns its terms */
-  ask(holdIds: readonly number[], context: Context): Omit<AskedPayment, "cardToken" | "orderId"> | Refusal {
+  ask(holdIds: readonly number[], context: Context): Omit<AskedPayment, "cardToken" | "orderId"> | Rejection {
     const { holds, payments } = this.office;
-    const refusal = checkPurchase(this.office, holdIds, context);
-    if (refusal) return refusal;
+    const rejection = checkPurchase(this.office, holdIds, context);
+    if (rejection) return rejection;
     const slots = holdIds.map((id) => holds.find(id));
     const accountId = holds.accountId[slots[0]];
     const { assetId } = holds.showAt(slots[0]).terms;
@@ -39,8 +39,8 @@ export class PaymentRequests {
     const places = slots.map((slot) => this.placesOf(slot, context));
     const amount = places.reduce((sum, place) => sum + place.amount, 0);
     const isPayable = amount > 0 && amount <= AMOUNT_MAX;
-    if (underWay !== undefined) return refuse(RejectionCode.PaymentUnderWay, underWay);
-    if (!isPayable) return refuse(RejectionCode.AmountOutOfRange, Math.min(amount, AMOUNT_MAX));
+    if (underWay !== undefined) return new Rejection(RejectionCode.PaymentUnderWay, underWay);
+    if (!isPayable) return new Rejection(RejectionCode.AmountOutOfRange, Math.min(amount, AMOUNT_MAX));
     return { accountId, assetId, amount, places };
   }
 

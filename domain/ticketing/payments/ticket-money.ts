@@ -1,12 +1,12 @@
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
 import { RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { DueRefund } from "./payment-book.ts";
 import { bookingOf, type Charge, isPrepaid, payingAccountOf, sumOf } from "./ticket-charges.ts";
 import type { Office } from "../office/office.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
 import { storeRefunds } from "../legacy/stored-refunds.ts";
 
@@ -22,33 +22,33 @@ export interface Repayment {
 
 /**
  * Moves money for tickets after their sale. Each amount goes back by the method of its payment. A method that returns a
- * `Refusal` has moved nothing.
+ * `Rejection` has moved nothing.
  */
 export class TicketMoney {
   constructor(private readonly office: Pick<Office, "accounts" | "payments" | "settlement" | "dueRefunds">) {}
 
   /** Pays the payee of a show. */
-  collect({ terms }: Show, { way, accountId, amount }: Charge): Refusal | undefined {
+  collect({ terms }: Show, { way, accountId, amount }: Charge): Rejection | undefined {
     const { accounts } = this.office;
     const { payeeAccountId, assetId } = terms;
     const from = way === RefundWay.Account ? accountId : EXTERNAL_ACCOUNT;
     const code = amount === 0 ? 0 : accounts.transfer(from, payeeAccountId, assetId, amount);
-    return code === 0 ? undefined : refuse(code, accounts.freeOf(from, assetId));
+    return code === 0 ? undefined : new Rejection(code, accounts.freeOf(from, assetId));
   }
 
   /** Pays customers back. @param fee part of the sum that the account of the booking fees pays */
-  payBack(show: Show, charges: readonly Charge[], fee: number, context: Context): Repayment | Refusal {
+  payBack(show: Show, charges: readonly Charge[], fee: number, context: Context): Repayment | Rejection {
     const { accounts, settlement } = this.office;
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
     const price = sumOf(charges) - fee;
     const ofPayee = feeAccountId === payeeAccountId ? price + fee : price;
     const isFeeCovered = ofPayee > price || accounts.freeOf(feeAccountId, assetId) >= fee;
     if (!isFeeCovered) {
-      return refuse(RejectionCode.RefundNotCovered, accounts.freeOf(feeAccountId, assetId));
+      return new Rejection(RejectionCode.RefundNotCovered, accounts.freeOf(feeAccountId, assetId));
     }
     settlement.cover(show, ofPayee, context);
     const free = accounts.freeOf(payeeAccountId, assetId);
-    if (free < ofPayee) return refuse(RejectionCode.RefundNotCovered, free);
+    if (free < ofPayee) return new Rejection(RejectionCode.RefundNotCovered, free);
     this.move(payeeAccountId, EXTERNAL_ACCOUNT, assetId, price);
     this.move(feeAccountId, EXTERNAL_ACCOUNT, assetId, fee);
     for (const charge of charges) {

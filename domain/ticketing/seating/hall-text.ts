@@ -1,3 +1,4 @@
+import { Rejection } from "../../contract/rejection.ts";
 import { isAsciiText, isFixedUtf8Text } from "../../contract/values/text.ts";
 import type {
   GeneralAdmissionPlan,
@@ -6,7 +7,6 @@ import type {
   SeatPlan,
   SeatedSectionPlan,
 } from "../halls/hall-plan.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 import { ticketingLimits } from "../ticketing-limits.ts";
 import { RejectionCode, SeatAttributes } from "../ticketing-messages.ts";
 import {
@@ -56,12 +56,12 @@ export const seatLetters: Readonly<Record<string, number>> = {
 export function readHallText(
   text: string,
   version: number = SPREADSHEET_LINES,
-): HallPlan["sections"] | Refusal {
+): HallPlan["sections"] | Rejection {
   const reader = new HallReader(version);
   const lines = text.split(version >= HALL_TEXT_NUMBERS ? /\r\n?|[\n\u0085\u2028\u2029]/ : /\r?\n/);
   const unclear = lines.findIndex((line, at) => !reader.read(line.trim(), at));
   const at = unclear < 0 ? reader.emptySectionAt() : unclear;
-  return at === undefined ? reader.sections : refuse(RejectionCode.PlanUnclear, at + 1);
+  return at === undefined ? reader.sections : new Rejection(RejectionCode.PlanUnclear, at + 1);
 }
 
 class HallReader {

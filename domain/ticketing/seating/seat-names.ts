@@ -1,10 +1,10 @@
+import { Rejection } from "../../contract/rejection.ts";
 import type { Chart } from "../halls/chart.ts";
 import { readSingleNames } from "../legacy/old-seating.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { SEAT_RANGES } from "../ticketing-versions.ts";
 import { SeatReader } from "./seat-reader.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 
 /** Readers of sealed charts, which never change. */
 const readers = new WeakMap<Chart, SeatReader>();
@@ -14,7 +14,7 @@ export function parseSeatNames(
   chart: Chart,
   names: string | undefined,
   version: number,
-): readonly number[] | Refusal {
+): readonly number[] | Rejection {
   if (names === undefined || names === "") return [];
   if (version < SEAT_RANGES) return readSingleNames(chart, names);
   const reader = readers.get(chart) ?? new SeatReader(chart);
@@ -22,7 +22,7 @@ export function parseSeatNames(
   const found = reader.read(names, seatsPerHoldMax + 1);
   if (!("reason" in found)) return found;
   const isUnclear = found.reason === "unclear";
-  return refuse(isUnclear ? RejectionCode.SeatNameUnclear : RejectionCode.UnknownSeatName, found.nth);
+  return new Rejection(isUnclear ? RejectionCode.SeatNameUnclear : RejectionCode.UnknownSeatName, found.nth);
 }
 
 /** Row and seat name, as tickets print them. */

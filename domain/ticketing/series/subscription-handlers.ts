@@ -1,5 +1,6 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { holdAmount, type PriceTerms } from "../prices/seat-price.ts";
 import { notSaid } from "../seating/kept-seats.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
@@ -17,7 +18,6 @@ import { type Series, showsOf } from "./series-handlers.ts";
 import type { HoldExtras } from "../extensions/extension-records.ts";
 import { feeOf } from "../prices/tariff.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse, reject } from "../office/refusal.ts";
 import { areaPlaces, noSection, type Places, seatPlaces } from "../holds/places.ts";
 import type { Buyer } from "../office/permissions.ts";
 import type { HoldRequest } from "../holds/hold-lifecycle.ts";
@@ -59,37 +59,37 @@ export class SubscriptionHandlers {
     );
     if (shows.length === 0) return context.reject(RejectionCode.SaleClosed);
     const customFields = hooks.admit(command.customFields);
-    if (customFields instanceof Refusal) return reject(customFields, context);
+    if (customFields instanceof Rejection) return reject(customFields, context);
     const places = this.choose(shows, request, context.version);
-    if (places instanceof Refusal) return reject(places, context);
+    if (places instanceof Rejection) return reject(places, context);
     const extras = this.reviewEach(shows, { ...request, customFields }, series, places, context);
-    if (extras instanceof Refusal) return this.abort(extras, context);
+    if (extras instanceof Rejection) return this.abort(extras, context);
     const slots = this.holdEach(shows, request.accountId, places, context);
-    if (slots instanceof Refusal) return this.abort(slots, context);
+    if (slots instanceof Rejection) return this.abort(slots, context);
     for (const [nth, each] of extras.entries()) review.apply(slots[nth], each, context);
     this.join(slots, series, places, context);
     this.answer(slots, request, context);
   }
 
   /** Rejects a subscription to some of whose holds extensions may have consented. */
-  private abort(refusal: Refusal, context: Context): void {
+  private abort(rejection: Rejection, context: Context): void {
     this.office.hooks.drop();
-    reject(refusal, context);
+    reject(rejection, context);
   }
 
   private choose(
     shows: readonly Show[],
     request: Message<"HoldSeries">,
     version: number,
-  ): SeriesPlaces | Refusal {
+  ): SeriesPlaces | Rejection {
     const { sectionNumber = 0, seatCount = 0, wheelchairCount: wheelchairs = notSaid, seatNames } = request;
     const { plan } = shows[0];
     const section = sectionNumber - 1;
-    if (sectionNumber > plan.sectionCount) return refuse(RejectionCode.UnknownSection, sectionNumber);
-    if (seatCount > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, seatCount);
+    if (sectionNumber > plan.sectionCount) return new Rejection(RejectionCode.UnknownSection, sectionNumber);
+    if (seatCount > seatsPerHoldMax) return new Rejection(RejectionCode.CountOutOfRange, seatCount);
     if (plan.sectionCapacity[section] > 0) return { ...areaPlaces(section, seatCount), wheelchairs };
     const named = parseSeatNames(plan.chart, seatNames, version);
-    if (named instanceof Refusal) return named;
+    if (named instanceof Rejection) return named;
     const seats = [...request.seats.map(({ seat }) => seat), ...named];
     if (seats.length === 0 && seatCount > 0) {
       const best = {
@@ -101,12 +101,12 @@ export class SubscriptionHandlers {
       };
       const common = this.commonTo(shows);
       const found = this.finder.choose(common, best, Math.max(0, wheelchairs));
-      if (found === undefined) return refuse(RejectionCode.NotTogether, common.freeCount);
+      if (found === undefined) return new Rejection(RejectionCode.NotTogether, common.freeCount);
       seats.push(...found);
     }
-    if (seats.length > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, seats.length);
+    if (seats.length > seatsPerHoldMax) return new Rejection(RejectionCode.CountOutOfRange, seats.length);
     const taken = seats.find((seat) => shows.some(({ state }) => state[seat] === SeatState.Held));
-    if (taken !== undefined) return refuse(RejectionCode.SeatTaken, taken);
+    if (taken !== undefined) return new Rejection(RejectionCode.SeatTaken, taken);
     return { ...seatPlaces(Int32Array.from(seats).sort()), wheelchairs };
   }
 
@@ -132,7 +132,7 @@ export class SubscriptionHandlers {
     series: Series,
     places: SeriesPlaces,
     context: Context,
-  ): HoldExtras[] | Refusal {
+  ): HoldExtras[] | Rejection {
     const { review, hooks } = this.office;
     if (!hooks.reviewsHolds) return [];
     const { accountId, customFields = "" } = request;
@@ -140,50 +140,50 @@ export class SubscriptionHandlers {
     let amount = 0;
     for (const show of shows) {
       const buyer = this.check(show, accountId, places, context);
-      if (buyer instanceof Refusal) return buyer;
+      if (buyer instanceof Rejection) return buyer;
       const hold: HoldRequest = { reason: "subscription", show, buyer, customFields };
       const extras = review.ofNew(hold, places, context, discountOf(series, places.count));
-      if (extras instanceof Refusal) return extras;
+      if (extras instanceof Rejection) return extras;
       const { fee } = show.tariff.lists[show.tariff.at(context.now)];
       amount += extras.prices.reduce((sum, price) => sum + price + feeOf(price, fee), 0);
       all.push(extras);
     }
-    return amount <= AMOUNT_MAX ? all : refuse(RejectionCode.AmountOutOfRange);
+    return amount <= AMOUNT_MAX ? all : new Rejection(RejectionCode.AmountOutOfRange);
   }
 
   /** Checks that the account may hold the places in one show. */
-  private check(show: Show, accountId: number, places: SeriesPlaces, context: Context): Buyer | Refusal {
+  private check(show: Show, accountId: number, places: SeriesPlaces, context: Context): Buyer | Rejection {
     const { permissions, holdLifecycle } = this.office;
     const buyer = permissions.authorize(accountId, show, context);
-    if (buyer instanceof Refusal) return buyer;
-    const refusal =
+    if (buyer instanceof Rejection) return buyer;
+    const rejection =
       places.area === noSection
         ? holdLifecycle.checkSeats(show, buyer, places.seats, places.wheelchairs, context)
         : holdLifecycle.checkPlaces(show, buyer, places, context);
-    return refusal ?? buyer;
+    return rejection ?? buyer;
   }
 
-  /** Holds the places in each show. After a refusal, no hold remains. @returns the slots of the holds */
+  /** Holds the places in each show. After a rejection, no hold remains. @returns the slots of the holds */
   private holdEach(
     shows: readonly Show[],
     accountId: number,
     places: SeriesPlaces,
     context: Context,
-  ): number[] | Refusal {
+  ): number[] | Rejection {
     const { holdLifecycle, holds } = this.office;
     const slots: number[] = [];
-    const undo = (refusal: Refusal): Refusal => {
+    const undo = (rejection: Rejection): Rejection => {
       for (const slot of slots) holdLifecycle.voidHold(slot, context);
-      return refusal;
+      return rejection;
     };
     let amount = 0;
     for (const show of shows) {
       const buyer = this.check(show, accountId, places, context);
-      if (buyer instanceof Refusal) return undo(buyer);
+      if (buyer instanceof Rejection) return undo(buyer);
       const { slot } = holdLifecycle.place(show, buyer, places, context);
       slots.push(slot);
       amount += holds.amount[slot];
-      if (amount > AMOUNT_MAX) return undo(refuse(RejectionCode.AmountOutOfRange));
+      if (amount > AMOUNT_MAX) return undo(new Rejection(RejectionCode.AmountOutOfRange));
     }
     return slots;
   }

@@ -84,9 +84,9 @@ export class Settlement {
     const from = paidAmount > 0 ? payeeAccountId : organiserAccountId;
     const to = paidAmount > 0 ? organiserAccountId : payeeAccountId;
     const moved = Math.abs(paidAmount);
-    const refused = moved === 0 ? 0 : accounts.transfer(from, to, assetId, moved);
+    const code = moved === 0 ? 0 : accounts.transfer(from, to, assetId, moved);
     const terms = { earnedAmount, commissionAmount, paidAmount };
-    if (refused !== 0) return { ...terms, code: refused, value: accounts.freeOf(from, assetId) };
+    if (code !== 0) return { ...terms, code, value: accounts.freeOf(from, assetId) };
     show.settledAmount += paidAmount;
     events.paidBetween(from, to, moved, show, context);
     return { ...terms, code: 0, value: 0 };

@@ -1,7 +1,7 @@
 import { type Context, Role } from "../../contract/context.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
 import { checkFee, listPrices } from "../prices/listed-prices.ts";
 import { PriceList, priceListsMax } from "../prices/tariff.ts";
-import { Refusal, refuse, reject } from "../office/refusal.ts";
 import type { Show, ShowTerms } from "../halls/show.ts";
 import { listed } from "../ticketing-queries.ts";
 import { generalAdmissionPlacesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
@@ -95,9 +95,9 @@ export class ShowHandlers {
     if (!isOwn) return context.reject(RejectionCode.NotOwner, payeeAccountId);
     const fee = { amount: feeAmount, ppm: feePpm };
     showArchive.makeRoom(context);
-    const refusal = catalogue.createShow(terms, chartId, prices, fee, context);
-    this.answer(refusal, showId, context);
-    if (refusal === undefined) this.setTimers(catalogue.shows.get(showId)!, context);
+    const rejection = catalogue.createShow(terms, chartId, prices, fee, context);
+    this.answer(rejection, showId, context);
+    if (rejection === undefined) this.setTimers(catalogue.shows.get(showId)!, context);
   }
 
   onRepeatShow(command: Decoder<"RepeatShow">, context: Context): void {
@@ -107,7 +107,7 @@ export class ShowHandlers {
     if (show === undefined) return;
     for (let date = 0; date < request.dates.length; date++) showArchive.makeRoom(context);
     const repeated = repeatShow(catalogue, show, request, context);
-    if (repeated instanceof Refusal) return reject(repeated, context);
+    if (repeated instanceof Rejection) return reject(repeated, context);
     new encoders.ShowList().reply(context).set({ isLast: true, shows: repeated.map(listed) });
     const { bands } = this.office.settings;
     for (const one of repeated) {
@@ -122,9 +122,9 @@ export class ShowHandlers {
     const { catalogue, showArchive } = this.office;
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
-    const refusal = catalogue.changeSale(showId, sale, context);
-    if (refusal && context.version >= REJECTED_SHOW_CHANGES) return reject(refusal, context);
-    this.answer(refusal, showId, context);
+    const rejection = catalogue.changeSale(showId, sale, context);
+    if (rejection && context.version >= REJECTED_SHOW_CHANGES) return reject(rejection, context);
+    this.answer(rejection, showId, context);
     showArchive.plan(show, context);
     return show;
   }
@@ -137,9 +137,9 @@ export class ShowHandlers {
     const before = show.terms;
     const moved = context.version >= MOVED_SHOWS ? movedEnd(before, withoutAbsent(given), context) : {};
     const terms = { ...before, ...withoutAbsent(given), ...moved, ...(name === "" ? {} : { name }) };
-    const refusal = this.office.catalogue.checkTerms(terms, context, show.terms);
-    if (refusal && context.version >= REJECTED_SHOW_CHANGES) return reject(refusal, context);
-    if (refusal === undefined) {
+    const rejection = this.office.catalogue.checkTerms(terms, context, show.terms);
+    if (rejection && context.version >= REJECTED_SHOW_CHANGES) return reject(rejection, context);
+    if (rejection === undefined) {
       const hasEnded = show.phase === SalePhase.Closed && isOver(show.terms, context);
       show.terms = terms;
       this.office.catalogue.noteChange();
@@ -149,8 +149,8 @@ export class ShowHandlers {
       if (show.phase === SalePhase.Announced && !isWaiting) show.phase = SalePhase.OnSale;
       this.setTimers(show, context);
     }
-    this.answer(refusal, showId, context);
-    if (refusal === undefined && context.version >= MOVED_SHOWS) this.moveAlong(show, before, context);
+    this.answer(rejection, showId, context);
+    if (rejection === undefined && context.version >= MOVED_SHOWS) this.moveAlong(show, before, context);
     return show;
   }
 
@@ -175,11 +175,11 @@ export class ShowHandlers {
     const { lists } = show.tariff;
     const { fee } = lists[show.tariff.at(context.now)];
     const listed = listPrices(show.plan.chart, prices, context.version);
-    if (listed instanceof Refusal) return reject(listed, context);
+    if (listed instanceof Rejection) return reject(listed, context);
     if (lists.length === priceListsMax) return context.reject(RejectionCode.LimitReached, priceListsMax);
     const changed = { amount: feeAmount ?? fee.amount, ppm: feePpm ?? fee.ppm };
-    const refused = checkFee(changed);
-    if (refused !== undefined) return this.answer(refused, showId, context);
+    const rejection = checkFee(changed);
+    if (rejection !== undefined) return this.answer(rejection, showId, context);
     lists.push(new PriceList(Math.max(fromUs, context.now), listed, changed));
     this.answer(undefined, showId, context);
   }
@@ -196,12 +196,12 @@ export class ShowHandlers {
     if (show === undefined) return undefined;
     const area = sectionNumber - 1;
     if (!(show.plan.sectionCapacity[area] > 0)) {
-      return reject(refuse(RejectionCode.UnknownSection, sectionNumber), context);
+      return reject(new Rejection(RejectionCode.UnknownSection, sectionNumber), context);
     }
     const taken = show.generalAdmissionHeld[area] + show.generalAdmissionSold[area];
-    if (capacity < taken) return reject(refuse(RejectionCode.SeatsInUse, taken), context);
+    if (capacity < taken) return reject(new Rejection(RejectionCode.SeatsInUse, taken), context);
     if (capacity > generalAdmissionPlacesMax) {
-      return reject(refuse(RejectionCode.CapacityOutOfRange, capacity), context);
+      return reject(new Rejection(RejectionCode.CapacityOutOfRange, capacity), context);
     }
     show.changeCapacity(area, capacity);
     this.answer(undefined, showId, context);
@@ -214,18 +214,18 @@ export class ShowHandlers {
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
     const named = parseSeatNames(show.plan.chart, seatNames, context.version);
-    if (named instanceof Refusal) return reject(named, context);
+    if (named instanceof Rejection) return reject(named, context);
     const seats = [...given.map(({ seat }) => seat), ...named].sort((a, b) => a - b);
     if (seats.length > seatsPerHoldMax) {
-      return reject(refuse(RejectionCode.CountOutOfRange, seats.length), context);
+      return reject(new Rejection(RejectionCode.CountOutOfRange, seats.length), context);
     }
-    if (seats.length === 0) return reject(refuse(RejectionCode.NoSeats), context);
+    if (seats.length === 0) return reject(new Rejection(RejectionCode.NoSeats), context);
     const unknown = seats.find((seat) => seat >= show.plan.seatCount);
-    if (unknown !== undefined) return reject(refuse(RejectionCode.UnknownSeat, unknown), context);
+    if (unknown !== undefined) return reject(new Rejection(RejectionCode.UnknownSeat, unknown), context);
     const repeated = seats.find((seat, at) => seats[at - 1] === seat);
-    if (repeated !== undefined) return reject(refuse(RejectionCode.SeatRepeated, repeated), context);
+    if (repeated !== undefined) return reject(new Rejection(RejectionCode.SeatRepeated, repeated), context);
     const inUse = seats.find((seat) => show.owner[seat] !== 0);
-    if (inUse !== undefined) return reject(refuse(RejectionCode.SeatsInUse, inUse), context);
+    if (inUse !== undefined) return reject(new Rejection(RejectionCode.SeatsInUse, inUse), context);
     const places = seatPlaces(Int32Array.from(seats));
     show.assignSeats(places.seats, stateOf[seatUse], allocation);
     this.answer(undefined, showId, context);
@@ -300,9 +300,9 @@ export class ShowHandlers {
     return undefined;
   }
 
-  private answer(refusal: Refusal | undefined, showId: number, context: Context): void {
+  private answer(rejection: Rejection | undefined, showId: number, context: Context): void {
     const { catalogue, events } = this.office;
-    if (refusal !== undefined) return reject(refusal, context);
+    if (rejection !== undefined) return reject(rejection, context);
     const show = catalogue.shows.get(showId)!;
     const changed = new encoders.ShowChanged().reply(context);
     changed.showId = showId;

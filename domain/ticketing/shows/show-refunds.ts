@@ -1,9 +1,9 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
 import { TicketStatus } from "../ticketing-messages.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal } from "../office/refusal.ts";
 
 /** Most tickets that one step refunds. */
 const stepMax = 100;
@@ -35,7 +35,7 @@ export class ShowRefunds {
     }
     for (const ticketIds of this.byOrder(valid.slice(0, stepMax))) {
       const refund = refunds.refund(ticketIds, { keptAmount: 0, isFeeRefunded: true }, context);
-      if (refund instanceof Refusal) return context.now + retryUs;
+      if (refund instanceof Rejection) return context.now + retryUs;
       events.refund(refund, context);
       this.doneUpTo.set(showId, ticketIds.at(-1)!);
     }

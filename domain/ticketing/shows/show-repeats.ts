@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import type { Catalogue } from "../halls/catalogue.ts";
 import type { PriceList } from "../prices/tariff.ts";
-import { type Refusal, refuse } from "../office/refusal.ts";
 import type { Show } from "../halls/show.ts";
 import { repeatedSeatsMax } from "../ticketing-limits.ts";
 import { type Message, RejectionCode } from "../ticketing-messages.ts";
@@ -10,18 +10,18 @@ import { applyChanges, changesOf } from "./show-state.ts";
 
 type PartyRequest = Pick<Message<"RepeatShow">, "dates" | "onSaleAt" | "name">;
 
-/** Announces a show on more dates, all or none. @returns the new shows, or the refusal */
+/** Announces a show on more dates, all or none. @returns the new shows, or the rejection */
 export function repeatShow(
   catalogue: Catalogue,
   show: Show,
   request: PartyRequest,
   context: Context,
-): Show[] | Refusal {
-  if (request.dates.length === 0) return refuse(RejectionCode.CountOutOfRange, 0);
+): Show[] | Rejection {
+  if (request.dates.length === 0) return new Rejection(RejectionCode.CountOutOfRange, 0);
   const { terms, plan } = show;
   const datesMax = Math.floor(repeatedSeatsMax / Math.max(1, plan.seatCount));
   if (context.version >= REPEATED_SEATS && request.dates.length > datesMax) {
-    return refuse(RejectionCode.LimitReached, datesMax);
+    return new Rejection(RejectionCode.LimitReached, datesMax);
   }
   const [current, ...later] = pricesFrom(show, context.now);
   const changes = changesOf(show);
@@ -32,10 +32,10 @@ export function repeatShow(
     const onSaleAt = request.onSaleAt ?? Math.max(terms.onSaleAt, context.now);
     const name = request.name === "" ? terms.name : request.name;
     const again = { ...terms, id: showId, name, startsAt, saleEndsAt, onSaleAt };
-    const refusal = catalogue.createShow(again, plan.chart.id, current.listed, current.fee, context);
-    if (refusal !== undefined) {
+    const rejection = catalogue.createShow(again, plan.chart.id, current.listed, current.fee, context);
+    if (rejection !== undefined) {
       for (const one of repeated) catalogue.shows.delete(one.terms.id);
-      return refusal;
+      return rejection;
     }
     const created = catalogue.shows.get(showId)!;
     created.tariff.lists.push(...later);

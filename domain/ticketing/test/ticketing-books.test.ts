@@ -26,7 +26,7 @@ test("receipts have numbers without gaps, and name the way of the money and the 
   expect(receiptsIn(bought)).toEqual([[1, 2_000, PaymentWay.Account]]);
   const { holdId } = holdSeats(host, [2], 2, clerk)[0];
   expect(receiptsIn(host.send("SellHold", { holdId }, clerk))).toEqual([[2, 1_000, PaymentWay.Cash, 20]]);
-  expect(buy(host, 99)[0].message).toBe("UnknownHold"); // A refused command takes no number.
+  expect(buy(host, 99)[0].message).toBe("UnknownHold"); // A rejected command takes no number.
   const returned = host.send("ReturnTickets", { tickets: [{ ticketId: 3 }] }, clerk);
   expect(receiptsIn(returned)).toEqual([[3, -1_000, PaymentWay.Cash, 20]]);
 });

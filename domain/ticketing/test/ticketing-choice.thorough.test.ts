@@ -220,8 +220,8 @@ test("the best seats are those that an exhaustive search finds", { timeout: 60_0
   expect(Math.min(...Object.values(counts))).toBeGreaterThan(20);
 });
 
-test("a pick is refused exactly if it leaves an avoidable single seat", { timeout: 60_000 }, () => {
-  const counts = { refused: 0, allowed: 0 };
+test("a pick is rejected exactly if it leaves an avoidable single seat", { timeout: 60_000 }, () => {
+  const counts = { rejected: 0, allowed: 0 };
   fc.assert(
     fc.property(hallArbitrary, fc.array(fc.nat(200), { minLength: 1, maxLength: 6 }), (sections, wanted) => {
       const { show, naive } = build(sections);
@@ -233,7 +233,7 @@ test("a pick is refused exactly if it leaves an avoidable single seat", { timeou
       const expected = naive.leftAlone(picked);
       const found = seatLeftAlone(show, Int32Array.from(picked), picked.length, show.plan.isNoneApart);
       expect(found).toBe(expected[0] ?? noSeat);
-      counts[expected.length === 0 ? "allowed" : "refused"]++;
+      counts[expected.length === 0 ? "allowed" : "rejected"]++;
     }),
     { numRuns: 1_000, seed: 7 },
   );

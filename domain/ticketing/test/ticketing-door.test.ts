@@ -165,14 +165,14 @@ describe("a scan that is reported late", () => {
     ],
   ];
 
-  test.each(changes)("counts if it was before the ticket was %s", (_, refusal, change) => {
+  test.each(changes)("counts if it was before the ticket was %s", (_, rejection, change) => {
     const host = sold().activate(4);
     const scannedAt = host.now + minuteUs;
     host.now += 2 * minuteUs;
     change(host);
     host.now += 2 * minuteUs;
-    expect(scan(host, { issue: 0 }).message).toBe(refusal);
-    expect(scan(host, { issue: 0, scannedAt: scannedAt + 2 * minuteUs }).message).toBe(refusal);
+    expect(scan(host, { issue: 0 }).message).toBe(rejection);
+    expect(scan(host, { issue: 0, scannedAt: scannedAt + 2 * minuteUs }).message).toBe(rejection);
     expect(scan(host, { issue: 0, scannedAt })).toMatchObject({
       message: "TicketScanned",
       enteredAt: scannedAt,

@@ -99,7 +99,7 @@ test.each([
   "Gallery, 1,200.000 places",
   "Gallery, category 1,5, 200 places",
   "Gallery, category 3.5\nA: 1-4",
-])("%j could mean two things, and is refused", (plan) => {
+])("%j could mean two things, and is rejected", (plan) => {
   expect(build(plan, new BoxOfficeHost().activate(3))).toEqual({ message: "PlanUnclear", value: 1 });
 });
 
@@ -142,7 +142,7 @@ test.each(["A to B: 1 to 3; 5", "A bis B: 1 bis 3, 5", "A-B: 1..3 5", "A\t1\t2\t
   },
 );
 
-test("a row with one number could have one seat or as many, and is refused", () => {
+test("a row with one number could have one seat or as many, and is rejected", () => {
   const host = new BoxOfficeHost().activate(3);
   expect(build("Stalls\nA: 12", host)).toEqual({ message: "PlanUnclear", value: 2 });
   build("Stalls\nA: 12-12", host);
@@ -173,7 +173,7 @@ test.each([
   ["rows", `Stalls\n${"1-9999,".repeat(8_000)}A: 1`, 2],
   ["blanks", `Stalls\nA: 1${" ".repeat(59_000)}-`, 2],
   ["blanks in a name", `Stalls${" ".repeat(59_000)}x`, 1],
-])("a text full of %s is refused at once", (_, plan, line) => {
+])("a text full of %s is rejected at once", (_, plan, line) => {
   for (const version of [2, 3]) {
     expect(build(plan, new BoxOfficeHost().activate(version))).toEqual({
       message: "PlanUnclear",

@@ -19,7 +19,7 @@ test("a name that is no place leaves the hall its zone", () => {
     expect(reply(host.send("SetTimeZone", { chartId: 1, timeZone }))).toBe("BadTimeZone");
   }
   expect(reply(host.send("SetTimeZone", { chartId: 9, timeZone: "UTC" }))).toBe("UnknownChart");
-  const [refused] = host.send("SetTimeZone", { chartId: 1, timeZone: "UTC" }, customer(2));
-  expect(refused.message).toBe("Forbidden");
+  const [rejected] = host.send("SetTimeZone", { chartId: 1, timeZone: "UTC" }, customer(2));
+  expect(rejected.message).toBe("Forbidden");
   expect(host.send("Chart", { chartId: 1 })[0].timeZone).toBe("Europe/Berlin");
 });

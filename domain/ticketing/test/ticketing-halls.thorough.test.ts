@@ -145,14 +145,14 @@ describe.skipIf(!hasHall)(`the real hall${hasHall ? "" : ` (no test data in ${ha
   test("sells out to parties of all sizes without selling a seat twice", () => {
     const { host } = openHall();
     const taken = new Set<number>();
-    let refused = 0;
+    let rejected = 0;
     const sizes = [2, 4, 3, 2, 5, 1, 6, 2, 8];
     for (let party = 0; taken.size < 1_115; party++) {
       let size = sizes[party % sizes.length];
       let held = holdBest(host, size);
       while (held.message !== "HoldPlaced") {
         expect(["NotTogether", "SoldOut"]).toContain(held.message);
-        refused++;
+        rejected++;
         held = holdBest(host, --size);
       }
       const seats = seatsOf(held);
@@ -161,7 +161,7 @@ describe.skipIf(!hasHall)(`the real hall${hasHall ? "" : ` (no test data in ${ha
       if (party % 2 === 0) host.send("BuyHold", { holdId: held.holdId }, customer(2));
       host.now += 1;
     }
-    console.log(`real hall: 1,115 seats taken, ${refused} parties made smaller on the way`);
+    console.log(`real hall: 1,115 seats taken, ${rejected} parties made smaller on the way`);
     expect(host.send("Show", { showId: 1 })[0]).toMatchObject({ freeCount: 0 });
     host.advanceTo(host.now + terms.holdDurationUs);
     const [{ freeCount, heldCount, soldCount }] = host.send("Show", { showId: 1 });
@@ -217,7 +217,7 @@ class BareService {
     return this.context.scheduled.length;
   }
 
-  get refused(): number {
+  get rejected(): number {
     return this.context.rejections.length;
   }
 
@@ -279,7 +279,7 @@ describe("an arena of 60,000 seats", { timeout: 60_000 }, () => {
       figures.push(`${perSecond} to ${until} %`);
     }
     console.log(
-      `best available, decisions per CPU second: ${figures.join(", ")} sold; ${bare.held} held, ${bare.refused} refused`,
+      `best available, decisions per CPU second: ${figures.join(", ")} sold; ${bare.held} held, ${bare.rejected} rejected`,
     );
     expect(bare.ticketing.violations()).toEqual([]);
     expect(slowestPerSecond).toBeGreaterThan(3_000);
@@ -310,9 +310,9 @@ describe("an arena of 60,000 seats", { timeout: 60_000 }, () => {
       bare.timeOutAll();
     }
     console.log(
-      `picks, decisions per CPU second: ${Math.round(picks / seconds)}; ${bare.held} held, ${bare.refused} refused`,
+      `picks, decisions per CPU second: ${Math.round(picks / seconds)}; ${bare.held} held, ${bare.rejected} rejected`,
     );
-    expect(bare.held + bare.refused).toBe(picks);
+    expect(bare.held + bare.rejected).toBe(picks);
     expect(picks / seconds).toBeGreaterThan(3_000);
   });
 });

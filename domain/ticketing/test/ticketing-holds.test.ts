@@ -67,7 +67,7 @@ describe("holding", () => {
     expect(drawing(host)).toBe("hh..........");
   });
 
-  test("a pick that leaves a single seat alone is refused, and names the seat", () => {
+  test("a pick that leaves a single seat alone is rejected, and names the seat", () => {
     const host = given();
     expect(holdSeats(host, [1, 2])[0]).toEqual({ message: "LeavesSingleSeat", value: 0 });
     expect(reply(holdSeats(host, [0, 1, 2, 3, 4]))).toBe("HoldPlaced"); // One of the six seats is left however the five sit.
@@ -84,7 +84,7 @@ describe("holding", () => {
     expect(drawing(host)).toBe("............");
   });
 
-  test("more seats than a hold may have are refused", () => {
+  test("more seats than a hold may have are rejected", () => {
     const host = given({ accountSeatsMax: 100 });
     expect(holdBest(host, 33)[0]).toEqual({ message: "CountOutOfRange", value: 33 });
   });
@@ -151,7 +151,7 @@ describe("holding", () => {
     expect(pageAfter(first.last)).toMatchObject({ isLast: true, count: 1 });
   });
 
-  test("the box office remembers a bounded number of holds and refuses more live ones", () => {
+  test("the box office remembers a bounded number of holds and rejects more live ones", () => {
     const host = new BoxOfficeHost({ holdsMax: 4 });
     for (const command of chartCommands(hall)) host.send(command);
     host.send("CreateShow", showTerms);
@@ -211,7 +211,7 @@ describe("best available", () => {
     expect(holdBest(given(), 1, { category: 33 })[0]).toEqual({ ...rejection, value: 33 });
   });
 
-  test("a category that has no free seats together is refused", () => {
+  test("a category that has no free seats together is rejected", () => {
     expect(holdBest(given(), 1, { category: 2 })[0]).toEqual({ message: "NotTogether", value: 12 });
   });
 });

@@ -29,7 +29,7 @@ test.each([
   [1_804_015_800_000, "this is a number of milliseconds"],
   [true, "microseconds since 1970"],
   [-1, "microseconds since 1970"],
-])("a show that begins at %j is refused with what a moment is", (startsAt, expected) => {
+])("a show that begins at %j is rejected with what a moment is", (startsAt, expected) => {
   const show = { showId: 3, startsAt };
   expect(() => sent("RepeatShow", { showId: 2, dates: [show] })).toThrow(expected);
 });

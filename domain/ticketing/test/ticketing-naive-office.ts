@@ -79,18 +79,18 @@ export class NaiveBoxOffice {
     const show = this.shows.get(showId);
     if (show === undefined) return no("UnknownShow", showId);
     const seats = picked.toSorted((a, b) => a - b);
-    const refusal =
-      this.customerRefusal(show, accountId, seats.length, caller) ??
-      this.seatsRefusal(show, seats, caller) ??
-      this.roomRefusal();
-    return refusal ?? this.place(show, accountId, seats, -1, 0);
+    const rejection =
+      this.customerRejection(show, accountId, seats.length, caller) ??
+      this.seatsRejection(show, seats, caller) ??
+      this.roomRejection();
+    return rejection ?? this.place(show, accountId, seats, -1, 0);
   }
 
   holdBestAvailable(showId: number, accountId: number, wish: SeatRequest, caller: Caller): Message {
     const show = this.shows.get(showId);
     if (show === undefined) return no("UnknownShow", showId);
-    const refusal = this.customerRefusal(show, accountId, wish.count, caller) ?? this.roomRefusal();
-    if (refusal !== undefined) return refusal;
+    const rejection = this.customerRejection(show, accountId, wish.count, caller) ?? this.roomRejection();
+    if (rejection !== undefined) return rejection;
     if (wish.section >= 0 && show.capacities[wish.section] !== 0) {
       return no("UnknownSection", wish.section + 1);
     }
@@ -106,8 +106,8 @@ export class NaiveBoxOffice {
   holdPlaces(showId: number, accountId: number, area: number, places: number, caller: Caller): Message {
     const show = this.shows.get(showId);
     if (show === undefined) return no("UnknownShow", showId);
-    const refusal = this.customerRefusal(show, accountId, places, caller) ?? this.roomRefusal();
-    if (refusal !== undefined) return refusal;
+    const rejection = this.customerRejection(show, accountId, places, caller) ?? this.roomRejection();
+    if (rejection !== undefined) return rejection;
     if (!(show.capacities[area] > 0)) return no("UnknownSection", area + 1);
     const free = this.placesFree(show, area);
     return free < places ? no("SoldOut", free) : this.place(show, accountId, [], area, places);
@@ -116,8 +116,8 @@ export class NaiveBoxOffice {
   extendHold(holdId: number, caller: Caller): Message {
     const hold = this.find(holdId, caller);
     if ("message" in hold) return hold;
-    const refusal = this.phaseRefusal(hold.show);
-    if (refusal !== undefined) return refusal;
+    const rejection = this.phaseRejection(hold.show);
+    if (rejection !== undefined) return rejection;
     if (hold.show.extensionUs === 0) return no("NotExtendable");
     if (hold.isExtended) return no("HoldAlreadyExtended", hold.deadline);
     hold.isExtended = true;
@@ -139,11 +139,11 @@ export class NaiveBoxOffice {
     const old = hold.seats;
     const seats = picked.toSorted((a, b) => a - b);
     hold.seats = [];
-    const refusal =
-      this.customerRefusal(hold.show, hold.accountId, seats.length, caller) ??
-      this.seatsRefusal(hold.show, seats, caller);
-    hold.seats = refusal === undefined ? seats : old;
-    return refusal ?? this.placed(hold);
+    const rejection =
+      this.customerRejection(hold.show, hold.accountId, seats.length, caller) ??
+      this.seatsRejection(hold.show, seats, caller);
+    hold.seats = rejection === undefined ? seats : old;
+    return rejection ?? this.placed(hold);
   }
 
   buyHold(holdId: number, caller: Caller): Message {
@@ -220,28 +220,28 @@ export class NaiveBoxOffice {
     return this.tickets.filter(({ hold, isRefunded }) => hold.show === show && !isRefunded);
   }
 
-  private phaseRefusal(show: NaiveShow): Message | undefined {
+  private phaseRejection(show: NaiveShow): Message | undefined {
     if (show.phase === SalePhase.Announced) return no("NotOnSale", show.onSaleAt);
     if (show.phase === SalePhase.Paused) return no("SalePaused");
     return show.phase === SalePhase.Closed ? no("SaleClosed") : undefined;
   }
 
-  private ownerRefusal(accountId: number, caller: Caller): Message | undefined {
+  private ownerRejection(accountId: number, caller: Caller): Message | undefined {
     if (!this.money.has(accountId)) return no("UnknownAccount", accountId);
     const mayAct = caller.principalId === accountId || (caller.roles & 4) !== 0;
     return mayAct ? undefined : no("NotOwner", accountId);
   }
 
-  private customerRefusal(
+  private customerRejection(
     show: NaiveShow,
     accountId: number,
     count: number,
     caller: Caller,
   ): Message | undefined {
-    const refusal = this.ownerRefusal(accountId, caller);
-    if (refusal !== undefined) return refusal;
+    const rejection = this.ownerRejection(accountId, caller);
+    if (rejection !== undefined) return rejection;
     if (this.suspended.has(accountId)) return no("AccountSuspended", accountId);
-    const notOnSale = this.phaseRefusal(show);
+    const notOnSale = this.phaseRejection(show);
     if (notOnSale !== undefined) return notOnSale;
     if (count < 1 || count > 32) return no("CountOutOfRange", count);
     const held = this.pending().filter((hold) => hold.show === show && hold.accountId === accountId);
@@ -250,7 +250,7 @@ export class NaiveBoxOffice {
     return has + count > show.accountSeatsMax ? no("AccountLimit", show.accountSeatsMax - has) : undefined;
   }
 
-  private seatsRefusal(show: NaiveShow, seats: readonly number[], caller: Caller): Message | undefined {
+  private seatsRejection(show: NaiveShow, seats: readonly number[], caller: Caller): Message | undefined {
     const hall = this.hallOf(show);
     for (const [i, seat] of seats.entries()) {
       if (seat >= hall.seats.length) return no("UnknownSeat", seat);
@@ -264,7 +264,7 @@ export class NaiveBoxOffice {
     return alone === undefined ? undefined : no("LeavesSingleSeat", alone);
   }
 
-  private roomRefusal(): Message | undefined {
+  private roomRejection(): Message | undefined {
     const bound = this.holdsMax * 0.75;
     return this.pending().length >= bound ? no("LimitReached", bound) : undefined;
   }
@@ -311,8 +311,8 @@ export class NaiveBoxOffice {
   private find(holdId: number, caller: Caller): NaiveHold | Message {
     const hold = this.holds.get(holdId);
     if (hold === undefined) return no("UnknownHold", holdId);
-    const refusal = this.ownerRefusal(hold.accountId, caller);
-    if (refusal !== undefined) return refusal;
+    const rejection = this.ownerRejection(hold.accountId, caller);
+    if (rejection !== undefined) return rejection;
     if (hold.status === "posted") return no("HoldPosted", hold.firstTicketId);
     if (hold.status === "voided") return no("HoldVoided");
     return hold.status === "timed out" ? no("HoldTimedOut", hold.deadline) : hold;

@@ -26,12 +26,12 @@ test("seats and guests of a hold do not change while a payment service takes the
   const host = asked();
   const change = (command: string, fields: object): Message =>
     host.send(command, { holdId: 1, ...fields }, customer(2))[0]!;
-  const refusals = [
+  const rejections = [
     change("ChoosePriceTypes", { guests: [{ priceType: 2 }] }),
     change("ExchangeHold", { seats: [{ seat: 3 }, { seat: 4 }] }),
     change("ExchangeHold", { seatCount: 1 }),
   ];
-  expect(refusals).toEqual(refusals.map(() => ({ message: "PaymentUnderWay", value: 1 })));
+  expect(rejections).toEqual(rejections.map(() => ({ message: "PaymentUnderWay", value: 1 })));
   expect(holdSeats(host, [1, 2])).toEqual([{ message: "SeatTaken", value: 1 }]);
   expect([captured(host).status, drawing(host)]).toEqual([PaymentStatus.Bought, "ss...."]);
 });

@@ -238,9 +238,9 @@ test("the ticket of a guest inside is not refunded, unless the show is cancelled
   const host = opened();
   buy(host, holdSeats(host, [0, 1])[0]!.holdId);
   host.send("CheckIn", { ticketId: 1 });
-  const refused = [{ message: "TicketUsed", value: 1 }];
-  expect(host.send("ReturnTickets", { tickets: [{ ticketId: 1 }] })).toEqual(refused);
-  expect(host.send("RefundTickets", { ticketId: 1, ticketCount: 2 })).toEqual(refused);
+  const rejected = [{ message: "TicketUsed", value: 1 }];
+  expect(host.send("ReturnTickets", { tickets: [{ ticketId: 1 }] })).toEqual(rejected);
+  expect(host.send("RefundTickets", { ticketId: 1, ticketCount: 2 })).toEqual(rejected);
   host.send("CheckOut", { ticketId: 1 });
   expect(reply(host.send("ReturnTickets", { tickets: [{ ticketId: 1 }] }))).toBe("RefundMade");
   host.send("CheckIn", { ticketId: 2 });

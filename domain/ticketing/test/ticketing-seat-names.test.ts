@@ -104,11 +104,11 @@ describe("seats are named as people write them:", () => {
     ["B", "UnknownSeatName", 1],
     ["A 1-3", "SeatNameUnclear", 1], // Both the stalls and the balcony have this seat.
     ["B 5 - Balcony A 2", "SeatNameUnclear", 1],
-  ])("%s is refused", (names, message, value) => {
+  ])("%s is rejected", (names, message, value) => {
     expect(hold(given({}, house, 3), names)).toEqual([{ message, value }]);
   });
 
-  test("a range over odd and even halves of a row is refused, and one within a half is read", () => {
+  test("a range over odd and even halves of a row is rejected, and one within a half is read", () => {
     const host = new BoxOfficeHost().activate(3);
     host.send("BuildChart", { chartId: 1, name: "Hall", plan: "Hall\nA: 7-1 odd | 2-8 even" });
     host.send("CreateShow", { ...showTerms, prices: [{ category: 1, price: 1_000 }] });
@@ -116,7 +116,7 @@ describe("seats are named as people write them:", () => {
     expect(seatsOf(hold(host, "A 2, 4, 6"))).toEqual([4, 5, 6]);
   });
 
-  test("rows with numbers: a bare number that can be two seats is refused", () => {
+  test("rows with numbers: a bare number that can be two seats is rejected", () => {
     const host = new BoxOfficeHost().activate(3);
     host.send("BuildChart", { chartId: 1, name: "Screen 1", plan: "Screen 1\n1-11: 1-20" });
     host.send("CreateShow", { ...showTerms, prices: [{ category: 1, price: 1_000 }] });

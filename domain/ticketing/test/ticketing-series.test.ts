@@ -53,11 +53,11 @@ test("a seat that is taken on one evening is not held on any", () => {
 test("the evenings of a subscription can only be bought together", () => {
   const host = season();
   const [first, ...others] = holdsOf(subscribe(host));
-  const refused = { message: "BoughtTogether", value: first.holdId };
-  expect(host.send("BuyHold", first, customer(2))).toEqual([refused]);
-  expect(host.send("BuyHolds", { holds: others }, customer(2))).toEqual([refused]);
-  expect(host.send("RequestPayment", first, customer(2))).toEqual([refused]);
-  expect(host.send("SellHold", first)).toEqual([refused]);
+  const rejected = { message: "BoughtTogether", value: first.holdId };
+  expect(host.send("BuyHold", first, customer(2))).toEqual([rejected]);
+  expect(host.send("BuyHolds", { holds: others }, customer(2))).toEqual([rejected]);
+  expect(host.send("RequestPayment", first, customer(2))).toEqual([rejected]);
+  expect(host.send("SellHold", first)).toEqual([rejected]);
   expect([host.ledger.freeOf(2, 1), host.ledger.heldOf(2, 1)]).toEqual([customerMoney, 0]);
 });
 

@@ -100,7 +100,7 @@ describe("a show", () => {
       { showId: 8, prices: [{ category: 1, price: 1_000_000_000_001 }] },
       { message: "PriceOutOfRange", value: 1_000_000_000_001 },
     ],
-  ])("with %s is refused", (_, changes, rejection) => {
+  ])("with %s is rejected", (_, changes, rejection) => {
     const host = given();
     expect(host.send("CreateShow", { ...showTerms, ...changes })[0]).toEqual(rejection);
     expect(host.send("Shows")[0]).toMatchObject({ isLast: true, shows: [{ showId: 7, name: "Hamlet" }] });
@@ -207,7 +207,7 @@ describe("a chart", () => {
     ],
     ["nothing to sell", "SealChart", { chartId: 2 }, { message: "ChartEmpty", value: 2 }],
     ["no existence", "SealChart", { chartId: 3 }, { message: "UnknownChart", value: 3 }],
-  ])("with %s is refused", (_, command, changes, rejection) => {
+  ])("with %s is rejected", (_, command, changes, rejection) => {
     const host = begun();
     const valid: Record<string, object> = {
       CreateChart: { chartId: 4, focalX: 0, focalY: 0, name: "next" },
@@ -254,18 +254,18 @@ describe("a chart", () => {
       showsMax: 1,
     };
     const host = begun(limits);
-    const refused = (bound: number): Message => ({ message: "LimitReached", value: bound });
-    expect(host.send("CreateChart", { chartId: 3, focalX: 0, focalY: 0, name: "" })[0]).toEqual(refused(1));
-    expect(host.send("AddSection", { ...seated, sectionNumber: 2 })[0]).toEqual(refused(1));
+    const rejected = (bound: number): Message => ({ message: "LimitReached", value: bound });
+    expect(host.send("CreateChart", { chartId: 3, focalX: 0, focalY: 0, name: "" })[0]).toEqual(rejected(1));
+    expect(host.send("AddSection", { ...seated, sectionNumber: 2 })[0]).toEqual(rejected(1));
     host.send("AddSeats", { ...place, seats: [seat(0), seat(1)] });
     const more = { ...place, firstSeat: 2, seats: [seat(2), seat(3)] };
-    expect(host.send("AddSeats", more)[0]).toEqual(refused(3));
+    expect(host.send("AddSeats", more)[0]).toEqual(rejected(3));
     expect(host.send("AddSeats", { ...more, rowNumber: 2, rowName: "B", seats: [seat(0)] })[0]).toEqual(
-      refused(1),
+      rejected(1),
     );
     host.send("SealChart", { chartId: 2 });
     host.send("CreateShow", { ...showTerms, chartId: 2 });
-    expect(host.send("CreateShow", { ...showTerms, showId: 8, chartId: 2 })[0]).toEqual(refused(1));
+    expect(host.send("CreateShow", { ...showTerms, showId: 8, chartId: 2 })[0]).toEqual(rejected(1));
   });
 
   test("has at most ten thousand seats in a section, so that its image is one reply", () => {

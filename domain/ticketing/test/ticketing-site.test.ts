@@ -63,7 +63,7 @@ describe("the content of the site", () => {
     [{ topic: Terms, language: "German", text: "AGB" }, "SiteTopicMismatch"],
     [{ topic: Logo, text: "logo" }, "SiteTopicMismatch"],
     [{ topic: Description, text: "Of no production" }, "SiteTopicMismatch"],
-  ])("refuses %j with %s", (fields, rejection) => {
+  ])("rejects %j with %s", (fields, rejection) => {
     expect(setText(office(), fields)).toBe(rejection);
   });
 
@@ -101,7 +101,7 @@ describe("the content of the site", () => {
     expect(recordCopy(ticketing, new Ticketing(ledger))).toEqual(state);
   });
 
-  test("refuses a file that is no picture, or is too large, at its first part", () => {
+  test("rejects a file that is no picture, or is too large, at its first part", () => {
     expect(upload(office(), "Hamlet", new Uint8Array(50_000)).message).toBe("NotAPicture");
     expect(upload(office(), "Hamlet", jpeg(pictureBytesMax + 1)).message).toBe("LimitReached");
   });

@@ -151,7 +151,7 @@ describe("a sale", () => {
       { onSaleAt: 4e14, saleEndsAt: 3e14 },
       { message: "TimesOutOfOrder", value: 3e14 },
     ],
-  ])("with %s is refused as a slip", (_, changes, rejection) => {
+  ])("with %s is rejected as a slip", (_, changes, rejection) => {
     const host = drawn(["........"]);
     host.now = 2e14;
     expect(host.send("CreateShow", { ...showTerms, showId: 8, ...changes })[0]).toEqual(rejection);
@@ -234,7 +234,7 @@ describe("a clerk does not manage the shows of others", () => {
     ["CancelShow", {}],
   ];
 
-  test.each(running)("%s is refused", (command, terms) => {
+  test.each(running)("%s is rejected", (command, terms) => {
     const host = given({}, undefined, 3);
     expect(reply(host.send(command, { showId: 7, ...terms }, clerk))).toBe("Forbidden");
   });

@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { type Charge, paidAmong, sumOf } from "../payments/ticket-charges.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
@@ -13,7 +14,6 @@ import {
 import { TicketFlag, ticketTime } from "./ticket-table.ts";
 import { refundThroughHolder } from "../legacy/account-money.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 import type { ChangedPlaces } from "../holds/places.ts";
 import type { Repayment } from "../payments/ticket-money.ts";
 import { placesOfTickets } from "./ticket-places.ts";
@@ -52,7 +52,7 @@ export interface RefundResult extends RefundedMoney {
   readonly freed: ChangedPlaces;
 }
 
-/** Refunds tickets and frees their seats. A method that returns a `Refusal` has changed nothing. */
+/** Refunds tickets and frees their seats. A method that returns a `Rejection` has changed nothing. */
 export class TicketRefunds {
   constructor(
     private readonly office: Pick<
@@ -72,24 +72,24 @@ export class TicketRefunds {
   ) {}
 
   /** Refunds `count` tickets of one purchase, from `firstTicketId` on. */
-  refundTickets(firstTicketId: number, count: number, context: Context): RefundResult | Refusal {
+  refundTickets(firstTicketId: number, count: number, context: Context): RefundResult | Rejection {
     const { tickets, shows, permissions } = this.office;
     const countMax = context.version >= LARGER_VENUES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
-    if (count < 1 || count > countMax) return refuse(RejectionCode.CountOutOfRange, count);
+    if (count < 1 || count > countMax) return new Rejection(RejectionCode.CountOutOfRange, count);
     const show = shows.get(tickets.showOf(firstTicketId));
-    if (!permissions.maySell(show, context)) return refuse(RejectionCode.Forbidden);
+    if (!permissions.maySell(show, context)) return new Rejection(RejectionCode.Forbidden);
     const ticketIds = Array.from({ length: count }, (_, at) => firstTicketId + at);
     const holdId = show === undefined ? 0 : tickets.holdOf(firstTicketId);
     for (const ticketId of ticketIds) {
-      if (!tickets.has(ticketId)) return refuse(RejectionCode.UnknownTicket, ticketId);
+      if (!tickets.has(ticketId)) return new Rejection(RejectionCode.UnknownTicket, ticketId);
       // Tickets that were given to another account or exchanged for another show need a refund of their own.
       const isAlike =
         tickets.holdOf(ticketId) === holdId &&
         tickets.showOf(ticketId) === tickets.showOf(firstTicketId) &&
         tickets.accountOf(ticketId) === tickets.accountOf(firstTicketId);
-      if (!isAlike) return refuse(RejectionCode.NotOnePurchase, ticketId);
+      if (!isAlike) return new Rejection(RejectionCode.NotOnePurchase, ticketId);
       if (tickets.statusOf(ticketId) === TicketStatus.Refunded) {
-        return refuse(RejectionCode.TicketRefunded, ticketId);
+        return new Rejection(RejectionCode.TicketRefunded, ticketId);
       }
     }
     return this.return(ticketIds, 0, context);
@@ -99,12 +99,12 @@ export class TicketRefunds {
    * Takes back valid tickets at the request of a customer. Those of a cancelled show are refunded in full, also
    * of guests that are inside.
    */
-  return(ticketIds: readonly number[], keptAmount: number, context: Context): RefundResult | Refusal {
+  return(ticketIds: readonly number[], keptAmount: number, context: Context): RefundResult | Rejection {
     const { tickets, shows } = this.office;
     const isCancelled = shows.get(tickets.showOf(ticketIds[0]))!.phase === SalePhase.Cancelled;
     const inside = ticketIds.find((id) => (tickets.flagsOf(id) & TicketFlag.Inside) !== 0);
     if (inside !== undefined && !isCancelled && context.version >= NO_REFUNDS_INSIDE) {
-      return refuse(RejectionCode.TicketUsed, inside);
+      return new Rejection(RejectionCode.TicketUsed, inside);
     }
     // A fee for the return of tickets that were never paid would stay behind as a debt.
     const isUnpaid = ticketIds.every((id) =>
@@ -118,18 +118,18 @@ export class TicketRefunds {
    * Refunds valid tickets of one account and show, all or none. Money goes back to where it came from, so
    * tickets paid from the account and other tickets need separate commands.
    */
-  refund(ticketIds: readonly number[], terms: RefundTerms, context: Context): RefundResult | Refusal {
+  refund(ticketIds: readonly number[], terms: RefundTerms, context: Context): RefundResult | Rejection {
     const { tickets, shows, hooks } = this.office;
     const [first] = ticketIds;
     const show = shows.get(tickets.showOf(first))!;
     const way = tickets.refundMethodOf(first);
     const other = ticketIds.find((id) => tickets.refundMethodOf(id) !== way);
-    if (other !== undefined) return refuse(RejectionCode.NotOnePurchase, other);
+    if (other !== undefined) return new Rejection(RejectionCode.NotOnePurchase, other);
     const amountOf = (): number => sumOf(ticketIds.flatMap((ticketId) => this.partsOf(ticketId, terms)));
     const money =
       hooks.approveRefund(show, ticketIds, amountOf, context) ??
       this.payBack(show, ticketIds, terms, context);
-    if (money instanceof Refusal) {
+    if (money instanceof Rejection) {
       hooks.drop();
       return money;
     }
@@ -172,7 +172,7 @@ export class TicketRefunds {
     ticketIds: readonly number[],
     terms: RefundTerms,
     context: Context,
-  ): RefundedMoney | Refusal {
+  ): RefundedMoney | Rejection {
     if (context.version < REFUND_METHODS) return refundThroughHolder(this.office, ticketIds, terms);
     const { tickets, money } = this.office;
     const refunded: RefundedTicket[] = [];
@@ -185,7 +185,7 @@ export class TicketRefunds {
       if (terms.isFeeRefunded) fee += tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
     }
     const repayment = money.payBack(show, charges, fee, context);
-    if (repayment instanceof Refusal) return repayment;
+    if (repayment instanceof Rejection) return repayment;
     for (const id of ticketIds) {
       this.office.charges.keepAfterRefund(id, this.keptFeeOf(id, terms), terms.keptAmount, context.version);
     }

@@ -1,6 +1,7 @@
 import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { noSection, type Places } from "../holds/places.ts";
 import { categoryOf, holdFee, officePrice, seatFee, seatPrice } from "../prices/seat-price.ts";
 import { normalPriceType } from "../prices/tariff.ts";
@@ -9,7 +10,6 @@ import { TicketFlag, ticketTime } from "./ticket-table.ts";
 import { encoders, HoldStatus, RejectionCode } from "../ticketing-messages.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
-import { Refusal, refuse } from "../office/refusal.ts";
 import type { PendingHold } from "../holds/hold-checks.ts";
 import type { HoldResult } from "../holds/hold-lifecycle.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
@@ -32,7 +32,7 @@ export interface Purchase extends HoldResult {
   readonly charges?: readonly Charge[];
 }
 
-/** Takes the money for holds, and issues their tickets. A method that returns a `Refusal` has changed nothing. */
+/** Takes the money for holds, and issues their tickets. A method that returns a `Rejection` has changed nothing. */
 export class Till {
   private readonly holdEnds = new encoders.HoldEnds();
 
@@ -44,30 +44,32 @@ export class Till {
   ) {}
 
   /** Buys a hold. The money and the seats change hands in one step, or the hold stays pending. */
-  buyHold(holdId: number, context: Context): Purchase | Refusal {
+  buyHold(holdId: number, context: Context): Purchase | Rejection {
     const hold = this.reserve(holdId, 0, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     const { subscriptionId } = this.office.holds.noteOf(hold.slot);
-    const refusal =
-      subscriptionId === 0 ? this.settle(hold.slot) : refuse(RejectionCode.BoughtTogether, subscriptionId);
-    if (refusal) this.unreserve(holdId);
-    return refusal ?? this.issueTickets(hold.slot, context);
+    const rejection =
+      subscriptionId === 0
+        ? this.settle(hold.slot)
+        : new Rejection(RejectionCode.BoughtTogether, subscriptionId);
+    if (rejection) this.unreserve(holdId);
+    return rejection ?? this.issueTickets(hold.slot, context);
   }
 
   /**
    * Reserves the money for a hold; `unreserve` releases it.
    * @param ticketCount number of tickets of other holds in the same purchase
    */
-  reserve(holdId: number, ticketCount: number, context: Context): PendingHold | Refusal {
+  reserve(holdId: number, ticketCount: number, context: Context): PendingHold | Rejection {
     const { holds, accounts, checks, tickets, limits } = this.office;
     const hold = checks.buyable(holdId, context);
-    if (hold instanceof Refusal) return hold;
+    if (hold instanceof Rejection) return hold;
     const { slot, show, buyer } = hold;
     const { accountId } = buyer;
-    const refusal = checks.account(buyer);
-    if (refusal) return refusal;
+    const rejection = checks.account(buyer);
+    if (rejection) return rejection;
     if (tickets.count + ticketCount + holds.count[slot] > limits.ticketsMax) {
-      return refuse(RejectionCode.LimitReached, limits.ticketsMax);
+      return new Rejection(RejectionCode.LimitReached, limits.ticketsMax);
     }
     const { assetId } = show.terms;
     const amount = holds.amount[slot];
@@ -75,16 +77,16 @@ export class Till {
     if (code === 0) return hold;
     const free =
       code === AccountsRejection.InsufficientFunds ? accounts.freeOf(accountId, assetId) : undefined;
-    return refuse(code, free);
+    return new Rejection(code, free);
   }
 
   /** Reserves the money for several holds, or for none. */
-  reserveAll(holdIds: readonly number[], context: Context): Refusal | undefined {
+  reserveAll(holdIds: readonly number[], context: Context): Rejection | undefined {
     const { holds } = this.office;
     let ticketCount = 0;
     for (const [at, holdId] of holdIds.entries()) {
       const hold = this.reserve(holdId, ticketCount, context);
-      if (hold instanceof Refusal) {
+      if (hold instanceof Rejection) {
         for (const reserved of holdIds.slice(0, at)) this.unreserve(reserved);
         return hold;
       }
@@ -107,7 +109,7 @@ export class Till {
   }
 
   /** Pays with the money that `reserve` has set aside, completely or not at all. */
-  private settle(slot: number): Refusal | undefined {
+  private settle(slot: number): Rejection | undefined {
     const { holds, accounts } = this.office;
     const show = holds.showAt(slot);
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
@@ -117,7 +119,7 @@ export class Till {
     const code = amount === 0 ? 0 : accounts.settle(accountId, payeeAccountId, assetId, amount - fee);
     // The payment to the payee succeeded, so the money for the fee is reserved, too.
     if (code === 0 && fee > 0) invariant(accounts.settle(accountId, feeAccountId, assetId, fee) === 0);
-    return code === 0 ? undefined : refuse(code);
+    return code === 0 ? undefined : new Rejection(code);
   }
 
   /** Issues the tickets of a pending hold. The caller handles the money. */

@@ -18,7 +18,7 @@ import type { Market } from "../../markets/market.ts";
 import type { Bracket, BracketExits } from "../../orders/brackets.ts";
 import { Order } from "../../orders/order.ts";
 import { requestOf } from "../../orders/order-request.ts";
-import type { Rejection } from "../../rejection.ts";
+import type { Rejection } from "../../../contract/rejection.ts";
 import { costAt } from "../../trading/order-rules.ts";
 import type { Trading } from "../../trading/trading.ts";
 import { requestIn, signedSlotOf } from "./orders.ts";

@@ -7,7 +7,7 @@ import type { AccountTerms } from "../../orders/account-terms.ts";
 import type { Order } from "../../orders/order.ts";
 import type { OrderPool } from "../../orders/order-pool.ts";
 import { checkTerms } from "../../orders/requested-terms.ts";
-import type { Rejection } from "../../rejection.ts";
+import type { Rejection } from "../../../contract/rejection.ts";
 import * as conditional from "../../trading/conditional-rules.ts";
 import { sweepBook } from "../../trading/market-sweep.ts";
 import * as present from "../../trading/order-rules.ts";

@@ -3,7 +3,7 @@
 import type { Context } from "../../../contract/context.ts";
 import type { Order } from "../../orders/order.ts";
 import type { OrderPool } from "../../orders/order-pool.ts";
-import { Rejection } from "../../rejection.ts";
+import { reject, Rejection } from "../../../contract/rejection.ts";
 
 export type Refusals = Pick<Context, "reject" | "version"> & { readonly isBracketLeg?: boolean };
 
@@ -62,6 +62,6 @@ export function passes<Result>(
   result: Result,
   refusals: Pick<Context, "reject">,
 ): result is Exclude<Result, Rejection> {
-  if (result instanceof Rejection) result.send(refusals);
+  if (result instanceof Rejection) reject(result, refusals);
   return !(result instanceof Rejection);
 }

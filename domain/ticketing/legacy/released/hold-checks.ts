@@ -3,7 +3,7 @@ import type { Show } from "../../halls/show.ts";
 import { type PendingHold, HoldChecks as PresentChecks } from "../../holds/hold-checks.ts";
 import type { BoxOffice } from "../../office/box-office.ts";
 import type { Buyer } from "../../office/permissions.ts";
-import { Refusal } from "../../office/refusal.ts";
+import { Rejection } from "../../../contract/rejection.ts";
 import { isOffice } from "../../ticketing-roles.ts";
 import { noteCheck, noteHold } from "./results.ts";
 import { type PartsOf, presentOffice, Wrapper } from "./wrapping.ts";
@@ -31,7 +31,7 @@ export class HoldChecks extends Wrapper<PresentChecks> {
   notePayee(show: Show, accountId: number, context: Context): void {
     if (accountId !== show.terms.payeeAccountId) return;
     const buyer = presentOffice(this.parts).permissions.authorize(accountId, show, context);
-    if (!(buyer instanceof Refusal)) this.isForVenue ||= buyer.isForVenue;
+    if (!(buyer instanceof Rejection)) this.isForVenue ||= buyer.isForVenue;
   }
 
   phase(show: Show): number {
@@ -78,8 +78,8 @@ export class HoldChecks extends Wrapper<PresentChecks> {
     return this.remember(this.present.buyable(holdId, context));
   }
 
-  private remember(hold: PendingHold | Refusal): number {
-    if (!(hold instanceof Refusal)) Object.assign(this, hold.buyer);
+  private remember(hold: PendingHold | Rejection): number {
+    if (!(hold instanceof Rejection)) Object.assign(this, hold.buyer);
     return noteHold(this.parts, hold);
   }
 }

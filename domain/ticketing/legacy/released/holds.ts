@@ -11,7 +11,7 @@ import {
 } from "../../holds/hold-lifecycle.ts";
 import { noSlot } from "../../holds/hold-table.ts";
 import { areaPlaces, noSection, seatPlaces } from "../../holds/places.ts";
-import { Refusal } from "../../office/refusal.ts";
+import { Rejection } from "../../../contract/rejection.ts";
 import type { PaidPlaces } from "../../payments/payment-book.ts";
 import { RejectionCode } from "../../ticketing-messages.ts";
 import type { HoldChecks } from "./hold-checks.ts";
@@ -38,7 +38,7 @@ export class HoldLifecycle extends forwarding(PresentLifecycle, ["countSeats", "
   ): number {
     return this.withRequest(showId, accountId, customFields, context, (request) => {
       const hold = this.present.holdSeats(request, seats.subarray(0, count).sort(), wheelchairs, context);
-      this.ownSeats.givers.splice(0, Infinity, ...(hold instanceof Refusal ? [] : (hold.sources ?? [])));
+      this.ownSeats.givers.splice(0, Infinity, ...(hold instanceof Rejection ? [] : (hold.sources ?? [])));
       return hold;
     });
   }
@@ -156,7 +156,7 @@ export class HoldLifecycle extends forwarding(PresentLifecycle, ["countSeats", "
     accountId: number,
     customFields: string,
     context: Context,
-    place: (request: HoldRequest) => HoldResult | Refusal,
+    place: (request: HoldRequest) => HoldResult | Rejection,
   ): number {
     const { shows, checks, change } = this.parts;
     const show = shows.get(showId);

@@ -17,7 +17,7 @@ import type { SelectedTickets } from "../../after-sale/ticket-selection.ts";
 import type { Chart } from "../../halls/chart.ts";
 import type { Office } from "../../office/office.ts";
 import { checkPurchase } from "../../payments/held-together.ts";
-import { Refusal } from "../../office/refusal.ts";
+import { Rejection } from "../../../contract/rejection.ts";
 import { noSection } from "../../holds/places.ts";
 import { parseSeatNames } from "../../seating/seat-names.ts";
 import { cashPartOf, type RefundedTicket } from "../../tickets/ticket-refunds.ts";
@@ -77,7 +77,7 @@ export function readSeatNames(
 ): number {
   const named = parseSeatNames(chart, names, version);
   seats.push(...(unwrap(named, change) ?? []));
-  return named instanceof Refusal ? named.code : 0;
+  return named instanceof Rejection ? named.code : 0;
 }
 
 export function readPlaces(
@@ -110,8 +110,8 @@ export function checkHolds(
 }
 
 /** @returns undefined for a refusal, which it notes in `change` */
-function unwrap<Result>(result: Result | Refusal, change: OfficeChange | undefined): Result | undefined {
-  if (!(result instanceof Refusal)) return result;
+function unwrap<Result>(result: Result | Rejection, change: OfficeChange | undefined): Result | undefined {
+  if (!(result instanceof Rejection)) return result;
   change?.refuse(result.code, result.value);
   return undefined;
 }

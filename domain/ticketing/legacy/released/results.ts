@@ -3,7 +3,7 @@ import type { PendingHold } from "../../holds/hold-checks.ts";
 import type { HoldResult } from "../../holds/hold-lifecycle.ts";
 import type { ChangedPlaces } from "../../holds/places.ts";
 import type { BoxOffice } from "../../office/box-office.ts";
-import { Refusal } from "../../office/refusal.ts";
+import { Rejection } from "../../../contract/rejection.ts";
 import type { Repayment } from "../../payments/ticket-money.ts";
 import { RefundWay } from "../../ticketing-messages.ts";
 import type { RefundResult } from "../../tickets/ticket-refunds.ts";
@@ -12,20 +12,20 @@ import type { OfficeChange } from "./office-change.ts";
 import type { HasChange } from "./wrapping.ts";
 
 /** @returns 0, or the rejection code, as do the other `note…` functions */
-export function noteCheck({ change }: HasChange, refusal: Refusal | undefined): number {
+export function noteCheck({ change }: HasChange, refusal: Rejection | undefined): number {
   return refusal ? change.refuse(refusal.code, refusal.value) : 0;
 }
 
-export function noteHold({ change }: HasChange, hold: PendingHold | HoldResult | Refusal): number {
-  if (hold instanceof Refusal) return noteCheck({ change }, hold);
+export function noteHold({ change }: HasChange, hold: PendingHold | HoldResult | Rejection): number {
+  if (hold instanceof Rejection) return noteCheck({ change }, hold);
   change.slot = hold.slot;
   change.show = hold.show;
   if ("changed" in hold) setPlaces(change, hold.changed);
   return 0;
 }
 
-export function notePurchase({ change }: HasChange, purchase: Purchase | Refusal): number {
-  if (purchase instanceof Refusal) return noteCheck({ change }, purchase);
+export function notePurchase({ change }: HasChange, purchase: Purchase | Rejection): number {
+  if (purchase instanceof Rejection) return noteCheck({ change }, purchase);
   change.orderId = purchase.orderId;
   change.paidAmount = purchase.amount;
   change.paidFee = purchase.fee;
@@ -33,8 +33,8 @@ export function notePurchase({ change }: HasChange, purchase: Purchase | Refusal
   return noteHold({ change }, purchase);
 }
 
-export function noteRepayment({ change }: HasChange, repayment: Repayment | Refusal): number {
-  if (repayment instanceof Refusal) return noteCheck({ change }, repayment);
+export function noteRepayment({ change }: HasChange, repayment: Repayment | Rejection): number {
+  if (repayment instanceof Rejection) return noteCheck({ change }, repayment);
   change.paidBack = repayment.charges;
   change.paidFee = repayment.fee;
   change.refundsDue = repayment.refundsDue;
@@ -43,9 +43,9 @@ export function noteRepayment({ change }: HasChange, repayment: Repayment | Refu
 
 export function noteRefund(
   { change, tickets }: HasChange & Pick<BoxOffice, "tickets">,
-  refund: RefundResult | Refusal,
+  refund: RefundResult | Rejection,
 ): number {
-  if (refund instanceof Refusal) return noteCheck({ change }, refund);
+  if (refund instanceof Rejection) return noteCheck({ change }, refund);
   change.show = refund.show;
   change.paidAmount = refund.amount;
   change.refundMethod = refund.method;
