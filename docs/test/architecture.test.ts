@@ -51,6 +51,21 @@ describe("layers", () => {
     expect(cyclesOf(dependencies)).toEqual([]);
   });
 
+  test("the host's files form no cycle, not even for types", () => {
+    const ofHost = dependencies.filter(({ from }) => /^apps\/framework\/host\/(?!test\/)/.test(from));
+    expect(ofHost.length).toBeGreaterThan(500);
+    expect(cyclesOf(ofHost.map((each) => ({ ...each, isLoaded: true })))).toEqual([]);
+  });
+
+  test("the definitions of applications and features reach no feature, not even for a type", () => {
+    const reached = new Set(["apps/framework/host/application.ts", "apps/framework/host/feature.ts"]);
+    for (const file of reached) {
+      for (const { from, to } of dependencies) if (from === file) reached.add(to);
+    }
+    expect(reached).toContain("apps/framework/host/ports/mailer.ts");
+    expect([...reached].filter((file) => file.startsWith("apps/framework/host/features/"))).toEqual([]);
+  });
+
   test.each([
     [
       "a node loads no development tool",
@@ -59,7 +74,7 @@ describe("layers", () => {
     ],
     [
       "the host's core knows no feature",
-      /^apps\/framework\/host\/(node\/|application-node|run-application)/,
+      /^apps\/framework\/host\/(node\/|ports\/|application-node|run-application)/,
       "apps/framework/host/features/",
     ],
     ["the history knows no feature", /^apps\/framework\/host\/history\//, "apps/framework/host/features/"],

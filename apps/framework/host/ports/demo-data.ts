@@ -1,0 +1,67 @@
+import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
+import type { ClientChannel } from "@lockstep/domain/contract/service";
+import { accepted } from "../cluster-channel.ts";
+import { DEVELOPER_PRINCIPAL_ID } from "../node/developer.ts";
+
+/** Principal of the business that runs the demo. */
+export const HOUSE_PRINCIPAL_ID = 2;
+/** Principal that owns the accounts of the demo's bots. */
+export const BOTS_PRINCIPAL_ID = 100;
+
+/** A feature's part of the demo data, which needs the features `accounts` and `access`. */
+export interface FeatureDemo {
+  /** Sends its commands, always in the same order; see `Demo.fill`. */
+  fill(data: DemoData): Promise<void>;
+  /** True when the last item that `fill` creates exists. Absent for a part that the demo of an earlier release lacks. */
+  isComplete?(channel: ClientChannel): Promise<boolean>;
+  /** Bots that keep its data moving. */
+  readonly bots?: {
+    /** Name of their principal, if this is the first feature with bots. */
+    readonly name: string;
+    /** URL of their compiled module; see `Demo.program`. */
+    readonly program: string;
+  };
+}
+
+/** The demo's sample data that features share. They are ordinary commands in the log, so a replay has them, too. */
+export class DemoData {
+  readonly accounts: AccountsClient;
+  #developerAccount: Promise<number> | undefined;
+  #revenueAccount: Promise<number> | undefined;
+
+  /**
+   * @param nowUs wall clock, microseconds since 1970
+   * @param usd id of the asset USD
+   */
+  constructor(
+    readonly channel: ClientChannel,
+    readonly nowUs: number,
+    readonly usd: number,
+  ) {
+    this.accounts = new AccountsClient(channel);
+  }
+
+  /** Returns the developer's account with a million dollars; the first call opens it. */
+  developerAccount(): Promise<number> {
+    return (this.#developerAccount ??= this.openAccount(DEVELOPER_PRINCIPAL_ID, [[this.usd, 1_000_000_00]]));
+  }
+
+  /** Returns the account that collects fees and takings; the first call opens it. */
+  revenueAccount(): Promise<number> {
+    return (this.#revenueAccount ??= this.openAccount(HOUSE_PRINCIPAL_ID));
+  }
+
+  async openAccount(ownerPrincipalId: number, deposits: Deposits = []): Promise<number> {
+    const { accountId } = accepted(await this.accounts.openAccount({ ownerPrincipalId }));
+    await this.deposit(accountId, deposits);
+    return accountId;
+  }
+
+  async deposit(accountId: number, deposits: Deposits): Promise<void> {
+    for (const [assetId, amount] of deposits) {
+      accepted(await this.accounts.deposit({ accountId, assetId, amount }));
+    }
+  }
+}
+
+type Deposits = readonly (readonly [assetId: number, amount: number])[];
