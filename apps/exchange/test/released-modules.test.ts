@@ -13,7 +13,7 @@ describe("this build", () => {
   const [released, present] = [oldPaths(), readSurface(repositoryRoot)];
   const { aliases, problems } = planAliases(released, present, movedModules);
 
-  test("has every module and export of every release, or a row for it in packaging/moved-modules.ts", () => {
+  test("has every module and export of every release, or a row for it in old-paths/moved-modules.ts", () => {
     expect(problems).toEqual([]);
   });
 
@@ -36,6 +36,11 @@ describe("this build", () => {
     expect(createHash("sha256").update(writeSurface(released)).digest("hex")).toBe(
       "99aad7f9c9b417aec0e8b53561dbf6e6ae70985d94d3b6e9b83148f9e1b7b311",
     );
+  });
+
+  test("has added no JavaScript to the table of moves: a new row names a place", () => {
+    const definitions = Object.values(movedModules).filter((target) => typeof target === "function");
+    expect(definitions.length).toBeLessThanOrEqual(92);
   });
 
   test("tells a clone where the old paths lead; npm run generate writes that", async () => {

@@ -44,6 +44,8 @@ const frameEncoder = (frame: string, parameters: string): Moves[string] => {
  *     "host/links#NoLinkError": codedError                an export that follows from others: see derived-exports.ts
  *     "host/links#parse": "deprecated/host/links"         what nothing else uses any more: see apps/deprecated
  *
+ * The rows with JavaScript in strings are frozen: a new row names a place, never code.
+ *
  * A target may be a former name itself, so rows stay as they are when their target moves again. Rows count only for
  * what a module no longer has, and the first one that leads somewhere wins. The exception is a row into
  * `domain/NAME/deprecated/`, whose wrapper replaces an export that has another signature now.

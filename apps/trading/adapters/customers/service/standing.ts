@@ -1,8 +1,8 @@
 /*
  * Whether a customer may act. The accounts service keeps the blocks, and this extension sets and lifts only its own.
  *
- * Invariant: a customer whose level may not trade has a block for it. A `beforeOrder` hook would be simpler, but would take the
- * orders of all accounts off the compiled core.
+ * Invariant: a customer whose level may not trade has a block for it. A `beforeOrder` hook would be simpler, but would run for the
+ * orders of all accounts.
  */
 import type { ChangedBlock } from "@lockstep/domain/accounts/accounts-hooks";
 import { type Changing, type Looking, record } from "./handlers.ts";
