@@ -52,8 +52,9 @@ export class Journal<Rejection extends object> {
   record(command: Values<typeof recordEntryFields>): Rejection | undefined {
     const { uploadId: _uploadId, revision: _revision, entryId, isHeld, sumId, ...reported } = command;
     if (this.isOvertaken(command)) return this.books.rejectionOf("overtaken");
-    if (entryId === 0 || reported.amount === 0 || !isDay(reported.day))
+    if (entryId === 0 || reported.amount === 0 || !isDay(reported.day)) {
       return this.books.rejectionOf("badEntry");
+    }
     const known = this.tables.journal.get(entryId);
     if (known === undefined) {
       const rejection = this.add(entryId, { state: isHeld ? Held : Open, ...reported });

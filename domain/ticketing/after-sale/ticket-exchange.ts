@@ -165,8 +165,9 @@ export class TicketExchange {
     const { ticketIds, accountId, show: from } = selected;
     const { show, area, seats, prices = [] } = wanted;
     const underWay = payments.underWayForTicket(ticketIds[0], accountId);
-    if (underWay !== undefined)
+    if (underWay !== undefined) {
       return this.abort(new Rejection(RejectionCode.PaymentUnderWay, underWay), context);
+    }
     const rejection = checks.holdQuota(accountId, context);
     if (rejection) return this.abort(rejection, context);
     const { id: showId, assetId } = show.terms;

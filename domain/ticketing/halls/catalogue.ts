@@ -152,8 +152,9 @@ function checkTyping(terms: ShowTerms, now: number, before?: ShowTerms): Rejecti
     return time !== 0 && time !== kept[at] && isSlip(time, now);
   });
   if (slip !== undefined) return new Rejection(RejectionCode.TimeOutOfRange, slip);
-  if (saleEndsAt !== 0 && saleEndsAt <= onSaleAt)
+  if (saleEndsAt !== 0 && saleEndsAt <= onSaleAt) {
     return new Rejection(RejectionCode.TimesOutOfOrder, saleEndsAt);
+  }
   if (payLaterUs > holdDurationUsMax) return new Rejection(RejectionCode.DurationOutOfRange, payLaterUs);
   if (proofUs > proofUsMax) return new Rejection(RejectionCode.DurationOutOfRange, proofUs);
   if (commissionPpm > 1_000_000) return new Rejection(RejectionCode.PriceOutOfRange, commissionPpm);

@@ -54,8 +54,9 @@ export class ChartBuilder {
     if (sections.length >= this.limits.sectionsPerChartMax) {
       return new Rejection(RejectionCode.LimitReached, this.limits.sectionsPerChartMax);
     }
-    if (sectionNumber !== sections.length + 1)
+    if (sectionNumber !== sections.length + 1) {
       return new Rejection(RejectionCode.OutOfTurn, sections.length + 1);
+    }
     const { kind, category, capacity } = section;
     if (kind === SectionKind.Seated) {
       if (category !== 0) return new Rejection(RejectionCode.CategoryOutOfRange, category);

@@ -123,8 +123,9 @@ export class HoldChecks {
   seats(show: Show, buyer: Buyer, seats: Int32Array, slot: number, context: Context): Rejection | undefined {
     for (let i = 0; i < seats.length; i++) {
       const seat = seats[i];
-      if (seat < 0 || seat >= show.plan.seatCount)
+      if (seat < 0 || seat >= show.plan.seatCount) {
         return new Rejection(RejectionCode.UnknownSeat, seat >>> 0);
+      }
       if (i > 0 && seats[i - 1] === seat) return new Rejection(RejectionCode.SeatRepeated, seat);
       const state = show.state[seat];
       if (state === SeatState.Free) continue;
@@ -188,11 +189,13 @@ export class HoldChecks {
         : rejection;
     }
     const status = holds.status[slot];
-    if (status === HoldStatus.Posted)
+    if (status === HoldStatus.Posted) {
       return new Rejection(RejectionCode.HoldPosted, holds.firstTicketId[slot]);
+    }
     if (status === HoldStatus.Voided) return new Rejection(RejectionCode.HoldVoided);
-    if (status === HoldStatus.TimedOut)
+    if (status === HoldStatus.TimedOut) {
       return new Rejection(RejectionCode.HoldTimedOut, holds.deadline[slot]);
+    }
     const show = holds.showAt(slot);
     if (show.phase === SalePhase.Cancelled) return new Rejection(RejectionCode.ShowCancelled);
     const buyer = permissions.authorize(holds.accountId[slot], show, context);

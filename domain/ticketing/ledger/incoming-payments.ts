@@ -69,10 +69,12 @@ export class IncomingPayments {
   confirm(ledgerId: number, amount: number, entry: BankEntry, context: Context): number | Rejection {
     const { ledgerBook, funding } = this.office;
     const claim = ledgerBook.get(ledgerId);
-    if (claim === undefined || !isUnconfirmed(claim))
+    if (claim === undefined || !isUnconfirmed(claim)) {
       return new Rejection(RejectionCode.UnknownPayment, ledgerId);
-    if (amount === 0 || amount > claim.amount)
+    }
+    if (amount === 0 || amount > claim.amount) {
       return new Rejection(RejectionCode.TooMuchAssigned, claim.amount);
+    }
     const shown = amount === claim.amount ? claim : funding.split(claim, amount);
     this.change(shown, confirmedBy(entry), context);
     return shown.ledgerId;
@@ -98,8 +100,9 @@ export class IncomingPayments {
   reverse(ledgerId: number, context: Context): Rejection | undefined {
     const { ledgerBook, receipts, timeline } = this.office;
     const payment = ledgerBook.get(ledgerId);
-    if (payment === undefined || isReversed(payment))
+    if (payment === undefined || isReversed(payment)) {
       return new Rejection(RejectionCode.UnknownPayment, ledgerId);
+    }
     const { assetId, amount, method: way, recordedBy } = payment;
     receipts.deposit(depositOf(payment, amount), true, context, way, recordedBy);
     timeline.note(payment, OrderStep.PaymentReversed, { assetId, amount, way }, context);

@@ -85,8 +85,9 @@ export class Payouts {
     const entry = this.around(refundId).find(({ refund }) => refund.refundId === refundId && isDue(refund));
     if (entry === undefined) return new Rejection(RejectionCode.UnknownPayment, refundId);
     const { payment, refund } = entry;
-    if ((amount ?? refund.amount) !== refund.amount)
+    if ((amount ?? refund.amount) !== refund.amount) {
       return new Rejection(RejectionCode.PriceChanged, refund.amount);
+    }
     const mayPay = isOfOffice(refund) && !this.office.payments.reversals.isDisputed(payment);
     return mayPay || refund.state === Filed ? entry : new Rejection(RejectionCode.UnknownPayment, refundId);
   }

@@ -37,16 +37,19 @@ export function listPrices(
 ): ListedPrice[] | Rejection {
   const listed: ListedPrice[] = [];
   for (const { category, price, priceType, priceName = "" } of given) {
-    if (category < 1 || category > categoriesMax)
+    if (category < 1 || category > categoriesMax) {
       return new Rejection(RejectionCode.CategoryOutOfRange, category);
+    }
     const earlier = listed.filter((one) => one.category === category);
-    if (version < TYPED_PRICES && earlier.length > 0)
+    if (version < TYPED_PRICES && earlier.length > 0) {
       return new Rejection(RejectionCode.PriceRepeated, category);
+    }
     if (price > priceMax) return new Rejection(RejectionCode.PriceOutOfRange, price);
     const type = priceType ?? earlier.length + 1;
     if (type < 1 || type > priceTypesMax) return new Rejection(RejectionCode.UnknownPriceType, type);
-    if (earlier.some((one) => one.priceType === type))
+    if (earlier.some((one) => one.priceType === type)) {
       return new Rejection(RejectionCode.PriceRepeated, category);
+    }
     listed.push({ category, priceType: type, price, priceName });
   }
   const needed = chart.categories();
