@@ -211,11 +211,11 @@
     <field name="feeAccountId" id="4" description="account that receives the fees" type="u32"/>
     <field name="lotSize" id="5" description="size of one lot (minor units of the base asset)" type="u53"/>
     <field name="tickSize" id="6" description="amount that one tick adds to the price of one lot (minor units of the quote asset)" type="u53"/>
-    <field name="referencePriceTicks" id="7" description="middle of the price band until the first trade; 0 without a band (ticks)" type="u32"/>
-    <field name="priceBandPpm" id="8" description="greatest distance of a price from the last trade's; 0 for no band (millionths)" type="u32"/>
+    <field name="referencePriceTicks" id="7" description="middle of the price band, which then follows trades; 0 without a band (ticks)" type="u32"/>
+    <field name="priceBandPpm" id="8" description="greatest distance of a price from the reference price; 0 for no band (millionths)" type="u32"/>
     <field name="minimumQuantityLots" id="9" description="smallest quantity of an order, at least 1 (lots)" type="u32"/>
     <field name="maximumQuantityLots" id="10" description="largest quantity of an order, at most 2^31 - 1 (lots)" type="u32"/>
-    <field name="minimumNotional" id="11" description="smallest price times quantity of a limit order (minor units of the quote asset)" type="u53"/>
+    <field name="minimumNotional" id="11" description="smallest price times quantity of an order (minor units of the quote asset)" type="u53"/>
     <field name="maximumNotional" id="12" description="largest price times quantity of an order (minor units of the quote asset)" type="u53"/>
     <field name="openOrdersMax" id="13" description="number of open orders, across all markets, at which an account may rest no more orders here (orders)" type="u32"/>
     <field name="makerFeePpm" id="14" description="maker fee, as a fraction of price times quantity (millionths)" type="u32"/>
@@ -306,11 +306,11 @@
     <field name="feeAccountId" id="2" description="account that receives the fees" type="u32Optional" presence="optional"/>
     <field name="lotSize" id="3" description="size of one lot (minor units of the base asset)" type="u53Optional" presence="optional"/>
     <field name="tickSize" id="4" description="amount that one tick adds to the price of one lot (minor units of the quote asset)" type="u53Optional" presence="optional"/>
-    <field name="referencePriceTicks" id="5" description="middle of the price band until the first trade; 0 without a band (ticks)" type="u32Optional" presence="optional"/>
-    <field name="priceBandPpm" id="6" description="greatest distance of a price from the last trade's; 0 for no band (millionths)" type="u32Optional" presence="optional"/>
+    <field name="referencePriceTicks" id="5" description="middle of the price band, which then follows trades; 0 without a band (ticks)" type="u32Optional" presence="optional"/>
+    <field name="priceBandPpm" id="6" description="greatest distance of a price from the reference price; 0 for no band (millionths)" type="u32Optional" presence="optional"/>
     <field name="minimumQuantityLots" id="7" description="smallest quantity of an order, at least 1 (lots)" type="u32Optional" presence="optional"/>
     <field name="maximumQuantityLots" id="8" description="largest quantity of an order, at most 2^31 - 1 (lots)" type="u32Optional" presence="optional"/>
-    <field name="minimumNotional" id="9" description="smallest price times quantity of a limit order (minor units of the quote asset)" type="u53Optional" presence="optional"/>
+    <field name="minimumNotional" id="9" description="smallest price times quantity of an order (minor units of the quote asset)" type="u53Optional" presence="optional"/>
     <field name="maximumNotional" id="10" description="largest price times quantity of an order (minor units of the quote asset)" type="u53Optional" presence="optional"/>
     <field name="openOrdersMax" id="11" description="number of open orders, across all markets, at which an account may rest no more orders here (orders)" type="u32Optional" presence="optional"/>
     <field name="makerFeePpm" id="12" description="maker fee, as a fraction of price times quantity (millionths)" type="u32Optional" presence="optional"/>
@@ -675,11 +675,11 @@
       <field name="feeAccountId" id="5" description="account that receives the fees" type="u32"/>
       <field name="lotSize" id="6" description="size of one lot (minor units of the base asset)" type="u53"/>
       <field name="tickSize" id="7" description="amount that one tick adds to the price of one lot (minor units of the quote asset)" type="u53"/>
-      <field name="referencePriceTicks" id="8" description="middle of the price band until the first trade; 0 without a band (ticks)" type="u32"/>
-      <field name="priceBandPpm" id="9" description="greatest distance of a price from the last trade's; 0 for no band (millionths)" type="u32"/>
+      <field name="referencePriceTicks" id="8" description="middle of the price band, which then follows trades; 0 without a band (ticks)" type="u32"/>
+      <field name="priceBandPpm" id="9" description="greatest distance of a price from the reference price; 0 for no band (millionths)" type="u32"/>
       <field name="minimumQuantityLots" id="10" description="smallest quantity of an order, at least 1 (lots)" type="u32"/>
       <field name="maximumQuantityLots" id="11" description="largest quantity of an order, at most 2^31 - 1 (lots)" type="u32"/>
-      <field name="minimumNotional" id="12" description="smallest price times quantity of a limit order (minor units of the quote asset)" type="u53"/>
+      <field name="minimumNotional" id="12" description="smallest price times quantity of an order (minor units of the quote asset)" type="u53"/>
       <field name="maximumNotional" id="13" description="largest price times quantity of an order (minor units of the quote asset)" type="u53"/>
       <field name="openOrdersMax" id="14" description="number of open orders, across all markets, at which an account may rest no more orders here (orders)" type="u32"/>
       <field name="makerFeePpm" id="15" description="maker fee, as a fraction of price times quantity (millionths)" type="u32"/>
@@ -698,11 +698,11 @@
     <field name="feeAccountId" id="5" description="account that receives the fees" type="u32"/>
     <field name="lotSize" id="6" description="size of one lot (minor units of the base asset)" type="u53"/>
     <field name="tickSize" id="7" description="amount that one tick adds to the price of one lot (minor units of the quote asset)" type="u53"/>
-    <field name="referencePriceTicks" id="8" description="middle of the price band until the first trade; 0 without a band (ticks)" type="u32"/>
-    <field name="priceBandPpm" id="9" description="greatest distance of a price from the last trade's; 0 for no band (millionths)" type="u32"/>
+    <field name="referencePriceTicks" id="8" description="middle of the price band, which then follows trades; 0 without a band (ticks)" type="u32"/>
+    <field name="priceBandPpm" id="9" description="greatest distance of a price from the reference price; 0 for no band (millionths)" type="u32"/>
     <field name="minimumQuantityLots" id="10" description="smallest quantity of an order, at least 1 (lots)" type="u32"/>
     <field name="maximumQuantityLots" id="11" description="largest quantity of an order, at most 2^31 - 1 (lots)" type="u32"/>
-    <field name="minimumNotional" id="12" description="smallest price times quantity of a limit order (minor units of the quote asset)" type="u53"/>
+    <field name="minimumNotional" id="12" description="smallest price times quantity of an order (minor units of the quote asset)" type="u53"/>
     <field name="maximumNotional" id="13" description="largest price times quantity of an order (minor units of the quote asset)" type="u53"/>
     <field name="openOrdersMax" id="14" description="number of open orders, across all markets, at which an account may rest no more orders here (orders)" type="u32"/>
     <field name="makerFeePpm" id="15" description="maker fee, as a fraction of price times quantity (millionths)" type="u32"/>
@@ -774,11 +774,11 @@
     <field name="feeAccountId" id="5" description="account that receives the fees" type="u32"/>
     <field name="lotSize" id="6" description="size of one lot (minor units of the base asset)" type="u53"/>
     <field name="tickSize" id="7" description="amount that one tick adds to the price of one lot (minor units of the quote asset)" type="u53"/>
-    <field name="referencePriceTicks" id="8" description="middle of the price band until the first trade; 0 without a band (ticks)" type="u32"/>
-    <field name="priceBandPpm" id="9" description="greatest distance of a price from the last trade's; 0 for no band (millionths)" type="u32"/>
+    <field name="referencePriceTicks" id="8" description="middle of the price band, which then follows trades; 0 without a band (ticks)" type="u32"/>
+    <field name="priceBandPpm" id="9" description="greatest distance of a price from the reference price; 0 for no band (millionths)" type="u32"/>
     <field name="minimumQuantityLots" id="10" description="smallest quantity of an order, at least 1 (lots)" type="u32"/>
     <field name="maximumQuantityLots" id="11" description="largest quantity of an order, at most 2^31 - 1 (lots)" type="u32"/>
-    <field name="minimumNotional" id="12" description="smallest price times quantity of a limit order (minor units of the quote asset)" type="u53"/>
+    <field name="minimumNotional" id="12" description="smallest price times quantity of an order (minor units of the quote asset)" type="u53"/>
     <field name="maximumNotional" id="13" description="largest price times quantity of an order (minor units of the quote asset)" type="u53"/>
     <field name="openOrdersMax" id="14" description="number of open orders, across all markets, at which an account may rest no more orders here (orders)" type="u32"/>
     <field name="makerFeePpm" id="15" description="maker fee, as a fraction of price times quantity (millionths)" type="u32"/>
@@ -1047,11 +1047,11 @@
     <field name="feeAccountId" id="5" description="account that receives the fees" type="u32"/>
     <field name="lotSize" id="6" description="size of one lot (minor units of the base asset)" type="u53"/>
     <field name="tickSize" id="7" description="amount that one tick adds to the price of one lot (minor units of the quote asset)" type="u53"/>
-    <field name="referencePriceTicks" id="8" description="middle of the price band until the first trade; 0 without a band (ticks)" type="u32"/>
-    <field name="priceBandPpm" id="9" description="greatest distance of a price from the last trade's; 0 for no band (millionths)" type="u32"/>
+    <field name="referencePriceTicks" id="8" description="middle of the price band, which then follows trades; 0 without a band (ticks)" type="u32"/>
+    <field name="priceBandPpm" id="9" description="greatest distance of a price from the reference price; 0 for no band (millionths)" type="u32"/>
     <field name="minimumQuantityLots" id="10" description="smallest quantity of an order, at least 1 (lots)" type="u32"/>
     <field name="maximumQuantityLots" id="11" description="largest quantity of an order, at most 2^31 - 1 (lots)" type="u32"/>
-    <field name="minimumNotional" id="12" description="smallest price times quantity of a limit order (minor units of the quote asset)" type="u53"/>
+    <field name="minimumNotional" id="12" description="smallest price times quantity of an order (minor units of the quote asset)" type="u53"/>
     <field name="maximumNotional" id="13" description="largest price times quantity of an order (minor units of the quote asset)" type="u53"/>
     <field name="openOrdersMax" id="14" description="number of open orders, across all markets, at which an account may rest no more orders here (orders)" type="u32"/>
     <field name="makerFeePpm" id="15" description="maker fee, as a fraction of price times quantity (millionths)" type="u32"/>
