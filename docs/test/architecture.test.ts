@@ -41,9 +41,9 @@ describe("layers", () => {
       imported.filter((path) => !listed.includes(path)),
       advice,
     ).toEqual([]);
-    // A fork has deleted some importers.
-    if (existsSync("apps/exchange"))
-      expect(imported, "delete the lines that nothing imports").toEqual(listed);
+    const unused = listed.filter((path) => !imported.includes(path));
+    const isFork = !existsSync("apps/exchange"); // It has deleted some importers.
+    expect(isFork ? [] : unused, "delete the lines that nothing imports").toEqual([]);
     expect(listed.length).toBeLessThanOrEqual(28);
   });
 

@@ -13,8 +13,8 @@ export interface Dependency {
   readonly isLoaded: boolean;
 }
 
-/** Tests, and the projects and manifests that list what they need too. */
-const FOR_TESTS = /(^|\/)test\/|(^|\/)(package|tsconfig[\w.]*)\.json$/;
+/** Tests, a product's test tools, and the projects and manifests that list what these need too. */
+const FOR_TESTS = /(^|\/)test\/|(?<!^apps\/framework)\/testing\/|(^|\/)(package|tsconfig[\w.]*)\.json$/;
 /** The one example that calls another. */
 const CALLED_EXAMPLES: Readonly<Record<string, string>> = { atm: "account" };
 
