@@ -14,7 +14,8 @@ const SHOWN_MAX = 60;
 
 /**
  * Converts one kind of request to the fields of its contract: `price: "65200"` to `priceTicks: 65200`, and likewise
- * symbols, quantities, amounts and dates. The arithmetic is in each field's `Conversion`; for a price, `Market.ticks`.
+ * symbols, quantities, amounts and dates. The arithmetic is in each field's `Conversion`; for a price,
+ * `Market.ticks` in apps/trading/client/market.ts.
  */
 export class RequestReader {
   /** Symbols of other instruments than the one that the request is about: `baseAsset` of a new market. */

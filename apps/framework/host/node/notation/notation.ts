@@ -15,7 +15,8 @@
 //   4. ticks-to-decimals.ts   the reply gets a decimal after each such integer
 //
 // An instrument is a market or an asset: what gives a number its scale. The steps are the same for both, and a `Unit`
-// (unit.ts) supplies what differs: asset-unit.ts here, and markets/market-unit.ts in the exchange.
+// (unit.ts) supplies what differs: asset-unit.ts here, and apps/trading/markets/market-unit.ts. The arithmetic is the
+// client library's, so that both sides agree: `Market.ticks` in apps/trading/client/market.ts.
 //
 // Hot path: on the leader, an order with a cached symbol passes all steps without a promise. Hence `andThen`, not `await`.
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
