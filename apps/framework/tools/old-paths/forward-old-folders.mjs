@@ -8,7 +8,7 @@ import { dirname } from "node:path";
 const project = (name) => [
   `apps/${name}/tsconfig.json`,
   new RegExp(`"\\.\\./${name}"| apps/${name} `),
-  `${JSON.stringify({ files: [], references: [{ path: `../framework/${name}` }] })}\n`,
+  `${JSON.stringify({ compilerOptions: { composite: true }, files: [], references: [{ path: `../framework/${name}` }] })}\n`,
 ];
 
 /** @type {[path: string, named: RegExp, text: string][]} */
