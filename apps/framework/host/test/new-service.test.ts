@@ -1,4 +1,13 @@
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -8,13 +17,9 @@ import { writeService } from "../tools/create/new-service.ts";
 let root: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "lockstep-create-"));
-  const parts = [
-    "package.json",
-    "tsconfig.json",
-    "apps/examples/template",
-    "domain/access/access-contract.ts",
-  ];
-  for (const part of parts) {
+  // Not this clone's scripts, which may have a service of the same name.
+  writeFileSync(join(root, "package.json"), JSON.stringify({ scripts: { test: "vitest" } }));
+  for (const part of ["tsconfig.json", "apps/examples/template", "domain/access/access-contract.ts"]) {
     const filter = (path: string): boolean => !/\/(dist|node_modules)$/.test(path);
     cpSync(join(repositoryRoot, part), join(root, part), { recursive: true, filter });
   }
