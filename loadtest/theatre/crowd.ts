@@ -159,8 +159,8 @@ export class Crowd implements AnswerListener {
     const { accountId, party, holdId, deed } = customer;
     if (deed === "buy") new encoders.BuyHold().claim(message).set({ holdId });
     else if (deed === "take the best") {
-      const wish = { seatCount: party, attributesAllowed: 0, together: Together.Section };
-      new encoders.HoldBestAvailable().claim(message).set({ showId: SHOW_ID, accountId, ...wish });
+      const request = { seatCount: party, attributesAllowed: 0, together: Together.Section };
+      new encoders.HoldBestAvailable().claim(message).set({ showId: SHOW_ID, accountId, ...request });
     } else {
       customer.looksLeft--;
       const seats = this.pick(party);

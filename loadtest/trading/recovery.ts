@@ -115,7 +115,7 @@ export async function measureOne(
   const filledAt = (await statusOf(client)).appliedPosition;
   tell("commands continue while a snapshot falls due");
   await send(dueAt - filledAt + Math.floor(commands / 20));
-  const due = await snapshotBehind(client, dueAt - 1);
+  const due = await snapshotAfter(client, dueAt - 1);
   tell("a snapshot on demand");
   const answer = await client.ask({ ask: "snapshot" }, "leader", SECONDS_MAX * 1_000);
   if (!("snapshot" in answer)) throw new Error(`no snapshot: ${JSON.stringify(answer)}`);
@@ -197,7 +197,7 @@ async function statusOf(client: ClusterClient): Promise<NodeStatus> {
   return answer.status;
 }
 
-async function snapshotBehind(client: ClusterClient, position: number): Promise<SnapshotFacts> {
+async function snapshotAfter(client: ClusterClient, position: number): Promise<SnapshotFacts> {
   for (let second = 0; second < SECONDS_MAX; second++) {
     const { snapshot, snapshotsFailed } = await statusOf(client);
     if (snapshotsFailed > 0) throw new Error("a snapshot failed: its log says why");

@@ -101,9 +101,9 @@ function joinsIn(
   const joins = new Map<number, Join>();
   for (const commands of batches) {
     for (const { service, command, fields, position, time } of commands) {
-      const wish = fields as { showId?: number; accountId?: number };
-      if (service !== "ticketing" || command !== "JoinQueue" || wish.showId !== showId) continue;
-      const accountId = wish.accountId!;
+      const request = fields as { showId?: number; accountId?: number };
+      if (service !== "ticketing" || command !== "JoinQueue" || request.showId !== showId) continue;
+      const accountId = request.accountId!;
       const customerId = customerOf(accountId);
       if (joins.has(customerId) || !queued.has(customerId)) continue;
       joins.set(customerId, { accountId, customerId, position, timeUs: Date.parse(time) * 1_000 });

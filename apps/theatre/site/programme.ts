@@ -95,8 +95,8 @@ export class Programme {
   /** Adds the state of their sale to at most 128 shows, with one query. */
   async listings(dates: readonly ShowDate[]): Promise<readonly Listing[]> {
     if (dates.length === 0) return [];
-    const wish = { shows: dates.map(({ showId }) => ({ showId })) };
-    const list = await unlessInactive(this.#office.query("ticketing.availability", wish, LOCAL));
+    const request = { shows: dates.map(({ showId }) => ({ showId })) };
+    const list = await unlessInactive(this.#office.query("ticketing.availability", request, LOCAL));
     if (list === undefined) {
       return Promise.all(
         dates.map(async (date) => ({ ...date, ...saleOf(await this.performance(date.showId)) })),

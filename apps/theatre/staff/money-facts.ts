@@ -83,8 +83,8 @@ export async function isOwedMoney(records: Office, guest: string): Promise<boole
 async function latestReceipts(office: Office, payees: readonly number[], period: object): Promise<Receipt[]> {
   const latest: Receipt[] = [];
   for (const accountId of payees) {
-    const wish = { accountId, ...period, pageSize: RECEIPTS_MAX, isNewestFirst: true };
-    latest.push(...(await office.query("ticketing.receipts", wish, ROWS_THERE)).receipts);
+    const request = { accountId, ...period, pageSize: RECEIPTS_MAX, isNewestFirst: true };
+    latest.push(...(await office.query("ticketing.receipts", request, ROWS_THERE)).receipts);
   }
   return latest.toSorted((one, other) => other.issuedAtUs - one.issuedAtUs).slice(0, RECEIPTS_MAX);
 }

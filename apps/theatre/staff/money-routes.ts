@@ -136,8 +136,8 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     const { showId } = await bookkeeperOf(request).query("ticketing.hold", { holdId: holdId! });
     const { timeZone = venue?.timeZone } = (await showNames(bookkeeperOf(request), [showId])).get(showId)!;
     const payBy = new VenueClock(timeZone).day(day).toUs - 1;
-    const wish = { holdId: holdId!, payBy, recipient: recipient!.replaceAll("\r", "") };
-    const { paymentId } = await officeOf(request).command("ticketing.write-invoice", wish, once(request));
+    const fields = { holdId: holdId!, payBy, recipient: recipient!.replaceAll("\r", "") };
+    const { paymentId } = await officeOf(request).command("ticketing.write-invoice", fields, once(request));
     return reply.redirect(`/staff/money/invoices/${paymentId}`, 303);
   });
   app.post<MoneyRoute>("/staff/money/invoices/:id", form, async (request, reply) => {

@@ -42,8 +42,8 @@ export function playStadium(machine: MeasuredMachine): void {
     machine.send("HoldSeats", { showId, accountId: 1, seatNames: `Block 1 8 8${more}` });
   }
   for (let party = 0; party < PARTIES; party++) {
-    const wish = { showId, accountId: 1 + (party % 2), seatCount: 200, together: Together.Section };
-    const { holdId } = machine.given("HoldBestAvailable", wish);
+    const request = { showId, accountId: 1 + (party % 2), seatCount: 200, together: Together.Section };
+    const { holdId } = machine.given("HoldBestAvailable", request);
     machine.given("BuyHold", { holdId });
   }
   for (const query of ["ShowReport", "TicketsOfShow"]) machine.ask(query, { showId });

@@ -5,7 +5,7 @@ import { usageDuring } from "../../bench/process-usage.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { TaggedFlow } from "../orders/tagged-flow.ts";
-import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
+import { openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
 import { Workplace } from "../../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
@@ -53,9 +53,9 @@ async function clusterOf(build: string, load: NodeLoad, workplace: Workplace): P
   });
   if (isTagged) await keepExtension(cluster, "strategy-id");
   const client = cluster.client();
-  const flow = await openUsualFlow(client, load, isTagged ? TaggedFlow : undefined);
+  const flow = await openStandardFlow(client, load, isTagged ? TaggedFlow : undefined);
   if (load.rate !== undefined) await measureHistoryLag(cluster); // The rows of the opening are no cost of a low rate.
-  const generator = new RunGenerator({ client, flow, ...USUAL_LOOP, rate: load.rate });
+  const generator = new RunGenerator({ client, flow, ...STANDARD_LOOP, rate: load.rate });
   const pids = cluster.nodeIds.map((nodeId) => cluster.programOf(nodeId).pid);
   const signal = (name: NodeJS.Signals): void =>
     cluster.nodeIds.forEach((nodeId) => cluster.signal(nodeId, name));

@@ -6,7 +6,7 @@ import { measureHistoryLag } from "../binary/history-lag.ts";
 import { sustainedRateOf } from "../binary/sustained.ts";
 import type { FailoverReport } from "../../framework/failover/failover.ts";
 import type { HistoryReport } from "../history.ts";
-import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
+import { openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
 import { measureOne, recoveryTables } from "../recovery.ts";
 import type { RowsReport } from "../rows/rows.ts";
@@ -93,13 +93,13 @@ async function sustained(
 async function disk(build: string, venue: VenueSize, workplace: Workplace): Promise<Costs> {
   const cluster = await startCluster(workplace, 1, [], exchangeNodeOf(build));
   const client = cluster.client();
-  const flow = await openUsualFlow(client, venue);
+  const flow = await openStandardFlow(client, venue);
   const sizes = async (): Promise<readonly [all: number, history: number]> => {
     await measureHistoryLag(cluster);
     return [await sizeOf(cluster.directoryOf(1)), await sizeOf(join(cluster.directoryOf(1), "history"))];
   };
   const before = await sizes();
-  const generator = new RunGenerator({ client, flow, ...USUAL_LOOP, rate: DISK_LOAD.rate });
+  const generator = new RunGenerator({ client, flow, ...STANDARD_LOOP, rate: DISK_LOAD.rate });
   generator.start();
   await until(() => generator.answered >= DISK_LOAD.commands, "all commands are answered", 300);
   await generator.stop();

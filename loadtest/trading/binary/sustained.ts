@@ -10,7 +10,7 @@ import { milliseconds, thousands } from "../../bench/report.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
 import { table } from "../../bench/table.ts";
 import type { OrderFlow } from "../orders/order-flow.ts";
-import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
+import { openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
 import { flowProjections } from "../rows/rows.ts";
 import { PROJECT } from "../../workplace.ts";
@@ -118,7 +118,7 @@ async function openStage(
   const cluster = await startCluster(workplace, options.nodes, options.nodeFlags, exchangeNodeOf(build));
   const client = cluster.client();
   tell(`opening ${options.markets} markets and funding ${options.accounts} accounts`);
-  return { cluster, client, flow: await openUsualFlow(client, options) };
+  return { cluster, client, flow: await openStandardFlow(client, options) };
 }
 
 async function searchOn(
@@ -142,7 +142,7 @@ async function measureStep(
   seconds: number,
 ): Promise<SustainedStep> {
   await measureHistoryLag(cluster);
-  const generator = new RunGenerator({ client, flow, ...USUAL_LOOP, rate, napMs: NAP_MS });
+  const generator = new RunGenerator({ client, flow, ...STANDARD_LOOP, rate, napMs: NAP_MS });
   generator.start();
   const [answeredPerSecond, lag] = await Promise.all([
     rateOf(generator, seconds),
@@ -190,7 +190,7 @@ async function askHistories({ cluster, flow }: Stage): Promise<SustainedReport["
 }
 
 async function measurePeak({ client, flow }: Stage): Promise<number> {
-  const generator = new RunGenerator({ client, flow, ...USUAL_LOOP });
+  const generator = new RunGenerator({ client, flow, ...STANDARD_LOOP });
   generator.start();
   await pause(SEARCH_SECONDS); // The histories give up.
   const peak = await rateOf(generator, PEAK_SECONDS);

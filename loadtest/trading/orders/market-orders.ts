@@ -12,7 +12,7 @@ export interface Mix {
   readonly takers: number;
 }
 
-export const USUAL_MIX: Mix = { adds: 60, cancels: 30, takers: 10 };
+export const STANDARD_MIX: Mix = { adds: 60, cancels: 30, takers: 10 };
 export const REFERENCE_PRICE_TICKS = 1_000_000;
 const QUANTITY_LOTS_MAX = 100;
 
@@ -33,7 +33,7 @@ export interface MarketOrders {
 }
 
 /** Orders from an empty book to an empty book, so that they can be repeated: `drawOrders`, and a cancel for each order that is left. */
-export function drawLap(liveOrders: number, commands: number, mix: Mix = USUAL_MIX): MarketOrders {
+export function drawLap(liveOrders: number, commands: number, mix: Mix = STANDARD_MIX): MarketOrders {
   return drawOrders(liveOrders, commands, mix, true);
 }
 
@@ -45,7 +45,7 @@ export function drawLap(liveOrders: number, commands: number, mix: Mix = USUAL_M
 export function drawOrders(
   liveOrders: number,
   commands: number,
-  mix: Mix = USUAL_MIX,
+  mix: Mix = STANDARD_MIX,
   endsEmpty = false,
 ): MarketOrders {
   const drawn = liveOrders + commands;

@@ -112,17 +112,17 @@ export class JetStreamPeer implements Peer {
 
 /** Makes the stream, with retries: the servers need a moment until they agree on which one makes streams. */
 async function makeStream(connection: NatsConnection): Promise<void> {
-  const wish = { name: STREAM, subjects: [SUBJECT], num_replicas: 3, storage: "file" };
+  const fields = { name: STREAM, subjects: [SUBJECT], num_replicas: 3, storage: "file" };
   const giveUpMs = performance.now() + START_MS_MAX;
   for (;;) {
-    const made = await ask(connection, `$JS.API.STREAM.CREATE.${STREAM}`, wish).catch(String);
+    const made = await ask(connection, `$JS.API.STREAM.CREATE.${STREAM}`, fields).catch(String);
     if (typeof made !== "string" && made.error === undefined) return;
     if (performance.now() > giveUpMs) throw new Error(`no stream was made: ${JSON.stringify(made)}`);
     await pause(0.2);
   }
 }
 
-async function ask(connection: NatsConnection, subject: string, wish?: object): Promise<StreamInfo> {
-  const answer = await connection.request(subject, wish === undefined ? "" : JSON.stringify(wish));
+async function ask(connection: NatsConnection, subject: string, fields?: object): Promise<StreamInfo> {
+  const answer = await connection.request(subject, fields === undefined ? "" : JSON.stringify(fields));
   return answer.json();
 }

@@ -53,7 +53,7 @@ export function ExchangeForm({ tickets, assetId, onEnd }: ExchangeFormProps): JS
   if (tickets.some((ticket) => ticket.showId !== tickets[0]!.showId)) {
     return <p class="warning">Exchange the tickets of one show at a time.</p>;
   }
-  const wish = {
+  const request = {
     showId: showId.value,
     tickets: tickets.map(({ ticketId }) => ({ ticketId })),
     ...(sectionNumber === undefined ? { seatNames: seatNames.value } : { sectionNumber }),
@@ -61,14 +61,14 @@ export function ExchangeForm({ tickets, assetId, onEnd }: ExchangeFormProps): JS
   const quote = (): void =>
     void client
       .peek()!
-      .query("ticketing.exchange-price", wish)
+      .query("ticketing.exchange-price", request)
       .then(({ paidAmount, refundedAmount }) => (difference.value = paidAmount - refundedAmount), complain);
   const due = difference.value;
   const amount = money(Math.abs(due ?? 0), assetId);
   const button = (text: string, isByCard: boolean): JSX.Element => {
     const exchange = async (from: LockstepClient): Promise<string> => {
       const { parts } = await from.command("ticketing.exchange-tickets", {
-        ...wish,
+        ...request,
         difference: due!,
         isByCard,
       });

@@ -23,7 +23,7 @@ export type OfficeTicket = ticketing.ShowTicketList["tickets"][number] & {
 export const ANYWHERE = 0;
 
 /** Request of a guest at the window. */
-export interface GuestWish {
+export interface GuestRequest {
   readonly seatCount: number;
   readonly wheelchairCount: number;
   readonly sectionNumber: number;
@@ -73,10 +73,10 @@ export function complain({ message }: Error): void {
 /** Holds places for the account that the show pays, because cash belongs to the venue. */
 export async function findPlaces(
   { show, hall }: Pick<ShowFeed, "show" | "hall">,
-  wish: GuestWish,
+  request: GuestRequest,
 ): Promise<string> {
   const from = client.peek()!;
-  const { sectionNumber, seatNames, seatCount, wheelchairCount } = wish;
+  const { sectionNumber, seatNames, seatCount, wheelchairCount } = request;
   const own = { showId: show.showId, accountId: show.payeeAccountId };
   const sections = hall.sections.map(({ number, capacity }) => ({ number, isArea: capacity > 0 }));
   const { holdId } =

@@ -35,14 +35,14 @@ function Search({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const areNamed = seatNames.value.trim() !== "";
   const submit = (): void => {
     const names = seatNames.peek().trim();
-    const wish = {
+    const request = {
       seatCount: count,
       wheelchairCount: wheelchairCount.peek(),
       sectionNumber: sectionNumber.peek(),
       seatNames: names,
     };
     void act(async () => {
-      const text = await findPlaces(feed, wish);
+      const text = await findPlaces(feed, request);
       seatNames.value = "";
       wheelchairCount.value = 0; // The next guest usually needs none.
       return text;

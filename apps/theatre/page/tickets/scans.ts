@@ -25,7 +25,7 @@ const KEPT_MAX = 20;
 /** Time for which a code has to be out of the camera's picture before it counts again. */
 const SAME_CODE_MS = 4_000;
 /** Longest distance between now and a show at this door: doors open hours earlier, and guests also arrive late. */
-const AT_HAND_US = 12 * 3_600_000_000;
+const NEARBY_US = 12 * 3_600_000_000;
 
 /** Longest wait for the ticket office at the door. */
 const SCAN_TIMEOUT_MS = 3_000;
@@ -47,20 +47,20 @@ const list = new DoorList();
 
 /** Returns the show at this door: the chosen one, else today's. */
 export function showAtDoor(): number {
-  return chosenShowId.value ?? showsAtHand()[0]?.showId ?? ANY_SHOW;
+  return chosenShowId.value ?? nearbyShows()[0]?.showId ?? ANY_SHOW;
 }
 
 /** Lists the shows whose guests may come to this door. */
 export function showsAtDoor(): readonly number[] {
   const showId = showAtDoor();
-  return showId === ANY_SHOW ? showsAtHand().map((show) => show.showId) : [showId];
+  return showId === ANY_SHOW ? nearbyShows().map((show) => show.showId) : [showId];
 }
 
 /** Lists the shows that begin or have begun within some hours, the nearest first. */
-function showsAtHand(): readonly ShowSummary[] {
+function nearbyShows(): readonly ShowSummary[] {
   const distanceOf = ({ startsAt = Infinity }: ShowSummary): number => Math.abs(startsAt - clusterNowUs());
   return shows.value
-    .filter((show) => distanceOf(show) < AT_HAND_US)
+    .filter((show) => distanceOf(show) < NEARBY_US)
     .toSorted((one, other) => distanceOf(one) - distanceOf(other));
 }
 
@@ -74,13 +74,15 @@ export function scanPicture(text: string): void {
 export async function scan(text: string): Promise<void> {
   const isLeaving = direction.peek() === "out";
   const showId = showAtDoor();
-  const wish = { code: text.trim(), isLeaving, ...(showId === ANY_SHOW ? {} : { showId }) };
+  const request = { code: text.trim(), isLeaving, ...(showId === ANY_SHOW ? {} : { showId }) };
   const once = { idempotencyKey: newIdempotencyKey() };
   try {
     // A browser without any network can still reach a node on its own machine.
     const isReachable = navigator.onLine || isOnline.peek();
-    const answer = isReachable ? await inTime(http.peek()!.command("ticketing.scan", wish, once)) : undefined;
-    if (answer === undefined) await scanAlone({ ...wish, ...once });
+    const answer = isReachable
+      ? await inTime(http.peek()!.command("ticketing.scan", request, once))
+      : undefined;
+    if (answer === undefined) await scanAlone({ ...request, ...once });
     else await welcome(answer as unknown as Scanned, isLeaving);
   } catch (error) {
     note({ isGood: false, text: refusedText(error as LockstepError) });
@@ -111,8 +113,8 @@ async function inTime<Answer>(asked: Promise<Answer>): Promise<Answer | undefine
 }
 
 /** Checks a code without the ticket office, and keeps the scan for a later report. */
-async function scanAlone(wish: Omit<KeptScan, "scannedAt">): Promise<void> {
-  const coded = await list.read(wish.code);
+async function scanAlone(request: Omit<KeptScan, "scannedAt">): Promise<void> {
+  const coded = await list.read(request.code);
   if (coded === undefined) {
     return note({
       isGood: false,
@@ -120,12 +122,12 @@ async function scanAlone(wish: Omit<KeptScan, "scannedAt">): Promise<void> {
     });
   }
   const scannedAt = Math.round(clusterNowUs());
-  const passed = list.pass(coded, wish.showId ?? ANY_SHOW, wish.isLeaving, scannedAt);
+  const passed = list.pass(coded, request.showId ?? ANY_SHOW, request.isLeaving, scannedAt);
   if ("code" in passed) {
     return note({ isGood: false, text: reasonText(passed.code, passed.value) });
   }
-  keepScan({ ...wish, scannedAt });
-  await welcome(passed, wish.isLeaving);
+  keepScan({ ...request, scannedAt });
+  await welcome(passed, request.isLeaving);
 }
 
 async function welcome(

@@ -94,7 +94,7 @@ class OfficeUpload {
       this.loadInvoice(id),
     );
     const { iban } = await office.query("ticketing.venue-settings", {});
-    for (const upload of this.uploadsOf(iban, await this.usualAsset())) await this.book(upload);
+    for (const upload of this.uploadsOf(iban, await this.defaultAsset())) await this.book(upload);
 
     const resultOf = (line: StatementLine): Result =>
       this.matched.get(line) ?? { result: this.reasonFor(line, undefined), status: "skipped" };
@@ -210,7 +210,7 @@ class OfficeUpload {
   }
 
   /** Finds the asset of a file that names no currency: that of its invoices, of the open ones, of the journal, or the only one. */
-  private async usualAsset(): Promise<Asset | undefined> {
+  private async defaultAsset(): Promise<Asset | undefined> {
     const { assets } = this.task;
     if (this.lines.every(({ currency }) => currency !== undefined)) {
       return assets.find(({ code }) => code === this.lines[0]?.currency);

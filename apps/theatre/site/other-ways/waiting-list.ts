@@ -69,14 +69,14 @@ export function waitingListRoutes(app: FastifyInstance, site: Site): void {
     if (!isComplete(contact)) return reply.redirect(`${page}?refused=${complaintOf(contact)}`, 303);
     const guest = await site.guests.welcome(request, reply);
     await site.introduce(request, guest, contact);
-    const wish = {
+    const fields = {
       showId: Number(params.showId),
       accountId: guest.accountId,
       seatCount: Number(form.get("count")),
     };
     return answerProved(site, request, reply, guest, {
       async act() {
-        const { holdId } = await guest.office.command("ticketing.join-waiting-list", wish);
+        const { holdId } = await guest.office.command("ticketing.join-waiting-list", fields);
         return holdId === undefined ? page : "/cart";
       },
       refused: (query) => `${page}?${query.toString()}`,

@@ -41,7 +41,7 @@ const TRY_AGAIN_MS = 1_000;
 /** @throws OtherLogError, LogSettingsError, and the client's error when no server answers */
 export async function openNodeLog(options: NodeLogOptions): Promise<NodeLog> {
   const { directory, address, logger } = options;
-  const { log, copies, connection } = await openPatiently(options);
+  const { log, copies, connection } = await openWithRetries(options);
   markDirectory(directory, address);
   const servers = new LogServers({ log: connection, logger });
   let keeper: SnapshotKeeper | undefined;
@@ -65,7 +65,7 @@ export async function openNodeLog(options: NodeLogOptions): Promise<NodeLog> {
   };
 }
 
-async function openPatiently(options: NodeLogOptions): Promise<OpenLog> {
+async function openWithRetries(options: NodeLogOptions): Promise<OpenLog> {
   const address = parseLogAddress(options.address, options.name);
   for (let tries = 1; ; tries++) {
     let opened: OpenLog | undefined;

@@ -30,8 +30,8 @@ export function SeatUses({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       const seats = names.peek().trim() === "" ? [...picked.peek()].map((seat) => ({ seat })) : [];
       const isGroup = use.peek() === "house" && group.peek().trim() !== "";
       const allocation = isGroup ? { allocation: readCount(group.peek()) } : {};
-      const wish = { showId, seatUse: use.peek(), ...allocation, seats, seatNames: names.peek().trim() };
-      await client.peek()!.command("ticketing.assign-seats", wish);
+      const request = { showId, seatUse: use.peek(), ...allocation, seats, seatNames: names.peek().trim() };
+      await client.peek()!.command("ticketing.assign-seats", request);
       const text = `${seats.length === 0 ? names.peek().trim() : `${seats.length} seats`}: ${USES[use.peek()]}.`;
       names.value = "";
       picked.value = new Set();

@@ -40,7 +40,7 @@ export class FixMessage {
   /** Reads a message from `8=` to its last separator. A field without a number as its tag gets NO_TAG. */
   static parse(text: string): FixMessage {
     const fields: Field[] = [];
-    let isBehindLength = false;
+    let followsLength = false;
     for (let at = 0; at < text.length;) {
       const next = text.indexOf(SEPARATOR, at);
       let end = next < 0 ? text.length : next;
@@ -49,12 +49,12 @@ export class FixMessage {
       const tag = equals < end ? tagIn(text, at, equals) : NO_TAG;
       const type = knownFields[tag]?.type;
       // Data may contain the separator, so the field before it counts its characters.
-      if (isBehindLength && type === "DATA") {
+      if (followsLength && type === "DATA") {
         const dataEnd = equals + 1 + Number(fields.at(-1)![1]);
         if (dataEnd > equals && text[dataEnd] === SEPARATOR) end = dataEnd;
       }
       fields.push([tag, text.slice(equals < end ? equals + 1 : at, end)]);
-      isBehindLength = type === "LENGTH";
+      followsLength = type === "LENGTH";
       at = end + 1;
     }
     return new FixMessage(fields);
