@@ -26,12 +26,17 @@ describe.skipIf(!hasBrowser)("an operator of three nodes", () => {
 
   async function http(path: string, body?: object): Promise<unknown> {
     const headers = { "x-lockstep-key": "dev", "content-type": "application/json" };
-    const posted = body && { method: "POST", body: JSON.stringify(body) };
+    const posted = body && {
+      method: "POST",
+      headers: { ...headers, "idempotency-key": path },
+      body: JSON.stringify(body),
+    };
     return (await fetch(`${cluster.url}/v1/${path}`, { headers, ...posted })).json();
   }
 
   test("finds an unknown outcome, retries it in the CLI, and abandons it in the web UI of a follower", async () => {
-    await http("spinner/compute", { milliseconds: 60_000 });
+    // New nodes on a busy machine may be electing a leader again.
+    await expect.poll(() => http("spinner/compute", { milliseconds: 60_000 })).not.toHaveProperty("code");
     await expect
       .poll(() => tool("status"), { timeout: 30_000 })
       .toContain("effect spinner.Spin: 1 waiting, 1 with an unknown outcome");

@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 
-const compiled = (path: string): string => JSON.stringify(new URL(`../../../../${path}`, import.meta.url).href);
+const compiled = (path: string): string =>
+  JSON.stringify(new URL(`../../../../${path}`, import.meta.url).href);
 
 /** Runs code as an effect's function would run, in a process of its own: the test runner catches errors itself. */
 function runContained(code: string, afterwards = ""): { status: number | null; stdout: string } {
