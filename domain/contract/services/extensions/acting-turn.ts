@@ -45,21 +45,15 @@ export class ActingTurn extends Turn {
   private readonly caller: Caller;
   /** Unless it is "hook", no command of the product is under way. */
   private place: "handler" | "query" | "hook" = "hook";
-  private hasCommitted = false;
   private exemptAccountId: number | undefined;
   /** Functions that undo the commands since the last commit, the oldest first. */
   private readonly undos: (() => void)[] = [];
 
-  /**
-   * @param extensions those that the product knows
-   * @param onTried set in a backtest, where no command may last
-   */
   constructor(
     private readonly declaration: AnyExtension,
     private readonly numbers: Numbers,
     messages: ContractMessages<Contract>,
     private readonly extensions: Extensions,
-    private readonly onTried?: (path: string) => void,
   ) {
     super(messages, new DeclaredState(declaration, numbers), failureOf(declaration));
     this.renames = new CustomFieldRenames(numbers.customFields);
@@ -86,22 +80,16 @@ export class ActingTurn extends Turn {
       this.unsupported(request) ??
       this.overloaded(SEND_STEPS_MAX) ??
       this.exchange("execute", request, fields, this.undos);
-    if ("reply" in answer) this.onTried?.(path);
     return this.outcomeOf(answer, path, request, otherwise);
   };
 
   readonly commit: Requester = (path, fields, otherwise) => {
     const request = this.requestOf(path, "command");
+    this.beforeCommit?.();
     if (this.context.local!.depth > GENERATIONS_MAX) {
       throw new RangeError(`hooks have caused each other ${GENERATIONS_MAX} times: use a timer to go on`);
     }
     this.check();
-    if (this.onTried !== undefined) {
-      request.encode(fields);
-      this.onTried(path);
-      this.checkpoint();
-      throw new TrialEnded();
-    }
     const answer =
       this.unsupported(request) ??
       this.overloaded(this.overload() === undefined ? COMMIT_STEPS_MAX : 0) ??
@@ -132,11 +120,10 @@ export class ActingTurn extends Turn {
     reply: Reply | undefined,
   ): void {
     this.place = "handler";
-    this.hasCommitted = false;
     super.run(name, handle, fields, context, reply);
-    if (this.onTried === undefined) this.undos.length = 0;
-    else this.undo();
+    this.undos.length = 0;
     this.place = "hook";
+    this.hasCommitted = false;
   }
 
   override answer(handle: AnyHandler, fields: object, context: Context, reply: Reply): void {
@@ -178,7 +165,6 @@ export class ActingTurn extends Turn {
   }
 
   protected override fail(error: unknown, name: string, context: Context, hasCaller: boolean): void {
-    if (error instanceof TrialEnded) return;
     if (hasCaller && !this.hasCommitted && error instanceof Rejected) return error.passOn(context);
     super.fail(
       error,
@@ -230,7 +216,8 @@ export class ActingTurn extends Turn {
   ): Answer {
     const { extensions, exemptAccountId } = this;
     const { actor } = extensions;
-    extensions.actor = { name: this.declaration.name, undos, exemptAccountId, isLegacy: !this.isStrict };
+    const { name, storedAs = name } = this.declaration;
+    extensions.actor = { name: storedAs, undos, exemptAccountId, isLegacy: !this.isStrict };
     try {
       const answer = this.context.local![method](
         request.encode(this.renames.toProduct(fields, this.version)),
@@ -284,6 +271,3 @@ class Rejected extends Error {
     context.asService!(this.schemaId, (product) => product.reject(this.rejection, this.value));
   }
 }
-
-/** Ends a handler in a backtest, which cannot know the reply to a command that it must not send. */
-class TrialEnded extends Error {}

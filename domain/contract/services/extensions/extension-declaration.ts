@@ -86,6 +86,8 @@ export type HookHandlers<
 
 /** Declaration of an extension without its types. */
 export interface AnyExtension extends AnyDeclaration {
+  /** First name of a renamed extension. Its holds, debts and implied rejections keep it. */
+  readonly storedAs?: string;
   /** Name of the feature that it extends. */
   readonly product: string;
   readonly needs: Readonly<Record<string, number>>;
@@ -99,6 +101,6 @@ export interface AnyExtension extends AnyDeclaration {
 
 /** Members of a declaration beside its hooks. */
 export const EXTENSION_MEMBERS: readonly string[] =
-  "name doc module version dropped immediate migrations roles state commands queries events timers effects channels rejections enums sets customFields partitions access history uses".split(
+  "name renamedFrom doc module version oldestVersion dropped immediate migrations beforeEncryption roles state commands queries events timers effects channels rejections enums sets customFields partitions access history uses".split(
     " ",
   );

@@ -1,5 +1,5 @@
-import type { CustomField } from "../../contract.ts";
-import type { Numbers } from "../declaration/numbers.ts";
+import type { Contract, CustomField } from "../../contract.ts";
+import { FIRST_REJECTION, type Numbers } from "../declaration/numbers.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import { serviceName } from "../../wire/schema/names.ts";
 import { customFieldsOf, rejectionOf, rejectionTextOf } from "./custom-field-rules.ts";
@@ -7,6 +7,8 @@ import type { AnyExtension } from "./extension-declaration.ts";
 
 const SCHEMA_ID_MIN = 200;
 const SCHEMA_IDS = 450;
+/** Ids after those of extensions: one for the fork of each product. */
+const FORK_SCHEMA_IDS = 5;
 const CODES = 100;
 const FIRST_PRINCIPAL_ID = 2_000_000_000;
 
@@ -17,24 +19,39 @@ export function schemaIdFor(name: string): number {
   return SCHEMA_ID_MIN + ((hash >>> 0) % SCHEMA_IDS);
 }
 
+/** Returns the schema id of a product's fork: 651 for the exchange, and 652 for the ticket office. */
+export function forkSchemaIdOf(product: Pick<Contract, "schemaId">): number {
+  return SCHEMA_ID_MIN + SCHEMA_IDS + product.schemaId - 1;
+}
+
 /** Returns the code of an extension's rejection in its product's contract: 31210 is code 10 of schema 312. */
 export function codeInProduct(schemaId: number, code: number): number {
   if (code >= CODES) throw new ContractError("BAD_CONTRACT", "rejections", code, `a code below ${CODES}`);
-  if (schemaId < SCHEMA_ID_MIN || schemaId >= SCHEMA_ID_MIN + SCHEMA_IDS) {
+  if (schemaId < SCHEMA_ID_MIN || schemaId >= SCHEMA_ID_MIN + SCHEMA_IDS + FORK_SCHEMA_IDS) {
     const expected = `an extension's id, from ${SCHEMA_ID_MIN} to ${SCHEMA_ID_MIN + SCHEMA_IDS - 1}`;
     throw new ContractError("BAD_CONTRACT", "schemaId", schemaId, expected);
   }
   return schemaId * CODES + code;
 }
 
+/** Returns the schema id of the extension or fork that such a code belongs to. */
+export function ownerOfCode(code: number): number {
+  return Math.floor(code / CODES);
+}
+
 /** Name of the rejection after an exception: `DailyLimitFailed`. */
-export function failureOf(extension: Pick<AnyExtension, "name">): string {
-  return `${serviceName(extension)}Failed`;
+export function failureOf({ name, storedAs = name }: Pick<AnyExtension, "name" | "storedAs">): string {
+  return `${serviceName({ name: storedAs })}Failed`;
+}
+
+/** True for the code of that rejection in the product's contract: it is the first of every extension. */
+export function isFailureCode(code: number): boolean {
+  return code % CODES === FIRST_REJECTION;
 }
 
 /** Name of the rejection of a command that has failed after a commit. */
-export function incompletionOf(extension: Pick<AnyExtension, "name">): string {
-  return `${serviceName(extension)}Incomplete`;
+export function incompletionOf({ name, storedAs = name }: Pick<AnyExtension, "name" | "storedAs">): string {
+  return `${serviceName({ name: storedAs })}Incomplete`;
 }
 
 export function principalOf({ schemaId }: Pick<Numbers, "schemaId">): number {

@@ -1,4 +1,5 @@
 import type { Context } from "../../context.ts";
+import type { Lifecycle } from "../../service.ts";
 import { CustomFields } from "./custom-fields.ts";
 import { Hook, type HookOwner, type HookResult } from "./hook.ts";
 
@@ -27,6 +28,8 @@ export class Extensions {
   actor: Actor | undefined;
   /** Names of the extensions' rejections, by their codes in the product's contract. */
   readonly labels: Map<number, string> = new Map();
+  /** Handlers of each product's fork, by the name of the product's feature. The product makes them with its state. */
+  readonly forkHandlers: Map<string, Lifecycle> = new Map();
   private readonly all: HookOwner[] = [];
   private readonly hooks = new Map<string, Hook<never>>();
   private readonly fields = new Map<string, CustomFields>();
@@ -65,13 +68,6 @@ export class Extensions {
 
   isActive(name: string): boolean {
     return this.all.some((extension) => extension.name === name && extension.isActive === true);
-  }
-
-  /** Makes a registry with the same hooks and no extensions, for a trial that the product does not notice. */
-  forTrial(): Extensions {
-    const trial = new Extensions();
-    for (const [name, { result }] of this.hooks) trial.hook(name, result);
-    return trial;
   }
 
   /** Connects the hooks and fields of the extensions' active versions. */

@@ -15,6 +15,8 @@ export interface HookResult<Subject> {
 /** Extension as hooks see it: a `RunningExtension`, or its stand-in in a backtest. */
 export interface HookOwner {
   readonly name: string;
+  /** Name under which a renamed extension acts. */
+  readonly storedAs?: string | undefined;
   /** Name of the feature that it extends. */
   readonly product: string;
   /** False until the log adds it, and after its removal. */
@@ -114,7 +116,8 @@ export class Hook<Subject extends object> {
     mayReject: boolean,
   ): Refusal | undefined {
     // An extension is in the middle of a handler while it waits for the product, and does not judge its own requests.
-    if (this.extensions.actor?.name === extension.name && !isAfterHook(this.name)) return undefined;
+    const { actor } = this.extensions;
+    if (actor?.name === (extension.storedAs ?? extension.name) && !isAfterHook(this.name)) return undefined;
     const { result } = this;
     const values = subject as Record<string, unknown>;
     let value = result && values[result.member];

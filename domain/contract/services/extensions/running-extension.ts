@@ -4,6 +4,7 @@ import { builtInRejections, type Contract } from "../../contract.ts";
 import type { AnyHandler } from "../declaration/any-declaration.ts";
 import { Refusal } from "../declaration/declaration.ts";
 import { declaredService } from "../declaration/declared-service.ts";
+import { type MigratingTurn, migratingTurn } from "../declaration/migrating-turn.ts";
 import { upperSnake } from "../../wire/schema/names.ts";
 import type { Numbers } from "../declaration/numbers.ts";
 import { ActingTurn } from "./acting-turn.ts";
@@ -14,19 +15,13 @@ import { codeInProduct, failureOf } from "./extension-numbers.ts";
 import type { Extensions } from "./extensions.ts";
 import { type HookHandler, type HookOwner, isAfterHook } from "./hook.ts";
 
-/** Connects an extension in a backtest with the replay beside it. */
-export interface TrialLink {
-  /** Extensions of the replay's product. */
-  readonly extensions: Extensions;
-  readonly onTried: (path: string) => void;
-}
-
 /**
  * An extension in one state machine: a declared service, whose hooks run inside the commands of its product. If it uses the
  * product's requests, its after-hooks wait for the end of the command, when the product's state is whole again.
  */
 export class RunningExtension implements OptionalService, HookOwner {
   readonly name: string;
+  readonly storedAs: string | undefined;
   readonly product: string;
   readonly needs: OptionalService["needs"];
   readonly service: Service;
@@ -36,24 +31,24 @@ export class RunningExtension implements OptionalService, HookOwner {
   private version = 0;
   private isPending = false;
   private readonly turn: ActingTurn;
+  private readonly migrating: MigratingTurn | undefined;
   /** Calls of after-hooks that the product may only be rehearsing. */
   private readonly afterHookCalls: ((context: Context) => void)[] = [];
-  private readonly ofProduct: Extensions;
 
   constructor(
     private readonly declaration: AnyExtension,
     private readonly numbers: Numbers,
-    private readonly messages: ContractMessages<Contract>,
+    messages: ContractMessages<Contract>,
     readonly extensions: Extensions,
-    trial?: TrialLink,
   ) {
     this.name = declaration.name;
+    this.storedAs = declaration.storedAs;
     this.product = declaration.product;
     this.needs = this.needsIn(1);
     this.failure = new Refusal(failureOf(declaration), undefined);
-    this.ofProduct = trial?.extensions ?? extensions;
-    this.turn = new ActingTurn(declaration, numbers, messages, this.ofProduct, trial?.onTried);
-    this.service = Object.assign(declaredService(declaration, numbers, messages, this.turn), {
+    this.turn = new ActingTurn(declaration, numbers, messages, extensions);
+    this.migrating = migratingTurn(this.turn);
+    this.service = Object.assign(declaredService(declaration, numbers, messages, this.turn, this.migrating), {
       optional: this,
       violations: () =>
         this.isPending ? [`the changes of a hook of ${this.name} were neither kept nor dropped`] : [],
@@ -62,12 +57,6 @@ export class RunningExtension implements OptionalService, HookOwner {
     for (const name of Object.keys(declaration.rejections ?? {})) {
       extensions.labels.set(this.codeOf({ name }), upperSnake(name));
     }
-  }
-
-  /** Makes a new, empty instance in another registry. */
-  twinIn(extensions: Extensions, onTried: TrialLink["onTried"] = () => undefined): RunningExtension {
-    const trial = { extensions: this.extensions, onTried };
-    return new RunningExtension(this.declaration, this.numbers, this.messages, extensions, trial);
   }
 
   get isActive(): boolean {
@@ -98,9 +87,15 @@ export class RunningExtension implements OptionalService, HookOwner {
       this.acts && isAfterHook(hook)
         ? (subject) =>
             void this.afterHookCalls.push((context) =>
-              this.turn.run(hook, handle, this.turn.renames.toExtension(subject), context, undefined),
+              (this.migrating ?? this.turn).run(
+                hook,
+                handle,
+                this.turn.renames.toExtension(subject),
+                context,
+                undefined,
+              ),
             )
-        : (subject, context, mayReject) => this.call(handle, subject, context, mayReject);
+        : (subject, context, mayReject) => this.call(hook, handle, subject, context, mayReject);
     return { extension: this, call };
   }
 
@@ -123,10 +118,25 @@ export class RunningExtension implements OptionalService, HookOwner {
   }
 
   /** Calls a hook, whose changes are then pending. */
-  private call(handle: AnyHandler, subject: object, context: Context, mayReject: boolean): unknown {
+  private call(
+    hook: string,
+    handle: AnyHandler,
+    subject: object,
+    context: Context,
+    mayReject: boolean,
+  ): unknown {
     const { turn } = this;
     this.isPending = true;
-    const answer = turn.callUnchecked(handle, turn.renames.toExtension(subject), context, this.version);
+    const fields = turn.renames.toExtension(subject);
+    const answer =
+      this.migrating?.isBusy(this.version) === true
+        ? this.migrating.callHook(
+            { name: hook, handle, fields, mayReject, isAfter: isAfterHook(hook) },
+            context,
+            this.version,
+            (act) => this.defer(context, act),
+          )
+        : turn.callUnchecked(handle, fields, context, this.version);
     this.isPending = turn.model.dropUnchanged() || turn.waitingCount > 0; // Most hooks only read.
     if (this.isPending && !(answer instanceof Refusal)) turn.check();
     if (turn.waitingCount > 0) this.extensions.checkOutputs(context);
@@ -153,8 +163,10 @@ export class RunningExtension implements OptionalService, HookOwner {
   }
 
   private deferAfterHooks(context: Context): void {
-    for (const run of this.afterHookCalls.splice(0)) {
-      this.ofProduct.defer(context, (later) => later.asService!(this.numbers.schemaId, run));
-    }
+    for (const run of this.afterHookCalls.splice(0)) this.defer(context, run);
+  }
+
+  private defer(context: Context, act: (context: Context) => void): void {
+    this.extensions.defer(context, (later) => later.asService!(this.numbers.schemaId, act));
   }
 }
