@@ -2,7 +2,7 @@ import type { EffectKind } from "./services/effects/effect-kind.ts";
 import type { EffectQueues, EncodedOutcome } from "./services/effects/effect-types.ts";
 import type { Memory } from "./memory.ts";
 import type { UnknownReason } from "./outcome.ts";
-import type { Person } from "./values/personal.ts";
+import type { EnteredText, Person, TextHandling } from "./values/personal.ts";
 
 /**
  * Context of a handler, and the only interface between a model and the cluster that runs it. Everything in it is a
@@ -28,11 +28,11 @@ export interface Context {
   readonly events: RecordOutput;
   /** Output for the fields of the timer set last. Use an encoder's `schedule(context, …)`. */
   readonly timers: Output;
-  /** Queues of effects; absent where none can start, as in queries and backtests. Use an effect's `start(context, …)`. */
+  /** Queues of effects; absent where none can start, as in queries. Use an effect's `start(context, …)`. */
   readonly effects?: EffectQueues | undefined;
   /** Services of this state machine, for the requests of extensions. */
   readonly local?: LocalServices | undefined;
-  /** Takes the digests of a declared service's changes; absent where nothing is kept, as in queries and backtests. */
+  /** Takes the digests of a declared service's changes; absent where nothing is kept, as in queries. */
   readonly writes?: WriteDigests | undefined;
 
   /**
@@ -77,9 +77,11 @@ export interface Context {
   nextId(): number;
   /**
    * Destroys the key of a person on all nodes: from then on, their personal fields read as "" everywhere. The state keeps its
-   * tokens. Absent where nothing is encrypted, as in queries and backtests.
+   * tokens. Absent where nothing is encrypted, as in queries.
    */
   erase?(person: Person): void;
+  /** Takes the rest of a query in place of its reply. Only a client's query has it, and never one that a command asks. */
+  readonly continueQuery?: ((rest: QuerySlice) => void) | undefined;
 
   /**
    * Runs `act` with the context of another service of this cluster, whose events and timers it then writes. The hooks of an
@@ -100,6 +102,11 @@ export interface Context {
   report?(error: unknown, handler: string, isCommand?: boolean): void;
   /** Answers a command with the cluster's rejection COMMAND_FAILED. The service has taken back all changes of its handler. */
   fail?(): void;
+  /**
+   * Says that the command is rejected as Overloaded only for the moment. Its idempotency key or sequence number is then not
+   * used up, so the client's retry is applied.
+   */
+  postpone?(): void;
   /** @throws RangeError unless so many events and timers, and a reply and an event of these lengths, fit into the outputs */
   checkRoom?(events: number, timers: number, replyBytes: number, eventBytes: number): void;
 }
@@ -282,6 +289,13 @@ export interface Service {
   readonly effectKinds?: ReadonlyMap<string, EffectKind>;
   /** Receives the outcome of an effect. There is no caller to reply to. */
   onEffect?(outcome: EncodedOutcome, context: Context): void;
+  /**
+   * Sees a personal text of a request before the node encrypts it. It runs outside the log, on the applied state, so it must
+   * change nothing, and keep nothing of the text.
+   */
+  beforeEncryption?: ((entered: EnteredText) => TextHandling | undefined) | undefined;
+  /** Texts of other services that its hooks need unencrypted: see `TextHandling.inHooksAs`. */
+  readonly plainTexts?: readonly string[];
   /** Describes a command with its fields, for the log of a node whose process it ended. */
   describe?(view: DataView, offset: number): string;
   /** Handles the activation of `context.version`, which applies from here on. May publish and set timers. */
@@ -314,6 +328,8 @@ export interface Service {
   forgetDropped?(): void;
   /** Parts whose changes it adds to `Context.writes`. */
   writtenParts?: readonly WrittenPart[];
+  /** Names a command or a query, for the node's log. */
+  nameOf?(templateId: number): string | undefined;
   /** Lists the broken invariants; for tests. */
   violations?(): readonly string[];
   /** Executes the commands that compiled code knows. A cluster uses that of one service. */
@@ -331,6 +347,14 @@ export interface Service {
   readonly optional?: OptionalService;
 }
 
+/**
+ * Does a turn's part of a query, with the query's context.
+ *
+ * @param reveal decrypts a personal value
+ * @returns the rest; undefined once it has replied
+ */
+export type QuerySlice = (reveal: (value: string) => string) => QuerySlice | undefined;
+
 export interface OptionalService {
   /** Versions of other services, by name, that must be active before it is added. */
   readonly needs: Readonly<Record<string, number>>;
@@ -340,6 +364,8 @@ export interface OptionalService {
   switchTo(version: number): void;
   /** True if the active version sends requests to other services. */
   readonly acts?: boolean;
+  /** True if it cannot be removed once it is added. */
+  readonly isPermanent?: boolean;
 }
 
 /** Limit on the number of entities that a service, or the cluster itself, keeps. Beyond it, commands are rejected. */

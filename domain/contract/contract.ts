@@ -30,11 +30,18 @@ export interface TypedContract<Definition> extends Contract {
 export interface ContractDefinition {
   /** Lower-case name; generated files and names begin with it. */
   readonly name: string;
+  /** First name of a renamed service, under which the history keeps its events. */
+  readonly storedAs?: string;
   /** Contract under whose name clients find the requests of this one: `exchange` for /v1/exchange/trades. */
   readonly partOf?: string;
   readonly schemaId: number;
   /** Counts up with every change; new parts carry it as `since`. */
   readonly version: number;
+  /**
+   * Lowest version whose behaviour the handlers still have; by default they have all. `lockstep upgrade retire` says when to
+   * raise it. It is no part of the contract's shape, so it needs no activation.
+   */
+  readonly oldestVersion?: number | undefined;
   /**
    * 0 if the contract had version 0 when it was first released: the headers of its messages keep that
    * version.
@@ -277,6 +284,8 @@ export interface PersonalMark {
   readonly of: readonly string[];
   /** True for a postal address: the first line identifies the person, and is a token of its own. */
   readonly byFirstLine?: true;
+  /** True if a node that lacks keys still serves its requests: a reply then has the token, and a lookup finds no token. */
+  readonly isDispensable?: true;
 }
 
 /** Values of custom fields: a JSON object as text, empty for none. In JSON it is the object itself. */

@@ -50,6 +50,7 @@ export function completeContract(definition: ContractDefinition, takenNames: rea
   }
   checkInteger("schemaId", contract.schemaId, 0, 65_534);
   checkInteger("version", contract.version, 0, 65_534);
+  checkInteger("oldestVersion", contract.oldestVersion ?? 0, 0, contract.version);
   checkEnums(contract);
   checkRejections(definition, contract);
   checkMessages(contract, takenNames);

@@ -223,6 +223,8 @@ export interface KeptEventKind {
   readonly schemaId: number;
   readonly templateId: number;
   readonly channel: string;
+  /** Name of the channel in the store, if its service has been renamed. */
+  readonly storedAs?: string;
   /** True if the channel's key is no number, such as a text. The events of all its values then share the list 0. */
   readonly isShared?: boolean;
   readKey(view: DataView, offset: number): number;
@@ -239,7 +241,14 @@ export function keptEvents(contracts: readonly Contract[]): KeptEventKind[] {
       if (replaces !== undefined) return [];
       const readKey = key === undefined ? () => 0 : keyReader(contract, event, key);
       const channel = `${contract.name}.${event.channel.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-      const kind = { schemaId: contract.schemaId, templateId: event.id, channel };
+      const kind = {
+        schemaId: contract.schemaId,
+        templateId: event.id,
+        channel,
+        ...(contract.storedAs !== undefined && {
+          storedAs: channel.replace(contract.name, contract.storedAs),
+        }),
+      };
       return [readKey === undefined ? { ...kind, isShared: true, readKey: () => 0 } : { ...kind, readKey }];
     }),
   );

@@ -1,4 +1,5 @@
 import type { ArrayCopier, Bound, CompiledPart, Context, StateReader, StateWriter } from "./context.ts";
+import type { EnteredText, TextHandling } from "./values/personal.ts";
 
 /**
  * Result of a handler: nothing. The type is a union, because TypeScript accepts a method that returns a
@@ -33,6 +34,8 @@ export interface Lifecycle {
   readonly compiled?: CompiledPart | undefined;
   /** Lists the limits that the service can reach, with the current count of each, for operators. */
   bounds?(): readonly Bound[];
+  /** See `Service.beforeEncryption`. */
+  beforeEncryption?(entered: EnteredText): TextHandling | undefined;
   /** See `Service.sharesSince`. */
   readonly sharesSince?: number | undefined;
 }

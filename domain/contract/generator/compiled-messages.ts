@@ -22,7 +22,7 @@ const ANY_ROLE = 255;
  *
  * @param versions version of each message's fields. By default, commands have version 1, because clients write no later
  *   fields without need, and replies and events have the newest one
- * @param laterVersions messages that get a second class, which has the version in its name: `OrderFilledV7`
+ * @param laterVersions messages that get a second class, `OrderFilledLater`. Its name lacks the version, which a fork may renumber
  */
 export function generateCompiledMessages(
   contract: Contract,
@@ -36,7 +36,7 @@ export function generateCompiledMessages(
     const first = inVersion(message, versions[name] ?? (name in contract.commands ? 1 : contract.version));
     const later = laterVersions[name];
     const forms =
-      later === undefined ? [first] : [first, { ...inVersion(message, later), name: `${name}V${later}` }];
+      later === undefined ? [first] : [first, { ...inVersion(message, later), name: `${name}Later` }];
     return forms.map((form) => ({ name, form }));
   });
   const classes = chosen.map(({ name, form }) =>

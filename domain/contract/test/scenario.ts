@@ -1,6 +1,6 @@
 import { guardHandlers } from "@lockstep/host/node/determinism-guard";
 import { expect } from "vitest";
-import type { Context, Output, RecordOutput, Service } from "../context.ts";
+import type { Context, LocalServices, Output, RecordOutput, Service } from "../context.ts";
 import type { Contract } from "../contract.ts";
 import { messagesOf } from "../define-contract.ts";
 import { MessageBuffer, NO_OUTPUT } from "../message-buffer.ts";
@@ -98,6 +98,12 @@ export class Scenario {
       }
     }
     return new Outcome(undefined, events);
+  }
+
+  /** Switches on all rules of a fork. Its own messages are not hosted, so its events and timers are dropped. */
+  activateFork({ version }: Contract): LocalServices {
+    this.context.asService = () => {};
+    return (this.context.local = { versionOf: () => version } as unknown as LocalServices);
   }
 
   /** Continues with another service of the same contract. */
@@ -291,6 +297,8 @@ class ScenarioContext implements Context {
   readonly events: MessageList = new MessageList();
   /** Payload of the last timer. */
   timers: Output = NO_OUTPUT;
+  local: LocalServices | undefined;
+  asService?: NonNullable<Context["asService"]>;
   private hosted!: Hosted;
   private timerSet!: TimerSet;
   private draws = 0;

@@ -6,8 +6,34 @@ import type { VariableField } from "../contract.ts";
  * destroyed. Logs from before a field was marked, and scenario tests, have plain text in its place.
  */
 
-/** Person whose key `context.erase` destroys: one of their personal values, or the id that `of` names, as `{ holdId: 5 }`. */
+/**
+ * Person whose key `context.erase` destroys: one of their personal values, or the id that `of` names, as `{ holdId: 5 }`. An id
+ * belongs to its service, unless its name has a dot: all services share the key of `{ "accounts.ownerId": 5 }`.
+ */
 export type Person = string | Readonly<Record<string, number>>;
+
+/** A personal text of a request that a node is about to encrypt. It is not blank. */
+export interface EnteredText {
+  /** Such as `SaveAddress.street`. */
+  readonly path: string;
+  readonly text: string;
+  /** Returns an id, a text, or a one-byte enum or set of the same request; undefined if it is absent, blank or 0. */
+  readonly sibling: (name: string) => string | number | undefined;
+}
+
+/** What a service decides about such a text. Its mark decides the rest. */
+export interface TextHandling {
+  /** Replaces the text: by its canonical form, or by "" so that the handler rejects it. */
+  readonly text?: string;
+  /** True to log it unencrypted, as is needed to find a value that the state has from before the mark. */
+  readonly isPlain?: boolean;
+  /** Name under which hooks get it. It is logged unencrypted if a service has that name in `plainTexts`. */
+  readonly inHooksAs?: string;
+  /** False to log it unencrypted unless the person that `of` names here has a key already. */
+  readonly getsKey?: boolean;
+  /** Replaces the mark's `of`. A text here identifies the person exactly as it is, and only under this name. */
+  readonly of?: readonly [name: string, id: number | string] | undefined;
+}
 
 export const TOKEN_PREFIX = "~pii:";
 /** Source of a regular expression that matches a token. The group is the number of its key. */

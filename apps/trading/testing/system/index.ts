@@ -4,6 +4,7 @@ import { exchangeScenario } from "./exchange.ts";
 import { marginScenario, predictionScenario } from "./extensions.ts";
 import { feedScenario } from "./feed.ts";
 import { listingsScenario } from "./listings.ts";
+import { MIGRATION_MUTANTS, migrationsScenario } from "./migrations.ts";
 import { orderHooks } from "./order-hooks.ts";
 import { viewsScenario } from "./views.ts";
 
@@ -17,6 +18,7 @@ export const system: SystemSimulation = {
     marginScenario,
     orderHooks,
     demoTraders,
+    migrationsScenario,
   ],
   mutants: [
     {
@@ -123,5 +125,6 @@ export const system: SystemSimulation = {
       invariant: "no assertion breaks",
       edits: [{ module: "/access/access-keys.js", from: "return ask(LINEARIZABLE);", to: "throw error;" }],
     },
+    ...MIGRATION_MUTANTS,
   ],
 };

@@ -66,6 +66,7 @@ class ContractService implements Service {
   private readonly handlers: Lifecycle;
   readonly compiled: CompiledPart | undefined;
   readonly sharesSince: number | undefined;
+  readonly beforeEncryption: Service["beforeEncryption"];
   readonly riskReducing: ReadonlySet<number>;
   /** All objects with handlers; the first is `handlers`. */
   private readonly parts: readonly Partial<Lifecycle>[];
@@ -88,6 +89,7 @@ class ContractService implements Service {
     this.handlers = handlers;
     this.compiled = handlers.compiled;
     this.sharesSince = handlers.sharesSince;
+    this.beforeEncryption = handlers.beforeEncryption?.bind(handlers);
     this.riskReducing = new Set(
       Object.values(commands).flatMap(({ id, reducesRisk }) => (reducesRisk ? id : [])),
     );
@@ -178,6 +180,11 @@ class ContractService implements Service {
     if (known === undefined) return `${this.name}, template ${templateId}`;
     const [name, { fields }] = known;
     return `${this.name}.${name} ${messageText(this.contract, name, fields)(view, offset)}`;
+  }
+
+  nameOf(templateId: number): string | undefined {
+    const { commands, queries } = this.contract;
+    return Object.entries({ ...commands, ...queries }).find(([, { id }]) => id === templateId)?.[0];
   }
 
   onSessionOpened(context: Context): void {

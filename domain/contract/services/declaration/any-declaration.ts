@@ -1,10 +1,12 @@
 import type { ChannelDefinition, FieldDefinition, Fields, SetDefinition } from "../../contract.ts";
+import type { EnteredText, TextHandling } from "../../values/personal.ts";
 import type { Indexes, KeyField, Refusal, TableField } from "./declaration.ts";
 import type { Enums } from "./field-values.ts";
 
 /** Declaration without the types of its handlers, for code that works with every declaration. */
 export interface AnyDeclaration {
   readonly name: string;
+  readonly renamedFrom?: string;
   readonly doc: string;
   readonly state: Readonly<Record<string, FieldDefinition | AnyTable>>;
   readonly commands?: Readonly<
@@ -23,10 +25,12 @@ export interface AnyDeclaration {
   readonly sets?: Readonly<Record<string, SetDefinition>>;
   readonly migrations?: Readonly<Record<string, AnyMigration>>;
   readonly roles?: Readonly<Record<string, number>>;
-  /** Lowest version; see `Declaration.version`. */
+  beforeEncryption?(entered: EnteredText, state: object): TextHandling | undefined;
+  /** See `Declaration.version`. */
   readonly version?: number;
   readonly dropped?: readonly string[];
   readonly immediate?: readonly string[];
+  readonly oldestVersion?: number;
   /** These three belong to extensions. */
   readonly hooks?: Readonly<Record<string, AnyHandler>>;
   readonly uses?: readonly string[];

@@ -1,3 +1,4 @@
+import type { Searching } from "./text-search.ts";
 import type {
   ChannelDefinition,
   Contract,
@@ -13,7 +14,7 @@ import type {
 import type { FieldValue, FieldValues } from "../../contract-types.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import type { EffectOutcome, EffectPolicy } from "../effects/effect-types.ts";
-import type { Person } from "../../values/personal.ts";
+import type { EnteredText, Person, TextHandling } from "../../values/personal.ts";
 
 /**
  * Declaration of a whole service: its state, its messages, and a handler beside each. The compiler infers the types of the
@@ -76,12 +77,16 @@ export interface Behaviour<
 > {
   /** Lower-case words with hyphens; routes and commands begin with it. */
   readonly name: string;
+  /** Name before a rename. The service then keeps its numbers, and with them its state. */
+  readonly renamedFrom?: string;
   readonly doc: string;
   /**
-   * To change behaviour alone, set it above the last released version, and branch on `version` in handlers. Any change of the
-   * declaration makes the next version by itself.
+   * Number of this version; 1 by default. Raise it for every change after a release, and branch on `version` where a handler
+   * changes.
    */
   readonly version?: number;
+  /** Lowest version whose branches the handlers still have. `lockstep upgrade retire` says when to raise it. */
+  readonly oldestVersion?: number;
   /** Released parts that are given up with their data: `"rooms.guest"`, `"afterTrade"`. Without this, their loss is refused. */
   readonly dropped?: readonly string[];
   /** Released parts whose limit, default or roles change when the build is installed. Without this, such an edit is refused. */
@@ -89,6 +94,10 @@ export interface Behaviour<
   /** Steps that run once, in this order, when the version that has added them is activated. */
   readonly migrations?: NoInfer<
     Readonly<Record<string, Migration<S, N, CommandContext<S, E, T, TN, R, N, XN, X> & Writing>>>
+  >;
+  /** Sees a personal text of a request before the node encrypts it, to check it or to choose its key. It must keep nothing of it. */
+  readonly beforeEncryption?: NoInfer<
+    (entered: EnteredText, state: QueryContext<S, R, N>["state"]) => TextHandling | undefined
   >;
   readonly commands?: {
     readonly [Name in CN]: Request & {
@@ -110,7 +119,7 @@ export interface Behaviour<
       handle(
         fields: FieldValues<N, Part<Q, Name>>,
         context: QueryContext<S, R, N> & Reading,
-      ): Answer<FieldValues<N, Part<QR, Name>>>;
+      ): Answer<FieldValues<N, Part<QR, Name>>> | Searching<object, never>;
     };
   } & Sent<Q> &
     Replied<QR>;
@@ -163,7 +172,7 @@ export interface Behaviour<
   readonly sets?: Readonly<Record<string, SetDefinition>>;
 }
 
-/** With a `table`, the handler runs for each row in the order of the keys, in slices between which other commands run. */
+/** With a `table`, the handler runs once for each row: when another handler first touches it, or else in the background. */
 type Migration<S, N, Context> = Described &
   (
     | { readonly table?: undefined; handle(subject: {}, context: Context): void | undefined }
@@ -302,6 +311,8 @@ export interface Page {
   readonly limit?: number;
   /** Begins with the last row. */
   readonly reverse?: boolean;
+  /** Range of the keys, for the next page of a `find` that gives each field of its index one value. */
+  readonly keys?: Bounds<number | string>;
 }
 
 type Where<Row, Names> = {

@@ -13,7 +13,7 @@ import { ContractError } from "../../errors/contract-error.ts";
 import { since as addedIn } from "../../fields.ts";
 import { kebab, pascal } from "../../wire/schema/names.ts";
 import type { AnyDeclaration, AnyEvent } from "./any-declaration.ts";
-import { defaultOf, type Enums } from "./field-values.ts";
+import { defaultOf, type Enums, fieldIn } from "./field-values.ts";
 import { messageFieldsOf, replyNameOf } from "./declared-messages.ts";
 import type { Numbers, PartNumbers } from "./numbers.ts";
 
@@ -22,8 +22,16 @@ const EVENTS = "events";
 /** Channel of the private events, with a stream for each principal. */
 const INBOX = "inbox";
 
-/** Makes the contract of a declaration. */
-export function declaredContract(declaration: AnyDeclaration, numbers: Numbers): Contract {
+/**
+ * Makes the contract of a declaration.
+ *
+ * @param limitsVersion version whose limits the fields get; by default they have the declared ones
+ */
+export function declaredContract(
+  declaration: AnyDeclaration,
+  numbers: Numbers,
+  limitsVersion: number = Infinity,
+): Contract {
   const {
     name,
     doc,
@@ -39,7 +47,7 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
     return {
       id,
       doc: text ?? inWords(of),
-      fields: placed(fields, places, enums),
+      fields: placed(fields, places, enums, limitsVersion),
       ...(since === undefined ? {} : { since }),
       ...(formerNames && { formerNames }),
     };
@@ -50,9 +58,11 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
 
   const definition: ContractDefinition = {
     name,
+    ...(numbers.formerNames && { storedAs: numbers.formerNames[0]! }),
     doc,
     schemaId: numbers.schemaId,
     version: numbers.version,
+    ...(declaration.oldestVersion !== undefined && { oldestVersion: declaration.oldestVersion }),
     reserved: known.filter((id) => !inUse.has(id)),
     enums,
     sets,
@@ -160,17 +170,18 @@ function channelOf({ channel, private: isPrivate, fields }: AnyEvent, name: stri
 }
 
 /** Puts fields into the order of their numbers, and marks later ones. */
-function placed(fields: Fields, places: PartNumbers, enums: Enums): Fields {
-  const entries = Object.entries(places).map(
-    ([name, { since, fields: inner, formerNames }]): [string, FieldDefinition] => {
-      // The numbers have the rename, so the contract stays the same when its declaration is deleted.
-      const { renamedFrom: _declared, ...given } = fields[name]!;
-      const field = { ...given, ...(formerNames && { formerNames }) };
-      const whole =
-        field.kind === "group" ? { ...field, fields: placed(field.fields, inner!, enums) } : field;
-      return [name, since === undefined ? whole : added(since, whole, enums)];
-    },
-  );
+function placed(fields: Fields, places: PartNumbers, enums: Enums, limitsVersion: number): Fields {
+  const entries = Object.entries(places).map(([name, place]): [string, FieldDefinition] => {
+    const { since, fields: inner, formerNames } = place;
+    // The numbers have the rename, so the contract stays the same when its declaration is deleted.
+    const { renamedFrom: _declared, ...given } = fieldIn(limitsVersion, fields[name]!, place);
+    const field = { ...given, ...(formerNames && { formerNames }) };
+    const whole =
+      field.kind === "group"
+        ? { ...field, fields: placed(field.fields, inner!, enums, limitsVersion) }
+        : field;
+    return [name, since === undefined ? whole : added(since, whole, enums)];
+  });
   return Object.fromEntries(entries);
 }
 

@@ -11,11 +11,19 @@ import {
 import { copiedRows } from "../state/gradual-rows.ts";
 import { partOf, type StatePart, StoredState } from "../state/stored-state.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
-import { defaultOf, defaultOfForm, type Enums, storedFieldOf, valueCheck } from "./field-values.ts";
+import {
+  defaultOf,
+  defaultOfForm,
+  type Enums,
+  storedFieldOf,
+  valueCheck,
+  versionedCheck,
+} from "./field-values.ts";
 import type { Numbers, PartNumber, PartNumbers } from "./numbers.ts";
 import { storedName } from "./renames.ts";
 import { type Row, RowType } from "./row-type.ts";
 import { type Key, Rows } from "./rows.ts";
+import { WAITING_HANDLERS } from "./waiting-handlers.ts";
 import { recordIn, RowDigest } from "./write-digests.ts";
 
 /** State of a service that is declared by its fields. */
@@ -24,6 +32,8 @@ export class DeclaredState {
   readonly tables: Readonly<Record<string, Rows>>;
   /** Values and tables by name, as handlers see them. */
   values: Readonly<Row>;
+  /** Version in which the running handler writes. */
+  version = 0;
   /** Digests of the timers and effects by name. The cluster keeps these for the service. */
   readonly messageDigests: ReadonlyMap<string, RowDigest>;
   private readonly type: RowType;
@@ -45,7 +55,9 @@ export class DeclaredState {
         if (!isTable(form)) return [];
         const declared = state[name] as AnyTable | undefined;
         const type = new RowType(name, declared?.fields ?? {}, fields, enums, {}, strictSince);
-        const isKey = declared && valueCheck({ ...declared.key, optional: false }, enums);
+        const keyField = declared && { ...declared.key, optional: false };
+        const fits = keyField && versionedCheck(keyField, places[name]!, (field) => valueCheck(field, enums));
+        const isKey = fits && ((value: unknown): boolean => fits(value, this.version));
         return [[name, new Rows(type, since, isKey, declared?.indexes)]];
       }),
     );
@@ -53,7 +65,10 @@ export class DeclaredState {
     const record = { path: declaration.name, place: `${schemaId}`, fields: state, places };
     this.valuesDigest = new RowDigest(record, enums);
     this.tableDigests = Object.entries(this.tables).flatMap(([name, table]) =>
-      name in state ? [{ table, digest: new RowDigest(recordIn(record, name), enums) }] : [],
+      // A later build may give hooks more members. What a waiting handler writes is compared when it runs.
+      name in state && name !== WAITING_HANDLERS
+        ? [{ table, digest: new RowDigest(recordIn(record, name), enums) }]
+        : [],
     );
     this.messageDigests = new Map(
       Object.entries({ ...timers, ...effects }).map(([name, { fields = {} }]) => {
@@ -145,6 +160,17 @@ export class DeclaredState {
     if (this.before !== undefined) this.values = this.before;
     this.before = undefined;
     for (const table of this.allTables) table.drop();
+  }
+
+  /** Returns a function that takes back the changes after this call. */
+  savepoint(): () => void {
+    const values = this.before && this.type.draft(this.values);
+    const ofTables = this.allTables.map((table) => table.savepoint());
+    return () => {
+      this.drop();
+      if (values !== undefined) Object.assign(this.draft, values);
+      for (const rollBack of ofTables) rollBack();
+    };
   }
 
   /** Returns to the state of a new service. */

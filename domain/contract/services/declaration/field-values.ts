@@ -5,6 +5,7 @@ import { base64Decode, base64Encode } from "../../values/base64.ts";
 import { integerRange } from "../../values/integer-kinds.ts";
 import { isFixedText, isUtf8Text } from "../../values/text.ts";
 import { storedBytesMax } from "../../values/personal.ts";
+import type { PartNumber } from "./numbers.ts";
 
 export type Enums = Readonly<Record<string, EnumDefinition>>;
 
@@ -66,6 +67,27 @@ export function formCheck(form: string): (value: unknown) => boolean {
 export function isData(value: unknown, initial: unknown): boolean {
   if (value === undefined || value === null) return false;
   return typeof value === "object" ? (value as ArrayLike<unknown>).length > 0 : value !== initial;
+}
+
+/** Returns a field with the limit that it has in a version. */
+export function fieldIn(
+  version: number,
+  field: FieldDefinition,
+  { limitsBefore = {} }: PartNumber,
+): FieldDefinition {
+  const [, limit] = Object.entries(limitsBefore).find(([end]) => version < Number(end)) ?? [];
+  return limit === undefined ? field : ({ ...field, ...limit } as FieldDefinition);
+}
+
+/** Makes a check that follows the limits of a widened field through the versions. */
+export function versionedCheck(
+  field: FieldDefinition,
+  place: PartNumber,
+  checkOf: (field: FieldDefinition) => (value: unknown) => boolean,
+): (value: unknown, version: number) => boolean {
+  if (place.limitsBefore === undefined) return checkOf(field);
+  const checks: ((value: unknown) => boolean)[] = [];
+  return (value, version) => (checks[version] ??= checkOf(fieldIn(version, field, place)))(value);
 }
 
 /** Makes the function that checks if a field can hold a value. */

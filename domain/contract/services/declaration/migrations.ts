@@ -1,33 +1,49 @@
-import type { Context } from "../../context.ts";
 import { Role } from "../../context.ts";
 import { ContractError } from "../../errors/contract-error.ts";
-import { group, u32, u53, utf8 } from "../../fields.ts";
-import type { AnyDeclaration, AnyHandler } from "./any-declaration.ts";
-import { type Table, table } from "./declaration.ts";
+import { bool, group, optional, u32, u53, utf8 } from "../../fields.ts";
+import type { AnyDeclaration, AnyHandler, AnyRequest } from "./any-declaration.ts";
+import type { Table } from "./declaration.ts";
+import {
+  MIGRATION_TIMER,
+  MigrationProgress,
+  type MigrationRow,
+  migrationRows,
+  pendingMigrations,
+  type Progress,
+  RowStatus,
+} from "./migration-progress.ts";
 import type { Numbers } from "./numbers.ts";
-import type { Key } from "./rows.ts";
 import type { Turn } from "./turn.ts";
+import { WAITING_HANDLERS, WaitingHandlers, waitingHandlers } from "./waiting-handlers.ts";
 
-/** Rows after which other commands get their turn. */
-const SLICE_ROWS = 256;
-/** Events of a position from which a slice ends, so that its next row has room to `commit`. */
-const SLICE_STEPS = 8_192;
-export const MIGRATION_TIMER = "MigrationSlice";
+/** Requests that never wait for a migration. */
+export const OPERATOR_REQUESTS: ReadonlySet<string> = new Set([
+  "PendingMigrations",
+  "RetryMigrations",
+  "SkipMigration",
+]);
 
-interface Progress {
-  /** JSON of the last key that it has visited; empty before the first. */
-  cursor: string;
-  rows: number;
-}
+/** Parts of a service that only keep the progress of its migrations. */
+export const MIGRATION_PARTS: ReadonlySet<string> = new Set([
+  "pendingMigrations",
+  "migrationRows",
+  WAITING_HANDLERS,
+  MIGRATION_TIMER,
+]);
+
+/** These two keep a reply below its limit. */
+const [FAILED_LISTED_MAX, KEY_CHARACTERS_MAX] = [100, 100];
 
 interface MigrationContext extends Pick<Turn, "now" | "schedule"> {
-  /** By the migration's index in the numbers. */
   readonly state: { readonly pendingMigrations: Table<number, Progress> };
 }
 
+const rows = u53("rows so far");
+const migrationName = utf8(200, "its name");
+const rowKey = utf8(4 * KEY_CHARACTERS_MAX, "the row's key; empty for a migration without a table");
+
 /**
- * Adds the table, timer and query by which a service keeps and shows the progress of its migrations. As ordinary parts, they
- * are in snapshots, and carry a migration through restarts and elections.
+ * Adds the tables, the timer and the requests by which a service keeps, shows and repairs the progress of its migrations.
  *
  * @throws ContractError
  */
@@ -35,7 +51,7 @@ export function withMigrationParts<Declared extends AnyDeclaration>(
   declaration: Declared,
   known: Numbers,
 ): Declared {
-  const { migrations = {}, state, timers, queries } = declaration;
+  const { migrations = {}, state, timers, commands, queries } = declaration;
   const names = Object.keys(numberedMigrations(declaration, known, 0));
   if (names.length === 0) return declaration;
   for (const [name, migration] of Object.entries(migrations)) {
@@ -46,26 +62,21 @@ export function withMigrationParts<Declared extends AnyDeclaration>(
     if (migration.table === undefined || state[migration.table]?.kind === "table") continue;
     throw new ContractError("BAD_CONTRACT", `${name}.table`, migration.table, "a table of the state");
   }
-  const rows = u53("rows so far");
-  const list = (_: object, context: MigrationContext): object => ({
-    pending: [...context.state.pendingMigrations].map(([at, progress]) => ({ ...progress, name: names[at] })),
-  });
-  return {
+  const listing = pendingQuery(names);
+  const common = {
     ...declaration,
-    state: {
-      ...state,
-      pendingMigrations: table(u32("the migration"), { cursor: utf8(1_048_576, "last key"), rows }),
-    },
+    state: { ...state, pendingMigrations },
     timers: { ...timers, [MIGRATION_TIMER]: { handle: () => undefined } },
-    queries: {
-      ...queries,
-      PendingMigrations: {
-        doc: "Lists the activated migrations that have not ended.",
-        roles: Role.Operator,
-        reply: { pending: group(1_000, "the running one first", { rows, name: utf8(200, "its name") }) },
-        handle: list as AnyHandler,
-      },
-    },
+    queries: { ...queries, PendingMigrations: listing },
+  };
+  // The contracts that earlier releases have numbered stay as they are, until they get another migration.
+  const isNew = names.length > Object.keys(known.migrations ?? {}).length;
+  if (!isNew && known.state["migrationRows"] === undefined) return common;
+  return {
+    ...common,
+    state: { ...common.state, migrationRows, [WAITING_HANDLERS]: waitingHandlers },
+    commands: { ...commands, ...repairCommands(names) },
+    queries: { ...queries, PendingMigrations: withFailedRows(listing, names) },
   };
 }
 
@@ -85,68 +96,111 @@ export function numberedMigrations(
   return all;
 }
 
-/** Runs migrations one after another, in slices. Each row is a transaction of its own, so one that fails stops no other. */
-export class Migrations {
-  private readonly numbered: readonly (readonly [name: string, since: number])[];
+/** Makes the failed rows due again, and lets the calls that wait for them go on. @returns the number of rows */
+export function retryFailedRows(tables: object): number {
+  const count = new MigrationProgress(tables).reopen(RowStatus.Failed);
+  unblock(tables);
+  return count;
+}
 
-  constructor(
-    private readonly declaration: AnyDeclaration,
-    numbers: Numbers,
-    private readonly turn: Turn,
-  ) {
-    this.numbered = Object.entries(numbers.migrations ?? {});
-    // Sorting all keys at the activation would be the long pause that slices avoid.
-    for (const migration of Object.values(declaration.migrations ?? {})) {
-      turn.model.tables[migration.table ?? ""]?.keyOrder();
-    }
-  }
+function unblock(tables: object): void {
+  new MigrationProgress(tables).reopen(RowStatus.Blocked);
+  new WaitingHandlers(tables).unblock();
+}
 
-  onVersionActivated(context: Context): void {
-    const due = this.numbered.flatMap(([, since], at) => (since === context.version ? [at] : []));
-    if (due.length === 0) return;
-    this.update(context, ({ state }) => {
-      for (const at of due) state.pendingMigrations.set(at, {});
-    });
-    this.runSlice(context);
-  }
+function pendingQuery(names: readonly string[]): AnyRequest {
+  const list = (_: object, { state }: MigrationContext): object => ({
+    pending: [...state.pendingMigrations].map(([at, progress]) => ({ ...progress, name: names[at] })),
+  });
+  return {
+    doc: "Lists the activated migrations that have not ended.",
+    roles: Role.Operator,
+    reply: { pending: group(1_000, "the running one first", { rows, name: migrationName }) },
+    handle: list as AnyHandler,
+  };
+}
 
-  runSlice(context: Context): void {
-    const pending = this.turn.model.tables["pendingMigrations"]!;
-    for (
-      let left = SLICE_ROWS;
-      left > 0 && pending.size > 0 && context.local?.hasRoom(SLICE_STEPS) !== false;
-      left--
-    ) {
-      const [[at, progress]] = this.turn.model.read(() => pending.range({}, { limit: 1 }));
-      this.runRow(at as number, progress as unknown as Progress, context);
-    }
-    if (pending.size > 0) this.update(context, ({ schedule, now }) => schedule(MIGRATION_TIMER, now, 0));
-  }
+function withFailedRows(query: AnyRequest, names: readonly string[]): AnyRequest {
+  const list = ({ offset = 0 }: { readonly offset?: number }, { state }: MigrationContext): object => {
+    const progress = new MigrationProgress(state);
+    const failed = failedRows(progress, names);
+    return {
+      pending: names.flatMap((name, at) =>
+        progress.hasDueRows(at) ? [{ name, rows: progress.of(at)?.rows ?? 0 }] : [],
+      ),
+      failed: failed
+        .slice(offset, offset + FAILED_LISTED_MAX)
+        .map(({ name, text, isIncomplete }) => ({ name, key: text, isIncomplete })),
+      failedCount: failed.length,
+      waitingCount: new WaitingHandlers(state).size,
+    };
+  };
+  return {
+    ...query,
+    doc: "Lists the activated migrations that have not ended, and the rows that have failed.",
+    fields: { offset: optional(u32("failed rows to leave out")) },
+    reply: {
+      ...query.reply,
+      failed: group(FAILED_LISTED_MAX, "rows that no handler can use; the node's log has the causes", {
+        isIncomplete: bool("true if it has failed after a commit, and so is never tried again"),
+        name: migrationName,
+        key: rowKey,
+      }),
+      failedCount: u53("all failed rows"),
+      waitingCount: u53("calls of hooks and outcome handlers that wait"),
+    },
+    handle: list as AnyHandler,
+  };
+}
 
-  private runRow(at: number, { cursor, rows }: Progress, context: Context): void {
-    const { turn } = this;
-    const [name] = this.numbered[at]!;
-    const migration = this.declaration.migrations?.[name];
-    const migrated = turn.model.tables[migration?.table ?? ""];
-    const gt = cursor === "" ? undefined : (JSON.parse(cursor) as Key);
-    const key = turn.model.read(() => migrated?.range({ gt }, { limit: 1 }).at(0)?.[0]);
-    if (migration !== undefined && (migrated === undefined || key !== undefined)) {
-      const subject = migrated === undefined ? {} : { key, row: migrated.get(key!) };
-      turn.run(name, migration.handle, subject, context, undefined);
-    }
-    this.update(context, ({ state: { pendingMigrations } }) => {
-      if (key === undefined) pendingMigrations.delete(at);
-      else pendingMigrations.set(at, { cursor: JSON.stringify(key), rows: rows + 1 });
-    });
-  }
+function repairCommands(names: readonly string[]): Record<string, AnyRequest> {
+  const retry = (_: object, { state, schedule, now }: MigrationContext): object => {
+    schedule(MIGRATION_TIMER, now, 0);
+    return { rows: retryFailedRows(state) };
+  };
+  const skip = (
+    { name, key }: Readonly<Record<"name" | "key", string>>,
+    { state, schedule, now }: MigrationContext,
+  ): object => {
+    const progress = new MigrationProgress(state);
+    const row = failedRows(progress, names).find((each) => each.name === name && each.text === key);
+    if (row === undefined) return { rows: 0 };
+    progress.set(row.at, row.key, RowStatus.Passed);
+    unblock(state);
+    schedule(MIGRATION_TIMER, now, 0);
+    return { rows: 1 };
+  };
+  const common = { roles: Role.Operator, reply: { rows: u53("failed rows that it applies to") } };
+  return {
+    RetryMigrations: {
+      ...common,
+      doc: "Tries the failed rows of all migrations again.",
+      handle: retry as AnyHandler,
+    },
+    SkipMigration: {
+      ...common,
+      doc: "Accepts a failed row as it is: handlers and later migrations then see it.",
+      fields: { name: migrationName, key: rowKey },
+      handle: skip as AnyHandler,
+    },
+  };
+}
 
-  private update(context: Context, change: (context: MigrationContext) => void): void {
-    this.turn.run(
-      MIGRATION_TIMER,
-      (_, own) => change(own as MigrationContext) as undefined,
-      {},
-      context,
-      undefined,
-    );
-  }
+interface FailedRow extends MigrationRow {
+  readonly name: string;
+  /** The key as operators see it. */
+  readonly text: string;
+  readonly isIncomplete: boolean;
+}
+
+function failedRows(progress: MigrationProgress, names: readonly string[]): FailedRow[] {
+  return [RowStatus.Incomplete, RowStatus.Failed].flatMap((status) =>
+    progress.rowsWith(status).map(({ at, key }) => ({
+      at,
+      key,
+      name: names[at]!,
+      text: Array.from(`${key}`).slice(0, KEY_CHARACTERS_MAX).join(""),
+      isIncomplete: status === RowStatus.Incomplete,
+    })),
+  );
 }

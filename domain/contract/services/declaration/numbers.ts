@@ -11,8 +11,17 @@ import { retired, storedName, withRenames } from "./renames.ts";
  */
 export interface Numbers {
   readonly schemaId: number;
-  /** Counts the changes of the contract; each part has the version that added it as `since`. */
+  /** Names of the service before its renames, the first one first. Stored data keeps the first. */
+  readonly formerNames?: readonly string[];
+  /** The declaration's version; each part has the version that added it as `since`. */
   readonly version: number;
+  /** The lower number that the source had when `version` was released. Only earlier releases made such versions. */
+  readonly statedVersion?: number;
+  /**
+   * Time at which each version after the first was released. It tells two releases of one number apart, for a merge and for a
+   * node. Files from before format version 7 lack it.
+   */
+  readonly releasedAt?: Readonly<Record<string, string>>;
   /** Identifies the contract of this version. */
   readonly contract?: string;
   readonly messages: Readonly<Record<string, MessageNumbers>>;
@@ -42,6 +51,8 @@ export interface Numbers {
    * before format version 6 get it with their next version.
    */
   readonly strictSince?: number;
+  /** Most rows that a query may read. Absent in files that an earlier release began: their queries only cause a warning. */
+  readonly queryRowsMax?: number;
   /** Absent in files from before format version 6. */
   readonly outline?: Outline;
 }
@@ -55,6 +66,8 @@ export interface OutlinePart {
   readonly since?: number;
   /** Such as `utf8(20), default none`. */
   readonly traits?: string;
+  /** Traits of a widened field before each version that has widened it. */
+  readonly traitsBefore?: Readonly<Record<string, string>>;
 }
 
 export interface MessageNumbers {
@@ -84,9 +97,19 @@ export interface PartNumber {
   readonly formerNames?: readonly string[];
   /** Name of a part of the state in snapshots, if it has been renamed, or if its name was taken. */
   readonly storedAs?: string;
+  /** Limits of the field, or of a table's key, before each version that has widened it. */
+  readonly limitsBefore?: Readonly<Record<string, Limit>>;
 }
 
-const FIRST_REJECTION = 10;
+/** Members of a field that limit its values. */
+export interface Limit {
+  readonly kind: FieldDefinition["kind"];
+  readonly bytesMax?: number;
+  readonly entriesMax?: number;
+  readonly length?: number;
+}
+
+export const FIRST_REJECTION = 10;
 
 /** Gives a number to each part that has none. @returns `before` itself if no part is new or renamed */
 export function numbered(declaration: AnyDeclaration, before: Numbers): Numbers {

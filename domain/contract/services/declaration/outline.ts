@@ -2,7 +2,7 @@ import { type FieldDefinition, resultNameOf } from "../../contract.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import { channelsOf, moneySinceOf } from "./declared-contract.ts";
 import { replyNameOf } from "./declared-messages.ts";
-import { defaultOf, type Enums } from "./field-values.ts";
+import { defaultOf, type Enums, fieldIn } from "./field-values.ts";
 import type { Numbers, Outline, OutlinePart, PartNumbers } from "./numbers.ts";
 import { firstName } from "./renames.ts";
 
@@ -26,7 +26,10 @@ export type PartKind =
   | "customField";
 
 /** An entry of an outline with the two halves of its key. */
-export interface ListedPart extends Required<OutlinePart> {
+export interface ListedPart extends OutlinePart {
+  readonly place: string;
+  readonly since: number;
+  readonly traits: string;
   readonly kind: PartKind;
   /** Such as `rooms.guest` or `CheckIn.reply.roomId`. */
   readonly path: string;
@@ -45,9 +48,14 @@ export function outlineOf(declaration: AnyDeclaration, numbers: Numbers): Outlin
     ...messageParts(declaration, numbers),
     ...namedParts(declaration, numbers),
   ];
-  const entries = parts.map(({ kind, path, place, since, traits }): [string, OutlinePart] => [
+  const entries = parts.map(({ kind, path, place, since, traits, traitsBefore }): [string, OutlinePart] => [
     `${kind} ${path}`,
-    { ...(place !== path && { place }), ...(since > 1 && { since }), ...(traits !== "" && { traits }) },
+    {
+      ...(place !== path && { place }),
+      ...(since > 1 && { since }),
+      ...(traits !== "" && { traits }),
+      ...(traitsBefore && { traitsBefore }),
+    },
   ]);
   // Sorted, so that moving a line of the source is no change.
   return Object.fromEntries(entries.sort(([one], [other]) => (one < other ? -1 : 1)));
@@ -119,12 +127,24 @@ function fieldParts(parent: ListedPart, fields: Parts, places: PartNumbers, enum
   const below = (above: string, name: string): string => (above === "" ? name : `${above}.${name}`);
   return Object.entries(fields).flatMap(([name, field]): ListedPart[] => {
     const number = places[name]!;
-    const own = {
+    const traitsIn = (version: number): string =>
+      field.kind === "table"
+        ? `table by ${typeText(fieldIn(version, field.key, number), enums)}`
+        : typeText(fieldIn(version, field, number), enums);
+    const steps = Object.keys(number.limitsBefore ?? {}).map((end): [string, string] => [
+      end,
+      traitsIn(Number(end) - 1),
+    ]);
+    const common = {
       kind: parent.kind,
       path: below(parent.path, name),
       place: below(parent.place, firstName(name, number)),
       since: Math.max(parent.since, number.since ?? 1),
-      traits: field.kind === "table" ? `table by ${typeText(field.key, enums)}` : typeText(field, enums),
+    };
+    const own = {
+      ...common,
+      traits: traitsIn(Infinity),
+      ...(steps.length > 0 && { traitsBefore: Object.fromEntries(steps) }),
     };
     if ("fields" in field) return [own, ...fieldParts(own, field.fields, number.fields!, enums)];
     if (field.kind !== "utf8" || field.personal === undefined) return [own];
@@ -132,7 +152,13 @@ function fieldParts(parent: ListedPart, fields: Parts, places: PartNumbers, enum
     const traits = traitsText({ of: of.join(" ") || undefined, byFirstLine });
     return [
       own,
-      { ...own, kind: "personal", path: `${own.path}.personal`, since: Math.max(own.since, since), traits },
+      {
+        ...common,
+        kind: "personal",
+        path: `${own.path}.personal`,
+        since: Math.max(own.since, since),
+        traits,
+      },
     ];
   });
 }

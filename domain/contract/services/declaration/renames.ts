@@ -37,12 +37,23 @@ export function withRenames(declaration: AnyDeclaration, known: Numbers): Number
     ...message,
     fields: renamedParts(present.get(name) ?? {}, message.fields, undefined),
   });
+  const formerNames = formerNamesOf(declaration, known);
   return {
     ...known,
+    ...(formerNames.length > 0 && { formerNames }),
     messages: Object.fromEntries(Object.entries(messages).map(([name, one]) => [name, ofFields(name, one)])),
     former: former.map((message): FormerMessage => ofFields(message.name, message)),
     state: renamedParts(declaration.state, known.state, known.version + 1),
   };
+}
+
+/** Lists the names that a service had before, the first one first. */
+export function formerNamesOf(
+  { name, renamedFrom = name }: AnyDeclaration,
+  { formerNames = [] }: Numbers,
+): readonly string[] {
+  const isNew = renamedFrom !== name && renamedFrom !== formerNames.at(-1);
+  return isNew ? [...formerNames, renamedFrom] : formerNames;
 }
 
 /** Returns the name that a part of the state has in snapshots and hashes, which no rename changes. */

@@ -1,5 +1,6 @@
 import { ContractError } from "../../errors/contract-error.ts";
 import type { Bounds, Page } from "./declaration.ts";
+import { rowReads } from "./row-reads.ts";
 import type { Row } from "./row-type.ts";
 import { SortedList } from "./sorted-list.ts";
 
@@ -55,9 +56,14 @@ export class RowIndex {
     return leading.map((name) => where[name]);
   }
 
-  /** @param conditions values of the first fields; the last one may be `Bounds` */
-  keys(conditions: readonly unknown[], page: Page, pending: PendingRows): Key[] {
-    const { limit = Infinity, reverse = false } = page;
+  /** @param given values of the first fields; the last one may be `Bounds` */
+  keys(given: readonly unknown[], page: Page, pending: PendingRows): Key[] {
+    const { limit = Infinity, reverse = false, keys } = page;
+    if (keys !== undefined && (given.length !== this.fields.length || given.some(isBounds))) {
+      const expected = "a search with one value for each field of the index";
+      throw new ContractError("OUT_OF_RANGE", `the range of keys in ${this.path}`, keys, expected);
+    }
+    const conditions = keys === undefined ? given : [...given, keys];
     if (limit !== Infinity && !(Number.isInteger(limit) && limit >= 0)) {
       throw new ContractError("OUT_OF_RANGE", `the limit of ${this.path}`, limit, "an integer from 0");
     }
@@ -66,6 +72,7 @@ export class RowIndex {
     const found: Entry[] = [];
     for (const entry of this.entries.within(side, reverse)) {
       if (found.length === limit) break;
+      rowReads.add();
       if (!pending.has(entry.at(-1) as Key)) found.push(entry);
     }
     for (const [key, row] of pending) {

@@ -1,7 +1,15 @@
-import type { Fields } from "../../contract.ts";
+import type { FieldDefinition, Fields } from "../../contract.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import { NotActiveError } from "./activation-checks.ts";
-import { defaultOf, defaultOfForm, type Enums, formCheck, isData, valueCheck } from "./field-values.ts";
+import {
+  defaultOf,
+  defaultOfForm,
+  type Enums,
+  formCheck,
+  isData,
+  valueCheck,
+  versionedCheck,
+} from "./field-values.ts";
 import type { PartNumbers } from "./numbers.ts";
 import { type RowFunctions, rowFunctions } from "./row-functions.ts";
 
@@ -15,7 +23,7 @@ interface Column {
   readonly since: number;
   readonly initial: unknown;
   /** Checks a value; of a list only the length. */
-  readonly fits: (value: unknown) => boolean;
+  readonly fits: (value: unknown, version: number) => boolean;
   /** Rules for the entries of a list. */
   readonly entries: RowType | undefined;
 }
@@ -45,20 +53,22 @@ export class RowType {
     readonly strictSince: number = Infinity,
   ) {
     this.path = path;
+    const checkOf = (field: FieldDefinition): ((value: unknown) => boolean) =>
+      field.kind === "group"
+        ? (value) => Array.isArray(value) && value.length <= field.entriesMax
+        : valueCheck(field, enums);
     const columns = Object.entries(places).flatMap(([name, part]): Column[] => {
       const { form, since = 0, fields: inner } = part;
       if (form.startsWith("table")) return [];
       const field = fields[name];
       const ofEntries = field?.kind === "group" ? field.fields : {};
-      const isList = (value: unknown): boolean =>
-        Array.isArray(value) && field?.kind === "group" && value.length <= field.entriesMax;
       return [
         {
           name,
           isDropped: field === undefined,
           since,
           initial: field === undefined ? defaultOfForm(form) : defaultOf(field, enums),
-          fits: field === undefined ? formCheck(form) : form === "group" ? isList : valueCheck(field, enums),
+          fits: field === undefined ? formCheck(form) : versionedCheck(field, part, checkOf),
           entries: inner && new RowType(`${path}.${name}`, ofEntries, inner, enums, {}, strictSince),
         },
       ];
@@ -153,7 +163,7 @@ export class RowType {
       row[name] = column.initial;
       return;
     }
-    if (!column.fits(value)) {
+    if (!column.fits(value, version)) {
       throw new ContractError("OUT_OF_RANGE", `${this.path}.${name}`, value, "a value of its field");
     }
     if (typeof value !== "object") return;

@@ -5,9 +5,20 @@ import { ContractError } from "../../errors/contract-error.ts";
 import type { Bounds, Indexes, Page, Table } from "./declaration.ts";
 import { type PendingRows, RowIndex } from "./row-index.ts";
 import type { Row, RowType } from "./row-type.ts";
+import { rowReads } from "./row-reads.ts";
 import { hashOf, type RowDigest } from "./write-digests.ts";
 
 export type Key = number | string;
+
+/** Is told which rows a handler is about to see. It throws to keep them from the handler. */
+export interface RowGuard {
+  reach(table: Rows, keys: readonly Key[]): void;
+  /** The handler goes through the rows, and reaches each in its turn. */
+  scan(table: Rows): void;
+  /** The answer depends on the values of all rows. */
+  search(table: Rows): void;
+  add(table: Rows, key: Key): void;
+}
 
 /** Place of a row, which a command changes at most until its end. */
 interface Slot {
@@ -30,6 +41,8 @@ interface Slot {
 export class Rows implements Table<Key, Row, Indexes> {
   /** True while a query runs, which gets frozen copies. */
   isReading = false;
+  /** Set while a handler runs and a migration of this table has rows left. */
+  guard: RowGuard | undefined = undefined;
   readonly type: RowType;
   /** First version that has the table. */
   private readonly since: number;
@@ -62,6 +75,10 @@ export class Rows implements Table<Key, Row, Indexes> {
       Object.entries(indexes).map(([name, fields]) => [name, new RowIndex(`${type.path}.${name}`, fields)]),
     );
     if (this.declaredIndexes.size > 0) this.indexes = [...this.declaredIndexes.values()];
+    // An index without fields spares the first `range` its sort of all keys.
+    this.keyIndex = this.declaredIndexes.get(
+      Object.keys(indexes).find((name) => indexes[name]!.length === 0) ?? "",
+    );
     this.isKey = isKey;
     this.type = type;
     this.since = since;
@@ -72,12 +89,25 @@ export class Rows implements Table<Key, Row, Indexes> {
   }
 
   has(key: Key): boolean {
-    return this.slots.get(key)?.row !== undefined;
+    if (this.slots.get(key)?.row === undefined) return false;
+    this.guard?.reach(this, [key]);
+    return true;
+  }
+
+  /** Returns the row itself, which the caller must not change. The guard is not told. */
+  peek(key: Key): Readonly<Row> | undefined {
+    return this.slots.get(key)?.row;
   }
 
   get(key: Key): Row | undefined {
+    rowReads.add();
+    return this.rowAt(key);
+  }
+
+  private rowAt(key: Key): Row | undefined {
     const slot = this.slots.get(key);
     if (slot?.row === undefined) return undefined;
+    this.guard?.reach(this, [key]);
     if (this.isReading) return Object.freeze(this.type.draft(slot.row));
     if (slot.isTouched) return slot.row;
     this.touch(slot);
@@ -90,6 +120,7 @@ export class Rows implements Table<Key, Row, Indexes> {
     if (!this.isKey(key)) {
       throw new ContractError("OUT_OF_RANGE", this.type.path, key, "a value of its key's field");
     }
+    if (this.guard !== undefined && !this.has(key)) this.guard.add(this, key);
     const slot = this.slots.get(key) ?? this.newSlot(key);
     if (!slot.isTouched) this.touch(slot);
     if (slot.row === undefined) {
@@ -104,6 +135,7 @@ export class Rows implements Table<Key, Row, Indexes> {
     const slot = this.slots.get(key);
     if (slot?.row === undefined) return false;
     this.checkWriting();
+    this.guard?.reach(this, [key]);
     if (!slot.isTouched) this.touch(slot);
     slot.row = undefined;
     this.count--;
@@ -112,18 +144,22 @@ export class Rows implements Table<Key, Row, Indexes> {
   }
 
   *keys(): IterableIterator<Key> {
+    this.guard?.scan(this);
     this.sorted ??= this.sortedKeys();
     const { sorted } = this;
     const { length } = sorted; // The iteration leaves out rows that the handler adds meanwhile.
-    for (let at = 0; at < length; at++) if (this.has(sorted[at]!)) yield sorted[at]!;
+    for (let at = 0; at < length; at++) {
+      rowReads.add();
+      if (this.has(sorted[at]!)) yield sorted[at]!;
+    }
   }
 
   *entries(): IterableIterator<[Key, Row]> {
-    for (const key of this.keys()) yield [key, this.get(key)!];
+    for (const key of this.keys()) yield [key, this.rowAt(key)!];
   }
 
   *values(): IterableIterator<Row> {
-    for (const key of this.keys()) yield this.get(key)!;
+    for (const key of this.keys()) yield this.rowAt(key)!;
   }
 
   [Symbol.iterator](): IterableIterator<[Key, Row]> {
@@ -131,15 +167,26 @@ export class Rows implements Table<Key, Row, Indexes> {
   }
 
   find(name: string, where: Readonly<Row> = {}, page: Page = {}): [Key, Row][] {
+    this.guard?.search(this);
+    return this.rowsOf(this.findKeys(name, where, page));
+  }
+
+  /** Lists the keys of `find`. The guard is not told. */
+  findKeys(name: string, where: Readonly<Row>, page: Page = {}): Key[] {
     const index = this.declaredIndexes.get(name);
     if (index === undefined) {
       throw new ContractError("OUT_OF_RANGE", `an index of ${this.type.path}`, name, "a declared index");
     }
-    return this.rowsOf(index.keys(index.conditionsOf(where), page, this.pending()));
+    return index.keys(index.conditionsOf(where), page, this.pending());
   }
 
   range(keys: Bounds<Key> = {}, page: Page = {}): [Key, Row][] {
-    return this.rowsOf(this.keyOrder().keys([keys], page, this.pending()));
+    return this.rowsOf(this.rangeKeys(keys, page));
+  }
+
+  /** Lists the keys of `range`. The guard is not told. */
+  rangeKeys(keys: Bounds<Key>, page: Page = {}): Key[] {
+    return this.keyOrder().keys([keys], page, this.pending());
   }
 
   /** The first call sorts the keys, and later changes keep their order. */
@@ -232,6 +279,18 @@ export class Rows implements Table<Key, Row, Indexes> {
     this.count = this.countBefore;
   }
 
+  /** Returns a function that takes back the changes after this call. Handlers must not hold rows at either time. */
+  savepoint(): () => void {
+    const rows = [...this.pending()].map(([key, row]) => [key, row && this.type.draft(row)] as const);
+    return () => {
+      this.drop();
+      for (const [key, row] of rows) {
+        if (row === undefined) this.delete(key);
+        else this.set(key, row);
+      }
+    };
+  }
+
   private updateIndexes(indexes: readonly RowIndex[]): void {
     for (let slot = this.first; slot !== undefined; slot = slot.next) {
       for (const index of indexes) index.update(slot.key, slot.before, slot.row);
@@ -269,7 +328,8 @@ export class Rows implements Table<Key, Row, Indexes> {
   }
 
   private rowsOf(keys: readonly Key[]): [Key, Row][] {
-    return keys.map((key) => [key, this.get(key)!]);
+    this.guard?.reach(this, keys);
+    return keys.map((key) => [key, this.rowAt(key)!]);
   }
 
   private touch(slot: Slot): void {

@@ -9,11 +9,16 @@ import { checkActive } from "./activation-checks.ts";
 import type { AnyHandler } from "./any-declaration.ts";
 import { Refusal } from "./declaration.ts";
 import type { DeclaredState } from "./declared-state.ts";
+import { EarlierLimits } from "./earlier-limits.ts";
 import { refuseAsync } from "./refuse-async.ts";
+import { TextSearch } from "./text-search.ts";
 import { hashOf } from "./write-digests.ts";
 import type { Person } from "../../values/personal.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
+
+/** Ends a handler that will be called again. `run` takes its changes back, and neither answers nor reports. */
+export class Interruption extends Error {}
 
 /**
  * Context of a declared service's handlers, and their transaction. Changes of the state, events and timers are pending until
@@ -24,6 +29,11 @@ export class Turn {
   version = 0;
   /** Refusal that the running handler has made. */
   refusal: Refusal | undefined;
+  readonly limits: EarlierLimits;
+  /** True if the running handler has done something that cannot be taken back. */
+  hasCommitted = false;
+  /** Called before it does. It throws to prevent that. */
+  beforeCommit: (() => void) | undefined = undefined;
   protected context!: Context;
   private readonly events = new Map<string, EventEncoder<Fields>>();
   private readonly timers = new Map<string, TimerEncoder<Fields>>();
@@ -50,6 +60,7 @@ export class Turn {
     readonly model: DeclaredState,
     private readonly failure?: string,
   ) {
+    this.limits = new EarlierLimits(model.declaration, model.numbers);
     this.codes = messages.rejectionCodes();
     const { events, timers } = messages.contract;
     for (const [name, { fields }] of Object.entries(events)) {
@@ -171,11 +182,13 @@ export class Turn {
       refuseAsync(answer, "a handler");
       if (reply !== undefined && !(answer instanceof Refusal)) answer = this.overload() ?? answer;
       if (reply !== undefined && !(answer instanceof Refusal)) {
+        this.limits.check(reply, answer, context.version);
         reply.claim(this.trial, context.version).set((answer ?? {}) as Fields);
         context.checkRoom?.(0, 0, this.trial.length, 0);
       }
     } catch (error) {
       this.drop();
+      if (error instanceof Interruption) return;
       return this.fail(error, name, context, reply !== undefined);
     }
     if (answer instanceof Refusal) {
@@ -195,8 +208,10 @@ export class Turn {
       this.invoke(handle, fields, { state, now, version, principalId, roles, reject: this.reject }),
     );
     refuseAsync(answer, "a handler");
-    if (answer instanceof Refusal) context.reject(this.codeOf(answer), answer.value);
-    else reply.reply(context).set((answer ?? {}) as Fields);
+    if (answer instanceof TextSearch) return; // A later slice replies.
+    if (answer instanceof Refusal) return context.reject(this.codeOf(answer), answer.value);
+    this.limits.check(reply, answer, version);
+    reply.reply(context).set((answer ?? {}) as Fields);
   }
 
   /** Calls a handler, whose changes are then pending. @throws its exception, or ContractError for a bad value */
@@ -209,7 +224,7 @@ export class Turn {
   /** Calls a handler as `call` does. Its changes must be checked before they are kept. */
   callUnchecked(handle: AnyHandler, fields: object, context: Context, version: number): object | undefined {
     this.context = context;
-    this.version = version;
+    this.version = this.model.version = version;
     context.writes?.services.add(this.model.declaration.name);
     return this.invoke(handle, fields, this);
   }
@@ -232,6 +247,20 @@ export class Turn {
   drop(): void {
     if (this.waitingCount > 0) this.clearWaiting();
     this.model.drop();
+  }
+
+  /** Returns a function that takes back the changes after this call. Neither may happen within a handler. */
+  savepoint(): () => void {
+    const { waitingCount, eventCount, timerCount, eventBytes } = this;
+    const [lateChecks, starting] = [[...this.lateChecks], [...this.starting]];
+    const rollBack = this.model.savepoint();
+    return () => {
+      rollBack();
+      this.clearWaiting();
+      Object.assign(this, { waitingCount, eventCount, timerCount, eventBytes });
+      this.lateChecks.push(...lateChecks);
+      for (const [kind, count] of starting) this.starting.set(kind, count);
+    };
   }
 
   /** Keeps the checked changes of a handler that goes on. */
@@ -285,6 +314,7 @@ export class Turn {
   }
 
   private tryEvent(event: EventEncoder<Fields>, values: Fields): void {
+    this.limits.check(event, values, this.version);
     event.claim(this.trial, this.version).set(values);
     this.eventBytes = Math.max(this.eventBytes, this.trial.length);
   }

@@ -26,15 +26,15 @@ export function unsafeEdits(
   version: number,
   accepted: Accepted,
 ): UnsafeEdit[] {
-  const [oldParts, newParts] = [listedParts(before), listedParts(now)];
-  const pairs = oldParts.map((old) => ({ old, young: counterpartOf(old, newParts) }));
-  const active = pairs.filter(({ old }) => old.since <= version);
+  const [oldParts, newParts] = [partsIn(version, before), partsIn(version, now)];
+  const counterpartOf = counterpartsIn(newParts);
+  const active = oldParts.flatMap((old) => (old.since <= version ? { old, young: counterpartOf(old) } : []));
+  const kept = new Set(active.map(({ young }) => young));
   const isMoved = (part: ListedPart): boolean =>
     active.some(({ old, young }) => young && hasNewLayout(old, young) && isWithin(part, old));
   const gone = active.flatMap(({ old, young }) => (young === undefined ? [old] : []));
   const backdated = newParts.filter(
-    (part) =>
-      part.since <= version && !ADDED_AT_ONCE.has(part.kind) && !active.some(({ young }) => young === part),
+    (part) => part.since <= version && !ADDED_AT_ONCE.has(part.kind) && !kept.has(part),
   );
   const edited = active.flatMap(({ old, young }): [ListedPart, UnsafeEdit][] => {
     if (young === undefined) return isOutermost(old, gone) ? [[old, removal(old, isMoved(old))]] : [];
@@ -77,12 +77,23 @@ const RENAMEABLE: ReadonlySet<PartKind> = new Set([
 /** Kinds whose bytes a replay must write again. */
 const OUTPUTS: ReadonlySet<PartKind> = new Set(["reply", "event"]);
 
-function counterpartOf(
-  { kind, path, place }: ListedPart,
-  parts: readonly ListedPart[],
-): ListedPart | undefined {
-  const ofKind = parts.filter((part) => part.kind === kind);
-  return ofKind.find((part) => part.place === place) ?? ofKind.find((part) => part.path === path);
+/** Lists the parts as a version sees them: without the widenings of later ones. */
+function partsIn(version: number, outline: Outline): ListedPart[] {
+  return listedParts(outline).map((part) => {
+    const steps = Object.entries(part.traitsBefore ?? {});
+    const [, traits = part.traits] = steps.find(([end]) => Number(end) > version) ?? [];
+    const past = steps
+      .filter(([end]) => Number(end) <= version)
+      .map(([end, old]) => `\n${old} before version ${end}`);
+    return { ...part, traits: traits + past.join("") };
+  });
+}
+
+/** Finds the first part of the same kind in the same place, or else under the same path. */
+function counterpartsIn(parts: readonly ListedPart[]): (old: ListedPart) => ListedPart | undefined {
+  const byPlace = new Map(parts.toReversed().map((part) => [`${part.kind} ${part.place}`, part]));
+  const byPath = new Map(parts.map((part) => [`${part.kind} ${part.path}`, part]));
+  return ({ kind, place, path }) => byPlace.get(`${kind} ${place}`) ?? byPath.get(`${kind} ${path}`);
 }
 
 /** True for a message that has got another id, because its bytes do not extend the old ones. */
@@ -119,7 +130,7 @@ function removal({ kind, path }: ListedPart, isMoved: boolean): UnsafeEdit {
 
 function change(old: ListedPart, young: ListedPart, isMoved: boolean): UnsafeEdit {
   const { kind, path } = young;
-  const what = `was [${old.traits}], and is [${young.traits}]`;
+  const what = `was [${old.traits}], and is [${young.traits}]`.replaceAll("\n", "; ");
   const isLosing = (kind === "state" && old.since !== young.since) || kind === "customField";
   // A node that replays would get the new default, and one that loads a snapshot the old one.
   const hasOtherDefault = kind === "state" && !isLosing && defaultIn(old) !== defaultIn(young);
@@ -133,7 +144,9 @@ function change(old: ListedPart, young: ListedPart, isMoved: boolean): UnsafeEdi
   return { path, what, remedy, acceptedBy: isFixed ? undefined : isLosing ? "dropped" : "immediate" };
 }
 
-const defaultIn = ({ traits }: ListedPart): string | undefined => traits.split(", default ")[1];
+/** `partsIn` appends the earlier traits after a line break. */
+const defaultIn = ({ traits }: ListedPart): string | undefined =>
+  traits.split("\n")[0]!.split(", default ")[1];
 
 function newLayout({ kind, path }: ListedPart): UnsafeEdit {
   return {

@@ -32,6 +32,8 @@ export class EffectKind implements EffectName, EffectStarter<Values> {
   readonly formerReaders: Map<number, Reader> = new Map();
   /** Set by `lockstep dev` for a kind that was added to an active draft: past commands must not reach the outside. */
   afterPosition = -1;
+  /** Set for a declared service: returns this kind with the limits of a version, if a later one has widened them. */
+  narrowerIn: ((version: number) => EffectKind | undefined) | undefined;
   private readonly buffer = new MessageBuffer();
   private readonly encoders = new Map<string, Encoder<Values>>();
   private readonly readers = new Map<string, Reader>();
@@ -115,7 +117,7 @@ export class EffectKind implements EffectName, EffectStarter<Values> {
   }
 
   private encode(message: string, values: Values, version: number): Uint8Array {
-    this.encoders.get(message)!.claim(this.buffer, version).set(values);
+    (this.narrowerIn?.(version) ?? this).encoders.get(message)!.claim(this.buffer, version).set(values);
     return this.buffer.copy();
   }
 

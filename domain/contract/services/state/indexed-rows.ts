@@ -47,6 +47,10 @@ export class IndexedRows<Key extends number | string, Row extends object> {
     return this.rows;
   }
 
+  values(): Iterable<Row> {
+    return this.rows.values();
+  }
+
   private reindex(key: Key, row: Row | undefined): void {
     const before = this.rows.get(key);
     for (const index of this.indexes.values()) index.update(key, before as never, row as never);

@@ -20,6 +20,8 @@ const SECTIONS = Object.entries({
   effects: true,
   enums: true,
   sets: true,
+  rules: true, // Only a fork has these two.
+  customFields: true,
   rejections: false,
   channels: false,
 });

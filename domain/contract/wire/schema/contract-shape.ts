@@ -26,6 +26,7 @@ export function contractShape(extended: Contract): string {
   const shape = {
     ...contract,
     calls: undefined, // Callers of this service do not depend on the services that it calls.
+    oldestVersion: undefined, // It concerns only the past.
     effects: effects.length === 0 ? undefined : Object.fromEntries(effects),
     enums: Object.entries(contract.enums).map(withVersions).map(withoutDocs).sort(byName),
     sets: Object.entries(contract.sets).map(withoutDocs).sort(byName),

@@ -1,0 +1,26 @@
+import type { RetirementCheck } from "@lockstep/cluster/node/administration/retirement";
+import { Role } from "@lockstep/domain/contract/context";
+import type { FastifyInstance } from "fastify";
+
+const NODE = { principalId: 0, roles: Role.Operator };
+
+/** Refuses to retire a version while a migration of the service still reads the rows that it wrote. */
+export function pendingMigrationsCheck(app: FastifyInstance): RetirementCheck {
+  return async ({ service }) => {
+    const { cluster } = app;
+    const { activeVersions, role } = cluster.port.status();
+    const contract = cluster.catalog.protocol(service)?.contract;
+    const query = contract?.queries["PendingMigrations"];
+    const hasQuery = query !== undefined && (activeVersions?.[contract!.schemaId] ?? 0) >= (query.since ?? 1);
+    if (role !== "leader" || !hasQuery) return { obstacles: [] };
+    const { body } = await cluster.query(NODE, `${service}.pending-migrations`, {}, { consistency: "local" });
+    const advice = `GET /v1/${service}/pending-migrations shows its progress`;
+    const pending = body["pending"] as readonly { readonly name: string }[];
+    return {
+      obstacles: pending.map(({ name }) => ({
+        text: `the migration ${name} has not ended. Wait for it: ${advice}`,
+        endedBy: "operator",
+      })),
+    };
+  };
+}
