@@ -48,7 +48,6 @@ import {
   top,
   tradeId,
 } from "./messages/exchange-fields.ts";
-import { terms } from "./orders/order-terms.ts";
 
 /** Position of the command that made the row, at which the state before and after it can be inspected. */
 const position = since(2, optional(u53("position of its command in the log")));
@@ -88,7 +87,7 @@ export const exchangeHistoryContract = defineContract({
   name: "exchange-history",
   partOf: "exchange",
   schemaId: 12,
-  version: Math.max(7, terms.version),
+  version: exchangeContract.version,
   doc: "History of the exchange: trades, fills, orders, candles and tickers.",
   enums: {
     ...exchangeContract.enums,

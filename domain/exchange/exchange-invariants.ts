@@ -96,8 +96,8 @@ function checkAccounts(trading: Trading, found: string[]): number {
       const market = trading.marketOf(order);
       const { held, isWaiting, openLots, price, side } = order;
       // An earlier fee may have used one unit of the largest hold that the rest can need, because it was
-      // rounded up.
-      const least = settlement.needFor(order, market, openLots, price) - (side === BUY ? 1 : 0);
+      // rounded up. A bid may be older than a fee tier, so only the usual rates count.
+      const least = settlement.needFor(order, market, openLots, price, undefined) - (side === BUY ? 1 : 0);
       // A waiting order holds the amount for its trigger price, or nothing while another order holds it.
       if (held < least && !isWaiting) found.push(`order ${order.id}: holds ${held}, needs ${least}`);
       if (order.accountId !== accountId) found.push(`order ${order.id}: is in the wrong list`);

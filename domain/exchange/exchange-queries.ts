@@ -42,7 +42,7 @@ export class ExchangeQueries {
   onBook(query: Decoder<"Book">, context: Context): void {
     const market = this.trading.markets.find(query.marketId);
     if (market === undefined) return context.reject(RejectionCode.UnknownMarket, query.marketId);
-    const { book } = market;
+    const book = market.book.shown;
     const reply = new encoders.BookImage().reply(context);
     reply.marketId = market.id;
     reply.sequence = market.sequence;
@@ -72,7 +72,7 @@ export class ExchangeQueries {
   onBookOrders({ marketId }: Decoder<"BookOrders">, context: Context): void {
     const market = this.trading.markets.find(marketId);
     if (market === undefined) return context.reject(RejectionCode.UnknownMarket, marketId);
-    const { book } = market;
+    const book = market.book.shown;
     const reply = new encoders.BookOrderList().reply(context);
     reply.marketId = marketId;
     if (!market.rules.showsOrders) return;
@@ -94,7 +94,7 @@ export class ExchangeQueries {
   onTopOfBook(query: Decoder<"TopOfBook">, context: Context): void {
     const market = this.trading.markets.find(query.marketId);
     if (market === undefined) return context.reject(RejectionCode.UnknownMarket, query.marketId);
-    const { bestBid, bestOffer } = market.book;
+    const { bestBid, bestOffer } = market.book.shown;
     const reply = new encoders.TopOfBookState().reply(context);
     reply.marketId = market.id;
     reply.sequence = market.sequence;

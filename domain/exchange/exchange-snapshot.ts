@@ -19,7 +19,7 @@ import { restorePart } from "./trading/restored-ids.ts";
 import type { Trading } from "./trading/trading.ts";
 import { type RecentTradesCopy, tradeFields } from "./output/recent-trades.ts";
 import { marketParts, maybe } from "./stored-markets.ts";
-import { readOrders, writeOrderById, writeOrders } from "./stored-orders.ts";
+import { countUnshownOrders, readOrders, writeOrderById, writeOrders } from "./stored-orders.ts";
 import { storedAlgoOrders } from "./algo-orders/algo-orders.ts";
 
 /** Functions for parts that the copy of the orders already includes. */
@@ -172,6 +172,7 @@ export function writeExchange(trading: Trading, writer: StateWriter, version: nu
 
 export function readExchange(trading: Trading, reader: StateReader, version: number): void {
   state.read(trading, reader, version);
+  countUnshownOrders(trading);
   for (const market of trading.markets.all()) market.topMoved(); // The state that was last published.
 }
 

@@ -1,4 +1,5 @@
 // Features by the version that switches them on in the log: `context.version >= EXACT_BRACKET_LEGS`.
+// These numbers are Lockstep's. A fork counts its own in fork/fork.ts.
 
 /** A reference to a forgotten order is rejected as closed, not as unknown. */
 export const PAST_ORDERS_KNOWN = 2;
@@ -67,11 +68,14 @@ export const MANY_MARKETS = 5;
 
 // The exchange has no version 6: a service that changes takes the number of the release.
 
+/** Only a fork that has taken this number changes it: see docs/getting-started/fork.md. */
+export const RELEASE_7 = 7;
+
 /** Each event of an order tells its state, without the earlier ones, and every change of its quantity has an event. */
-export const STATED_ORDERS = 7;
+export const STATED_ORDERS: number = RELEASE_7;
 /** An order remembers the client's name for it, which its events and replies have and a retry must repeat. */
-export const NAMED_ORDERS = 7;
+export const NAMED_ORDERS: number = RELEASE_7;
 /** A cancel or an amendment may name the market of its order. */
-export const GUARDED_MARKETS = 7;
+export const GUARDED_MARKETS: number = RELEASE_7;
 /** A retry of a replacement or a bracket gets the whole first reply, and a rejection inside a reply has its value. */
-export const WHOLE_REPLIES = 7;
+export const WHOLE_REPLIES: number = RELEASE_7;

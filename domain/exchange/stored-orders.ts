@@ -1,7 +1,8 @@
 // Orders in snapshots: open and remembered ones by sequence, then the free ids.
 import { invariant } from "../contract/values/invariant.ts";
 import type { StateReader, StateWriter } from "../contract/context.ts";
-import { NAMED_ORDERS } from "./exchange-versions.ts";
+import { NAMED_ORDERS, WHOLE_REPLIES } from "./exchange-versions.ts";
+import { isShown } from "./markets/shown-book.ts";
 import { triggersOf } from "./markets/triggers.ts";
 import { inRow, type OrderFields } from "./orders/order-fields.ts";
 import { rowNames } from "./orders/order-record.ts";
@@ -9,6 +10,7 @@ import { orderReaderOf, orderWriterOf } from "./legacy/old-state.ts";
 import type { OrderPool } from "./orders/order-pool.ts";
 import { terms } from "./orders/order-terms.ts";
 import { bySequence } from "./orders/sequence-order.ts";
+import { maybe } from "./stored-markets.ts";
 import type { Trading } from "./trading/trading.ts";
 
 /** Writes a single order. */
@@ -55,6 +57,7 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
   pool.toRow(slot, row);
   if (writer.numbers !== undefined) writer.numbers(rowNames, row);
   else for (const [nth, name] of rowNames.entries()) writer.number(name, row[nth]);
+  if (hasFirstFee(pool, slot, version)) maybe.write(writer, "firstFee", pool.firstFee(slot), version);
   if (pool.hasTerms(slot) && version >= NAMED_ORDERS) writeRequest(pool, slot, writer);
   if (pool.remaining(slot) > 0) {
     if (!pool.hasTerms(slot)) return;
@@ -66,6 +69,10 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
   writer.number("closeReason", pool.closeReason(slot));
   writer.number("closedAt", pool.closedAt(slot));
   if (pool.hasTerms(slot)) writer.number("askedHash", pool.askedHash(slot));
+}
+
+function hasFirstFee(fields: OrderFields, slot: number, version: number): boolean {
+  return version >= WHOLE_REPLIES && fields.keepsFirstFee(slot);
 }
 
 function writeRequest({ requests }: OrderFields, slot: number, writer: StateWriter): void {
@@ -109,6 +116,9 @@ function readClosedOrder({ orders }: Trading, sequence: number, reader: StateRea
   records.fromRow(record, row);
   records.setSequence(record, sequence);
   records.setId(record, row[inRow.orderId]);
+  if (hasFirstFee(records, record, version)) {
+    records.setFirstFee(record, maybe.read(reader, "firstFee", version));
+  }
   if (records.hasTerms(record) && version >= NAMED_ORDERS) readRequest(records, record, reader);
   records.setCloseReason(record, reader.number("closeReason"));
   records.setClosedAt(record, reader.number("closedAt"));
@@ -120,6 +130,7 @@ function readOpenOrder(pool: OrderPool, sequence: number, reader: StateReader, v
   const slot = pool.restore(row[inRow.orderId]);
   pool.fromRow(slot, row);
   pool.setSequence(slot, sequence);
+  if (hasFirstFee(pool, slot, version)) pool.setFirstFee(slot, maybe.read(reader, "firstFee", version));
   if (pool.hasTerms(slot)) {
     if (version >= NAMED_ORDERS) readRequest(pool, slot, reader);
     pool.terms.begin(slot);
@@ -143,4 +154,13 @@ function linkOrder({ markets, orders }: Trading, slot: number): void {
     if (order.visibleLots > 0) market.icebergsCount++;
   }
   market.book.add(slot);
+}
+
+/** Tells the books which orders they hide. That may depend on custom fields, which follow the orders in a snapshot. */
+export function countUnshownOrders(trading: Trading): void {
+  const { pool } = trading.orders;
+  for (const slot of pool.all()) {
+    const order = pool.orderIn(slot)!;
+    if (!isShown(order) && !order.isWaiting) trading.marketOf(order).book.countUnshown();
+  }
 }

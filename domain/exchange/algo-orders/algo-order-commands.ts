@@ -182,7 +182,7 @@ export class AlgoOrderCommands {
     for (const { notional, priceTicks, quantityLots: lots } of children) {
       const rejection = checkQuantity(lots, market) ?? checkLimitOrder(priceTicks, lots, market);
       if (rejection !== undefined) return rejection;
-      need += settlement.needOf(accountId, market, side, notional, lots);
+      need += settlement.needOf(accountId, market, side, notional, lots, context);
     }
     const free = settlement.freeFor(order, market);
     return (

@@ -89,14 +89,13 @@ export class Amendments {
 
   /** Cancels an order that was amended to no more than its executed quantity. */
   private cancelRest({ order, market }: Amendment, context: Context): undefined {
-    const { data, lifecycle } = this.trading;
-    const { openLots, price, side } = order;
+    const { lifecycle } = this.trading;
+    const { openLots } = order;
     lifecycle.withdraw(order, market, context);
     lifecycle.resize(order, 0, { keptPriority: false, reason: CancelReason.Amended }, context);
     lifecycle.markCancelled(order, CancelReason.Amended, context, openLots);
     this.confirm(order, market, context, { status: OrderStatus.Cancelled, tradeCount: 0 });
     lifecycle.close(order, market, OrderStatus.Cancelled, context);
-    data.levelChanged(market, side, price, context);
   }
 
   /** Amends an order that keeps its priority: a smaller quantity at the same price, another expiry, or no change. */
@@ -113,10 +112,7 @@ export class Amendments {
     } else lifecycle.resize(order, order.openLots, IN_PLACE, context);
     if (moveExpiry(order, expiresAt)) lifecycle.scheduleExpiry(order, expiresAt, context);
     this.confirm(order, market, context);
-    if (less > 0) {
-      data.orderReduced(order, market, context);
-      data.levelChanged(market, order.side, price, context);
-    }
+    if (less > 0) data.orderReduced(order, market, context);
     return undefined;
   }
 
@@ -125,7 +121,7 @@ export class Amendments {
     { order, market, price, quantity, expiresAt }: Amendment,
     context: Context,
   ): Rejection | undefined {
-    const { data, execution, lifecycle, rules, settlement } = this.trading;
+    const { execution, lifecycle, rules, settlement } = this.trading;
     const { held } = order;
     const remaining = quantity - order.executed;
     const rejection =
@@ -133,12 +129,11 @@ export class Amendments {
       checkLimitOrder(price, quantity, market) ??
       rules.checkPosition(order, quantity - order.quantity, market) ??
       rules.checkResting(order, price, market, context) ??
-      settlement.cover(order, market, settlement.needFor(order, market, remaining, price)) ??
+      settlement.cover(order, market, settlement.needFor(order, market, remaining, price, context)) ??
       this.askExtensions(order, price, remaining, held, market, context);
     if (rejection !== undefined) return rejection;
 
-    lifecycle.withdraw(order, market, context);
-    data.levelChanged(market, order.side, order.price, context);
+    lifecycle.withdrawToRequeue(order, market, context);
     moveExpiry(order, expiresAt);
     order.price = price;
     lifecycle.resize(order, remaining, REQUEUED, context);
@@ -191,7 +186,11 @@ export class Amendments {
     market.triggers!.add(order);
     const isStopLoss = order.isBracketLeg && order.trigger !== undefined;
     if (isStopLoss && order.bracket !== undefined) order.bracket.stopPriceTicks = triggerPrice;
-    settlement.keep(order, market, settlement.needFor(order, market, order.remaining));
+    settlement.keep(
+      order,
+      market,
+      settlement.needFor(order, market, order.remaining, order.costPrice, context),
+    );
     return undefined;
   }
 
@@ -206,7 +205,7 @@ export class Amendments {
     const notional = market.notionalOf(costPrice, quantity);
     const remaining = quantity - order.executed;
     // An order that is linked to another one holds its amount when its turn comes.
-    const need = held > 0 ? settlement.needFor(order, market, remaining, costPrice) : 0;
+    const need = held > 0 ? settlement.needFor(order, market, remaining, costPrice, context) : 0;
     const onlyShrinks =
       price === order.price && triggerPrice === order.triggerPriceTicks && quantity <= order.quantity;
     return (

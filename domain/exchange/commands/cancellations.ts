@@ -72,17 +72,15 @@ export class Cancellations {
   }
 
   onOrderExpires({ key: orderId }: Decoder<"OrderExpires">, context: Context): void {
-    const { data, events, lifecycle, orders } = this.trading;
+    const { events, lifecycle, orders } = this.trading;
     const order = orders.pool.byId(orderId);
     invariant(order !== undefined);
     const market = this.trading.marketOf(order);
     // Orders for the part of the day that ends with an auction take part in the whole auction.
     if (market.auctionPrice !== 0) return lifecycle.scheduleExpiry(order, context.now + 1, context);
-    const { isWaiting, price, side } = order;
     lifecycle.withdraw(order, market, context);
     events.expired(order, context);
     lifecycle.close(order, market, OrderStatus.Expired, context);
-    if (!isWaiting) data.levelChanged(market, side, price, context);
     this.trading.finish(market, context);
   }
 

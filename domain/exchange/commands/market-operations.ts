@@ -5,7 +5,7 @@ import {
   encoders,
   MarketPhase,
   RejectionCode,
-  type Side,
+  Side,
 } from "../exchange-messages.ts";
 import { ALGO_RULES, FIXED_UNITS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
@@ -17,8 +17,7 @@ import {
   toldRules,
   wrongRule,
 } from "../markets/market-rules.ts";
-import { BUY, SELL } from "../markets/order-book.ts";
-import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
+import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
 import type { Trading } from "../trading/trading.ts";
 
 /** Most algo orders that one command ends. Each is an event, and the output of a command is bounded. */
@@ -117,38 +116,22 @@ export class MarketOperations {
     return openOrderCount;
   }
 
-  /** @returns the number of cancelled orders, at most as many as one command may cancel */
+  /**
+   * Cancels the offers, then the bids, then the waiting orders.
+   * @returns the number of cancelled orders, at most as many as one command may cancel
+   */
   private cancelAll(market: Market, context: Context): number {
+    const { data, lifecycle } = this.trading;
     const { book } = market;
     let count = 0;
-    while (book.bestOffer !== NO_OFFER && count < OPEN_ORDERS_MAX) {
-      count += this.cancelLevel(market, SELL, book.bestOffer, OPEN_ORDERS_MAX - count, context);
-    }
-    while (book.bestBid !== NO_BID && count < OPEN_ORDERS_MAX) {
-      count += this.cancelLevel(market, BUY, book.bestBid, OPEN_ORDERS_MAX - count, context);
-    }
-    for (let order = market.triggers?.first; order !== undefined && count < OPEN_ORDERS_MAX; count++) {
-      this.trading.lifecycle.cancel(order, market, CancelReason.Operator, context);
-      order = market.triggers!.first;
+    for (; count < OPEN_ORDERS_MAX; count++) {
+      const order =
+        book.nextMaker(Side.Buy, PRICE_TICKS_MAX) ?? book.nextMaker(Side.Sell, 1) ?? market.triggers?.first;
+      if (order === undefined) break;
+      lifecycle.cancel(order, market, CancelReason.Operator, context);
+      data.publishSweptLevels(market, context);
     }
     this.trading.finish(market, context);
-    return count;
-  }
-
-  private cancelLevel(
-    market: Market,
-    side: Side,
-    price: number,
-    ordersMax: number,
-    context: Context,
-  ): number {
-    const { data, lifecycle } = this.trading;
-    let count = 0;
-    for (let order = market.book.oldestAt(side, price); order !== undefined && count < ordersMax; count++) {
-      lifecycle.cancel(order, market, CancelReason.Operator, context);
-      order = market.book.oldestAt(side, price);
-    }
-    data.levelChanged(market, side, price, context);
     return count;
   }
 

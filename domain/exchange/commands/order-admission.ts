@@ -82,10 +82,17 @@ export function admit(
   return { request, market, customFields, waits, links, validUntil, quantity, triggerPrice, cost };
 }
 
-/** Returns the amount that an order holds from the start. One that waits for a linked order holds it when its turn comes. */
-export function amountToHold({ settlement }: Trading, { cost, market, request, waits }: Admission): number {
+/**
+ * Returns the amount that an order holds from the start. One that waits for a linked order holds it when its turn comes.
+ * @param context without it, no fee tier counts
+ */
+export function amountToHold(
+  { settlement }: Trading,
+  { cost, market, request, waits }: Admission,
+  context?: Context,
+): number {
   if (waits && (request.afterOrderId ?? request.insteadOfOrderId) !== undefined) return 0;
-  return settlement.needOf(request.accountId, market, request.side, cost.notional, cost.lots);
+  return settlement.needOf(request.accountId, market, request.side, cost.notional, cost.lots, context);
 }
 
 function sizeEntering(

@@ -79,7 +79,7 @@ export class OrderEntry {
 
     const hold = { accountId: request.accountId, side: request.side, held: 0 };
     const rejection =
-      settlement.cover(hold, market, amountToHold(this.trading, admission)) ??
+      settlement.cover(hold, market, amountToHold(this.trading, admission, context)) ??
       this.askExtensions(admission, context);
     if (rejection === undefined) return hold.held;
 

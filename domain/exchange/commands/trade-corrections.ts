@@ -27,7 +27,7 @@ export class TradeCorrections {
     if (trade === undefined) return context.reject(RejectionCode.UnknownTrade, tradeId);
     const legs = this.legsOf(trade, market);
     const held = legs.map((leg) => leg.held);
-    for (const leg of legs) this.release(leg, trade, market);
+    for (const leg of legs) this.release(leg, trade, market, context);
     const poor = this.pay(paymentsFor(trade, market));
     for (const [at, leg] of legs.entries()) settlement.coverPartly(leg, market, held[at]);
     if (poor !== undefined) return context.reject(RejectionCode.CannotBust, poor);
@@ -68,10 +68,10 @@ export class TradeCorrections {
   }
 
   /** Releases the amount that a leg holds for the lots of a trade. */
-  private release(leg: Order, trade: RecentTrade, market: Market): void {
+  private release(leg: Order, trade: RecentTrade, market: Market, context: Context): void {
     const { settlement } = this.trading;
     const lots = Math.max(0, leg.openLots - trade.quantityLots);
-    settlement.keep(leg, market, settlement.needFor(leg, market, lots));
+    settlement.keep(leg, market, settlement.needFor(leg, market, lots, leg.costPrice, context));
   }
 
   /** @returns the account that has too little, in which case all payments were returned; else undefined */

@@ -27,6 +27,8 @@ const names = [
   "closedRings",
   "closedHashes",
   "terms",
+  "firstFees",
+  "closedFirstFees",
 ];
 /**
  * Addresses of small records, which never move. The core has them as constants (assembly/memory.ts): it reads such records
@@ -56,9 +58,11 @@ const bytesMaxOf: Readonly<Record<string, number>> = {
   orders: 64 * SLOTS_MAX,
   details: 64 * SLOTS_MAX,
   times: 8 * SLOTS_MAX,
+  firstFees: 8 * SLOTS_MAX,
   free: 4 * SLOTS_MAX,
   closedOrders: 64 * CLOSED_RECORDS,
   closedDetails: 64 * CLOSED_RECORDS,
+  closedFirstFees: 8 * CLOSED_RECORDS,
 };
 /** Word behind the addresses: not 0 once arrays might move to the heap. */
 const IS_FULL: number = names.length;

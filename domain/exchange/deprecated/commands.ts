@@ -182,7 +182,7 @@ export function holdFor(
   to: Context,
 ): boolean {
   const [order, { settlement }] = [orderIn(trading, slot), trading];
-  return passes(settlement.cover(order, market, settlement.needFor(order, market, lots, price)), to);
+  return passes(settlement.cover(order, market, settlement.needFor(order, market, lots, price, to)), to);
 }
 
 export function passesHooks(

@@ -16,7 +16,7 @@ import { Matching as PresentMatching, type Taker } from "../trading/matching.ts"
 import { OrderExecution as PresentExecution } from "../trading/order-execution.ts";
 import { OrderLifecycle } from "../trading/order-lifecycle.ts";
 import { SelfTrades } from "../trading/self-trades.ts";
-import { Settlement as PresentSettlement } from "../trading/settlement.ts";
+import { type Match, Settlement as PresentSettlement } from "../trading/settlement.ts";
 import { Trading as Parts } from "../trading/trading.ts";
 import { wrapOrders } from "./orders.ts";
 import { wrapData, wrapEvents, wrapTrades } from "./output.ts";
@@ -30,9 +30,21 @@ export const TAKER_FEE = 2;
 export const findAuctionPrice: (market: Market, pool?: OrderPool) => auctions.AuctionPrice =
   auctions.findAuctionPrice;
 
+/** Released signatures, with which no fee tier counts. */
+interface SettlementWithoutContext {
+  settle(maker: Order, taker: Order, price: number, quantity: number, market: Market): Match;
+  needOf(accountId: number, market: Market, side: number, notional: number, quantity: number): number;
+  needFor(order: Order, market: Market, lots: number, price?: number): number;
+  trim(order: Order, market: Market): void;
+}
+
 function wrapSettlement(settlement: PresentSettlement, _accounts: Accounts, pool: OrderPool) {
   const lastFill = new Float64Array(3);
-  return extend(acceptSlots(settlement, pool, { needFor: 1, trim: 1, release: 1, keep: 1 }), {
+  const needFor = settlement.needFor.bind(settlement);
+  settlement.needFor = (order, market, lots, price: number | undefined, to) =>
+    needFor(order, market, lots, price ?? order.costPrice, to);
+  const released = settlement as PresentSettlement & SettlementWithoutContext;
+  return extend(acceptSlots(released, pool, { needFor: 1, trim: 1, release: 1, keep: 1 }), {
     lastFill,
     assetOf: (slot: number, market: Market): number => market.assetPaidBy(pool.side(slot)),
     hold: (slot: number, market: Market, amount: number): number =>
@@ -44,6 +56,7 @@ function wrapSettlement(settlement: PresentSettlement, _accounts: Accounts, pool
         price,
         quantity,
         market,
+        undefined,
       );
       lastFill.set([match.notional, match.makerFee, match.takerFee]);
     },

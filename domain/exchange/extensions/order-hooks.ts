@@ -31,13 +31,13 @@ export class OrderHooks {
   readonly afterTrade: Hook<Trade>;
   readonly afterBust: Hook<Trade>;
   readonly afterClose: Hook<ClosedOrder>;
-  /** Fields that the active extensions declare, and their values in open orders. */
+  /** Fields that the active extensions declare. */
   readonly declared: CustomFields;
-  readonly customFields: OrderCustomFields;
 
   constructor(
     readonly extensions: Extensions,
     private readonly ordersWithFieldsMax: number,
+    readonly customFields: OrderCustomFields = new OrderCustomFields(),
   ) {
     this.beforeOrder = extensions.hook("beforeOrder");
     this.fee = extensions.hook<Fill>("fee", { member: "feeAmount", min: Number.MIN_SAFE_INTEGER });
@@ -45,7 +45,6 @@ export class OrderHooks {
     this.afterBust = extensions.hook("afterBust");
     this.afterClose = extensions.hook("afterClose");
     this.declared = extensions.customFieldsOf("trading");
-    this.customFields = new OrderCustomFields();
   }
 
   /** Checks the `customFields` of a request. @returns the text to store */

@@ -201,7 +201,7 @@ export function publishTopOfBookChanged(context: Context, message: Pick<Message<
 }
 
 /** An order was partially or completely filled. */
-export function publishOrderFilledV7(context: Context, message: Pick<Message<"OrderFilled">, "accountId" | "marketId" | "orderId" | "clientOrderId" | "tradeId" | "quoteAmount" | "feeAmount" | "priceTicks" | "quantityLots" | "remainingLots" | "side" | "liquidity" | "timeUs" | "rebateAmount" | "executedLots">): void {
+export function publishOrderFilledLater(context: Context, message: Pick<Message<"OrderFilled">, "accountId" | "marketId" | "orderId" | "clientOrderId" | "tradeId" | "quoteAmount" | "feeAmount" | "priceTicks" | "quantityLots" | "remainingLots" | "side" | "liquidity" | "timeUs" | "rebateAmount" | "executedLots">): void {
   if (context.version < 7) return void new encoders.OrderFilled().publish(context).set(message as Message<"OrderFilled">);
   const output = context.events;
   const at = output.claim(98);
@@ -236,7 +236,7 @@ export function publishOrderFilledV7(context: Context, message: Pick<Message<"Or
 }
 
 /** The open quantity of an order was cancelled. */
-export function publishOrderCancelledV7(context: Context, message: Pick<Message<"OrderCancelled">, "accountId" | "marketId" | "orderId" | "clientOrderId" | "cancelledLots" | "reason" | "executedLots">): void {
+export function publishOrderCancelledLater(context: Context, message: Pick<Message<"OrderCancelled">, "accountId" | "marketId" | "orderId" | "clientOrderId" | "cancelledLots" | "reason" | "executedLots">): void {
   if (context.version < 7) return void new encoders.OrderCancelled().publish(context).set(message as Message<"OrderCancelled">);
   const output = context.events;
   const at = output.claim(45);

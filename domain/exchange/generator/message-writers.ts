@@ -22,7 +22,7 @@ export function messageWritersSource(contract: Contract, layouts: readonly Fixed
         version,
       ),
       version,
-      layouts.findIndex((first) => first.message === message) < at ? `V${version}` : "",
+      layouts.findIndex((first) => first.message === message) < at ? "Later" : "",
     ),
   );
   return `// Generated from the contract "${contract.name}" by \`npm run generate\`. Do not edit.

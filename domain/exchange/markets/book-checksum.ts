@@ -9,7 +9,9 @@ const LEVELS = 10;
  * is the text "bid:lots:offer:lots:bid:lots…", the best levels first, without the missing levels of a side.
  * Cold.
  */
-export function bookChecksum(book: OrderBook): number {
+export function bookChecksum(
+  book: Pick<OrderBook, "bestBid" | "bestOffer" | "behind" | "quantityAt">,
+): number {
   const parts: number[] = [];
   let [bid, offer] = [book.bestBid, book.bestOffer];
   for (let level = 0; level < LEVELS; level++) {

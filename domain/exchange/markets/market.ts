@@ -7,6 +7,7 @@ import type { MarketRules } from "./market-rules.ts";
 import { MarketBook } from "./market-book.ts";
 import { BUY, SELL } from "./order-book.ts";
 import type { Order } from "../orders/order.ts";
+import { debugMembers, nameOf } from "../orders/order-description.ts";
 import type { OrderPool } from "../orders/order-pool.ts";
 import { TradingHours } from "./trading-hours.ts";
 import type { StandingTrade, Triggers } from "./triggers.ts";
@@ -111,6 +112,7 @@ export class Market {
     this.ints[this.row + TOP_OFFER] = NO_OFFER;
     this.ints[this.row + TOP_TOUCHED] = 1;
     this.book = new MarketBook(pool, limits.pagesMax, memory, id);
+    this.book.onHiding = () => this.noteRules();
     this.bandMovesAt = 0;
     this.centreBand(rules.referencePriceTicks);
     this.noteRules();
@@ -200,9 +202,10 @@ export class Market {
 
   /** True if best bid or best offer, in price or quantity, have changed since the last call. */
   topMoved(): boolean {
-    const { book, ints, row, floats, floatRow } = this;
+    const { ints, row, floats, floatRow } = this;
     if (ints[row + TOP_TOUCHED] === 0) return false;
     ints[row + TOP_TOUCHED] = 0;
+    const book = this.book.shown;
     const bid = book.bestBid;
     const offer = book.bestOffer;
     const bidQuantity = bid === NO_BID ? 0 : book.quantityAt(BUY, bid);
@@ -243,9 +246,10 @@ export class Market {
 
   /** Returns the lots of a level, including those that icebergs hide. */
   openLotsAt(side: Side, price: number, isSkipped?: (order: Order) => boolean, onlyShown = false): number {
-    if (this.icebergsCount === 0 && isSkipped === undefined) return this.book.quantityAt(side, price);
+    const book = onlyShown ? this.book.shown : this.book;
+    if (this.icebergsCount === 0 && isSkipped === undefined) return book.quantityAt(side, price);
     let lots = 0;
-    for (const order of this.book.ordersAt(side, price)) {
+    for (const order of book.ordersAt(side, price)) {
       if (!isSkipped?.(order)) lots += onlyShown ? order.remaining : order.openLots;
     }
     return lots;
@@ -284,7 +288,7 @@ export class Market {
    */
   followTrades(nowUs: number): void {
     if (nowUs < this.floats[this.floatRow + BAND_MOVES_AT]) return;
-    const { bestBid, bestOffer } = this.book;
+    const { bestBid, bestOffer } = this.book.shown;
     this.centreBand(Math.max(bestBid, Math.min(bestOffer, this.lastPrice)));
   }
 
@@ -330,7 +334,7 @@ export class Market {
     return hasBand ? this.bandMiddle || this.lastPrice : this.lastPrice || this.bandMiddle;
   }
 
-  /** Copies what the core needs to know. It leaves a market to TypeScript while orders go by the book's prices. */
+  /** Copies what the core needs to know. It leaves a market to TypeScript while orders go by the book's prices, or are not shown. */
   noteRules(): void {
     const { ints, row, floats, floatRow, rules } = this;
     ints[row + MAKER_FEE] = rules.makerFeePpm;
@@ -351,7 +355,7 @@ export class Market {
     const isOrdinary = this.currentPhase === Open && !showsOrders;
     this.isPlain = isOrdinary && !hasLimits;
     ints[row + HAS_LIMITS] = hasLimits ? 1 : 0;
-    ints[row + IS_PLAIN] = isOrdinary && this.waiting?.watchesBook !== true ? 1 : 0;
+    ints[row + IS_PLAIN] = isOrdinary && this.waiting?.watchesBook !== true && !this.book.hidesOrders ? 1 : 0;
   }
 
   /**
@@ -363,4 +367,17 @@ export class Market {
     this.centreBand(middle);
     this.noteRules();
   }
+
+  toString(): string {
+    return `Market ${this.id}: ${this.rules.symbol}, ${nameOf("MarketPhase", this.phase)}`;
+  }
+
+  /** Its own properties lead to the memory of all markets and orders. */
+  toJSON(): Record<string, unknown> {
+    const { id, rules, lastPrice, tradeId, openOrdersCount } = this;
+    const phase = nameOf("MarketPhase", this.phase);
+    return { id, rules, phase, lastPrice, tradeId, openOrdersCount, book: this.book.toJSON() };
+  }
 }
+
+Object.defineProperties(Market.prototype, debugMembers);

@@ -12,8 +12,9 @@ export function risesFor(side: number, trigger: number | undefined): boolean {
 /** Returns the price that triggers orders: the best of a side, or else the last trade's. In ticks; 0 if there is none. */
 export function observedPrice({ book, lastPrice }: Market, triggerSide: Side | undefined): number {
   if (triggerSide === undefined) return lastPrice;
-  if (triggerSide === Side.Buy) return book.bestBid;
-  return book.bestOffer === NO_OFFER ? 0 : book.bestOffer;
+  if (triggerSide === Side.Buy) return book.shown.bestBid;
+  const { bestOffer } = book.shown;
+  return bestOffer === NO_OFFER ? 0 : bestOffer;
 }
 
 export function reachesTrigger({ side, trigger, triggerPriceTicks }: Order, price: number): boolean {

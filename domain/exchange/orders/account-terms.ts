@@ -60,7 +60,7 @@ export class AccountTerms {
     return this.at(accountId, TELLS_BALANCES) !== 0;
   }
 
-  /** Returns the rate for which an order holds money. */
+  /** Returns the higher of the usual rates, for which every bid holds money. */
   highestFeePpm(accountId: number, rules: MarketRules): number {
     return Math.max(this.makerFeePpm(accountId, rules), this.takerFeePpm(accountId, rules));
   }

@@ -9,7 +9,7 @@ export type ClosedRecordsCopy = SlotsCopy;
 /** Memory for closed orders; see `closedFields` in order-record.ts. */
 export class ClosedRecords extends OrderFields {
   constructor(memory?: Memory) {
-    super(memory, ["closedOrders", "closedDetails", "uncopiedClosedOrders"]);
+    super(memory, ["closedOrders", "closedDetails", "uncopiedClosedOrders", "closedFirstFees"]);
   }
 
   /** Makes room for records below this one. */
@@ -36,6 +36,7 @@ export class ClosedRecords extends OrderFields {
     this.copier.beforeChange(to);
     this.ints.copyWithin(to * LINE_WORDS, from * LINE_WORDS, (from + 1) * LINE_WORDS);
     this.detailInts.copyWithin(to * LINE_WORDS, from * LINE_WORDS, (from + 1) * LINE_WORDS);
+    this.setFirstFee(to, this.firstFee(from));
     if (this.hasTerms(from)) this.requests.copy(to, this.requests, from);
   }
 
@@ -55,8 +56,8 @@ export class ClosedRecords extends OrderFields {
 
   /** Adopts copied orders for reading only. Cold. */
   adoptState(copied: ClosedRecordsCopy): void {
-    const [fields, details, requests] = arraysOf(copied);
+    const [fields, details, requests, firstFees] = arraysOf(copied);
     this.requests.adoptState(requests);
-    this.use(fields, details);
+    this.use(fields, details, firstFees);
   }
 }

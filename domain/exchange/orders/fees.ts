@@ -3,6 +3,9 @@ import type { Order } from "./order.ts";
 const MILLION = 1_000_000;
 const HALF = MILLION / 2;
 
+/** What an order has paid so far: an `Order`, or figures that stand for one. */
+export type Charged = Pick<Order, "fee" | "feeResidual" | "placedAt">;
+
 /**
  * Charges an order the fee of a fill. All fees of an order together are its exact fee rounded up, however
  * many fills there were: the surplus of one rounding is taken off the next fee. So many small fills cost as
@@ -16,7 +19,7 @@ const HALF = MILLION / 2;
  * @param ratePpm millionths of the notional, at most a million
  * @returns the fee of this fill in minor units of the quote asset, at most notional + 1
  */
-export function chargeOrder(order: Order, notional: number, ratePpm: number): number {
+export function chargeOrder(order: Charged, notional: number, ratePpm: number): number {
   if (ratePpm === 0) return 0;
   const millions = Math.floor(notional / MILLION);
   // Millionths below the whole part, with the residual: from -999,999 to a million millions.

@@ -1,10 +1,11 @@
-// What debuggers and `console.log` show for an order.
+// What debuggers, `console.log` and `JSON.stringify` show for an order. Its only own properties are its slot and the whole pool.
+import { customValuesOf } from "../../contract/values/custom-values.ts";
 import { exchangeEnums } from "../messages/exchange-enums.ts";
-import type { Order } from "./order.ts";
+import type { KnownOrder, Order } from "./order.ts";
 import { terms } from "./order-terms.ts";
 import { encodeTerm, type TermName } from "./term-properties.ts";
 
-/** An order's fields are getters, which debuggers do not evaluate unless asked. */
+/** Makes debuggers and `console.log` show what `toString` and `toJSON` return. They do not evaluate getters unless asked. */
 export const debugMembers: PropertyDescriptorMap = {
   // V8's inspector does evaluate a getter without a script, such as a proxy.
   summary: { get: new Proxy(summary, {}) },
@@ -13,29 +14,42 @@ export const debugMembers: PropertyDescriptorMap = {
   [Symbol.for("nodejs.util.inspect.custom")]: { value: properties },
 };
 
-function summary(this: Order): string {
-  return describeOrder(this);
+interface Described {
+  toString(): string;
+  toJSON(): object;
 }
 
-function properties(this: Order): object {
-  return orderProperties(this);
+function summary(this: Described): string {
+  return this.toString();
 }
 
-export function describeOrder({ id, isClosed, openLots, price, quantity, side, status }: Order): string {
+function properties(this: Described): object {
+  return this.toJSON();
+}
+
+export function describeOrder({
+  id,
+  isClosed,
+  openLots,
+  price,
+  quantity,
+  side,
+  status,
+}: Pick<Order, "id" | "isClosed" | "openLots" | "price" | "quantity" | "side" | "status">): string {
   if (isClosed) return `Order ${id}: closed`;
   const lots = `${nameOf("Side", side)} ${openLots} of ${quantity}`;
   return `Order ${id}: ${lots} at ${price || "market"}, ${nameOf("OrderStatus", status)}`;
 }
 
-/** Lists the main fields and the terms that the order has, with enums by name. */
-function orderProperties(order: Order): object {
+/** Lists the main fields of an order, with enums by name. */
+export function fieldsShownOf(order: KnownOrder): Record<string, unknown> {
   const { id, accountId, marketId, clientOrderId, price, quantity, remaining, executed } = order;
-  if (order.isClosed) return { id, isClosed: true };
-  const shown: Record<string, unknown> = {
+  return {
     id,
     accountId,
     marketId,
     clientOrderId,
+    ...(order.clientOrderName !== "" && { clientOrderName: order.clientOrderName }),
     side: nameOf("Side", order.side),
     type: nameOf("OrderType", order.type),
     timeInForce: nameOf("TimeInForce", order.timeInForce),
@@ -51,6 +65,12 @@ function orderProperties(order: Order): object {
     held: order.held,
     expiresAt: order.expiresAt,
   };
+}
+
+/** Lists the terms that an order has. A linked order is only described, because it links back. */
+export function termsShownOf(order: Order): Record<string, unknown> {
+  const shown: Record<string, unknown> = {};
+  if (order.customFields !== "") shown["customFields"] = customValuesOf(order.customFields);
   for (const term of terms.all) {
     const value = order[term.name as TermName];
     if (encodeTerm(term, value) === 0) continue;
@@ -60,6 +80,6 @@ function orderProperties(order: Order): object {
   return shown;
 }
 
-function nameOf(type: keyof typeof exchangeEnums, value: unknown): string | undefined {
+export function nameOf(type: keyof typeof exchangeEnums, value: unknown): string | undefined {
   return Object.entries(exchangeEnums[type].values).find(([, number]) => number === value)?.[0];
 }

@@ -22,11 +22,20 @@ export abstract class OrderFields extends OrderStorage {
   protected detailInts: Int32Array;
   protected detailFloats: Float64Array;
   protected readonly copier: SlotCopier;
+  /** One more than `firstFee`, or 0 if that is unknown, for the orders that `keepsFirstFee`. Both cache lines are full. */
+  private firstFees: Float64Array;
+  /** View of `firstFees` as words. */
+  private firstFeeInts: Int32Array;
 
-  /** @param names names by which compiled code finds the orders, their details and the progress of their copy */
+  /** @param names names by which compiled code finds the orders, their details, the progress of their copy, and their first fees */
   constructor(
     protected readonly memory: Memory = heap,
-    private readonly names: readonly [string, string, string] = ["orders", "details", "uncopiedOrders"],
+    private readonly names: readonly [string, string, string, string?] = [
+      "orders",
+      "details",
+      "uncopiedOrders",
+      "firstFees",
+    ],
   ) {
     super();
     this.copier = new SlotCopier(memory, names[2]);
@@ -35,6 +44,8 @@ export abstract class OrderFields extends OrderStorage {
     this.floats = floatsOf(this.ints);
     this.detailInts = memory.ints(this.slots * LINE_WORDS, names[1]);
     this.detailFloats = floatsOf(this.detailInts);
+    this.firstFeeInts = memory.ints(this.slots << 1, names[3]);
+    this.firstFees = floatsOf(this.firstFeeInts);
   }
 
   /** Writes a new order. The slot keeps its generation, and the order is in no list yet. */
@@ -81,6 +92,23 @@ export abstract class OrderFields extends OrderStorage {
     return this.hasTerms(slot) ? this.requests.name(slot) : "";
   }
 
+  /** True if a retry may need a fee that differs from the order's total: it has traded on arrival, and then rested. */
+  keepsFirstFee(slot: number): boolean {
+    return this.firstExecuted(slot) > 0 && this.firstRemaining(slot) > 0 && this.clientOrderId(slot) !== 0;
+  }
+
+  /** Returns the fees in the first reply to an order with a client order id; undefined if it is too old to have kept them. */
+  firstFee(slot: number): number | undefined {
+    if (!this.keepsFirstFee(slot)) return this.firstExecuted(slot) === 0 ? 0 : this.fee(slot);
+    return this.firstFees[slot] === 0 ? undefined : this.firstFees[slot] - 1;
+  }
+  /** The order must have the other figures of its first reply. */
+  setFirstFee(slot: number, fee: number | undefined): void {
+    if (!this.keepsFirstFee(slot)) return;
+    this.copier.beforeChange(slot);
+    this.firstFees[slot] = fee === undefined ? 0 : fee + 1;
+  }
+
   abstract setPlacedAt(slot: number, value: number): void;
 
   /** Copies the fields that clients can read of a closed order. */
@@ -88,6 +116,7 @@ export abstract class OrderFields extends OrderStorage {
     this.copyShared(slot, from, source);
     this.setMarket(slot, from.market(source));
     this.setOpenSlot(slot, source);
+    this.setFirstFee(slot, from.firstFee(source));
     this.setCloseReason(slot, from.closeReason(source));
     if (from.hasTerms(source)) this.requests.copy(slot, from.requests, source);
   }
@@ -100,6 +129,7 @@ export abstract class OrderFields extends OrderStorage {
     this.setMarket(slot, row[market]);
     this.setPlacedAt(slot, row[placedAt]);
     this.detailsFromRow(slot, row);
+    this.setFirstFee(slot, undefined);
   }
 
   /** Saves a slot for a snapshot that has yet to copy it; its links need no saving. For the core, which changes slots itself. */
@@ -112,12 +142,13 @@ export abstract class OrderFields extends OrderStorage {
     this.setBits(slot, 0);
   }
 
-  /** Lists the arrays of the fields, the details and the requests, for a copy. */
+  /** Lists the arrays of the fields, the details, the requests and the first fees, for a copy. */
   protected columns(): SlotColumn[] {
     return [
       { words: LINE_WORDS, array: () => this.ints },
       { words: LINE_WORDS, array: () => this.detailInts },
       this.requests.column(),
+      { words: 2, array: () => this.firstFeeInts },
     ];
   }
 
@@ -126,11 +157,14 @@ export abstract class OrderFields extends OrderStorage {
     this.use(
       memory.ints(slots * LINE_WORDS, this.names[0], this.ints),
       memory.ints(slots * LINE_WORDS, this.names[1], this.detailInts),
+      memory.ints(slots << 1, this.names[3], this.firstFeeInts),
     );
     this.slots = slots;
   }
 
-  protected use(ints: Int32Array, detailInts: Int32Array): void {
+  protected use(ints: Int32Array, detailInts: Int32Array, firstFeeInts: Int32Array): void {
+    this.firstFeeInts = firstFeeInts;
+    this.firstFees = floatsOf(firstFeeInts);
     this.ints = ints;
     this.floats = floatsOf(ints);
     this.detailInts = detailInts;

@@ -1,5 +1,6 @@
 import type { ArrayCopier } from "../../contract/context.ts";
 import { floatsOf, type Memory } from "../../contract/memory.ts";
+import { OrderCustomFields } from "../extensions/order-custom-fields.ts";
 import { Order } from "./order.ts";
 import { OrderFields, SLOTS_MAX } from "./order-fields.ts";
 import { type Bracket, Brackets } from "./brackets.ts";
@@ -24,7 +25,7 @@ const FIRST_GENERATION = 5;
 export interface OrderPoolCopy {
   readonly slots: number;
   readonly unused: number;
-  /** Fields, details, requests, times and terms. */
+  /** Fields, details, requests, first fees, times and terms. */
   readonly bySlot: SlotsCopy;
   readonly free: Int32Array;
   readonly brackets: readonly Bracket[];
@@ -43,6 +44,7 @@ export interface OrderPoolCopy {
 export class OrderPool extends OrderFields {
   readonly terms: TermStorage = new TermStorage(this.copier);
   readonly brackets: Brackets = new Brackets();
+  readonly customFields: OrderCustomFields = new OrderCustomFields();
   /** Times of acceptance by slot. The details are separate, because most orders never need them. */
   private times: Float64Array;
   /** View of `times` as words. */
@@ -236,13 +238,13 @@ export class OrderPool extends OrderFields {
 
   /** Adopts copied orders for reading only. Cold. */
   adoptState({ slots, unused, bySlot, free, brackets }: OrderPoolCopy): void {
-    const [fields, details, requests, times, terms] = arraysOf(bySlot);
+    const [fields, details, requests, firstFees, times, terms] = arraysOf(bySlot);
     this.requests.adoptState(requests);
     this.brackets.adoptState(brackets);
     this.terms.adoptState(terms);
     this.slots = slots;
     this.unused = unused;
-    this.use(fields, details);
+    this.use(fields, details, firstFees);
     this.times = floatsOf(times);
     this.free = free;
     this.freeCount = free.length;

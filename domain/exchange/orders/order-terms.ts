@@ -13,7 +13,7 @@ export const BRACKET_LEG = 2;
  * Fields that only some orders have. Each row becomes a property of `Order`, and is stored in snapshots. With a `field`, it is
  * also part of the requests, the retry hash, the replies and events about an order, and its history.
  *
- * Names and order are stored: add a term at the end, under a new version. See ../README.md.
+ * Names and order are stored: a release adds a term at the end, under its version. A fork declares its own in ../fork/fork.ts.
  */
 export const terms = new TermTable({
   trigger: {

@@ -1,7 +1,7 @@
 import { type CancelReason, OrderStatus, OrderType, Side, TimeInForce } from "../exchange-messages.ts";
 import { OrderView } from "../generated/order-view.ts";
 import type { Bracket } from "./brackets.ts";
-import { debugMembers, describeOrder } from "./order-description.ts";
+import { debugMembers, describeOrder, fieldsShownOf, termsShownOf } from "./order-description.ts";
 import type { OrderFields } from "./order-fields.ts";
 import { BRACKET_LEG } from "./order-terms.ts";
 import type { Replaced } from "./request-storage.ts";
@@ -28,9 +28,27 @@ export class Order extends ViewWithTerms {
     return this.hasTerms ? this.storage.requests.replaced(this.slot) : undefined;
   }
 
+  /** JSON; empty if it has none. `fork.fieldsOf(order)` reads it. */
+  get customFields(): string {
+    return this.storage.customFields.textOf(this);
+  }
+
+  /** Fees in the first reply; see `OrderFields.firstFee`. */
+  get firstFee(): number | undefined {
+    return this.storage.firstFee(this.slot);
+  }
+  set firstFee(fee: number | undefined) {
+    this.storage.setFirstFee(this.slot, fee);
+  }
+
   /** Ticks; 0 for a market order, also while it has a price in an auction. */
   get limitPrice(): number {
     return this.type === OrderType.Market ? 0 : this.price;
+  }
+
+  /** Price in ticks for which a bid holds money: its limit, or else its trigger price. */
+  get costPrice(): number {
+    return this.price || this.triggerPriceTicks;
   }
 
   /** True while it waits for a trigger, another order or the closing auction, and so is in no book. */
@@ -71,6 +89,13 @@ export class Order extends ViewWithTerms {
   override toString(): string {
     return describeOrder(this);
   }
+
+  /** Returns a plain copy of its main fields and its terms. A spread or `structuredClone` would copy the pool instead. */
+  toJSON(): Record<string, unknown> {
+    return this.isClosed
+      ? { id: this.id, isClosed: true }
+      : { ...fieldsShownOf(this), ...termsShownOf(this) };
+  }
 }
 
 Object.defineProperties(Order.prototype, debugMembers);
@@ -90,10 +115,25 @@ export class RememberedOrder extends OrderView<OrderFields> {
     return this.hasTerms ? this.storage.requests.replaced(this.slot) : undefined;
   }
 
+  get firstFee(): number | undefined {
+    return this.storage.firstFee(this.slot);
+  }
+
   get retryHash(): number {
     return this.hasTerms ? this.storage.askedHash(this.slot) : 0;
   }
+
+  override toString(): string {
+    const { id, price, quantity, side, status } = this;
+    return describeOrder({ id, isClosed: false, openLots: 0, price, quantity, side, status });
+  }
+
+  toJSON(): Record<string, unknown> {
+    return fieldsShownOf(this);
+  }
 }
+
+Object.defineProperties(RememberedOrder.prototype, debugMembers);
 
 export type KnownOrder = Order | RememberedOrder;
 

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { encoders, type Side } from "../exchange-messages.ts";
+import { encoders, Side } from "../exchange-messages.ts";
 import { BOOK_CHECKSUMS } from "../exchange-versions.ts";
 import {
   publishBookLevelChanged,
@@ -9,11 +9,17 @@ import {
 import { bookChecksum } from "../markets/book-checksum.ts";
 import type { Market } from "../markets/market.ts";
 import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
+import { isShown } from "../markets/shown-book.ts";
 import type { Order } from "../orders/order.ts";
 
 const CHANGES_PER_CHECKSUM = 4_096;
 
-/** Publishes the public data of a market. It changes nothing of the market but the sequence of its book changes. */
+/**
+ * Publishes the public data of a market. It changes nothing of the market but the sequence of its book changes.
+ *
+ * The book knows which levels have changed. `Trading.finish` publishes them at the end of a command; a rule does it earlier only to
+ * give them their place among its other events.
+ */
 export class MarketData {
   /** Publishes the market's last trade. */
   traded(market: Market, priceTicks: number, quantityLots: number, takerSide: Side, context: Context): void {
@@ -28,9 +34,36 @@ export class MarketData {
     });
   }
 
-  /** Publishes the total of a level whose orders have changed, as the next book change. */
+  /** Publishes the levels that have changed, the bids first. */
+  publishLevels(market: Market, context: Context): void {
+    if (!market.book.hasChanges) return;
+    this.publishSide(market, Side.Buy, 0, context);
+    this.publishSide(market, Side.Sell, 0, context);
+  }
+
+  /** Does the same during a sweep from the best prices, but leaves out the best levels: each is published once, after its last change. */
+  publishSweptLevels(market: Market, context: Context): void {
+    if (!market.book.hasChanges) return;
+    this.publishSide(market, Side.Buy, market.book.bestBid, context);
+    this.publishSide(market, Side.Sell, market.book.bestOffer, context);
+  }
+
+  private publishSide(market: Market, side: Side, keptPrice: number, context: Context): void {
+    const { book } = market;
+    for (
+      let price = book.changedPrice(side);
+      price !== 0 && price !== keptPrice;
+      price = book.changedPrice(side)
+    ) {
+      this.levelChanged(market, side, price, context);
+    }
+  }
+
+  /** Publishes the total of a level as the next book change. No rule calls it; it is public for released programs. */
   levelChanged(market: Market, side: Side, priceTicks: number, context: Context): void {
-    const { book, id: marketId } = market;
+    market.book.notePublished(side, priceTicks);
+    const marketId = market.id;
+    const book = market.book.shown;
     const sequence = ++market.sequence;
     market.levelMoved(side, priceTicks);
     const quantityLots = book.quantityAt(side, priceTicks);
@@ -44,7 +77,7 @@ export class MarketData {
   /** Publishes best bid and best offer after a command, if they have changed. */
   topChanged(market: Market, context: Context): void {
     if (!market.topMoved()) return;
-    const { bestBid, bestOffer } = market.book;
+    const { bestBid, bestOffer } = market.book.shown;
     publishTopOfBookChanged(context, {
       marketId: market.id,
       sequence: market.sequence,
@@ -76,7 +109,7 @@ export class MarketData {
     market: Market,
     context: Context,
   ): void {
-    if (!market.rules.showsOrders) return;
+    if (!market.rules.showsOrders || !isShown(order)) return;
     const { id: orderId, marketId, price: priceTicks, side } = order;
     new encoders.BookOrderChanged()
       .publish(context)

@@ -1,4 +1,5 @@
 import type { FixedLayout } from "../../contract/wire/schema/fixed-layouts.ts";
+import { RELEASE_7 } from "../exchange-versions.ts";
 
 /** Bytes of the fields that `PlaceOrder` has in version 1. A command of this length has no terms. */
 export const PLAIN_ORDER_BYTES = 37;
@@ -11,7 +12,7 @@ export const PLAIN_ORDER_BYTES = 37;
 export const MESSAGE_WRITERS = "domain/exchange/generated/message-writers.ts";
 const core = "domain/exchange/core/assembly/core-messages.ts";
 const both = [MESSAGE_WRITERS, core];
-const name = "clientOrderName utf8 since 7";
+const name = `clientOrderName utf8 since ${RELEASE_7}`;
 const order = "accountId u32, marketId u32, orderId id, clientOrderId id optional";
 const reference = "accountId u32, orderId id optional, clientOrderId id optional";
 const fills = `fills group since 2, fills.tradeId id, fills.priceTicks u32, fills.quantityLots u32, fills.quoteAmount u53,
@@ -28,7 +29,7 @@ const cancelled = `${order}, cancelledLots u32, reason u8 CancelReason`;
 
 /**
  * Messages that generated code reads or writes by offset. A new exchange checks them against the contract. The code for a
- * message's second layout has the version in its name: `OrderFilledV7`.
+ * message's second layout has a name such as `OrderFilledLater`.
  */
 export const exchangeLayouts: readonly FixedLayout[] = [
   {
@@ -114,34 +115,34 @@ export const exchangeLayouts: readonly FixedLayout[] = [
   { message: "BookChecked", version: 2, files: [core], fields: "marketId u32, sequence u53, checksum u32" },
   {
     message: "CancelOrder",
-    version: 7,
+    version: RELEASE_7,
     files: [core],
-    fields: `${reference}, onlyWhen u8 CancelCondition optional since 2, marketId u32 optional since 7`,
+    fields: `${reference}, onlyWhen u8 CancelCondition optional since 2, marketId u32 optional since ${RELEASE_7}`,
   },
   {
     message: "AmendOrder",
-    version: 7,
+    version: RELEASE_7,
     files: [core],
     fields: `${amendment}, expiresAtUs u53 optional since 2, triggerPriceTicks u32 optional since 3,
-      trailingTicks u32 optional since 3, trailsFromPriceTicks u32 optional since 3, marketId u32 optional since 7`,
+      trailingTicks u32 optional since 3, trailsFromPriceTicks u32 optional since 3, marketId u32 optional since ${RELEASE_7}`,
   },
-  { message: "OrderPlaced", version: 7, files: [core], fields: `${placed}, ${name}` },
+  { message: "OrderPlaced", version: RELEASE_7, files: [core], fields: `${placed}, ${name}` },
   {
     message: "OrderAmended",
-    version: 7,
+    version: RELEASE_7,
     files: [core],
-    fields: `${amended}, status u8 OrderStatus optional since 7, reason u8 CancelReason optional since 7, ${name}`,
+    fields: `${amended}, status u8 OrderStatus optional since ${RELEASE_7}, reason u8 CancelReason optional since ${RELEASE_7}, ${name}`,
   },
   {
     message: "OrderFilled",
-    version: 7,
+    version: RELEASE_7,
     files: both,
-    fields: `${filled}, rebateAmount u53 optional since 4, executedLots u32 optional since 7, customFields utf8 since 4, ${name}`,
+    fields: `${filled}, rebateAmount u53 optional since 4, executedLots u32 optional since ${RELEASE_7}, customFields utf8 since 4, ${name}`,
   },
   {
     message: "OrderCancelled",
-    version: 7,
+    version: RELEASE_7,
     files: both,
-    fields: `${cancelled}, executedLots u32 optional since 7, ${name}`,
+    fields: `${cancelled}, executedLots u32 optional since ${RELEASE_7}, ${name}`,
   },
 ];

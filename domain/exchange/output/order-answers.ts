@@ -1,8 +1,9 @@
 // The reply to a placed order. The order keeps its figures, so that a retry gets the same one.
 import type { Context } from "../../contract/context.ts";
 import { type Message, OrderStatus } from "../exchange-messages.ts";
+import { WHOLE_REPLIES } from "../exchange-versions.ts";
+import { estimateFirstFee } from "../legacy/old-fees.ts";
 import type { Market } from "../markets/market.ts";
-import { feeOf, roundsFeesUp } from "../orders/fees.ts";
 import type { KnownOrder, Order } from "../orders/order.ts";
 import type { Execution } from "../trading/order-execution.ts";
 import { type FillList, listFills, NO_FILLS } from "./order-fills.ts";
@@ -24,13 +25,14 @@ export function firstReplyTo(
     order.firstExecuted = order.executed;
     order.firstRemaining = order.openLots;
     order.firstNotional = order.notional;
+    order.firstFee = context.version >= WHOLE_REPLIES ? order.fee : undefined;
   }
   return replyOf(order, order.fee, listFills(trades, tradeCount, tradeCount, market, context));
 }
 
 /**
  * Makes the first reply again, without its trades if they are no longer remembered.
- * @param ratePpm rate of the fee that was charged then; undefined if an extension sets the fees
+ * @param ratePpm for `estimateFirstFee`, which only orders from before version 7 need
  * @param market undefined if it is delisted
  */
 export function repeatedReplyTo(
@@ -40,15 +42,9 @@ export function repeatedReplyTo(
   market: Market | undefined,
   context: Context,
 ): PlacedReply {
-  const hasTradedSince = order.executed !== order.firstExecuted;
-  if (market === undefined || order.firstExecuted === 0) {
-    return replyOf(order, hasTradedSince ? 0 : order.fee, NO_FILLS);
-  }
+  const fee = order.firstFee ?? estimateFirstFee(trades, order, ratePpm, market);
+  if (market === undefined || order.firstExecuted === 0) return replyOf(order, fee, NO_FILLS);
   const { age, count } = trades.firstOf(order.id, order.firstExecuted);
-  let fee = 0;
-  if (!hasTradedSince) fee = order.fee;
-  else if (ratePpm !== undefined) fee = feeOf(order.firstNotional, ratePpm, roundsFeesUp(order));
-  else for (let nth = 0; nth < count; nth++) fee += Math.max(0, trades.at(age - nth).takerFee);
   return replyOf(order, fee, listFills(trades, age, count, market, context));
 }
 

@@ -8,9 +8,9 @@ import {
   publishOrderAccepted,
   publishOrderAmended,
   publishOrderCancelled,
-  publishOrderCancelledV7,
+  publishOrderCancelledLater,
   publishOrderFilled,
-  publishOrderFilledV7,
+  publishOrderFilledLater,
 } from "../generated/message-writers.ts";
 import type { Market } from "../markets/market.ts";
 import type { Order } from "../orders/order.ts";
@@ -100,7 +100,7 @@ export class OrderEvents {
     };
     if (event.customFields !== "" || event.clientOrderName !== "" || event.feeAmount < 0) {
       this.orderFilled.publish(context).set(Object.assign(event, feeFields(event.feeAmount)));
-    } else if (context.version >= STATED_ORDERS) publishOrderFilledV7(context, event);
+    } else if (context.version >= STATED_ORDERS) publishOrderFilledLater(context, event);
     else publishOrderFilled(context, event);
   }
 
@@ -122,7 +122,7 @@ export class OrderEvents {
       clientOrderName: order.clientOrderName,
     };
     if (event.clientOrderName !== "") this.orderCancelled.publish(context).set(event);
-    else if (context.version >= STATED_ORDERS) publishOrderCancelledV7(context, event);
+    else if (context.version >= STATED_ORDERS) publishOrderCancelledLater(context, event);
     else publishOrderCancelled(context, event);
   }
 

@@ -1,6 +1,8 @@
 import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { IfCancelFails, OrderStatus } from "../exchange-messages.ts";
+import type { Context } from "../../contract/context.ts";
+import { MessageBuffer } from "../../contract/message-buffer.ts";
+import { CancelReason, IfCancelFails, OrderStatus } from "../exchange-messages.ts";
 import { ExchangeScenario, MARKET, alice, bob, carol, orderIdOf } from "./exchange-scenario.ts";
 
 function funded(market: object = {}): ExchangeScenario {
@@ -118,4 +120,22 @@ test("the checksum of a book is the CRC-32 of its best levels", () => {
   }
   const expected = { sequence: 4_096, checksum: crc32("100:5:101:7:99:6:150:1") };
   exchange.sell(carol, 1, 150).publishes("BookChecked", expected);
+});
+
+test("the end of a command publishes each level that a rule has changed and left unpublished", () => {
+  const exchange = new ExchangeScenario().withFunds(10_000);
+  for (const price of [98, 99]) exchange.buy(alice, 1, price);
+  const { trading } = exchange.exchange;
+  const [market, published] = [trading.markets.find(MARKET)!, [] as number[]];
+  const context = { version: 1, now: 1, events: new MessageBuffer() } as unknown as Context;
+  const levelMoved = market.levelMoved.bind(market);
+  market.levelMoved = (side, price) => {
+    published.push(price);
+    levelMoved(side, price);
+  };
+  for (const order of trading.orders.openOf(alice.accountId)) {
+    trading.lifecycle.cancel(order, market, CancelReason.Operator, context);
+  }
+  trading.finish(market, context);
+  expect([published, market.sequence, market.topBidQuantity]).toEqual([[99, 98], 4, 0]);
 });

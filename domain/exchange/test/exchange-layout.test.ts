@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { MessageBuffer } from "../../contract/message-buffer.ts";
 import { encoders as exchangeEncoders, type Message, TimeInForce } from "../exchange-messages.ts";
+import { RELEASE_7 } from "../exchange-versions.ts";
 import { ExchangeScenario, alice, bob, carol, orderIdOf } from "./exchange-scenario.ts";
 import { START_US } from "../../contract/test/scenario.ts";
 
-test.each([1, 2, 7])(
+test.each([1, 2, RELEASE_7])(
   "messages of version %i from the generated writers have the ordinary encoders' bytes",
   (version) => {
     const exchange = new ExchangeScenario({ makerFeePpm: 1_000, takerFeePpm: 2_000, tickSize: 2 ** 33 });

@@ -5,19 +5,20 @@ import { builtInRejections } from "../../contract/contract.ts";
 import { CancelReason, OrderType, SelfTradePrevention, TimeInForce, Validity } from "../exchange-messages.ts";
 import { CoverageCount } from "./coverage-count.ts";
 import { OracleRun } from "./exchange-oracle.ts";
-import { drawBusyCommand, drawCommand } from "./oracle-commands.ts";
+import { drawBusyCommand, drawCommand, drawSweeps } from "./oracle-commands.ts";
 
 const coverage = new CoverageCount();
 
 /**
- * Compares the whole service with the naive exchange: after each command of a random sequence, replies,
- * trades, balances, books, and the books and orders that follow from the events must be equal, and all invariants must
- * hold. Half of the sequences run with the compiled core, and half without it. A failing
+ * Compares the whole service with the naive exchange: after each command of a random sequence, all
+ * answers must agree (see `OracleRun`), and all invariants must hold.
+ * Half of the sequences run with the compiled core, and half without it. A failing
  * sequence shrinks by commands.
  */
 test.each([
   { version: 7, where: "in many markets", numRuns: 40, draw: drawCommand },
   { version: 7, where: "in a busy one", numRuns: 15, draw: drawBusyCommand },
+  { version: 7, where: "in sweeps", numRuns: 10, draw: drawSweeps },
   { version: 5, where: "in many markets", numRuns: 30, draw: drawCommand },
   { version: 3, where: "in many markets", numRuns: 10, draw: drawCommand },
   { version: 4, where: "in a busy one", numRuns: 10, draw: drawBusyCommand },

@@ -5,6 +5,7 @@ import { createAccounts } from "../../accounts/accounts-service.ts";
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { Ledger } from "../../accounts/ledger.ts";
 import { Role } from "../../contract/context.ts";
+import { Extensions } from "../../contract/services/extensions/extensions.ts";
 import { findAuctionPrice } from "../markets/auction-price.ts";
 import { exchangeContract } from "../exchange-contract.ts";
 import { heldForOrders, violations } from "../exchange-invariants.ts";
@@ -16,19 +17,30 @@ import {
   RejectionCode,
   OrderType,
   SelfTradePrevention,
-  Side,
   TimeInForce,
   Validity,
   exchangeCodecs,
 } from "../exchange-messages.ts";
 import { Exchange } from "../exchange-service.ts";
 import { STATED_ORDERS } from "../exchange-versions.ts";
-import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
+import { fork } from "../fork/fork.ts";
 import { hostedExchange } from "./compiled-exchange.ts";
 import type { CoverageCount } from "./coverage-count.ts";
 import { NaiveExchange } from "./naive-exchange/naive-exchange.ts";
 import type { NaiveReply } from "./naive-exchange/naive-reply.ts";
-import { Draw, OPERATOR, drawCommand, oracleMarkets, ownerOf, TRADERS } from "./oracle-commands.ts";
+import { OracleAnswers } from "./oracle-answers.ts";
+import {
+  Draw,
+  OPERATOR,
+  drawCommand,
+  type DrawnCommand,
+  oracleMarkets,
+  ownerOf,
+  TRADERS,
+} from "./oracle-commands.ts";
+import { acceptForkFields, drawForkFields } from "./oracle-fork.ts";
+import { OracleHistory } from "./oracle-history.ts";
+import { OracleMarketData } from "./oracle-market-data.ts";
 import { OrderFollower, same } from "./order-follower.ts";
 import { SmallCoreMemory } from "./small-core-memory.ts";
 import { type Message, type Outcome, Scenario } from "../../contract/test/scenario.ts";
@@ -40,7 +52,7 @@ const smallLimits: ExchangeLimits = {
   marketsMax: 6,
   ordersMax: 130,
   datedOrdersMax: 6,
-  customOrdersMax: 20,
+  customOrdersMax: 1_000,
   matchesMax: 2,
   pagesMax: 3,
   pagesOfAccountMax: 1,
@@ -59,11 +71,11 @@ const smallLimits: ExchangeLimits = {
   hoursMax: 2,
 };
 
-/** Runs the real exchange and the naive one side by side. */
+/**
+ * Runs the real exchange and the naive one side by side. After each command, all that a client can learn must agree: the forecast,
+ * the reply, retries, events, balances, market data and the history.
+ */
 export class OracleRun {
-  /** Sends a drawn command to the real exchange. A test may replace it, to ask queries before and after. */
-  send = (scenario: Scenario, name: string, fields: Record<string, unknown>): Outcome =>
-    scenario.when(name, fields);
   private readonly limits: ExchangeLimits;
   private readonly ledger = new Ledger();
   private readonly principals = new PrincipalRoles();
@@ -78,22 +90,29 @@ export class OracleRun {
   private readonly algoIdOf: number[] = [0];
   /** Trades in the first reply to an order, by serial number. */
   private readonly firstFills = new Map<number, unknown>();
-  /** Levels of each market according to its events: side and price to [lots, orders]. */
-  private readonly told = new Map<number, Map<string, [number, number]>>();
-  private readonly sequences = new Map<number, number>();
+  private readonly answers: OracleAnswers;
+  private readonly marketData: OracleMarketData;
   /** Undefined in versions whose events do not tell everything. */
   private readonly follower: OrderFollower | undefined;
+  private readonly history: OracleHistory | undefined;
+  /** A fork's rules and fields apply with the newest version. */
+  private readonly isForked: boolean;
   private copy: SteppedCopy | undefined;
 
-  /** @param isCompiled runs the exchange with its core */
+  /**
+   * @param isCompiled runs the exchange with its core
+   * @param scale factor of all money, with which fills reach the thresholds of fee tiers
+   */
   constructor(
     coverage: CoverageCount,
     version: number,
     isCompiled: boolean,
     otherLimits: Partial<ExchangeLimits> = {},
+    scale: number = 1,
   ) {
     const limits = (this.limits = { ...smallLimits, ...otherLimits });
     if (isCompiled && isCoreTested) this.ledger.moveTo(new SmallCoreMemory());
+    this.isForked = version === exchangeContract.version && fork.contract.version > 0;
     this.exchange = this.newExchange();
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },
@@ -103,14 +122,19 @@ export class OracleRun {
     this.naive = new NaiveExchange(limits, version);
     this.principals.lookUp = (principalId) => (this.naive.disabled.has(principalId) ? 0 : undefined);
     this.scenario.activate(version);
+    if (this.isForked) this.naive.local = this.scenario.activateFork(fork.contract);
+    const ask = (name: string, fields: object): Message =>
+      this.scenario.as(OPERATOR, Role.Operator).ask(name, fields).reply!;
+    this.answers = new OracleAnswers(this.scenario, this.naive, coverage);
+    this.marketData = new OracleMarketData(this.naive, this.idOf, ask);
     if (version >= STATED_ORDERS) {
       this.scenario.at(this.scenario.now + 1); // An order of the activation's very time might be an earlier one.
-      this.follower = new OrderFollower(
-        (name, fields) => this.scenario.as(OPERATOR, Role.Operator).ask(name, fields).reply!,
-      );
+      this.follower = new OrderFollower(ask);
+      this.history = new OracleHistory(ask);
     }
     for (const code of ["SHARE", "MONEY"]) this.ledger.createAsset({ code, decimals: 0 });
-    for (const { accountId, shares, money } of TRADERS) {
+    for (const { accountId, shares, ...trader } of TRADERS) {
+      const money = trader.money * scale;
       this.ledger.openAccount(ownerOf(accountId));
       this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, 1, shares);
       this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, 2, money);
@@ -121,8 +145,12 @@ export class OracleRun {
         held: [0, 0, 0],
       });
     }
-    for (const market of oracleMarkets) {
-      this.scenario.as(OPERATOR, Role.Operator).when("CreateMarket", market).replies("MarketCreated");
+    for (const rules of oracleMarkets) {
+      const market = rules.symbol === "FEES" ? { ...rules, tickSize: rules.tickSize * scale } : rules;
+      this.read(
+        this.scenario.as(OPERATOR, Role.Operator).when("CreateMarket", market).replies("MarketCreated")
+          .events,
+      );
       this.naive.apply("CreateMarket", { ...market }, OPERATOR, Role.Operator, 0);
     }
   }
@@ -140,9 +168,29 @@ export class OracleRun {
     this.read(expired.events);
 
     if (draw.below(60) === 0) this.suspend(draw);
-    if (draw.below(150) === 0) this.restart();
+    const isRestarted = draw.below(150) === 0;
+    if (isRestarted) this.restart();
     if (draw.below(40) === 0) this.disable(draw);
-    const { name, fields, principalId, roles } = drawNext(draw, this.naive, now);
+    const command = drawNext(draw, this.naive, now);
+    const own = this.isForked && command.name === "PlaceOrder" ? drawForkFields(draw) : undefined;
+    if (own !== undefined) command.fields["customFields"] = JSON.stringify(own);
+    try {
+      const { events } = this.execute(command, now);
+      const changesAll =
+        isRestarted || ["SetAccountTerms", "ChangeMarket", "DelistMarket"].includes(command.name);
+      this.retry(
+        changesAll ? this.serialOf.keys() : [...expired.events, ...events].map((event) => event["orderId"]),
+      );
+    } catch (error) {
+      if (error instanceof Error) {
+        error.message += `\nafter ${command.name} ${JSON.stringify(command.fields)}`;
+      }
+      throw error;
+    }
+    this.continueCopy(1 + (seed % 600));
+  }
+
+  private execute({ name, fields, principalId, roles }: DrawnCommand, now: number): Outcome {
     const real = { ...fields };
     for (const name of ["orderId", "cancelOrderId", "insteadOfOrderId", "afterOrderId"]) {
       const serial = real[name];
@@ -151,7 +199,8 @@ export class OracleRun {
     if (name === "CancelWorkedOrder") {
       real["workedOrderId"] = this.algoIdOf[real["workedOrderId"] as number] ?? real["workedOrderId"];
     }
-    const outcome = this.send(this.scenario.as(principalId, roles), name, real);
+    this.scenario.as(principalId, roles);
+    const outcome = name === "PlaceOrder" ? this.answers.place(real) : this.scenario.when(name, real);
     const known = this.naive.serial;
     const expected = this.naive.apply(name, fields, principalId, roles, now);
     this.learnNew(outcome.events);
@@ -170,12 +219,14 @@ export class OracleRun {
     this.follower?.compareOpenOrders(TRADERS.map(({ accountId }) => accountId));
     same(violations(this.exchange.trading), []);
     same(this.ledger.violations(), []);
-    this.continueCopy(1 + (seed % 600));
+    return outcome;
   }
 
-  /** True if an iceberg of this side has lots that the book does not show. */
-  hidesLots(marketId: number, side: Side): boolean {
-    return this.naive.resting(marketId, side).some(({ remaining, shown }) => shown < remaining);
+  private retry(orderIds: Iterable<unknown>): void {
+    for (const orderId of new Set(orderIds) as Set<number>) {
+      const serial = this.serialOf.get(orderId);
+      if (serial !== undefined) this.answers.retry(orderId, serial);
+    }
   }
 
   /** Keeps a copy for a snapshot under way at all times, so that each kind of change meets one. */
@@ -207,7 +258,10 @@ export class OracleRun {
   }
 
   private newExchange(): Exchange {
-    return new Exchange(this.ledger, this.limits, undefined, this.principals);
+    const extensions = new Extensions();
+    const exchange = new Exchange(this.ledger, this.limits, extensions, this.principals);
+    if (this.isForked) acceptForkFields(extensions);
+    return exchange;
   }
 
   /** Disables one owner, or none. */
@@ -277,7 +331,11 @@ export class OracleRun {
         value = this.algoIdOf[value!] ?? value;
       }
       // Some rejections have a 0 without meaning.
-      same([label, reply["value"] ?? 0], [expected["rejection"], value ?? 0]);
+      same(
+        [label, reply["value"] ?? 0],
+        [expected["rejection"], value ?? 0],
+        "the rejection differs from the oracle's",
+      );
       return;
     }
     const translated = { ...expected };
@@ -301,7 +359,7 @@ export class OracleRun {
       furtherFillCount = 0,
       ...fields
     } = reply;
-    same(sorted(fields), sorted(translated));
+    same(meaningful(fields), meaningful(translated), "the reply differs from the oracle's");
     same(furtherFillCount, 0);
     if (fills === undefined) return;
     const serial = expected["orderId"] as number;
@@ -334,7 +392,7 @@ export class OracleRun {
         quoteAmount: price * quantity * this.naive.markets[marketId - 1]!.rules.tickSize,
         feeAmount: takerFee,
       }));
-    same(fills, expected);
+    same(fills, expected, "the reply's fills differ from the oracle's");
   }
 
   private compareTrades(events: readonly Message[]): void {
@@ -359,7 +417,7 @@ export class OracleRun {
     const expected = this.naive.trades.map(
       ({ buyerId: _buyerId, sellerId: _sellerId, isForgotten: _isForgotten, ...trade }) => trade,
     );
-    same(trades, expected);
+    same(trades, expected, "the events of the trades differ from the oracle's");
   }
 
   private compareReasons(events: readonly Message[]): void {
@@ -373,24 +431,15 @@ export class OracleRun {
     }
   }
 
-  /** Rebuilds the orders and the books from the events. */
+  /** Rebuilds the orders, the books and the history from the events. */
   private read(events: readonly Message[]): void {
     this.follower?.follow(events);
+    this.marketData.follow(events);
+    this.history?.follow(events, this.scenario.now);
     for (const event of events) {
       if (event.template === "OrderAmended" && event["reason"] !== undefined) {
         this.coverage.add("resized", nameOf(CancelReason, event["reason"] as number));
       }
-      if (event.template !== "BookLevelChanged") continue;
-      const marketId = event["marketId"] as number;
-      const sequence = (this.sequences.get(marketId) ?? 0) + 1;
-      same(event["sequence"], sequence);
-      this.sequences.set(marketId, sequence);
-      const levels = this.told.get(marketId) ?? new Map<string, [number, number]>();
-      this.told.set(marketId, levels);
-      const key = `${event["side"] as number} ${event["priceTicks"] as number}`;
-      const lots = event["quantityLots"] as number;
-      if (lots === 0) levels.delete(key);
-      else levels.set(key, [lots, event["orderCount"] as number]);
     }
   }
 
@@ -399,7 +448,11 @@ export class OracleRun {
       const { free, held } = this.naive.accounts[accountId]!;
       for (const assetId of [1, 2]) {
         const real = [this.ledger.freeOf(accountId, assetId), this.ledger.heldOf(accountId, assetId)];
-        same(real, [free[assetId], held[assetId]]);
+        same(
+          real,
+          [free[assetId], held[assetId]],
+          `the free and held balance of account ${accountId} differ from the oracle's`,
+        );
         same(heldForOrders(this.exchange.trading, accountId).get(assetId) ?? 0, held[assetId]);
       }
     }
@@ -408,26 +461,13 @@ export class OracleRun {
   private compareBooks(): void {
     for (const market of this.exchange.trading.markets.all()) {
       const { book } = market;
-      const real: [number, number, number, number][] = [];
-      for (let price = book.bestBid; price !== NO_BID; price = book.behind(Side.Buy, price)) {
-        real.push([Side.Buy, price, book.quantityAt(Side.Buy, price), book.countAt(Side.Buy, price)]);
-      }
-      for (let price = book.bestOffer; price !== NO_OFFER; price = book.behind(Side.Sell, price)) {
-        real.push([Side.Sell, price, book.quantityAt(Side.Sell, price), book.countAt(Side.Sell, price)]);
-      }
-      const naive = [Side.Buy, Side.Sell].flatMap((side) =>
-        this.naive.levels(market.id, side).map((level) => [side, ...level]),
-      );
-      same(real, naive);
-      const told = this.told.get(market.id) ?? new Map<string, [number, number]>();
-      same(told.size, naive.length);
+      this.marketData.compare(market.id);
       const model = this.naive.markets[market.id - 1]!;
       same([market.phase, book.isCalled, market.bandMiddle], [model.phase, model.called, model.middle]);
       if (book.isCalled) {
         same(findAuctionPrice(market), this.naive.auctionPrice(model));
         this.coverage.add("phase", nameOf(MarketPhase, market.phase));
       }
-      for (const [side, price, lots, count] of naive) same(told.get(`${side} ${price}`), [lots, count]);
     }
   }
 
@@ -478,10 +518,10 @@ export class OracleRun {
 }
 
 /** Leaves out a rejection's value of 0, which has no meaning in some. */
-function sorted(fields: object): [string, unknown][] {
-  return Object.entries(fields)
-    .filter(([name, value]) => !name.endsWith("RejectionValue") || (value ?? 0) !== 0)
-    .toSorted(([a], [b]) => (a < b ? -1 : 1));
+function meaningful(fields: object): object {
+  return Object.fromEntries(
+    Object.entries(fields).filter(([name, value]) => !name.endsWith("RejectionValue") || (value ?? 0) !== 0),
+  );
 }
 
 function nameOf(values: Record<string, number>, value: number): string {

@@ -131,6 +131,72 @@ export function drawBusyCommand(draw: Draw, naive: NaiveExchange, now: number): 
   return inVersion7(draw, naive, drawBusy(draw, naive, now));
 }
 
+/** Draws orders for a deep book of two accounts, in which own orders and large orders meet all the time. */
+export function drawCrowded(draw: Draw, naive: NaiveExchange, now: number): DrawnCommand {
+  if (naive.markets[0]!.rules.openOrdersMax < 50) return drawBusyCommand(draw, naive, now);
+  const accountId = draw.of([2, 3]);
+  const side = draw.of([Side.Buy, Side.Sell]);
+  const selfTradePrevention = draw.of(Object.values(SelfTradePrevention));
+  const timeInForce = draw.of([TimeInForce.ImmediateOrCancel, TimeInForce.FillOrKill]);
+  const resting = {
+    type: OrderType.Limit,
+    timeInForce: TimeInForce.GoodTillCancelled,
+    priceTicks: side === Side.Buy ? 99 - draw.below(2) : 100 + draw.below(2),
+    quantityLots: 1 + draw.below(9),
+    ...(draw.once(8) && { visibleLots: 1 + draw.below(3) }),
+  };
+  const taking = draw.of([
+    { type: OrderType.Market, timeInForce, quantityLots: 1 + draw.below(25) },
+    { type: OrderType.Market, timeInForce, quantityLots: 0, quoteAmount: draw.below(12_000) },
+    { type: OrderType.Limit, timeInForce, quantityLots: 1 + draw.below(25), priceTicks: 98 + draw.below(4) },
+  ]);
+  const fields = { accountId, marketId: 1, side, selfTradePrevention, postOnly: false };
+  const terms = draw.once(3) ? taking : resting;
+  return {
+    name: "PlaceOrder",
+    fields: { ...fields, ...terms },
+    principalId: ownerOf(accountId),
+    roles: Role.Trader,
+  };
+}
+
+/**
+ * Draws orders that sweep several levels, rest, and trade again, while the accounts' rates change. Amounts follow the tick size of
+ * the market.
+ */
+export function drawSweeps(draw: Draw, naive: NaiveExchange, now: number): DrawnCommand {
+  const { openOrdersMax, tickSize } = naive.markets[0]!.rules;
+  if (openOrdersMax < 50 || draw.once(6)) return drawBusyCommand(draw, naive, now);
+  const accountId = draw.of([2, 3, 4]);
+  if (draw.once(15)) {
+    const fields = { accountId, takerFeePpm: draw.below(2_500) };
+    return { name: "SetAccountTerms", fields, principalId: OPERATOR, roles: Role.Operator };
+  }
+  const side = draw.of([Side.Buy, Side.Sell]);
+  const reach = draw.once(3) ? draw.below(4) : -1 - draw.below(3);
+  const byLimit = {
+    type: OrderType.Limit,
+    timeInForce: TimeInForce.GoodTillCancelled,
+    priceTicks: side === Side.Buy ? 100 + reach : 100 - reach,
+    quantityLots: 1 + draw.below(reach < 0 ? 6 : 40),
+    ...(draw.once(25) && { visibleLots: 1 + draw.below(3) }),
+  };
+  const byAmount = {
+    type: OrderType.Market,
+    timeInForce: TimeInForce.ImmediateOrCancel,
+    quantityLots: 0,
+    quoteAmount: draw.below(2_000) * tickSize,
+  };
+  const selfTradePrevention = draw.once(4) ? SelfTradePrevention.Decrement : SelfTradePrevention.None;
+  const fields = { accountId, marketId: 1, side, selfTradePrevention, postOnly: false, clientOrderId: now };
+  return {
+    name: "PlaceOrder",
+    fields: { ...fields, ...(draw.once(10) ? byAmount : byLimit) },
+    principalId: ownerOf(accountId),
+    roles: Role.Trader,
+  };
+}
+
 /** Adds names and markets to a command, or repeats an earlier joint one in its place. */
 function inVersion7(draw: Draw, naive: NaiveExchange, command: DrawnCommand): DrawnCommand {
   if (naive.version < 7) return command;

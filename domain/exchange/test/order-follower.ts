@@ -90,6 +90,6 @@ export class OrderFollower {
 const remainingOf = (order: LivingOrder): number => (isClosed(order) ? 0 : order.remainingLots);
 
 /** Compares like `expect(real).toEqual(expected)`, which is too slow for a hundred comparisons for each command. */
-export function same(real: unknown, expected: unknown): void {
-  if (!isDeepStrictEqual(real, expected)) expect(real).toEqual(expected);
+export function same(real: unknown, expected: unknown, complaint?: string): void {
+  if (!isDeepStrictEqual(real, expected)) expect(real, complaint).toEqual(expected);
 }

@@ -43,7 +43,7 @@ export class BracketLegs {
       triggers.release(leg, market);
       leg.waitsFrom = market.tradeId;
     }
-    this.holdIfAlone(leg, market);
+    this.holdIfAlone(leg, market, context);
   }
 
   /** Reduces a triggered leg to the lots that the account still owns, because another order may have sold some. */
@@ -61,7 +61,7 @@ export class BracketLegs {
   /** Lets a leg that is in no book wait for its turn, or for the next trade that triggers it. */
   waitAgain(leg: Order, market: Market, context: Context): void {
     this.trading.lifecycle.wait(leg, market, context);
-    this.holdIfAlone(leg, market);
+    this.holdIfAlone(leg, market, context);
   }
 
   /** Reduces a resting leg, which keeps its priority. */
@@ -69,23 +69,21 @@ export class BracketLegs {
     const { data, lifecycle } = this.trading;
     lifecycle.reduce(leg, lots, { keptPriority: true }, market, context);
     data.orderReduced(leg, market, context);
-    data.levelChanged(market, leg.side, leg.price, context);
+    data.publishLevels(market, context);
   }
 
   /** Takes a leg that grows out of the book, so that it enters again with its new lots. */
   private requeue(leg: Order, market: Market, context: Context): void {
-    const { data, lifecycle } = this.trading;
-    lifecycle.withdraw(leg, market, context);
-    data.levelChanged(market, leg.side, leg.price, context);
+    this.trading.lifecycle.withdrawToRequeue(leg, market, context);
     leg.isDue = true;
     this.waitAgain(leg, market, context);
   }
 
   /** Holds the lots of a leg that waits alone, so that no other order sells them. Of two legs, the one in the book holds them. */
-  private holdIfAlone(leg: Order, market: Market): void {
+  private holdIfAlone(leg: Order, market: Market, context: Context): void {
     const { settlement } = this.trading;
     if (leg.partner !== undefined || leg.isDue) return;
-    const need = settlement.needFor(leg, market, leg.openLots);
+    const need = settlement.needFor(leg, market, leg.openLots, leg.costPrice, context);
     if (need > leg.held) settlement.coverPartly(leg, market, need);
     else settlement.keep(leg, market, need);
   }

@@ -66,17 +66,18 @@ export class CallAuctions {
   private tradeAt(price: number, market: Market, context: Context): boolean {
     const { data, limits, matching } = this.trading;
     const { book } = market;
-    let [bid, offer] = [0, 0];
     while (book.bestBid >= price && book.bestOffer <= price && matching.matchesCount < limits.matchesMax) {
-      bid = book.bestBid;
-      offer = book.bestOffer;
       matching.matchesCount++;
-      matching.cross(book.oldestAt(BUY, bid)!, book.oldestAt(SELL, offer)!, price, market, context);
-      if (book.bestBid !== bid) data.levelChanged(market, BUY, bid, context);
-      if (book.bestOffer !== offer) data.levelChanged(market, SELL, offer, context);
+      matching.cross(
+        book.oldestAt(BUY, book.bestBid)!,
+        book.oldestAt(SELL, book.bestOffer)!,
+        price,
+        market,
+        context,
+      );
+      data.publishSweptLevels(market, context);
     }
-    if (bid !== 0 && book.bestBid === bid) data.levelChanged(market, BUY, bid, context);
-    if (offer !== 0 && book.bestOffer === offer) data.levelChanged(market, SELL, offer, context);
+    data.publishLevels(market, context);
     return book.bestBid < price || book.bestOffer > price;
   }
 

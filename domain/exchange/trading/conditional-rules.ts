@@ -16,6 +16,7 @@ import { QUANTITY_LOTS_MAX } from "../markets/market-rules.ts";
 import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
 import { endsOf } from "../markets/trading-hours.ts";
 import { observedPrice, risesFor } from "../markets/trigger-prices.ts";
+import { heldRatePpm } from "../orders/fee-rates.ts";
 import { withoutFee } from "../orders/fees.ts";
 import { isResting } from "../orders/order.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
@@ -54,7 +55,7 @@ export function quantityOf(
   if (type === OrderType.Limit || quantityLots !== 0 || request.visibleLots !== undefined) {
     return new Rejection(RejectionCode.BadTerms);
   }
-  const ratePpm = rules.terms.highestFeePpm(accountId, market.rules);
+  const ratePpm = heldRatePpm(rules.terms, accountId, market, context);
   const spend = side === Side.Buy ? withoutFee(quoteAmount, ratePpm) : quoteAmount;
   const sweep = rules.sweep(request, QUANTITY_LOTS_MAX, spend, market);
   const lots = context.version < SHORT_AMOUNTS ? sweep.lots : wantedLots(sweep, spend, market);

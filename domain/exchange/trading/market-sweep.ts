@@ -17,7 +17,7 @@ export interface SweepBounds {
   readonly spend: number;
   /** True for a resting order that is cancelled, and not traded with. */
   readonly isSkipped?: ((maker: Order) => boolean) | undefined;
-  /** True to leave out the lots that icebergs hide. */
+  /** True to leave out the orders that are not shown, and the lots that icebergs hide. */
   readonly onlyShown?: boolean | undefined;
 }
 
@@ -27,7 +27,8 @@ export interface SweepBounds {
  */
 export function sweepBook(market: Market, side: Side, bounds: SweepBounds): Sweep {
   const sweep = { limit: side === Side.Buy ? NO_BID : NO_OFFER, lots: 0, notional: 0, isSpent: false };
-  for (const price of market.book.pricesAgainst(side, bounds.price)) {
+  const book = bounds.onlyShown ? market.book.shown : market.book;
+  for (const price of book.pricesAgainst(side, bounds.price)) {
     const available = market.openLotsAt(opposite(side), price, bounds.isSkipped, bounds.onlyShown);
     const affordable = Math.floor((bounds.spend - sweep.notional) / market.notionalOf(price, 1));
     const lots = Math.min(bounds.lots - sweep.lots, available, affordable);

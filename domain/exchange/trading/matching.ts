@@ -25,8 +25,6 @@ export class Matching {
    */
   match(taker: Order, market: Market, limit: number, context: Context): CancelReason | undefined {
     const { data, limits, selfTrades } = this.trading;
-    const makerSide = opposite(taker.side);
-    let changedPrice = 0; // Each level is published once, after its last change.
     let reason: CancelReason | undefined;
     let matches = 0;
     while (reason === undefined && taker.remaining > 0) {
@@ -37,22 +35,21 @@ export class Matching {
         break;
       }
       const prevention = selfTrades.preventionOf(taker, maker);
-      if (maker.price !== changedPrice && prevention !== SelfTradePrevention.CancelNewest) {
-        if (changedPrice !== 0) data.levelChanged(market, makerSide, changedPrice, context);
-        changedPrice = maker.price;
-      }
+      // `CancelNewest` ends the sweep, and its event comes before that of the last level.
+      if (prevention !== SelfTradePrevention.CancelNewest) data.publishSweptLevels(market, context);
       if (prevention === SelfTradePrevention.None) this.trade(taker, maker, maker.price, market, context);
       else reason = selfTrades.prevent(taker, maker, market, context);
     }
-    if (changedPrice !== 0) data.levelChanged(market, makerSide, changedPrice, context);
+    data.publishLevels(market, context);
     this.matchesCount += matches;
     return reason;
   }
 
   /** True if `match` would trade at least these lots, before another rule ends the order. Changes nothing. */
-  wouldFill(taker: Taker, lots: number, { book }: Market, limit: number): boolean {
+  wouldFill(taker: Taker, lots: number, market: Market, limit: number): boolean {
     const { limits, selfTrades } = this.trading;
     const onlyShown = "cause" in taker && taker.isForecast === true;
+    const book = onlyShown ? market.book.shown : market.book;
     let wanted = lots;
     let matches = 0;
     for (const price of book.pricesAgainst(taker.side, limit)) {
@@ -81,14 +78,14 @@ export class Matching {
     this.trade(taker, maker, price, market, context);
     lifecycle.afterFill(taker, market, context);
     // The common price may be better than their limits.
-    if (!taker.isClosed) settlement.trim(taker, market);
-    if (!maker.isClosed) settlement.trim(maker, market);
+    if (!taker.isClosed) settlement.trim(taker, market, context);
+    if (!maker.isClosed) settlement.trim(maker, market, context);
   }
 
   private trade(taker: Order, maker: Order, price: number, market: Market, context: Context): void {
     const { data, events, hooks, lifecycle, settlement, trades } = this.trading;
     const quantity = Math.min(taker.remaining, maker.remaining);
-    const settled = settlement.settle(maker, taker, price, quantity, market);
+    const settled = settlement.settle(maker, taker, price, quantity, market, context);
     market.book.reduceOrder(maker, quantity);
     taker.remaining -= quantity;
     const match = hooks.fee.isUsed ? correctFees(this.trading, settled, market, context) : settled;

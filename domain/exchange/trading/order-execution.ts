@@ -3,6 +3,7 @@ import { CancelReason, OrderStatus, OrderType, Side, TimeInForce } from "../exch
 import { TRIMMED_HOLDS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { NO_BID, NO_OFFER, PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
+import type { BookView } from "../markets/shown-book.ts";
 import { isResting, type Order } from "../orders/order.ts";
 import type { Taker } from "./matching.ts";
 import type { Trading } from "./trading.ts";
@@ -65,14 +66,15 @@ export class OrderExecution {
   private rest(order: Order, market: Market, context: Context): OrderStatus {
     // A traded or amended order may need less, and so may one that has waited. A snapshot drops details that change nothing.
     const mayNeedLess = order.isDetailed || (order.hasTerms && context.version >= TRIMMED_HOLDS);
-    if (mayNeedLess) this.trading.settlement.trim(order, market);
+    if (mayNeedLess) this.trading.settlement.trim(order, market, context);
     this.trading.lifecycle.rest(order, market, context);
     return order.status;
   }
 }
 
 /** Returns the worst price in ticks at which an order may trade before an auction has to find a price. */
-export function boundOf(side: number, { book, highestTrade, lowestTrade }: Market, limit: number): number {
+export function boundOf(side: number, market: Market, limit: number, book: BookView = market.book): number {
+  const { highestTrade, lowestTrade } = market;
   if (side === Side.Buy) return book.bestOffer < lowestTrade ? NO_BID : Math.min(limit, highestTrade);
   return book.bestBid > highestTrade ? NO_OFFER : Math.max(limit, lowestTrade);
 }

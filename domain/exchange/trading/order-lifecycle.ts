@@ -42,7 +42,7 @@ export class OrderLifecycle {
     if (opensPage && context.version >= PAGES_OF_ACCOUNTS) orders.holdPage(order);
     this.list(order, context);
     data.orderQueued(order, market, context);
-    data.levelChanged(market, order.side, order.price, context);
+    data.publishLevels(market, context);
   }
 
   /** Lets an order wait for what its terms name. */
@@ -66,11 +66,11 @@ export class OrderLifecycle {
     if (change !== 0 || isRequested) this.trading.events.amended(order, keptPriority, context, reason);
   }
 
-  /** Takes shown lots off a resting order, which leaves the book if it shows no others. The caller publishes the book. */
+  /** Takes shown lots off a resting order, which leaves the book if it shows no others. The caller publishes the order. */
   reduce(order: Order, lots: number, resizing: Resizing, market: Market, context: Context): void {
     market.book.reduceLevel(order, lots);
     this.resize(order, order.openLots - lots, resizing, context);
-    this.trading.settlement.trim(order, market);
+    this.trading.settlement.trim(order, market, context);
   }
 
   /** Ends an order's wait for its parent, with at most these lots. It may still wait for its trigger. */
@@ -101,7 +101,7 @@ export class OrderLifecycle {
     data.orderQueued(order, market, context);
   }
 
-  /** Takes an open order out of the book, or out of its wait. The caller publishes the level. */
+  /** Takes an open order out of the book, or out of its wait. */
   withdraw(order: Order, market: Market, context: Context): void {
     if (order.isWaiting) market.triggers!.remove(order);
     else {
@@ -111,7 +111,13 @@ export class OrderLifecycle {
     this.unlist(order, market, context);
   }
 
-  /** Cancels a resting or waiting order. The caller publishes the level, as `Trading.cancel` does. */
+  /** Withdraws a resting order that is to enter the book again. */
+  withdrawToRequeue(order: Order, market: Market, context: Context): void {
+    this.withdraw(order, market, context);
+    this.trading.data.publishLevels(market, context);
+  }
+
+  /** Cancels a resting or waiting order. */
   cancel(order: Order, market: Market, reason: CancelReason, context: Context): void {
     this.withdraw(order, market, context);
     this.markCancelled(order, reason, context);

@@ -209,13 +209,13 @@ export class OrderRules {
 
   /** Checks an order that may rest: it needs a page of prices, and nothing to trade with if it is post-only. */
   checkResting(
-    { accountId, postOnly, side }: Applicant,
+    { accountId, isForecast, postOnly, side }: Applicant,
     price: number,
     { book, phase }: Market,
     context: Pick<Context, "version">,
   ): Rejection | undefined {
     if (postOnly || phase === MarketPhase.PostOnly) {
-      const maker = book.nextMaker(side, price);
+      const maker = (isForecast ? book.shown : book).nextMaker(side, price);
       if (maker !== undefined) return new Rejection(RejectionCode.PostOnlyWouldTrade, maker.price);
     }
     if (book.hasPageAt(price)) return undefined;

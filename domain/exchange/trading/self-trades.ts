@@ -51,6 +51,8 @@ export class SelfTrades {
     const takerLeft = Math.max(0, taker.openLots - takerLoss);
     const makerLeft = Math.max(0, maker.openLots - makerLoss);
     this.trading.events.prevented(taker, maker, quantity, takerLeft, makerLeft, context);
+    // Stored logs have an event for both levels, even if one of the orders loses nothing.
+    for (const order of [maker, taker]) market.book.noteChange(order);
     this.decrement(maker, makerLoss, market, context);
     this.decrement(taker, takerLoss, market, context);
   }

@@ -1,9 +1,11 @@
 import { AMOUNT_MAX, type Accounts } from "../../accounts/accounts.ts";
+import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { invariant } from "../../contract/values/invariant.ts";
-import { RejectionCode, Side } from "../exchange-messages.ts";
+import { Liquidity, RejectionCode, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { AccountTerms } from "../orders/account-terms.ts";
+import { heldRatePpm, payerOf, ratePpmOf } from "../orders/fee-rates.ts";
 import { chargeOrder, worstFee } from "../orders/fees.ts";
 import type { Order } from "../orders/order.ts";
 
@@ -22,6 +24,8 @@ export interface Match {
  * Holds, pays and releases the money and lots of orders. A buy holds quote money for price, quantity and the
  * worst case of the fee; a sell holds the lots that it offers. `order.held` is the rest of its hold, so
  * the held balance of an account is the sum over its open orders (and the holds of other services).
+ *
+ * Fee tiers depend on the context. A caller that passes none gets the usual rates.
  */
 export class Settlement {
   constructor(
@@ -30,13 +34,18 @@ export class Settlement {
   ) {}
 
   /** Pays a trade: lots to the buyer, their price to the seller, both fees to the fee account. */
-  settle(maker: Order, taker: Order, price: number, quantity: number, market: Market): Match {
+  settle(
+    maker: Order,
+    taker: Order,
+    price: number,
+    quantity: number,
+    market: Market,
+    context: Context | undefined,
+  ): Match {
     const { rules } = market;
     const notional = market.notionalOf(price, quantity);
-    const makerFeePpm = this.terms.makerFeePpm(maker.accountId, rules);
-    const takerFeePpm = this.terms.takerFeePpm(taker.accountId, rules);
-    const makerFee = chargeOrder(maker, notional, makerFeePpm);
-    const takerFee = chargeOrder(taker, notional, takerFeePpm);
+    const makerFee = this.charge(maker, Liquidity.Maker, quantity, notional, market, context);
+    const takerFee = this.charge(taker, Liquidity.Taker, quantity, notional, market, context);
 
     const takerBuys = taker.side === Side.Buy;
     const buyer = takerBuys ? taker : maker;
@@ -49,20 +58,22 @@ export class Settlement {
   }
 
   /** Returns the amount that an order must hold; a result above AMOUNT_MAX is out of range. */
-  needOf(accountId: number, { rules }: Market, side: number, notional: number, quantity: number): number {
-    if (side !== Side.Buy) return quantity * rules.lotSize;
+  needOf(
+    accountId: number,
+    market: Market,
+    side: number,
+    notional: number,
+    quantity: number,
+    context: Context | undefined,
+  ): number {
+    if (side !== Side.Buy) return quantity * market.rules.lotSize;
     if (notional > AMOUNT_MAX) return notional;
-    return notional + worstFee(notional, this.terms.highestFeePpm(accountId, rules));
+    return notional + worstFee(notional, heldRatePpm(this.terms, accountId, market, context));
   }
 
-  /** Returns the amount that an open order must hold for some of its lots; one at market counts at its trigger price. */
-  needFor(
-    order: Order,
-    market: Market,
-    lots: number,
-    price: number = order.price || order.triggerPriceTicks,
-  ): number {
-    return this.needOf(order.accountId, market, order.side, market.notionalOf(price, lots), lots);
+  /** Returns the amount that an open order must hold for some of its lots at a price. */
+  needFor(order: Order, market: Market, lots: number, price: number, context: Context | undefined): number {
+    return this.needOf(order.accountId, market, order.side, market.notionalOf(price, lots), lots, context);
   }
 
   /** Returns the free balance from which an order would pay. */
@@ -96,8 +107,8 @@ export class Settlement {
   }
 
   /** Releases the part of an open order's hold that the rest does not need. */
-  trim(order: Order, market: Market): void {
-    this.keep(order, market, this.needFor(order, market, order.openLots, order.price));
+  trim(order: Order, market: Market, context: Context | undefined): void {
+    this.keep(order, market, this.needFor(order, market, order.openLots, order.price, context));
   }
 
   /** Releases the whole hold of an order. */
@@ -105,11 +116,33 @@ export class Settlement {
     this.keep(order, market, 0);
   }
 
+  private charge(
+    order: Order,
+    liquidity: Liquidity,
+    lots: number,
+    notional: number,
+    market: Market,
+    context: Context | undefined,
+  ): number {
+    const payer = payerOf(this.terms, order.accountId, liquidity, market);
+    const ratePpm = ratePpmOf(payer, { order, orderLots: order.quantity, lots, notional }, context);
+    const isCovered = ratePpm <= payer.usualPpm || holdsFeeAt(ratePpm, order, market);
+    return chargeOrder(order, notional, isCovered ? ratePpm : payer.usualPpm);
+  }
+
   private pay(from: Order, toAccountId: number, assetId: number, amount: number): void {
     const code = this.accounts.settle(from.accountId, toAccountId, assetId, amount);
     invariant(code === 0);
     from.held -= amount;
   }
+}
+
+/** False for a bid that has rested since before a higher rate took effect, and so holds too little for its open lots. */
+function holdsFeeAt(ratePpm: number, order: Order, market: Market): boolean {
+  if (order.side !== Side.Buy) return true;
+  const { fee, feeResidual, placedAt } = order;
+  const notional = market.notionalOf(order.price, order.openLots);
+  return order.held >= notional + chargeOrder({ fee, feeResidual, placedAt }, notional, ratePpm);
 }
 
 type Holder = Pick<Order, "accountId" | "side" | "held">;

@@ -3,6 +3,8 @@ import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { Extensions } from "../../contract/services/extensions/extensions.ts";
 import { OrderHooks } from "../extensions/order-hooks.ts";
+import { fork } from "../fork/fork.ts";
+import { ForkHandlers } from "../fork/fork-handlers.ts";
 import { AccountTerms } from "../orders/account-terms.ts";
 import { BalanceEvents } from "./balance-events.ts";
 import { CallAuctions } from "./call-auctions.ts";
@@ -52,6 +54,7 @@ export class Trading {
   readonly phases: MarketPhases = new MarketPhases(this);
   readonly auctions: CallAuctions = new CallAuctions(this);
   readonly balances: BalanceEvents = new BalanceEvents(this);
+  readonly fork: ForkHandlers = new ForkHandlers(fork.entrance(this));
   private readonly triggered = new TriggeredOrders(this);
 
   constructor(accounts: Accounts, limits: ExchangeLimits, extensions: Extensions = new Extensions()) {
@@ -62,7 +65,8 @@ export class Trading {
     this.orders = new Orders(limits, memory);
     this.failedReplacements = new FailedReplacements(limits.rememberedUs);
     const { pool } = this.orders;
-    this.hooks = new OrderHooks(extensions, limits.customOrdersMax);
+    this.hooks = new OrderHooks(extensions, limits.customOrdersMax, pool.customFields);
+    extensions.forkHandlers.set("trading", this.fork);
     this.algoOrders = new AlgoOrders(pool, limits.workedOrdersMax);
     this.markets = new Markets(limits, pool, memory);
     accounts.keepAssets?.((assetId) => this.markets.usesAsset(assetId));
@@ -90,9 +94,8 @@ export class Trading {
 
   /** Cancels an open order, and publishes the change of its price level. */
   cancel(order: Order, market: Market, reason: CancelReason, context: Context): void {
-    const { isWaiting, price, side } = order;
     this.lifecycle.cancel(order, market, reason, context);
-    if (!isWaiting) this.data.levelChanged(market, side, price, context);
+    this.data.publishLevels(market, context);
   }
 
   /**
@@ -100,6 +103,7 @@ export class Trading {
    * trades.
    */
   finish(market: Market, context: Context): void {
+    this.data.publishLevels(market, context);
     if (market.triggers?.hasWork === true) this.triggered.run(market, context);
     this.matching.matchesCount = 0;
     if (this.terms.hasToldBalances) this.balances.tellTraders(market, context);

@@ -14,6 +14,7 @@ import {
 import { PHASED_TRIGGERS, STANDING_PRICE } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { observeTrades } from "../markets/trigger-prices.ts";
+import { heldRatePpm } from "../orders/fee-rates.ts";
 import { withoutFee } from "../orders/fees.ts";
 import { isResting, type Order } from "../orders/order.ts";
 import { BracketLegs } from "./bracket-legs.ts";
@@ -110,7 +111,7 @@ export class TriggeredOrders {
         ? this.costAtLimit(order, market, context)
         : this.fitToMarket(order, market, context));
     if (cost instanceof Rejection) return cost;
-    const need = settlement.needOf(order.accountId, market, order.side, cost.notional, cost.lots);
+    const need = settlement.needOf(order.accountId, market, order.side, cost.notional, cost.lots, context);
     return settlement.cover(order, market, need) ?? this.askExtensions(order, cost, market, context) ?? cost;
   }
 
@@ -132,7 +133,7 @@ export class TriggeredOrders {
       return cost;
     }
     const money = order.held + settlement.freeFor(order, market);
-    const ratePpm = terms.highestFeePpm(order.accountId, market.rules);
+    const ratePpm = heldRatePpm(terms, order.accountId, market, context);
     const spend = order.side === Side.Buy ? withoutFee(money, ratePpm) : Infinity;
     const sweep = rules.costAtMarket(order, order.remaining, spend, market);
     if (sweep instanceof Rejection || !sweep.isSpent) return sweep;

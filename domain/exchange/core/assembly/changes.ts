@@ -4,9 +4,9 @@ import { fetchLevel, isNearOthers, levelAt, removeFromBook } from "./book";
 import { slotOfId } from "./client-order-ids";
 import {
   AmendOrder,
-  AmendOrderV7,
+  AmendOrderLater,
   CancelOrder,
-  CancelOrderV7,
+  CancelOrderLater,
   CancelReason,
   OrderStatus,
 } from "./core-messages";
@@ -34,13 +34,13 @@ import { CHANGED_TRIGGERS, GUARDED_MARKETS } from "./versions";
 export const ANY_MARKET = -1;
 
 /** Takes the longer form of a cancel, if its only later field is the market. */
-export function cancelInMarket(message: CancelOrderV7, command: Command): bool {
+export function cancelInMarket(message: CancelOrderLater, command: Command): bool {
   if (turn().version < GUARDED_MARKETS || message.hasOnlyWhen) return false;
   return cancel(changetype<CancelOrder>(message), command, message.marketId);
 }
 
 /** Does the same for an amendment. */
-export function amendInMarket(message: AmendOrderV7, command: Command): bool {
+export function amendInMarket(message: AmendOrderLater, command: Command): bool {
   if (turn().version < GUARDED_MARKETS || message.hasExpiresAtUs) return false;
   if (message.hasTriggerPriceTicks || message.hasTrailingTicks || message.hasTrailsFromPriceTicks) {
     return false;

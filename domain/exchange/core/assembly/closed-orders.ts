@@ -3,6 +3,7 @@ import { saveClosedOrder } from "./exchange";
 import {
   closedCounters,
   detailsOf,
+  firstFeeOf,
   nextSequence,
   placedAt,
   places,
@@ -71,7 +72,12 @@ export function remember(order: Order): bool {
   store<u16>(places.closedHashes + (number << 1), hashOf(<i64>order.clientOrderId));
   copyOrder(order, recordAt(number));
   const details = changetype<Details>(places.closedDetails + (number << 6));
-  if (order.isDetailed) copyDetails(detailsOf(order), details);
+  if (order.isDetailed) {
+    copyDetails(detailsOf(order), details);
+    if (details.firstExecuted > 0 && details.firstRemaining > 0) {
+      store<f64>(places.closedFirstFees + (number << 3), load<f64>(firstFeeOf(order)));
+    }
+  }
   if (hasHighMarket(order)) details.highMarket = detailsOf(order).highMarket;
   return true;
 }

@@ -164,7 +164,7 @@ export class CancelOrder {
 
 /** Cancels the open quantity of an order. Give exactly one of its two ids. */
 @unmanaged
-export class CancelOrderV7 {
+export class CancelOrderLater {
   /** True if a message is this command without fields of later versions, from a caller with one of its roles. */
   static isAt(message: usize, roles: i32): bool {
     const isThis = load<i32>(message) == 196633 && load<u16>(message, 4) == 2;
@@ -255,7 +255,7 @@ export class AmendOrder {
 
 /** Amends the price and quantity of an open order. Reducing the quantity at the same price keeps its priority. */
 @unmanaged
-export class AmendOrderV7 {
+export class AmendOrderLater {
   /** True if a message is this command without fields of later versions, from a caller with one of its roles. */
   static isAt(message: usize, roles: i32): bool {
     const isThis = load<i32>(message) == 327732 && load<u16>(message, 4) == 2;
@@ -412,7 +412,7 @@ export class OrderPlaced {
 
 /** first 1,000 trades of the immediate execution; a repeated command returns them while the exchange remembers them */
 @unmanaged
-export class OrderPlacedV7Fills {
+export class OrderPlacedLaterFills {
   /** number of the trade in its market, from 1 */
   set tradeId(value: i64) {
     i64.store(changetype<usize>(this), value, 0);
@@ -437,8 +437,8 @@ export class OrderPlacedV7Fills {
 
 /** Result of the order's immediate execution. */
 @unmanaged
-export class OrderPlacedV7 {
-  static reply(count: i32, textBytes: i32): OrderPlacedV7 {
+export class OrderPlacedLater {
+  static reply(count: i32, textBytes: i32): OrderPlacedLater {
     const at = reply(60 + 32 * count + textBytes);
     store<i32>(at, 2687020);
     store<i32>(at, 458754, 4);
@@ -446,7 +446,7 @@ export class OrderPlacedV7 {
     i32.store8(at, -1, 41);
     store<i32>(at, 32 | (count << 16), 52);
     store<i32>(at + 60 + 32 * count - 4, textBytes);
-    return changetype<OrderPlacedV7>(at);
+    return changetype<OrderPlacedLater>(at);
   }
   lastText(count: i32): usize {
     return changetype<usize>(this) + 60 + 32 * count;
@@ -487,8 +487,8 @@ export class OrderPlacedV7 {
   set furtherFillCount(value: i32) {
     i32.store16(changetype<usize>(this), value, 50);
   }
-  fillsAt(place: i32): OrderPlacedV7Fills {
-    return changetype<OrderPlacedV7Fills>(changetype<usize>(this) + 56 + 32 * place);
+  fillsAt(place: i32): OrderPlacedLaterFills {
+    return changetype<OrderPlacedLaterFills>(changetype<usize>(this) + 56 + 32 * place);
   }
 }
 
@@ -620,8 +620,8 @@ export class OrderAmended {
 
 /** The price or the quantity of an order has changed. */
 @unmanaged
-export class OrderAmendedV7 {
-  static publish(textBytes: i32): OrderAmendedV7 {
+export class OrderAmendedLater {
+  static publish(textBytes: i32): OrderAmendedLater {
     const at = publish(51 + textBytes);
     store<i32>(at, 4456487);
     store<i32>(at, 458754, 4);
@@ -629,7 +629,7 @@ export class OrderAmendedV7 {
     i32.store8(at, -1, 45);
     i32.store8(at, -1, 46);
     store<i32>(at + 51 - 4, textBytes);
-    return changetype<OrderAmendedV7>(at);
+    return changetype<OrderAmendedLater>(at);
   }
   lastText(): usize {
     return changetype<usize>(this) + 51;
@@ -827,8 +827,8 @@ export class OrderFilled {
 
 /** An order was partially or completely filled. */
 @unmanaged
-export class OrderFilledV7 {
-  static publish(textBytes: i32): OrderFilledV7 {
+export class OrderFilledLater {
+  static publish(textBytes: i32): OrderFilledLater {
     const at = publish(98 + textBytes);
     store<i32>(at, 4259922);
     store<i32>(at, 458754, 4);
@@ -836,7 +836,7 @@ export class OrderFilledV7 {
     i64.store(at, -1, 78);
     i32.store(at, -1, 86);
     store<i32>(at + 98 - 4, textBytes);
-    return changetype<OrderFilledV7>(at);
+    return changetype<OrderFilledLater>(at);
   }
   lastText(): usize {
     return changetype<usize>(this) + 98;
@@ -941,15 +941,15 @@ export class OrderCancelled {
 
 /** The open quantity of an order was cancelled. */
 @unmanaged
-export class OrderCancelledV7 {
-  static publish(textBytes: i32): OrderCancelledV7 {
+export class OrderCancelledLater {
+  static publish(textBytes: i32): OrderCancelledLater {
     const at = publish(45 + textBytes);
     store<i32>(at, 4325409);
     store<i32>(at, 458754, 4);
     i64.store(at, -1, 24);
     i32.store(at, -1, 37);
     store<i32>(at + 45 - 4, textBytes);
-    return changetype<OrderCancelledV7>(at);
+    return changetype<OrderCancelledLater>(at);
   }
   lastText(): usize {
     return changetype<usize>(this) + 45;

@@ -1,7 +1,7 @@
 // Executes what nearly all commands are: plain orders, cancellations and amendments. The classes of the exchange do the
 // same for every order, by the same rules and with the same bytes.
 import { amend, amendInMarket, ANY_MARKET, cancel, cancelInMarket } from "./changes";
-import { AmendOrder, AmendOrderV7, CancelOrder, CancelOrderV7, PlaceOrder } from "./core-messages";
+import { AmendOrder, AmendOrderLater, CancelOrder, CancelOrderLater, PlaceOrder } from "./core-messages";
 import { place } from "./entry";
 import { onlyNames } from "./exchange";
 import { messageOf, places, turn } from "./memory";
@@ -58,7 +58,11 @@ function execute(command: Command, message: usize): bool {
   }
   if (CancelOrder.isAt(message, roles)) return cancel(changetype<CancelOrder>(message), command, ANY_MARKET);
   if (AmendOrder.isAt(message, roles)) return amend(changetype<AmendOrder>(message), command, ANY_MARKET);
-  if (CancelOrderV7.isAt(message, roles)) return cancelInMarket(changetype<CancelOrderV7>(message), command);
-  if (AmendOrderV7.isAt(message, roles)) return amendInMarket(changetype<AmendOrderV7>(message), command);
+  if (CancelOrderLater.isAt(message, roles)) {
+    return cancelInMarket(changetype<CancelOrderLater>(message), command);
+  }
+  if (AmendOrderLater.isAt(message, roles)) {
+    return amendInMarket(changetype<AmendOrderLater>(message), command);
+  }
   return false;
 }

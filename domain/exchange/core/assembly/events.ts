@@ -2,7 +2,7 @@
 import { hasPageAt, levelAt, NO_BID, NO_OFFER, quantityAt } from "./book";
 import { checksumOf, nameLength, writeName } from "./exchange";
 import { notionalOf } from "./fees";
-import { detailsOf, incoming, slotOf, tradeAt, tradeCounters, turn } from "./memory";
+import { detailsOf, firstFeeOf, incoming, slotOf, tradeAt, tradeCounters, turn } from "./memory";
 import { addDetails, copyDetails, idOf, marketOf } from "./orders";
 import { Order } from "./order-records";
 import { Market } from "./records";
@@ -13,18 +13,18 @@ import {
   CancelConfirmed,
   OrderAccepted,
   OrderAmended,
-  OrderAmendedV7,
+  OrderAmendedLater,
   OrderCancelled,
-  OrderCancelledV7,
+  OrderCancelledLater,
   OrderFilled,
-  OrderFilledV7,
+  OrderFilledLater,
   OrderPlaced,
-  OrderPlacedV7,
+  OrderPlacedLater,
   OrderStatus,
   TopOfBookChanged,
   TradeExecuted,
 } from "./core-messages";
-import { STATED_ORDERS } from "./versions";
+import { STATED_ORDERS, WHOLE_REPLIES } from "./versions";
 
 const LISTED_FILLS_MAX = 1_000;
 /** Mask of the changes that are followed by a checksum of the book: each 4,096th. */
@@ -48,7 +48,7 @@ function nameBytesOf(order: Order): i32 {
 function beginAmended(order: Order): OrderAmended {
   const nameBytes = nameBytesOf(order);
   if (nameBytes == 0) return OrderAmended.publish();
-  const event = OrderAmendedV7.publish(nameBytes);
+  const event = OrderAmendedLater.publish(nameBytes);
   writeName(slotOf(order), event.lastText());
   return changetype<OrderAmended>(event);
 }
@@ -56,7 +56,7 @@ function beginAmended(order: Order): OrderAmended {
 function beginFilled(order: Order, executed: i32): OrderFilled {
   if (turn().version < STATED_ORDERS) return OrderFilled.publish();
   const nameBytes = nameBytesOf(order);
-  const event = OrderFilledV7.publish(nameBytes);
+  const event = OrderFilledLater.publish(nameBytes);
   event.executedLots = executed;
   if (nameBytes != 0) writeName(slotOf(order), event.lastText());
   return changetype<OrderFilled>(event);
@@ -65,7 +65,7 @@ function beginFilled(order: Order, executed: i32): OrderFilled {
 function beginCancelled(order: Order, executed: i32): OrderCancelled {
   if (turn().version < STATED_ORDERS) return OrderCancelled.publish();
   const nameBytes = nameBytesOf(order);
-  const event = OrderCancelledV7.publish(nameBytes);
+  const event = OrderCancelledLater.publish(nameBytes);
   event.executedLots = executed;
   if (nameBytes != 0) writeName(slotOf(order), event.lastText());
   return changetype<OrderCancelled>(event);
@@ -74,7 +74,7 @@ function beginCancelled(order: Order, executed: i32): OrderCancelled {
 function beginPlaced(order: Order, fillsCount: i32): OrderPlaced {
   const nameBytes = nameBytesOf(order);
   if (nameBytes == 0) return OrderPlaced.reply(fillsCount);
-  const message = OrderPlacedV7.reply(fillsCount, nameBytes);
+  const message = OrderPlacedLater.reply(fillsCount, nameBytes);
   writeName(slotOf(order), message.lastText(fillsCount));
   return changetype<OrderPlaced>(message);
 }
@@ -205,6 +205,9 @@ export function replyPlaced(order: Order, market: Market, status: i32): void {
     details.firstExecuted = details.executed;
     details.firstRemaining = order.remaining;
     details.firstNotional = details.notional;
+    if (order.remaining > 0 && order.clientOrderId != 0) {
+      store<f64>(firstFeeOf(order), turn().version >= WHOLE_REPLIES ? details.fee + 1 : 0);
+    }
     if (status < OrderStatus.Filled || order.clientOrderId != 0) copyDetails(details, detailsOf(order));
   }
   const counters = tradeCounters();

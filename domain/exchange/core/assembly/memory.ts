@@ -72,6 +72,11 @@ export function setPlacedAt(order: Order, time: f64): void {
   store<f64>(places.times + (slotOf(order) << 3), time);
 }
 
+/** Address of one more than the fees in an order's first reply; see `OrderFields.keepsFirstFee`. */
+export function firstFeeOf(order: Order): usize {
+  return places.firstFees + (slotOf(order) << 3);
+}
+
 /** Returns the slot of a market; see market-memory.ts. */
 export function marketSlotOf(id: i32): i32 {
   return id & 0xffff;

@@ -4,7 +4,7 @@
 import { isNearOthers, levelAt, readLevel } from "./book";
 import { homeCellOf, likelySlotOfId } from "./client-order-ids";
 import { readRing, readRingDetails } from "./closed-orders";
-import { CancelOrder, CancelOrderV7, PlaceOrder, Side } from "./core-messages";
+import { CancelOrder, CancelOrderLater, PlaceOrder, Side } from "./core-messages";
 import {
   accountAt,
   detailsOf,
@@ -55,7 +55,7 @@ export function readAhead(first: usize, count: i32 = COMMANDS_MAX): void {
     if (PlaceOrder.isAt(message, command.roles)) {
       const place = changetype<PlaceOrder>(message);
       if (isMarket(place.marketId) && hasHadOrders(place.accountId)) placingEnd = append(placingEnd, message);
-    } else if (CancelOrder.isAt(message, command.roles) || CancelOrderV7.isAt(message, command.roles)) {
+    } else if (CancelOrder.isAt(message, command.roles) || CancelOrderLater.isAt(message, command.roles)) {
       const cancel = changetype<CancelOrder>(message);
       if (hasHadOrders(cancel.accountId)) cancellingEnd = append(cancellingEnd, message);
     }

@@ -251,6 +251,8 @@ export class Places {
   closedRings: i32;
   closedHashes: i32;
   terms: i32;
+  firstFees: i32;
+  closedFirstFees: i32;
   /** Not 0 once arrays might move out of the memory. */
   isFull: i32;
 }

@@ -1,6 +1,9 @@
 // Versions of exchange-versions.ts on which the core depends.
 
+const RELEASE_7 = 7;
+
 /** It has the reply to an amendment that the core writes. */
 export const CHANGED_TRIGGERS = 3;
-export const STATED_ORDERS = 7;
-export const GUARDED_MARKETS = 7;
+export const STATED_ORDERS = RELEASE_7;
+export const GUARDED_MARKETS = RELEASE_7;
+export const WHOLE_REPLIES = RELEASE_7;

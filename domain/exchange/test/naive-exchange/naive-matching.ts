@@ -1,5 +1,6 @@
 import {
   CancelReason,
+  Liquidity,
   MarketPhase,
   OrderStatus,
   OrderType,
@@ -12,7 +13,6 @@ import {
   type NaiveBracket,
   type NaiveOrder,
   leftOf,
-  charge,
   crosses,
   isResting,
   risesFor,
@@ -162,8 +162,8 @@ export class NaiveMatching extends NaiveState {
   ): void {
     const { rules } = market;
     const notional = notionalOf(rules, price, quantity);
-    const makerFee = Number(charge(maker, notional, this.rulesFor(maker, rules).makerFeePpm));
-    const takerFee = Number(charge(taker, notional, this.rulesFor(taker, rules).takerFeePpm));
+    const makerFee = this.chargeFill(maker, market, Liquidity.Maker, quantity, notional);
+    const takerFee = this.chargeFill(taker, market, Liquidity.Taker, quantity, notional);
     const [buyer, seller] = taker.side === Side.Buy ? [taker, maker] : [maker, taker];
     const [buyerFee, sellerFee] = taker.side === Side.Buy ? [takerFee, makerFee] : [makerFee, takerFee];
     const pays = Number(notional) + buyerFee;

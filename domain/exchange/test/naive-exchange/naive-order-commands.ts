@@ -76,6 +76,7 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
       bracket: undefined,
       isBracketLeg: false,
       waitsAgain: false,
+      customFields: (fields["customFields"] as string | undefined) ?? "",
       asked,
       first: undefined,
     };
@@ -111,7 +112,7 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
     }
     if (amount !== undefined) {
       const spend =
-        order.side === Side.Buy ? withoutFee(this.rulesFor(order, rules), amount) : BigInt(amount);
+        order.side === Side.Buy ? withoutFee(this.dearestFor(order, market), amount) : BigInt(amount);
       const { cost, isSpent, limit, lots } = this.sweep(order, market, 2 ** 31 - 1, spend);
       order.quantity = lots;
       if (this.version >= 4 && !isSpent && spend > 0n) {

@@ -65,6 +65,8 @@ export interface NaiveOrder {
   isBracketLeg: boolean;
   /** True for a stop that found too few buyers, and waits for the next trade. */
   waitsAgain: boolean;
+  /** JSON with the fields of a fork; empty for none. */
+  customFields: string;
   asked: string;
   first: object | undefined;
 }
@@ -100,6 +102,11 @@ export interface NaiveBracket {
 
 export function leftOf({ bought, sold }: NaiveBracket): number {
   return Math.max(0, bought - sold);
+}
+
+/** Repeats the rule of markets/shown-book.ts. */
+export function isShown(_order: NaiveOrder): boolean {
+  return true;
 }
 
 export function isResting({ timeInForce }: NaiveOrder): boolean {

@@ -77,8 +77,8 @@ export class NaiveSizing extends NaiveMatching {
    */
   protected followTrades(market: NaiveMarket): void {
     if (market.movesAt === 0 || this.now < market.movesAt) return;
-    const bid = this.resting(market.id, Side.Buy)[0]?.price ?? 0;
-    const offer = this.resting(market.id, Side.Sell)[0]?.price ?? Infinity;
+    const bid = this.shown(market.id, Side.Buy)[0]?.price ?? 0;
+    const offer = this.shown(market.id, Side.Sell)[0]?.price ?? Infinity;
     market.middle = Math.max(bid, Math.min(offer, market.lastPrice));
     market.movesAt = 0;
   }

@@ -1,9 +1,10 @@
 import { Role } from "../../../contract/context.ts";
 import type { ExchangeLimits } from "../../exchange-limits.ts";
-import { type CancelReason, Side } from "../../exchange-messages.ts";
+import { type CancelReason, Liquidity, Side } from "../../exchange-messages.ts";
 import type { MarketRules } from "../../markets/market-rules.ts";
+import { type Context, type FeeTier, feeTiers } from "./naive-fees.ts";
 import type { NaiveMarket } from "./naive-market.ts";
-import type { NaiveBracket, NaiveOrder } from "./naive-order.ts";
+import { charge, isShown, type NaiveBracket, type NaiveOrder } from "./naive-order.ts";
 import type { Fields } from "./naive-reply.ts";
 import { assetOf, needOf, notionalOf } from "./naive-rules.ts";
 import { Refusal } from "./refusal.ts";
@@ -65,17 +66,61 @@ export class NaiveState {
   protected readonly brackets: NaiveBracket[] = [];
   /** Version of the rules: 2 or 3. */
   readonly version: number;
+  /** Tells the version of a fork, as in `fork.has("feeTiers", this)`. */
+  local: Context["local"];
 
   constructor(limits: ExchangeLimits, version: number) {
     this.limits = limits;
     this.version = version;
   }
 
-  /** Returns the rules of a market with the fees that an account pays. */
+  /** Returns the rules of a market with the usual fees of an account. */
   protected rulesFor({ accountId }: { accountId: number }, rules: MarketRules): MarketRules {
     const { makerFeePpm = rules.makerFeePpm, takerFeePpm = rules.takerFeePpm } =
       this.terms.get(accountId) ?? {};
     return { ...rules, makerFeePpm, takerFeePpm };
+  }
+
+  /** Returns the rules of a market with the highest fees that an account may pay. */
+  protected dearestFor(payer: { accountId: number }, market: NaiveMarket): MarketRules {
+    const [makerFeePpm, takerFeePpm] = [Liquidity.Maker, Liquidity.Taker].map((liquidity) =>
+      Math.max(...this.tiersFor(payer, market, liquidity).map(({ ratePpm }) => ratePpm)),
+    ) as [number, number];
+    return { ...market.rules, makerFeePpm, takerFeePpm };
+  }
+
+  /** Charges the fee of a fill: that of its tier, or the usual one if a bid could not pay the tier's for all its lots. */
+  protected chargeFill(
+    order: NaiveOrder,
+    market: NaiveMarket,
+    liquidity: Liquidity,
+    lots: number,
+    notional: bigint,
+  ): number {
+    const tiers = this.tiersFor(order, market, liquidity);
+    const fill = { order, orderLots: order.quantity, lots, notional: Number(notional) };
+    const { ratePpm } = tiers.find(({ applies }) => applies?.(fill) ?? true)!;
+    const rest = notionalOf(market.rules, order.price, order.remaining);
+    const isShort = order.side === Side.Buy && order.held < rest + charge({ ...order }, rest, ratePpm);
+    return Number(charge(order, notional, isShort ? Math.min(ratePpm, tiers.at(-1)!.ratePpm) : ratePpm));
+  }
+
+  /** Lists the tiers of an account, with the usual rate as the last. */
+  private tiersFor(
+    { accountId }: { accountId: number },
+    market: NaiveMarket,
+    liquidity: Liquidity,
+  ): FeeTier[] {
+    const { makerFeePpm, takerFeePpm } = this.rulesFor({ accountId }, market.rules);
+    const usualPpm = liquidity === Liquidity.Maker ? makerFeePpm : takerFeePpm;
+    const tiers = feeTiers(
+      { accountId, market, liquidity, usualPpm },
+      { version: this.version, now: this.now, local: this.local },
+    );
+    return [...tiers, { ratePpm: usualPpm }].map((tier) => ({
+      ...tier,
+      ratePpm: Math.max(0, Math.min(1e6, Math.floor(tier.ratePpm))),
+    }));
   }
 
   /** True if two orders may not trade with each other under a self-trade prevention. */
@@ -145,14 +190,23 @@ export class NaiveState {
     return !order.closed || this.now - order.closedAt < this.limits.rememberedUs;
   }
 
-  /** Lists levels as [price, lots, orders], from the best. */
+  knownOrder(serial: number): NaiveOrder | undefined {
+    return this.orders.find((one) => one.serial === serial && this.isKnown(one));
+  }
+
+  /** Lists the visible levels as [price, lots, orders], from the best. */
   levels(marketId: number, side: Side): [number, number, number][] {
     const levels = new Map<number, [number, number, number]>();
-    for (const order of this.resting(marketId, side)) {
+    for (const order of this.shown(marketId, side)) {
       const level = levels.get(order.price) ?? [order.price, 0, 0];
       levels.set(order.price, [order.price, level[1] + order.shown, level[2] + 1]);
     }
     return [...levels.values()];
+  }
+
+  /** Lists the orders of a side that the public sees. */
+  shown(marketId: number, side: Side): NaiveOrder[] {
+    return this.resting(marketId, side).filter(isShown);
   }
 
   /** Lists the open orders of a side in price-time order. */
@@ -203,7 +257,7 @@ export class NaiveState {
   }
 
   /** Returns the amount that an order needs for lots that cost `notional`, with its fee. */
-  protected needFor(order: NaiveOrder, { rules }: NaiveMarket, notional: bigint, lots: number): bigint {
-    return needOf(this.rulesFor(order, rules), order.side, notional, lots);
+  protected needFor(order: NaiveOrder, market: NaiveMarket, notional: bigint, lots: number): bigint {
+    return needOf(this.dearestFor(order, market), order.side, notional, lots);
   }
 }

@@ -232,7 +232,7 @@ export class NaiveWaiting extends NaiveBrackets {
         size = this.sizeMarketOrder(
           order,
           market,
-          order.side === Side.Buy ? withoutFee(this.rulesFor(order, rules), money) : undefined,
+          order.side === Side.Buy ? withoutFee(this.dearestFor(order, market), money) : undefined,
         );
         if (size.isSpent) {
           if (size.lots === 0 || order.timeInForce === TimeInForce.FillOrKill) throw new Refusal("Spent");
