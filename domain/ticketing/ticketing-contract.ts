@@ -30,7 +30,7 @@ import { documentsPart } from "./documents/documents-part.ts";
 export const ticketingContract = defineContract({
   name: "ticketing",
   schemaId: 3,
-  version: 6,
+  version: 7,
   firstVersion: 0,
   doc: "A box office: seating charts, shows and their sale, seat holds, and tickets.",
   ...joinParts(

@@ -1,8 +1,7 @@
 import type { BoxOffice } from "./office/box-office.ts";
 import { holdAmount } from "./prices/seat-price.ts";
 import { type Show, noSeat } from "./halls/show.ts";
-import { TicketFlag } from "./tickets/ticket-table.ts";
-import { HoldStatus, SeatState, TicketStatus } from "./ticketing-messages.ts";
+import { SeatState } from "./ticketing-messages.ts";
 import { noSection } from "./holds/places.ts";
 import { ledgerViolations } from "./ledger/ledger-invariants.ts";
 
@@ -46,27 +45,22 @@ export function violations(office: BoxOffice): string[] {
 
 function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: string[]): void {
   const { holds } = office;
-  let pendingCount = 0;
-  for (let slot = 0; slot < holds.slotsEnd; slot++) {
-    if (holds.id[slot] === 0 || holds.status[slot] !== HoldStatus.Pending) continue;
-    const holdId = holds.id[slot];
-    pendingCount++;
-    if (holds.find(holdId) !== slot) found.push(`hold ${holdId} is in slot ${slot}, where none looks`);
-    const show = office.holds.showAt(slot);
-    const claim = claims.get(holds.showId[slot])!;
-    const count = holds.count[slot];
-    const area = holds.area[slot];
-    if (holds.byOffice[slot] === 0) add(claim.customerSeats, show.customerOf(holds.accountId[slot]), count);
-    const amount = holdAmount(show, holds, slot);
-    if (amount !== holds.amount[slot]) found.push(`hold ${holdId} does not cost ${amount}`);
-    const priceCount = holds.extrasOf(slot).prices.length;
+  const pending = holds.allPending();
+  for (const hold of pending) {
+    const { id: holdId, show, seatCount: count, area } = hold;
+    if (holds.get(holdId) === undefined) found.push(`hold ${holdId} is where no search looks`);
+    const claim = claims.get(hold.showId)!;
+    if (!hold.isByOffice) add(claim.customerSeats, show.customerOf(hold.accountId), count);
+    const amount = holdAmount(hold);
+    if (amount !== hold.amount) found.push(`hold ${holdId} does not cost ${amount}`);
+    const priceCount = hold.extras.prices.length;
     if (priceCount !== 0 && priceCount !== count) found.push(`hold ${holdId} has ${priceCount} prices`);
     if (area !== noSection) {
       claim.generalAdmissionHeld[area] += count;
       continue;
     }
     let seats = 0;
-    for (let seat = holds.firstSeat[slot]; seat !== noSeat; seat = show.seatAfter(seat)) {
+    for (let seat = hold.firstSeat; seat !== noSeat; seat = show.seatAfter(seat)) {
       if (claim.holdOfSeat.has(seat)) found.push(`seat ${seat} has two holds`);
       claim.holdOfSeat.set(seat, holdId);
       if (++seats > count) break;
@@ -74,26 +68,26 @@ function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: strin
     if (seats !== count) found.push(`hold ${holdId} has ${seats} seats, not ${count}`);
   }
   for (const holdId of holds.extras.keys()) {
-    if (holds.status[holds.find(holdId)] !== HoldStatus.Pending) {
+    if (!holds.get(holdId)?.isPending) {
       found.push(`ended hold ${holdId} has extras`);
     }
   }
-  if (pendingCount !== holds.pendingCount) found.push(`${pendingCount} holds, counted ${holds.pendingCount}`);
+  if (pending.length !== holds.pendingCount) {
+    found.push(`${pending.length} holds, counted ${holds.pendingCount}`);
+  }
 }
 
 function claimTickets(office: BoxOffice, claims: Map<number, Claims>, found: string[]): void {
   const { tickets } = office;
-  for (let ticketId = tickets.next(0); ticketId !== 0; ticketId = tickets.next(ticketId)) {
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    if (page.status[at] !== TicketStatus.Valid) continue;
-    const claim = claims.get(page.showId[at])!;
-    const seat = page.seat[at];
-    const customerId = office.shows.get(page.showId[at])!.customerOf(page.accountId[at]);
-    if ((page.flags[at] & TicketFlag.ByOffice) === 0) add(claim.customerSeats, customerId, 1);
-    if (seat === noSeat) claim.generalAdmissionSold[page.section[at]]++;
+  for (const ticket of tickets.all()) {
+    if (!ticket.isValid) continue;
+    const claim = claims.get(ticket.showId)!;
+    const { seat } = ticket;
+    const customerId = office.shows.get(ticket.showId)!.customerOf(ticket.accountId);
+    if (!ticket.isByOffice) add(claim.customerSeats, customerId, 1);
+    if (seat === noSeat) claim.generalAdmissionSold[ticket.section]++;
     else if (claim.ticketOfSeat.has(seat)) found.push(`seat ${seat} has two tickets`);
-    else claim.ticketOfSeat.set(seat, ticketId);
+    else claim.ticketOfSeat.set(seat, ticket.id);
   }
 }
 

@@ -1,6 +1,5 @@
 import { type Context, Role } from "../contract/context.ts";
 import type { Chart } from "./halls/chart.ts";
-import { noSlot } from "./holds/hold-table.ts";
 import { nameSeat, seatNameOf } from "./seating/seat-names.ts";
 import { holdFee, seatPrice } from "./prices/seat-price.ts";
 import { taxIn } from "./prices/share.ts";
@@ -9,18 +8,16 @@ import { seatsPerCommandMax } from "./ticketing-limits.ts";
 import {
   type Decoder,
   encoders,
-  HoldStatus,
   type Message,
   RejectionCode,
   SeatState,
   SectionKind,
-  type TicketStatus,
 } from "./ticketing-messages.ts";
 import { door } from "./ticketing-roles.ts";
 import { DOOR_READS_TICKETS, HOLD_FEES } from "./ticketing-versions.ts";
 import type { Office } from "./office/office.ts";
-import { TicketFlag } from "./tickets/ticket-table.ts";
 import { noSection } from "./holds/places.ts";
+import type { Ticket } from "./tickets/ticket.ts";
 
 const ticketReaders: number = door | Role.Viewer;
 
@@ -164,41 +161,41 @@ export class TicketingQueries {
 
   onHold(query: Decoder<"Hold">, context: Context): void {
     const { holds, payments } = this.office;
-    const slot = holds.find(query.holdId);
+    const hold = holds.get(query.holdId);
     // Holds of other customers look like unknown ones. Ids are consecutive, so any other reply would disclose
     // the holders.
-    if (slot === noSlot || !this.isOwn(holds.accountId[slot], context)) {
+    if (hold === undefined || !this.isOwn(hold.accountId, context)) {
       return context.reject(RejectionCode.UnknownHold, query.holdId);
     }
     const details = new encoders.HoldDetails().reply(context);
     details.holdId = query.holdId;
-    details.showId = holds.showId[slot];
-    details.accountId = holds.accountId[slot];
-    details.deadline = holds.deadline[slot];
-    details.amount = holds.amount[slot];
-    details.seatCount = holds.count[slot];
-    if (holds.area[slot] !== noSection) details.sectionNumber = holds.area[slot] + 1;
-    details.status = holds.status[slot] as HoldStatus;
-    details.isExtended = holds.extended[slot] !== 0;
+    details.showId = hold.showId;
+    details.accountId = hold.accountId;
+    details.deadline = hold.deadline;
+    details.amount = hold.amount;
+    details.seatCount = hold.seatCount;
+    if (hold.area !== noSection) details.sectionNumber = hold.area + 1;
+    details.status = hold.status;
+    details.isExtended = hold.isExtended;
     const paymentId = payments.underWayFor(query.holdId);
     if (paymentId !== undefined) details.paymentId = paymentId;
-    if (holds.firstTicketId[slot] !== 0) details.firstTicketId = holds.firstTicketId[slot];
-    const { orderId } = holds.noteOf(slot);
+    if (hold.firstTicketId !== 0) details.firstTicketId = hold.firstTicketId;
+    const { orderId } = hold.note;
     if (orderId !== 0) details.orderId = orderId;
-    if (holds.status[slot] !== HoldStatus.Pending) return;
-    const show = holds.showAt(slot);
-    const feeAmount = context.version >= HOLD_FEES ? holdFee(show, holds, slot) : 0;
+    if (!hold.isPending) return;
+    const { show } = hold;
+    const feeAmount = context.version >= HOLD_FEES ? holdFee(hold) : 0;
     if (feeAmount > 0) details.feeAmount = feeAmount;
     const { seats } = details;
     let nth = 0;
-    for (let seat = holds.firstSeat[slot]; seat !== noSeat; seat = show.seatAfter(seat)) {
+    for (let seat = hold.firstSeat; seat !== noSeat; seat = show.seatAfter(seat)) {
       seats.add();
       seats.seat = seat;
-      seats.price = seatPrice(show, holds, slot, nth++, seat);
+      seats.price = seatPrice(hold, nth++, seat);
       nameSeat(show.plan.chart, seat, seats);
     }
     const { guests } = details;
-    for (const priceType of holds.noteOf(slot).priceTypes) {
+    for (const priceType of hold.note.priceTypes) {
       guests.add();
       guests.priceType = priceType;
     }
@@ -206,22 +203,21 @@ export class TicketingQueries {
 
   onHolds(query: Decoder<"Holds">, context: Context): void {
     const { accountId } = query;
-    const { holds } = this.office;
     if (!this.mayRead(accountId, context)) return;
     const after = query.hasAfterHoldId ? query.afterHoldId : 0;
-    const slots = holds
-      .pendingOf("accountId", accountId)
-      .filter((slot) => holds.id[slot] > after)
-      .sort((a, b) => holds.id[a] - holds.id[b]);
+    const holds = this.office.holds
+      .listPending("accountId", accountId)
+      .filter(({ id }) => id > after)
+      .sort((a, b) => a.id - b.id);
     new encoders.HoldList().reply(context).set({
       accountId,
-      isLast: slots.length <= listMax,
-      holds: slots.slice(0, listMax).map((slot) => ({
-        holdId: holds.id[slot],
-        showId: holds.showId[slot],
-        deadline: holds.deadline[slot],
-        amount: holds.amount[slot],
-        seatCount: holds.count[slot],
+      isLast: holds.length <= listMax,
+      holds: holds.slice(0, listMax).map((hold) => ({
+        holdId: hold.id,
+        showId: hold.showId,
+        deadline: hold.deadline,
+        amount: hold.amount,
+        seatCount: hold.seatCount,
       })),
     });
   }
@@ -229,16 +225,20 @@ export class TicketingQueries {
   onTicket(query: Decoder<"Ticket">, context: Context): void {
     const { ticketId } = query;
     const { tickets } = this.office;
-    const isThere = tickets.has(ticketId);
-    if (isThere && this.isOwn(tickets.accountOf(ticketId), context)) {
+    const ticket = tickets.get(ticketId);
+    if (ticket !== undefined && this.isOwn(ticket.accountId, context)) {
       new encoders.TicketDetails()
         .reply(context)
-        .set({ ...this.ticketOf(ticketId), ...this.priceParts(ticketId) });
-    } else if (isThere && context.version >= DOOR_READS_TICKETS && (context.roles & ticketReaders) !== 0) {
+        .set({ ...this.ticketOf(ticket), ...this.priceParts(ticket) });
+    } else if (
+      ticket !== undefined &&
+      context.version >= DOOR_READS_TICKETS &&
+      (context.roles & ticketReaders) !== 0
+    ) {
       // Entry checks learn the state of a ticket, but not its account and price.
       new encoders.TicketDetails()
         .reply(context)
-        .set({ ...this.ticketOf(ticketId), accountId: 0, holdId: 0, price: 0, orderId: undefined });
+        .set({ ...this.ticketOf(ticket), accountId: 0, holdId: 0, price: 0, orderId: undefined });
     } else context.reject(RejectionCode.UnknownTicket, ticketId);
   }
 
@@ -246,14 +246,12 @@ export class TicketingQueries {
     const { accountId } = query;
     const { tickets } = this.office;
     if (!this.mayRead(accountId, context)) return;
-    const found: number[] = [];
-    const next = (ticketId: number): number => tickets.nextOf("accountId", accountId, ticketId);
-    let ticketId = next(query.hasAfterTicketId ? query.afterTicketId : 0);
-    for (; ticketId !== 0 && found.length <= listMax; ticketId = next(ticketId)) found.push(ticketId);
+    const after = query.hasAfterTicketId ? query.afterTicketId : 0;
+    const found = [...tickets.of("accountId", accountId, after, listMax + 1)];
     new encoders.TicketList().reply(context).set({
       accountId,
       isLast: found.length <= listMax,
-      tickets: found.slice(0, listMax).map((id) => this.ticketOf(id)),
+      tickets: found.slice(0, listMax).map((ticket) => this.ticketOf(ticket)),
     });
   }
 
@@ -283,36 +281,31 @@ export class TicketingQueries {
   }
 
   private priceParts(
-    ticketId: number,
+    ticket: Ticket,
   ): Pick<Message<"TicketDetails">, "priceType" | "feeAmount" | "taxAmount"> {
-    const { tickets, shows } = this.office;
-    const { showId, price, fee, priceType } = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    const taxAmount = taxIn(price[at] - fee[at], shows.get(showId[at])!.terms.taxPpm);
-    return { priceType: priceType[at], feeAmount: fee[at], taxAmount };
+    const taxAmount = taxIn(ticket.priceWithoutFee, this.office.shows.get(ticket.showId)!.terms.taxPpm);
+    return { priceType: ticket.priceType, feeAmount: ticket.fee, taxAmount };
   }
 
-  private ticketOf(ticketId: number): Message<"TicketDetails"> {
-    const { tickets, shows } = this.office;
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    const { chart } = shows.get(page.showId[at])!.plan;
-    const seat = page.seat[at];
-    const ticket = {
-      ticketId,
-      showId: page.showId[at],
-      accountId: page.accountId[at],
-      holdId: page.holdId[at],
-      price: page.price[at],
-      sectionNumber: page.section[at] + 1,
-      status: page.status[at] as TicketStatus,
-      issue: page.issue[at],
-      orderId: page.orderId[at] || undefined,
-      enteredAt: page.enteredAt[at] === 0 ? undefined : page.enteredAt[at],
-      isInside: (page.flags[at] & TicketFlag.Inside) !== 0 || undefined,
+  private ticketOf(ticket: Ticket): Message<"TicketDetails"> {
+    const { shows } = this.office;
+    const { chart } = shows.get(ticket.showId)!.plan;
+    const { seat } = ticket;
+    const details = {
+      ticketId: ticket.id,
+      showId: ticket.showId,
+      accountId: ticket.accountId,
+      holdId: ticket.holdId,
+      price: ticket.price,
+      sectionNumber: ticket.section + 1,
+      status: ticket.status,
+      issue: ticket.issue,
+      orderId: ticket.orderId || undefined,
+      enteredAt: ticket.enteredAt || undefined,
+      isInside: ticket.isInside || undefined,
     };
-    if (seat === noSeat) return { ...ticket, rowName: "", label: "" };
-    return { ...ticket, seat, ...seatNameOf(chart, seat) };
+    if (seat === noSeat) return { ...details, rowName: "", label: "" };
+    return { ...details, seat, ...seatNameOf(chart, seat) };
   }
 }
 

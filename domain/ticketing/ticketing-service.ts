@@ -62,6 +62,7 @@ export class Ticketing implements Lifecycle {
     this.catalogue = new Catalogue(accounts, limits);
     this.office = new Office(this.catalogue, accounts, extensions);
     this.handledBy = handlersOf(this.office);
+    extensions.forkHandlers.set("theatre", this.office.fork);
   }
 
   // These commands may free seats. The waiting list gets them first.

@@ -1,4 +1,5 @@
 // Features by the version that switches them on in the log: `context.version >= FEATURE`.
+// These numbers are Lockstep's. A fork counts its own in fork/fork.ts.
 
 /** The owner of the account that a show pays may run the show. */
 export const ORGANISERS = 2;
@@ -174,3 +175,8 @@ export const ISSUED_DOCUMENTS = 6;
 export const ORDER_OF_IDS = 6;
 /** Every entry of a statement, in both directions, goes through the bank journal. */
 export const BANK_JOURNAL = 6;
+
+/** A show sums its receipts by payment method, and the reports give these sums. */
+export const RECEIPT_SUMS = 7;
+/** Clerks book a bank entry on an order that has no invoice. */
+export const TRANSFERS_FOR_ORDERS = 7;

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing" id="3" version="6" description="A box office: seating charts, shows and their sale, seat holds, and tickets." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing" id="3" version="7" description="A box office: seating charts, shows and their sale, seat holds, and tickets." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -363,6 +363,7 @@
       <validValue name="Payout" description="a withdrawal or refund; money in is its return">3</validValue>
       <validValue name="File" description="all unconfirmed transfers of a payment file">4</validValue>
       <validValue name="Own" description="the venue's own money, such as a bank fee">5</validValue>
+      <validValue name="Order" description="money for an order without an invoice; money out is its recall">6</validValue>
     </enum>
     <enum name="BankCause" encodingType="uint8">
       <validValue name="Unassigned" description="an entry that matches nothing">1</validValue>
@@ -1066,7 +1067,7 @@
     <field name="closesFrom" id="6" description="first day of which the statement has all entries; empty if it closes none" type="ascii10"/>
     <field name="isInterim" id="7" description="true if the day may get further entries" type="bool"/>
   </sbe:message>
-  <sbe:message name="AssignBankEntry" id="1902" description="Books a waiting entry as one of its BankCandidates. What a returned refund lacks is booked as the bank's fee." sinceVersion="6" blockLength="25">
+  <sbe:message name="AssignBankEntry" id="1902" description="Books a waiting entry as one of its BankCandidates, or on an order without an open invoice. What a returned refund lacks is booked as the bank's fee." sinceVersion="6" blockLength="25">
     <field name="entryId" id="1" description="the entry of the bank journal" type="id"/>
     <field name="target" id="2" description="what the money is for" type="Target"/>
     <field name="targetId" id="3" description="the account or invoice, recorded payment, withdrawal or refund, or payment file" type="id"/>
@@ -1505,7 +1506,7 @@
   <sbe:message name="TakingsDetails" id="134" description="The revenue of shows, by organiser." sinceVersion="2" blockLength="8">
     <field name="assetId" id="1" description="the asset of all amounts" type="u32"/>
     <field name="showCount" id="2" description="shows" type="u32"/>
-    <group name="organisers" id="3" description="revenue by the account that earns it; a payee earns from its own shows" dimensionType="groupSizeMax1000" blockLength="92">
+    <group name="organisers" id="3" description="revenue by the account that earns it; a payee earns from its own shows" dimensionType="groupSizeMax1000" blockLength="108">
       <field name="organiserAccountId" id="1" description="the organiser's account, or the payee's for its own shows" type="u32"/>
       <field name="showCount" id="2" description="number of shows" type="u32"/>
       <field name="ticketCount" id="3" description="number of valid tickets" type="u32"/>
@@ -1513,13 +1514,15 @@
       <field name="paidAmount" id="5" description="revenue of valid tickets, and what the payee kept of refunded ones (minor units)" type="u53"/>
       <field name="taxAmount" id="6" description="tax contained in the revenue, rounded half up for each ticket (minor units)" type="u53"/>
       <field name="feeAmount" id="7" description="booking fees paid in addition to the revenue (minor units)" type="u53"/>
-      <field name="cashAmount" id="8" description="part of revenue and fees that customers paid in cash at the box office (minor units)" type="u53"/>
-      <field name="cardAmount" id="9" description="part of revenue and fees that was paid by card or bank transfer (minor units)" type="u53"/>
+      <field name="cashAmount" id="8" description="sum of the receipts in cash, with fees and deposits, less refunds; at least 0 (minor units)" type="u53"/>
+      <field name="cardAmount" id="9" description="the same of the receipts by card or bank transfer (minor units)" type="u53"/>
       <field name="settledAmount" id="10" description="amount that settlements have paid to the organiser (minor units)" type="u53"/>
       <field name="keptAmount" id="11" description="part of the revenue that the payee kept of refunded tickets (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
       <field name="owedCount" id="12" description="number of tickets of cancelled shows that are not refunded yet" type="u32Optional" presence="optional" sinceVersion="3"/>
       <field name="owedAmount" id="13" description="price of these tickets (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
       <field name="unpaidAmount" id="14" description="part of revenue and fees whose payment was reversed (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
+      <field name="cashDeficitAmount" id="15" description="amount by which the receipts in cash are below 0, after refunds of other payments (minor units)" type="u53Optional" presence="optional" sinceVersion="7"/>
+      <field name="cardDeficitAmount" id="16" description="the same of the receipts by card or bank transfer (minor units)" type="u53Optional" presence="optional" sinceVersion="7"/>
     </group>
   </sbe:message>
   <sbe:message name="ShowSettled" id="129" description="The organiser has the earnings of the show so far." sinceVersion="2" blockLength="40">
@@ -1542,7 +1545,7 @@
     <field name="oversoldCount" id="9" description="places sold beyond the capacity, and tickets without a place; always 0 (places)" type="u53"/>
     <field name="orphanedCount" id="10" description="held places without a pending hold, or with one whose deadline has passed; always 0 (places)" type="u53"/>
   </sbe:message>
-  <sbe:message name="ShowReportDetails" id="126" description="The sales of a show: valid tickets by category and price type." sinceVersion="2" blockLength="84">
+  <sbe:message name="ShowReportDetails" id="126" description="The sales of a show: valid tickets by category and price type." sinceVersion="2" blockLength="100">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="payeeAccountId" id="2" description="the account that receives the money" type="u32"/>
     <field name="paidAmount" id="3" description="revenue of valid tickets, and what the payee kept of refunded ones (minor units)" type="u53"/>
@@ -1550,13 +1553,15 @@
     <field name="feeAmount" id="5" description="booking fees paid in addition to the revenue (minor units)" type="u53"/>
     <field name="refundedCount" id="6" description="number of refunded tickets" type="u32"/>
     <field name="enteredCount" id="7" description="number of tickets that were checked in" type="u32"/>
-    <field name="cashAmount" id="8" description="part of revenue and fees that customers paid in cash at the box office (minor units)" type="u53"/>
-    <field name="cardAmount" id="9" description="part of revenue and fees that was paid by card or bank transfer (minor units)" type="u53"/>
+    <field name="cashAmount" id="8" description="sum of the receipts in cash, with fees and deposits, less refunds; at least 0 (minor units)" type="u53"/>
+    <field name="cardAmount" id="9" description="the same of the receipts by card or bank transfer (minor units)" type="u53"/>
     <field name="keptAmount" id="10" description="part of the revenue that the payee kept of refunded tickets (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
     <field name="owedCount" id="11" description="number of tickets of cancelled shows that are not refunded yet" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="owedAmount" id="12" description="price of these tickets (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
     <field name="unpaidAmount" id="13" description="part of revenue and fees whose payment was reversed (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
-    <group name="sales" id="14" description="sales, by category and price type" dimensionType="groupSizeMax256" blockLength="30">
+    <field name="cashDeficitAmount" id="14" description="amount by which the receipts in cash are below 0, after refunds of other payments (minor units)" type="u53Optional" presence="optional" sinceVersion="7"/>
+    <field name="cardDeficitAmount" id="15" description="the same of the receipts by card or bank transfer (minor units)" type="u53Optional" presence="optional" sinceVersion="7"/>
+    <group name="sales" id="16" description="sales, by category and price type" dimensionType="groupSizeMax256" blockLength="30">
       <field name="category" id="1" description="price category, from 1" type="u8"/>
       <field name="priceType" id="2" description="price type" type="u8"/>
       <field name="ticketCount" id="3" description="number of valid tickets" type="u32"/>
@@ -2234,7 +2239,7 @@
     <field name="state" id="2" description="state of the entry" type="EntryState"/>
     <field name="openAmount" id="3" description="part that is not explained (minor units of the asset)" type="i53"/>
     <field name="target" id="4" description="what its last posting in force is for" type="Target" presence="optional"/>
-    <field name="isLate" id="5" description="true if this request has paid an invoice whose seats are gone" type="bool"/>
+    <field name="isLate" id="5" description="true if this request has paid for seats that are gone" type="bool"/>
   </sbe:message>
   <sbe:message name="BankBalanceNoted" id="1921" description="The command was applied." sinceVersion="6" blockLength="4">
     <field name="assetId" id="1" description="the asset" type="u32"/>

@@ -5,24 +5,28 @@ import { noPlaces, type Payment } from "../payments/payment-book.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
 import { type SeatName, seatNameOf } from "../seating/seat-names.ts";
 import { noSeat, type Show } from "../halls/show.ts";
-import { TicketFlag, ticketTime } from "../tickets/ticket-table.ts";
-import { type Decoder, encoders, RefundWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import {
+  type Decoder,
+  encoders,
+  type Message,
+  RefundWay,
+  RejectionCode,
+  SalePhase,
+} from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { REFUND_METHODS, RESALE_CAPS, STRICT_LIMITS } from "../ticketing-versions.ts";
 import { quoteExchange } from "./exchange-quote.ts";
 import { selectTickets } from "./ticket-selection.ts";
 import { placeOf } from "../extensions/hook-subjects.ts";
-import { payResale } from "../legacy/account-money.ts";
 import type { Office } from "../office/office.ts";
 import type { Buyer } from "../office/permissions.ts";
-import { checkResaleUntilClosed } from "../legacy/closed-resale.ts";
+import type { Ticket } from "../tickets/ticket.ts";
 
 const listMax = 100;
 
 /** Handles returned, given and resold tickets. Cold path. */
 export class AfterSaleHandlers {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "accounts"
       | "shows"
@@ -65,7 +69,7 @@ export class AfterSaleHandlers {
     if (selected === undefined) return;
     const { accounts } = this.office;
     if (!accounts.hasAccount(toAccountId)) return context.reject(RejectionCode.UnknownAccount, toAccountId);
-    const used = selected.ticketIds.find((ticketId) => this.isUsed(ticketId));
+    const used = selected.ticketIds.find((ticketId) => this.office.tickets.known(ticketId).isUsed);
     if (used !== undefined) return context.reject(RejectionCode.TicketUsed, used);
     const ticketCount = selected.ticketIds.length;
     const { show, accountId } = selected;
@@ -84,9 +88,9 @@ export class AfterSaleHandlers {
     const selected = selectTickets(this.office, [{ ticketId }], true, context);
     if (selected === undefined) return;
     const { tickets, offers } = this.office;
-    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-    const paid = Math.max(0, page.price[at] - page.resaleDiscount[at]);
-    if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
+    const ticket = tickets.known(ticketId);
+    const paid = Math.max(0, ticket.price - ticket.resaleDiscount);
+    if (ticket.isUsed) return context.reject(RejectionCode.TicketUsed, ticketId);
     if (price > paid) return context.reject(RejectionCode.PriceAboveCap, paid);
     if (price === 0) offers.delete(ticketId);
     else offers.set(ticketId, price);
@@ -95,32 +99,40 @@ export class AfterSaleHandlers {
 
   /** Sells an offered ticket. The buyer pays the holder; the payee of the show keeps its money. */
   onBuyOffer(command: Decoder<"BuyOffer">, context: Context): void {
-    const { ticketId, accountId, price, cardToken = "", isByCard = false } = command.toObject();
-    const { accounts, checks, permissions, shows, tickets, offers, payments, hooks } = this.office;
+    const request = command.toObject();
+    const { ticketId, accountId, price } = request;
+    const { checks, permissions, shows, tickets, offers } = this.office;
     const notOwner = permissions.checkOwner(accountId, context);
     if (notOwner) return reject(notOwner, context);
     const offered = offers.get(ticketId) ?? 0;
     if (offered === 0 || offered !== price) return context.reject(RejectionCode.NotOffered, offered);
-    if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
-    const show = shows.get(tickets.showOf(ticketId))!;
+    const ticket = tickets.known(ticketId);
+    if (ticket.isUsed) return context.reject(RejectionCode.TicketUsed, ticketId);
+    const show = shows.get(ticket.showId)!;
     const buyer = permissions.authorize(accountId, show, context);
     if (buyer instanceof Rejection) return reject(buyer, context);
-    const rejection =
-      context.version >= STRICT_LIMITS
-        ? checks.resale(show, buyer, context)
-        : checkResaleUntilClosed(checks, show, buyer, context);
+    const rejection = checks.resale(show, buyer, context);
     if (rejection) return reject(rejection, context);
+    this.buyOffer(show, ticket, buyer, request, context);
+  }
+
+  /** Takes the price from the buyer's account or at the window, or else asks the payment service for it. */
+  protected buyOffer(
+    show: Show,
+    ticket: Ticket,
+    buyer: Buyer,
+    request: Message<"BuyOffer">,
+    context: Context,
+  ): void {
+    const { ticketId, accountId, price, cardToken = "", isByCard = false } = request;
+    const { accounts, payments, hooks } = this.office;
     const { assetId } = show.terms;
     const isCovered = accounts.freeOf(accountId, assetId) >= price;
-    const isRequested = context.version >= REFUND_METHODS && !isCovered && !buyer.isForVenue;
+    const isRequested = !isCovered && !buyer.isForVenue;
     const underWay = isRequested ? payments.underWayForTicket(ticketId, accountId) : undefined;
     if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
-    const veto = this.approveResale(show, ticketId, buyer, price, context);
+    const veto = this.approveResale(show, ticket, buyer, price, context);
     if (veto) return reject(veto, context);
-    if (context.version < REFUND_METHODS) {
-      const isPaid = payResale(this.office, show, { ticketId, accountId, price }, context);
-      return isPaid ? this.transfer(ticketId, buyer, 0, price, context) : undefined;
-    }
     hooks.keep(context);
     const orderId = this.office.placement.open(accountId, show.terms.id, context);
     if (isRequested) {
@@ -136,17 +148,16 @@ export class AfterSaleHandlers {
   }
 
   /** Asks extensions whether the account may have the place of an offered ticket. Its holder has set the price. */
-  private approveResale(
+  protected approveResale(
     show: Show,
-    ticketId: number,
+    ticket: Ticket,
     buyer: Buyer,
     price: number,
     context: Context,
   ): Rejection | undefined {
-    const { hooks, tickets } = this.office;
+    const { hooks } = this.office;
     if (!hooks.reviewsHolds) return undefined;
-    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-    const places = [placeOf(show, page.seat[at], page.section[at], page.priceType[at], price)];
+    const places = [placeOf(show, ticket.seat, ticket.section, ticket.priceType, price)];
     const hold = {
       show,
       accountId: buyer.accountId,
@@ -181,22 +192,23 @@ export class AfterSaleHandlers {
    */
   resell(ticketId: number, paid: Charge, context: Context, isForVenue = false): boolean {
     const { offers, tickets, shows, charges, money, events, receipts, emailHandlers } = this.office;
-    const show = shows.get(tickets.showOf(ticketId));
-    const isOffered = offers.get(ticketId) === paid.amount && !this.isUsed(ticketId);
-    if (show === undefined || !isOffered || show.phase === SalePhase.Cancelled) return false;
+    const ticket = tickets.get(ticketId);
+    if (ticket === undefined || ticket.isUsed || offers.get(ticketId) !== paid.amount) return false;
+    const show = shows.get(ticket.showId)!;
+    if (show.phase === SalePhase.Cancelled) return false;
     const buyer = { accountId: paid.accountId, isForVenue };
     if (this.office.checks.limitAtPayment(show, buyer, 1, context)) return false;
     if (money.collect(show, paid) instanceof Rejection) return false;
     // A payment from before version 4 has no order yet.
     const orderId = paid.orderId || this.office.placement.open(paid.accountId, show.terms.id, context);
     const charge = { ...paid, orderId };
-    const sellerId = tickets.accountOf(ticketId);
+    const sellerId = ticket.accountId;
     const onAccount = {
       way: RefundWay.Account,
       accountId: sellerId,
       paymentId: 0,
       reference: "",
-      orderId: tickets.orderOf(ticketId),
+      orderId: ticket.orderId,
     };
     charges.keep(ticketId, context.version);
     const proceeds = charges.take(ticketId, charge.amount).map((part) => {
@@ -206,7 +218,7 @@ export class AfterSaleHandlers {
     const repayment = money.payBack(show, proceeds, 0, context);
     invariant(!(repayment instanceof Rejection)); // The payee has just received the money.
     charges.add(ticketId, charge);
-    tickets.notePaymentMethod(ticketId, charge.way, charge.paymentId);
+    ticket.notePayment(charge.way, charge.paymentId);
     events.charged(charge, show, context);
     events.paidBack(show, repayment, context);
     this.office.invoiceHandlers.credit(receipts.changed(show, [proceeds], true, context), context);
@@ -237,29 +249,27 @@ export class AfterSaleHandlers {
   }
 
   /** Gives a ticket to another account. Its old codes are void. @param price 0 for a gift */
-  private transfer(
+  protected transfer(
     ticketId: number,
     { accountId: toAccountId, isForVenue }: Buyer,
     orderId: number,
     price: number,
     context: Context,
   ): void {
-    const { shows, tickets, ticketCosts, charges, offers } = this.office;
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    const show = shows.get(page.showId[at])!;
-    const fromAccountId = page.accountId[at];
-    if ((page.flags[at] & TicketFlag.ByOffice) === 0) show.countSeats(fromAccountId, -1);
+    const { shows, tickets, offers } = this.office;
+    const ticket = tickets.known(ticketId);
+    const show = shows.get(ticket.showId)!;
+    const fromAccountId = ticket.accountId;
+    if (!ticket.isByOffice) show.countSeats(fromAccountId, -1);
     // The office has exempted its own customer from the limit, not whoever gets the ticket from that customer.
     const isBetweenCustomers = !isForVenue && show.customerOf(fromAccountId) !== show.customerOf(toAccountId);
-    if (isBetweenCustomers && context.version >= STRICT_LIMITS) page.flags[at] &= ~TicketFlag.ByOffice;
-    if ((page.flags[at] & TicketFlag.ByOffice) === 0) show.countSeats(toAccountId, 1);
-    if (context.version >= REFUND_METHODS) charges.keep(ticketId, context.version);
-    else ticketCosts.handOver(ticketId, fromAccountId, price, page.price[at]);
-    this.office.placement.moveTicket(ticketId, orderId, toAccountId, context);
-    tickets.replaceCode(ticketId, ticketTime(context));
+    if (isBetweenCustomers) ticket.isByOffice = false;
+    if (!ticket.isByOffice) show.countSeats(toAccountId, 1);
+    this.keepCharges(ticket, price, context);
+    this.office.placement.moveTicket(ticket, orderId, toAccountId, context);
+    tickets.replaceCode(ticketId, context.now);
     show.vouchers.keep(show.customerOf(fromAccountId));
-    if (price > 0 && context.version >= RESALE_CAPS) page.resaleDiscount[at] = page.price[at] - price;
+    if (price > 0) ticket.resaleDiscount = ticket.price - price;
     offers.delete(ticketId);
     const event = { ticketId, showId: show.terms.id, ...this.placeOf(ticketId) };
     new encoders.TicketHanded().publish(context).set({ ...event, accountId: fromAccountId, isGone: true });
@@ -267,18 +277,17 @@ export class AfterSaleHandlers {
     if (price > 0) this.office.hooks.sold("resale", show, [ticketId], price, context);
   }
 
-  private isUsed(ticketId: number): boolean {
-    const { tickets } = this.office;
-    return tickets.pageOf(ticketId).enteredAt[tickets.rowOf(ticketId)] !== 0;
+  /** Notes who has paid for a ticket, before it changes hands. */
+  protected keepCharges(ticket: Ticket, _price: number, { version }: Context): void {
+    this.office.charges.keep(ticket.id, version);
   }
 
   private placeOf(ticketId: number): { sectionNumber: number; seat?: number } & Partial<SeatName> {
     const { tickets, shows } = this.office;
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    const sectionNumber = page.section[at] + 1;
-    const seat = page.seat[at];
+    const ticket = tickets.known(ticketId);
+    const sectionNumber = ticket.section + 1;
+    const { seat } = ticket;
     if (seat === noSeat) return { sectionNumber };
-    return { sectionNumber, seat, ...seatNameOf(shows.get(page.showId[at])!.plan.chart, seat) };
+    return { sectionNumber, seat, ...seatNameOf(shows.get(ticket.showId)!.plan.chart, seat) };
   }
 }

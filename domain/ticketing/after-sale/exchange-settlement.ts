@@ -34,12 +34,12 @@ export function settleExchange(
   if (repayment instanceof Rejection) return repayment;
   // The order of each ticket pays its own part of the difference.
   const after = ticketIds.map((id, nth) =>
-    booked[nth].map((charge) => ({ ...charge, orderId: charge.orderId || tickets.orderOf(id) })),
+    booked[nth].map((charge) => ({ ...charge, orderId: charge.orderId || tickets.known(id).orderId })),
   );
   for (const [nth, id] of ticketIds.entries()) charges.set(id, after[nth], context.version);
 
   const withoutFees = (all: readonly (readonly Charge[])[]): Charge[][] =>
-    ticketIds.map((id, nth) => divide(all[nth], tickets.pageOf(id).fee[tickets.rowOf(id)]).rest);
+    ticketIds.map((id, nth) => divide(all[nth], tickets.known(id).fee).rest);
   const publish = (): void => {
     events.charged(surcharge, wanted.show, context);
     if (repayment !== undefined) events.paidBack(wanted.show, repayment, context);

@@ -4,13 +4,13 @@ import { categoryOf } from "../prices/seat-price.ts";
 import { partOf } from "../prices/share.ts";
 import type { PriceList } from "../prices/tariff.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import type { TicketPage } from "../tickets/ticket-table.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
 import type { SelectedTickets } from "./ticket-selection.ts";
 import type { Office } from "../office/office.ts";
 import { noSection } from "../holds/places.ts";
 import { parseSeatNames } from "../seating/seat-names.ts";
+import type { Ticket } from "../tickets/ticket.ts";
 
 export interface NamedPlaces {
   readonly sectionNumber?: number | undefined;
@@ -60,11 +60,10 @@ export function priceExchange(
 ): PricedExchange | Rejection {
   const differences: number[] = [];
   for (const [nth, ticketId] of selected.ticketIds.entries()) {
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    const { price } = exchangedPrice(selected.show, page, at, wanted, nth, context);
-    if (price < 0) return new Rejection(RejectionCode.UnknownPriceType, page.priceType[at]);
-    differences.push((wanted.prices?.[nth] ?? price) - (page.price[at] - page.fee[at]));
+    const ticket = tickets.known(ticketId);
+    const { price } = exchangedPrice(selected.show, ticket, wanted, nth, context);
+    if (price < 0) return new Rejection(RejectionCode.UnknownPriceType, ticket.priceType);
+    differences.push((wanted.prices?.[nth] ?? price) - ticket.priceWithoutFee);
   }
   return { selected, wanted, differences, difference: differences.reduce((sum, one) => sum + one, 0) };
 }
@@ -80,23 +79,22 @@ export function priceExchange(
  */
 export function exchangedPrice(
   from: Show,
-  page: TicketPage,
-  at: number,
+  ticket: Ticket,
   { show, area, seats, priceList: listOfRequest }: WantedPlaces,
   nth: number,
   { now, version }: Context,
-  paid: number = page.price[at] - page.fee[at],
+  paid: number = ticket.priceWithoutFee,
 ): { readonly price: number; readonly priceList: number } {
-  const priceList = show === from ? page.priceList[at] : (listOfRequest ?? show.tariff.at(now));
-  const priceType = page.priceType[at];
+  const priceList = show === from ? ticket.priceList : (listOfRequest ?? show.tariff.at(now));
+  const { priceType } = ticket;
   const seat = area === noSection ? seats[nth] : noSeat;
   const listed = net(show.tariff.lists[priceList], categoryOf(show, seat, area), priceType);
   const before = net(
-    from.tariff.lists[page.priceList[at]],
-    categoryOf(from, page.seat[at], page.section[at]),
+    from.tariff.lists[ticket.priceList],
+    categoryOf(from, ticket.seat, ticket.section),
     priceType,
   );
-  const allocation = from.allocations.get(page.seat[at]);
+  const allocation = from.allocations.get(ticket.seat);
   const isKept = allocation === undefined || allocation === show.allocations.get(seat);
   const isDiscounted = listed > 0 && paid < before && (isKept || version < ALLOCATION_DISCOUNTS);
   return { price: isDiscounted ? partOf(listed, paid, before) : listed, priceList };

@@ -1,10 +1,8 @@
 import type { Context } from "../../contract/context.ts";
 import { reject, Rejection } from "../../contract/rejection.ts";
-import { noSlot } from "../holds/hold-table.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import { TicketFlag } from "../tickets/ticket-table.ts";
 import {
   exchangedPrice,
   parsePlaces,
@@ -15,16 +13,13 @@ import {
 import {
   type Decoder,
   encoders,
-  HoldStatus,
   type Message,
   OrderStep,
   RefundWay,
   RejectionCode,
-  TicketStatus,
 } from "../ticketing-messages.ts";
 import { noPlaces, type Payment } from "../payments/payment-book.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
-import { PAYMENT_LEDGER, REFUND_METHODS, STRICT_LIMITS } from "../ticketing-versions.ts";
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
 import type { Office } from "../office/office.ts";
@@ -32,7 +27,6 @@ import { areaPlaces, noSection, seatPlaces } from "../holds/places.ts";
 import type { Buyer } from "../office/permissions.ts";
 import { placesOfTickets } from "../tickets/ticket-places.ts";
 import { type ExchangeSettlement, settleExchange } from "./exchange-settlement.ts";
-import { settleThroughHolder } from "../legacy/account-money.ts";
 
 /**
  * Exchanges tickets for other places in one step. The old places are given up only if the new ones are
@@ -40,7 +34,7 @@ import { settleThroughHolder } from "../legacy/account-money.ts";
  */
 export class TicketExchange {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "accounts"
       | "shows"
@@ -76,7 +70,7 @@ export class TicketExchange {
     const { ticketIds, accountId } = selected;
     const show = shows.get(request.showId);
     if (show === undefined) return reject(new Rejection(RejectionCode.UnknownShow, request.showId), context);
-    const used = ticketIds.find((id) => tickets.pageOf(id).enteredAt[tickets.rowOf(id)] !== 0);
+    const used = ticketIds.find((id) => tickets.known(id).isUsed);
     if (used !== undefined) return reject(new Rejection(RejectionCode.TicketUsed, used), context);
     const wanted = parsePlaces(show, request, context);
     if (wanted instanceof Rejection) return reject(wanted, context);
@@ -93,8 +87,7 @@ export class TicketExchange {
     const settlement = this.settle(priced, buyer, request, context);
     if (settlement instanceof Rejection) {
       this.occupy(selected);
-      const mayUseCard = context.version >= REFUND_METHODS && !buyer.isForVenue;
-      if (settlement.code !== RejectionCode.InsufficientFunds || !mayUseCard) {
+      if (!this.mayPayByCard(settlement, buyer, context)) {
         return this.abort(settlement, context);
       }
       this.requestPayment(priced, request.cardToken ?? "", context);
@@ -135,13 +128,12 @@ export class TicketExchange {
     return priceExchange(office, selected, { ...wanted, prices: extras.prices }, context);
   }
 
-  private settle(
+  protected settle(
     priced: PricedExchange,
     buyer: Buyer,
     request: Message<"ExchangeTickets">,
     context: Context,
   ): ExchangeSettlement | Rejection {
-    if (context.version < REFUND_METHODS) return settleThroughHolder(this.office, priced, buyer, context);
     const { difference: expected = priced.difference, isByCard } = request;
     if (expected !== priced.difference) return new Rejection(RejectionCode.PriceChanged);
     return settleExchange(
@@ -150,6 +142,10 @@ export class TicketExchange {
       this.sourceOf(priced.selected, buyer, isByCard, context),
       context,
     );
+  }
+
+  protected mayPayByCard({ code }: Rejection, { isForVenue }: Buyer, _context: Context): boolean {
+    return code === RejectionCode.InsufficientFunds && !isForVenue;
   }
 
   /**
@@ -161,7 +157,7 @@ export class TicketExchange {
     cardToken: string,
     context: Context,
   ): void {
-    const { checks, holdLifecycle, holds, payments, paymentRequests, events, hooks } = this.office;
+    const { checks, holdLifecycle, payments, paymentRequests, events, hooks } = this.office;
     const { ticketIds, accountId, show: from } = selected;
     const { show, area, seats, prices = [] } = wanted;
     const underWay = payments.underWayForTicket(ticketIds[0], accountId);
@@ -177,10 +173,10 @@ export class TicketExchange {
     const held = area === noSection ? seatPlaces(free) : areaPlaces(area, count);
     // The venue holds them, because the old places still count against the customer's limit.
     const venue = { accountId, isForVenue: true };
-    const hold = held.count === 0 ? undefined : holdLifecycle.place(show, venue, held, context);
+    const placed = held.count === 0 ? undefined : holdLifecycle.place(show, venue, held, context);
     const place = {
       ...noPlaces,
-      holdId: hold === undefined ? 0 : holds.id[hold.slot],
+      holdId: placed?.hold.id ?? 0,
       showId,
       amount,
       area,
@@ -188,7 +184,7 @@ export class TicketExchange {
       priceList: show === from ? 0 : show.tariff.at(context.now),
       seats: [...seats],
     };
-    const orderId = this.office.tickets.orderOf(ticketIds[0]);
+    const orderId = this.office.tickets.known(ticketIds[0]).orderId;
     const asked = {
       accountId,
       assetId,
@@ -202,7 +198,7 @@ export class TicketExchange {
     const { paymentId } = payment;
     const nothing = { ticketCount: 0, paidAmount: 0, refundedAmount: 0 };
     new encoders.TicketsExchanged().reply(context).set({ showId, accountId, ...nothing, paymentId });
-    if (hold !== undefined) events.holdAndSeats(hold, context);
+    if (placed !== undefined) events.holdAndSeats(placed, context);
     paymentRequests.announce(payment, context);
     hooks.keep(context);
   }
@@ -210,9 +206,9 @@ export class TicketExchange {
   /** Ends the hold of an exchange whose payment has an outcome. */
   giveUp({ exchangedIds, places }: Payment, context: Context): void {
     const { holds, holdLifecycle, events } = this.office;
-    const slot = exchangedIds.length === 0 ? noSlot : holds.find(places[0].holdId);
-    if (slot === noSlot || holds.status[slot] !== HoldStatus.Pending) return;
-    events.holdAndSeats(holdLifecycle.voidHold(slot, context), context);
+    const hold = exchangedIds.length === 0 ? undefined : holds.get(places[0].holdId);
+    if (!hold?.isPending) return;
+    events.holdAndSeats(holdLifecycle.voidHold(hold, context), context);
   }
 
   /** Exchanges the tickets of a payment. @returns false if they or the new places are not available any more */
@@ -226,9 +222,9 @@ export class TicketExchange {
     const show = shows.get(showId);
     const from = shows.get(tickets.showOf(exchangedIds[0]));
     const areThere = exchangedIds.every((id) => {
-      const isValid = tickets.has(id) && tickets.statusOf(id) === TicketStatus.Valid;
-      const isSame = isValid && tickets.showOf(id) === from?.terms.id && tickets.accountOf(id) === accountId;
-      return isSame && tickets.pageOf(id).enteredAt[tickets.rowOf(id)] === 0;
+      const ticket = tickets.get(id);
+      if (!ticket?.isValid || ticket.isUsed) return false;
+      return ticket.showId === from?.terms.id && ticket.accountId === accountId;
     });
     if (show === undefined || from === undefined || !areThere) return false;
     const selected = { ticketIds: exchangedIds, accountId, show: from };
@@ -269,30 +265,28 @@ export class TicketExchange {
   private release({ show, ticketIds, accountId }: SelectedTickets): void {
     const { tickets } = this.office;
     for (const ticketId of ticketIds) {
-      const page = tickets.pageOf(ticketId);
-      const at = tickets.rowOf(ticketId);
-      if (page.seat[at] !== noSeat) show.freeSeats(Int32Array.of(page.seat[at]), 1);
+      const ticket = tickets.known(ticketId);
+      if (ticket.seat !== noSeat) show.freeSeats(Int32Array.of(ticket.seat), 1);
       else {
-        show.generalAdmissionSold[page.section[at]]--;
-        show.sectionFree[page.section[at]]++;
+        show.generalAdmissionSold[ticket.section]--;
+        show.sectionFree[ticket.section]++;
       }
-      if ((page.flags[at] & TicketFlag.ByOffice) === 0) show.countSeats(accountId, -1);
+      if (!ticket.isByOffice) show.countSeats(accountId, -1);
     }
   }
 
-  /** Puts the tickets on the places in their columns. */
+  /** Puts the tickets on the places that they name. */
   private occupy({ ticketIds, accountId }: SelectedTickets): void {
     const { tickets, shows } = this.office;
     for (const ticketId of ticketIds) {
-      const page = tickets.pageOf(ticketId);
-      const at = tickets.rowOf(ticketId);
-      const show = shows.get(page.showId[at])!;
-      if (page.seat[at] !== noSeat) show.restoreSold(page.seat[at], ticketId);
+      const ticket = tickets.known(ticketId);
+      const show = shows.get(ticket.showId)!;
+      if (ticket.seat !== noSeat) show.restoreSold(ticket.seat, ticketId);
       else {
-        show.generalAdmissionSold[page.section[at]]++;
-        show.sectionFree[page.section[at]]--;
+        show.generalAdmissionSold[ticket.section]++;
+        show.sectionFree[ticket.section]--;
       }
-      if ((page.flags[at] & TicketFlag.ByOffice) === 0) show.countSeats(accountId, 1);
+      if (!ticket.isByOffice) show.countSeats(accountId, 1);
     }
   }
 
@@ -317,7 +311,7 @@ export class TicketExchange {
     if (seats.length !== count) return new Rejection(RejectionCode.CountOutOfRange, seats.length);
     const wheelchairs = wheelchairsAmong(from, placesOfTickets(tickets, ticketIds).seats);
     return (
-      checks.seats(show, buyer, seats, noSlot, context) ??
+      checks.seats(show, buyer, seats, undefined, context) ??
       checks.neighbours(show, buyer, seats, wheelchairs, context)
     );
   }
@@ -330,21 +324,26 @@ export class TicketExchange {
     { ticketIds, accountId, show }: SelectedTickets,
     buyer: Buyer,
     isByCard: boolean | undefined,
-    { version }: Context,
+    context: Context,
   ): Charge {
-    const { accounts, charges, tickets } = this.office;
-    const methods = ticketIds.map((id) => tickets.refundMethodOf(id));
+    const { accounts, tickets } = this.office;
+    const methods = ticketIds.map((id) => tickets.known(id).refundMethod);
     const isTerminal = isByCard ?? methods.every((way) => way === RefundWay.Terminal);
-    // A gift card is not the holder's account, which for a walk-up sale is the venue's own.
-    const wasFromAccount = (id: number, nth: number): boolean =>
-      methods[nth] === RefundWay.Account && (version < PAYMENT_LEDGER || charges.isPaidFromAccount(id));
-    const hasAccount = ticketIds.some(wasFromAccount) && accounts.freeOf(accountId, show.terms.assetId) > 0;
+    const wasFromAccount = ticketIds.some(
+      (id, nth) => methods[nth] === RefundWay.Account && this.isOwnMoney(id, context),
+    );
+    const hasAccount = wasFromAccount && accounts.freeOf(accountId, show.terms.assetId) > 0;
     const atWindow = isTerminal ? RefundWay.Terminal : RefundWay.Cash;
     const way = buyer.isForVenue && !hasAccount ? atWindow : RefundWay.Account;
     return { way, accountId, paymentId: 0, reference: "", amount: 0, orderId: 0 };
   }
 
-  private move(
+  /** A gift card is not the holder's account, which for a walk-up sale is the venue's own. */
+  protected isOwnMoney(ticketId: number, _context: Context): boolean {
+    return this.office.charges.isPaidFromAccount(ticketId);
+  }
+
+  protected move(
     { selected, wanted, difference }: PricedExchange,
     buyer: Buyer,
     settlement: ExchangeSettlement,
@@ -353,17 +352,15 @@ export class TicketExchange {
     const { tickets, offers, ticketCosts, charges, events, emailHandlers, records, hooks } = this.office;
     const { show, area, seats } = wanted;
     // The office has exempted its customer from the limit of one show, not of any show that the customer moves to.
-    const endsExemption = !buyer.isForVenue && show !== selected.show && context.version >= STRICT_LIMITS;
+    const endsExemption = !buyer.isForVenue && show !== selected.show;
     events.seats(selected.show, placesOfTickets(tickets, selected.ticketIds), context);
     for (const [nth, ticketId] of selected.ticketIds.entries()) {
-      const page = tickets.pageOf(ticketId);
-      const at = tickets.rowOf(ticketId);
+      const ticket = tickets.known(ticketId);
       const setPrice = wanted.prices?.[nth];
       const paid = setPrice === undefined ? undefined : records.officePrices.get(ticketId);
       const { price: officePrice, priceList } = exchangedPrice(
         selected.show,
-        page,
-        at,
+        ticket,
         wanted,
         nth,
         context,
@@ -372,13 +369,13 @@ export class TicketExchange {
       const price = setPrice ?? officePrice;
       records.notePrice(ticketId, officePrice, price);
       offers.delete(ticketId); // The offer was for the old place.
-      ticketCosts.exchange(ticketId, price + page.fee[at] - page.price[at]);
-      page.showId[at] = show.terms.id;
-      page.seat[at] = area === noSection ? seats[nth] : noSeat;
-      page.section[at] = area === noSection ? show.sectionOf(seats[nth]) : area;
-      page.price[at] = price + page.fee[at];
-      page.priceList[at] = priceList;
-      if (endsExemption) page.flags[at] &= ~TicketFlag.ByOffice;
+      ticketCosts.exchange(ticketId, price + ticket.fee - ticket.price);
+      ticket.showId = show.terms.id;
+      ticket.seat = area === noSection ? seats[nth] : noSeat;
+      ticket.section = area === noSection ? show.sectionOf(seats[nth]) : area;
+      ticket.price = price + ticket.fee;
+      ticket.priceList = priceList;
+      if (endsExemption) ticket.isByOffice = false;
       tickets.replaceCode(ticketId);
       if (show !== selected.show) selected.show.vouchers.keep(selected.show.customerOf(selected.accountId));
     }
@@ -400,7 +397,10 @@ export class TicketExchange {
       new encoders.TicketHanded().publish(context).set({ ...handed, ...place });
       events.places(show, ticketId, 1, context);
       this.office.timeline.ofTickets(ticketId, 1, OrderStep.Exchanged, context);
-      const orderIds = [tickets.orderOf(ticketId), ...charges.of(ticketId).map(({ orderId }) => orderId)];
+      const orderIds = [
+        tickets.known(ticketId).orderId,
+        ...charges.of(ticketId).map(({ orderId }) => orderId),
+      ];
       for (const orderId of orderIds) this.office.orders.keepWith(orderId, show.terms.id);
     }
     emailHandlers.newCodes(selected.ticketIds, context);

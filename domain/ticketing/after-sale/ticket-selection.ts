@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
-import { RejectionCode, TicketStatus } from "../ticketing-messages.ts";
+import { RejectionCode } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import type { Office } from "../office/office.ts";
 
@@ -31,21 +31,20 @@ export function selectTickets(
   if (first === undefined) return rejectWith(RejectionCode.CountOutOfRange, 0);
   const show = shows.get(tickets.showOf(first));
   const isForCaller = areOwn
-    ? isOffice(context) || (show !== undefined && permissions.isOwn(tickets.accountOf(first), context))
+    ? isOffice(context) || (show !== undefined && permissions.isOwn(tickets.known(first).accountId, context))
     : permissions.maySell(show, context);
   // Tickets of other customers are rejected like unknown ones.
   if (!isForCaller) {
     return areOwn ? rejectWith(RejectionCode.UnknownTicket, first) : rejectWith(RejectionCode.Forbidden);
   }
   if (show === undefined) return rejectWith(RejectionCode.UnknownTicket, first);
-  const accountId = tickets.accountOf(first);
+  const accountId = tickets.known(first).accountId;
   for (const [at, ticketId] of ticketIds.entries()) {
-    if (!tickets.has(ticketId)) return rejectWith(RejectionCode.UnknownTicket, ticketId);
-    const isAlike = tickets.showOf(ticketId) === show.terms.id && tickets.accountOf(ticketId) === accountId;
+    const ticket = tickets.get(ticketId);
+    if (ticket === undefined) return rejectWith(RejectionCode.UnknownTicket, ticketId);
+    const isAlike = ticket.showId === show.terms.id && ticket.accountId === accountId;
     if (!isAlike || ticketIds[at - 1] === ticketId) return rejectWith(RejectionCode.NotOneAccount, ticketId);
-    if (tickets.statusOf(ticketId) === TicketStatus.Refunded) {
-      return rejectWith(RejectionCode.TicketRefunded, ticketId);
-    }
+    if (!ticket.isValid) return rejectWith(RejectionCode.TicketRefunded, ticketId);
   }
   return { ticketIds, accountId, show };
 }

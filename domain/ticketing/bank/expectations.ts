@@ -1,11 +1,12 @@
 import type { Part } from "../../bank/books.ts";
 import { Target } from "../../bank/journal-fields.ts";
-import { type Entry, sumOf } from "../../bank/journal-state.ts";
+import { type Entry, type Named, sumOf } from "../../bank/journal-state.ts";
 import type { LedgerPayment } from "../ledger/ledger-payment.ts";
 import type { Payout } from "../ledger/payouts.ts";
 import type { Office } from "../office/office.ts";
 import type { Payment } from "../payments/payment-book.ts";
 import { LedgerState, PaymentWay, RefundState } from "../ticketing-messages.ts";
+import { ORDER_TARGET } from "./order-target.ts";
 import { matchAmount } from "./transfer-match.ts";
 
 /** Something that a clerk can assign an entry to. */
@@ -63,7 +64,7 @@ export class Expectations {
     );
   }
 
-  /** Lists all that a waiting entry can be, beside a payment of an open invoice, the closest amounts first. */
+  /** Lists all that a waiting entry can be, beside a payment of an unpaid order, the closest amounts first. */
   candidatesFor(entry: Entry): Candidate[] {
     const { ledgerBook, incoming, payouts } = this.office;
     const { assetId, openAmount } = entry;
@@ -144,12 +145,12 @@ export class Expectations {
     });
   }
 
-  /** Lists the confirmed transfers for an invoice. They stay in memory longer than it does. */
-  receivedFor(paymentId: number, { assetId }: Entry): LedgerPayment[] {
+  /** Lists the confirmed transfers for an invoice or an order. They stay in memory longer than an invoice does. */
+  receivedFor(named: Named, { assetId }: Entry): LedgerPayment[] {
     const { ledgerBook } = this.office;
-    const invoice = this.invoiceOf(paymentId);
-    return (invoice === undefined ? ledgerBook.all() : ledgerBook.of(invoice.orderId)).filter(
-      (each) => each.paymentId === paymentId && each.assetId === assetId && isReceivedTransfer(each),
+    const orderId = named.target === ORDER_TARGET ? named.targetId : this.invoiceOf(named.targetId)?.orderId;
+    return (orderId === undefined ? ledgerBook.all() : ledgerBook.of(orderId)).filter(
+      (each) => isFor(named, each) && each.assetId === assetId && isReceivedTransfer(each),
     );
   }
 
@@ -178,7 +179,9 @@ export class Expectations {
 
   /** A recall takes back one transfer, which may have paid several invoices. */
   private recallsOf(paymentIds: readonly number[], entry: Entry): Part[][] {
-    const received = byTransfer(paymentIds.flatMap((id) => this.receivedFor(id, entry)));
+    const received = byTransfer(
+      paymentIds.flatMap((targetId) => this.receivedFor({ target: Target.Payment, targetId }, entry)),
+    );
     const entryOf = ([first]: readonly LedgerPayment[]): number => first!.entryId || -first!.ledgerId;
     return received.map((one) =>
       received.filter((each) => entryOf(each) === entryOf(one)).map((each) => partOf(each, -1)),
@@ -186,19 +189,29 @@ export class Expectations {
   }
 }
 
-/** Groups payments by invoice and transfer. One transfer becomes several if a clerk had recorded a part of it. */
+/** Groups payments by order, invoice and transfer. One transfer becomes several if a clerk had recorded a part of it. */
 export function byTransfer(payments: readonly LedgerPayment[]): LedgerPayment[][] {
   const groups = new Map<string, LedgerPayment[]>();
   for (const payment of payments) {
-    const key = `${payment.paymentId} ${payment.entryId || -payment.ledgerId}`;
+    const key = `${payment.orderId} ${payment.paymentId} ${payment.entryId || -payment.ledgerId}`;
     groups.set(key, [...(groups.get(key) ?? []), payment]);
   }
   return [...groups.values()];
 }
 
+/** True if a transfer was booked on this invoice or order. */
+export function isFor({ target, targetId }: Named, payment: LedgerPayment): boolean {
+  const own = targetOf(payment);
+  return own.target === target && own.targetId === targetId;
+}
+
+const targetOf = ({ paymentId, orderId }: LedgerPayment): Named =>
+  paymentId === 0
+    ? { target: ORDER_TARGET, targetId: orderId }
+    : { target: Target.Payment, targetId: paymentId };
+
 const partOf = (payments: readonly LedgerPayment[], sign: number): Part => ({
-  target: Target.Payment,
-  targetId: payments[0]!.paymentId,
+  ...targetOf(payments[0]!),
   amount: sign * sumOf(payments),
 });
 

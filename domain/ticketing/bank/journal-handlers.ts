@@ -6,9 +6,11 @@ import type { Context } from "../../contract/context.ts";
 import { reject, type Rejection } from "../../contract/rejection.ts";
 import type { Office } from "../office/office.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
+import { TRANSFERS_FOR_ORDERS } from "../ticketing-versions.ts";
 import { layoutsMax } from "./bank-part.ts";
 import { candidatesMax } from "./journal-part.ts";
 import { type BankOffice, OfficeBooks } from "./office-books.ts";
+import { ORDER_TARGET } from "./order-target.ts";
 import { buyerOf } from "./reconciliation.ts";
 
 /** The requests of the bank journal. Cold path. */
@@ -29,6 +31,9 @@ export class JournalHandlers {
 
   onAssignBankEntry(command: Decoder<"AssignBankEntry">, context: Context): void {
     const { entryId, ...part } = command.toObject();
+    if (part.target === ORDER_TARGET && context.version < TRANSFERS_FOR_ORDERS) {
+      return context.reject(RejectionCode.Unsupported);
+    }
     const { openAmount = 0 } = this.office.bank.journal.get(entryId) ?? {};
     const lacksFee = part.target === Target.Payout && openAmount > 0 && part.amount > openAmount;
     const fee: Part[] = lacksFee

@@ -28,6 +28,7 @@ import { addedIn } from "../messages/contract-part.ts";
 import { recipient } from "../messages/personal-fields.ts";
 import { office } from "../ticketing-roles.ts";
 import { BANK_JOURNAL } from "../ticketing-versions.ts";
+import { targetEnum } from "./order-target.ts";
 
 export const listedDifferencesMax = 50;
 export const listedCurrenciesMax = 100;
@@ -43,6 +44,7 @@ const byOffice = { roles: office, movesMoney: true } as const;
 export const journalPart = addedIn(BANK_JOURNAL, {
   enums: {
     ...journalEnums,
+    Target: targetEnum,
     BankCause: enumeration("u8", {
       Unassigned: [1, "an entry that matches nothing"],
       PossibleDuplicate: [
@@ -72,7 +74,7 @@ export const journalPart = addedIn(BANK_JOURNAL, {
     },
     AssignBankEntry: {
       id: 1902,
-      doc: "Books a waiting entry as one of its BankCandidates. What a returned refund lacks is booked as the bank's fee.",
+      doc: "Books a waiting entry as one of its BankCandidates, or on an order without an open invoice. What a returned refund lacks is booked as the bank's fee.",
       ...byOffice,
       reply: "BankEntryStatus",
       fields: { entryId, ...targetFields, amount },
@@ -142,7 +144,7 @@ export const journalPart = addedIn(BANK_JOURNAL, {
       doc: "State of a bank entry.",
       fields: {
         ...entryStatusFields,
-        isLate: bool("true if this request has paid an invoice whose seats are gone"),
+        isLate: bool("true if this request has paid for seats that are gone"),
       },
     },
     BankBalanceNoted: { id: 1921, doc: "The command was applied.", fields: { assetId } },

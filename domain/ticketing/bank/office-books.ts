@@ -10,11 +10,19 @@ import { isReversed } from "../ledger/ledger-payment.ts";
 import { isSameAccount } from "../ledger/refund-accounts.ts";
 import type { Office } from "../office/office.ts";
 import { encoders, RejectionCode } from "../ticketing-messages.ts";
-import { byTransfer, isReceivedTransfer } from "./expectations.ts";
+import { byTransfer, isFor, isReceivedTransfer } from "./expectations.ts";
+import { ORDER_TARGET } from "./order-target.ts";
 
 export type BankOffice = Pick<
   Office,
-  "limits" | "bank" | "expectations" | "ledgerBook" | "incoming" | "payouts" | "refundAccounts"
+  | "limits"
+  | "bank"
+  | "expectations"
+  | "ledgerBook"
+  | "incoming"
+  | "orderTransfers"
+  | "payouts"
+  | "refundAccounts"
 >;
 
 const REJECTIONS: Readonly<Record<JournalProblem, number>> = {
@@ -33,7 +41,7 @@ export class OfficeBooks implements Books<Rejection> {
   readonly now: number;
   readonly principalId: number;
   readonly limits: Books<Rejection>["limits"];
-  /** True once this request has paid an invoice whose seats are gone. */
+  /** True once this request has paid for seats that are gone. */
   isLate = false;
 
   constructor(
@@ -82,7 +90,8 @@ export class OfficeBooks implements Books<Rejection> {
     return new Rejection(REJECTIONS[problem], value);
   }
 
-  private book(entryId: number, entry: Entry, { target, targetId, amount }: Part): number | Rejection {
+  private book(entryId: number, entry: Entry, part: Part): number | Rejection {
+    const { target, targetId, amount } = part;
     const { expectations, ledgerBook, incoming, payouts } = this.office;
     const { context } = this;
     const unknown = new Rejection(RejectionCode.UnknownPayment, targetId);
@@ -100,10 +109,8 @@ export class OfficeBooks implements Books<Rejection> {
       const confirmed = incoming.confirm(targetId, amount, { ...entry, entryId }, context);
       return confirmed instanceof Rejection ? confirmed : claim.orderId;
     }
-    if (amount > 0) return this.receive(entryId, entry, targetId, amount);
-    const equal = byTransfer(expectations.receivedFor(targetId, entry)).filter(
-      (each) => sumOf(each) === -amount,
-    );
+    if (amount > 0) return this.receive(entryId, entry, part);
+    const equal = byTransfer(expectations.receivedFor(part, entry)).filter((each) => sumOf(each) === -amount);
     const recalled = equal.findLast(([first]) => isSameAccount(first!, entry)) ?? equal.at(-1) ?? [];
     for (const { ledgerId } of recalled) incoming.reverse(ledgerId, context);
     return recalled[0]?.orderId ?? unknown;
@@ -125,22 +132,37 @@ export class OfficeBooks implements Books<Rejection> {
       : incoming.reverse(payment.ledgerId, context);
   }
 
-  private undoRecall(
-    entry: Entry,
-    { targetId, amount, bookingId, postedAtUs }: Posting,
-  ): Rejection | undefined {
+  private undoRecall(entry: Entry, posting: Posting): Rejection | undefined {
+    const { amount, bookingId, postedAtUs } = posting;
     const reversed = this.office.ledgerBook
       .of(bookingId)
-      .filter((each) => isReversed(each) && each.paymentId === targetId && each.changedAt === postedAtUs);
+      .filter((each) => isReversed(each) && isFor(posting, each) && each.changedAt === postedAtUs);
     const { entryId } = byTransfer(reversed).findLast((each) => sumOf(each) === -amount)?.[0] ?? {
       entryId: 0,
     };
     // The debit was somebody else's, and so is its account.
-    const received = this.receive(entryId, { ...entry, iban: "", holder: "" }, targetId, -amount);
+    const received = this.receive(
+      entryId,
+      { ...entry, iban: "", holder: "" },
+      { ...posting, amount: -amount },
+    );
     return received instanceof Rejection ? received : undefined;
   }
 
-  private receive(entryId: number, entry: Entry, paymentId: number, amount: number): number | Rejection {
+  private receive(entryId: number, entry: Entry, { target, targetId, amount }: Part): number | Rejection {
+    if (target !== ORDER_TARGET) return this.payInvoice(entryId, entry, targetId, amount);
+    const received = this.office.orderTransfers.receive(
+      targetId,
+      amount,
+      { ...entry, entryId },
+      this.context,
+    );
+    if (received instanceof Rejection) return received;
+    this.isLate ||= received.isLate;
+    return targetId;
+  }
+
+  private payInvoice(entryId: number, entry: Entry, paymentId: number, amount: number): number | Rejection {
     const { expectations, incoming } = this.office;
     const invoice = expectations.invoiceOf(paymentId);
     if (invoice?.assetId !== entry.assetId) return new Rejection(RejectionCode.InvoiceNotOpen, paymentId);

@@ -7,7 +7,6 @@ import { reject, Rejection } from "../../contract/rejection.ts";
 import type { Office } from "../office/office.ts";
 import { isOpen, type Payment } from "../payments/payment-book.ts";
 import { AssignedAs, type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
-import { BANK_JOURNAL } from "../ticketing-versions.ts";
 import { listedMax } from "./bank-part.ts";
 import { type BankOffice, OfficeBooks } from "./office-books.ts";
 
@@ -34,10 +33,9 @@ export function dayIn(bookedOn: string): string {
 
 /** Incoming transfers and the invoices that they pay. A transfer is an entry of the bank journal, with the same id. Cold path. */
 export class TransferHandlers {
-  constructor(private readonly office: BankOffice & Pick<Office, "ledger" | "formerTransfers">) {}
+  constructor(protected readonly office: BankOffice & Pick<Office, "ledger" | "formerTransfers">) {}
 
   onRecordTransfer(command: Decoder<"RecordTransfer">, context: Context): void {
-    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.recordTransfer(command, context);
     const { transferId, invoices, iban = "", holder = "", ...arrived } = command.toObject();
     const [books, knownId] = [new OfficeBooks(this.office, context), this.find(command)];
     const named = invoices.map(({ paymentId }) => ({ target: Target.Payment, targetId: paymentId }));
@@ -64,7 +62,6 @@ export class TransferHandlers {
   }
 
   onAssignTransfer(command: Decoder<"AssignTransfer">, context: Context): void {
-    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.assignTransfer(command, context);
     const assignment = command.toObject();
     const { transferId, paymentId } = assignment;
     const [entry, invoice] = [
@@ -85,7 +82,6 @@ export class TransferHandlers {
   }
 
   onDismissTransfer(command: Decoder<"DismissTransfer">, context: Context): void {
-    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.dismissTransfer(command, context);
     const { transferId } = command;
     const entry = this.office.bank.journal.get(transferId);
     if (entry === undefined || !this.isListed(entry)) {
@@ -99,13 +95,11 @@ export class TransferHandlers {
   }
 
   onTransfer(query: Decoder<"Transfer">, context: Context): void {
-    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.transfer(query, context);
     const knownId = this.find(query);
     this.reply(knownId ?? query.transferId, { wasKnown: knownId !== undefined }, context);
   }
 
   onOpenTransfers(query: Decoder<"OpenTransfers">, context: Context): void {
-    if (context.version < BANK_JOURNAL) return this.office.formerTransfers.openTransfers(query, context);
     const { bank, expectations, incoming } = this.office;
     const asked = query.toObject().transferId;
     const all = bank.journal

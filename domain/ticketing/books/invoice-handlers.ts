@@ -1,6 +1,5 @@
 import type { Context } from "../../contract/context.ts";
 import { reject, Rejection } from "../../contract/rejection.ts";
-import { noSlot } from "../holds/hold-table.ts";
 import {
   type CreditLine,
   isOpen,
@@ -9,14 +8,7 @@ import {
   type Payment,
 } from "../payments/payment-book.ts";
 import { holdFee, holdTax } from "../prices/seat-price.ts";
-import {
-  type Decoder,
-  encoders,
-  HoldStatus,
-  type Message,
-  PaymentStatus,
-  RejectionCode,
-} from "../ticketing-messages.ts";
+import { type Decoder, encoders, type Message, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
 import { ORDER_LEDGER, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
@@ -57,19 +49,19 @@ export class InvoiceHandlers {
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
     if (asked instanceof Rejection) return reject(asked, context);
-    const payees = holdIds.map((id) => holds.showAt(holds.find(id)).terms.payeeAccountId);
+    const payees = holdIds.map((id) => holds.known(id).show.terms.payeeAccountId);
     const other = payees.findIndex((payee) => payee !== payees[0]);
     if (other > 0) return context.reject(RejectionCode.NotPaidTogether, holdIds[other]);
     const split = checkouts.splitInvoice(holdIds, context);
     if (split instanceof Rejection) return reject(split, context);
     for (const id of holdIds) {
-      const hold = holdLifecycle.reserveHold(id, payBy, context);
-      if (hold instanceof Rejection) {
+      const pending = holdLifecycle.reserveHold(id, payBy, context);
+      if (pending instanceof Rejection) {
         if (split) hooks.drop();
-        return reject(hold, context);
+        return reject(pending, context);
       }
-      events.hold(hold.slot, context);
-      this.office.reservationNotices.planReminder(hold.slot, context);
+      events.hold(pending.hold, context);
+      this.office.reservationNotices.planReminder(pending.hold, context);
     }
     if (split) hooks.keep(context);
     const invoiceNumber = payments.invoiceNumbers.next(payees[0]);
@@ -94,7 +86,7 @@ export class InvoiceHandlers {
     this.office.documents.invoice(invoice, issued, context);
     if (isCovered) return checkouts.coverInvoice(invoice, split, context);
     if (context.version >= UNPAID_ORDER_EMAILS) {
-      this.office.emailHandlers.seatsHeld(holds.find(holdId), context);
+      this.office.emailHandlers.seatsHeld(holds.known(holdId), context);
     }
   }
 
@@ -180,11 +172,8 @@ export class InvoiceHandlers {
   }
 
   private withTax(places: PaidPlaces): PaidPlaces {
-    const { holds } = this.office;
-    const slot = holds.find(places.holdId);
-    const show = holds.showAt(slot);
-    const [feeAmount, taxAmount] = [holdFee(show, holds, slot), holdTax(show, holds, slot)];
-    return { ...places, feeAmount, taxPpm: show.terms.taxPpm, taxAmount };
+    const hold = this.office.holds.known(places.holdId);
+    return { ...places, feeAmount: holdFee(hold), taxPpm: hold.show.terms.taxPpm, taxAmount: holdTax(hold) };
   }
 
   private publish(invoice: Payment, context: Context): void {
@@ -215,9 +204,8 @@ export class InvoiceHandlers {
 
   /** @returns 0 if the hold has ended */
   private deadlineOf(holdId: number): number {
-    const { holds } = this.office;
-    const slot = holds.find(holdId);
-    return slot !== noSlot && holds.status[slot] === HoldStatus.Pending ? holds.deadline[slot] : 0;
+    const hold = this.office.holds.get(holdId);
+    return hold?.isPending ? hold.deadline : 0;
   }
 
   /** An invoice never changes. Each change of its tickets adds a credit note. @returns the lines of all of them */

@@ -148,9 +148,7 @@ export class OwedMoneyHandlers {
       .map((show) => {
         const { tickets } = this.office;
         const takings = new Takings();
-        for (const id of tickets.ofShow(show.terms.id)) {
-          takings.addTicket(show, tickets.pageOf(id), tickets.rowOf(id));
-        }
+        for (const ticket of tickets.of("showId", show.terms.id)) takings.add(show, ticket);
         const { id: showId, assetId, name } = show.terms;
         return { showId, assetId, name, amount: takings.owedAmount, ticketCount: takings.owedCount };
       })

@@ -6,12 +6,13 @@ import { divideAmong, taxIn } from "../prices/share.ts";
 import { earnedWith } from "../shows/takings.ts";
 import { type Encoder, encoders, PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { BOOKS, ORDER_LEDGER } from "../ticketing-versions.ts";
+import { RECEIPT_SUMS } from "../ticketing-versions.ts";
+import { addReceipt } from "./receipt-sums.ts";
 import type { Office } from "../office/office.ts";
 import { type Deposit, methodOf } from "../ledger/deposits.ts";
-import { sharesWithFeesFirst } from "../legacy/before-ledger.ts";
 import type { Purchase } from "../tickets/till.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
+import type { Repayment } from "../payments/ticket-money.ts";
 
 type Payer = Pick<Charge, "accountId" | "orderId">;
 
@@ -24,7 +25,7 @@ export interface Share {
 }
 
 /** Money of one ticket: its charges, the earliest first, and the fee and tax in them. */
-interface TicketLine {
+export interface TicketLine {
   readonly charges: readonly Charge[];
   readonly fee: number;
   readonly tax: number;
@@ -35,17 +36,16 @@ export class ReceiptBook {
   private readonly issued = new encoders.ReceiptIssued();
 
   constructor(
-    private readonly office: Pick<Office, "tickets" | "payments" | "charges" | "invoiceHandlers">,
+    private readonly office: Pick<Office, "shows" | "tickets" | "payments" | "charges" | "invoiceHandlers">,
   ) {}
 
   /** Issues the receipts of a purchase. */
   purchase(purchase: Purchase, context: Context): void {
-    if (context.version < BOOKS) return;
     const { tickets, charges } = this.office;
     const { show, firstTicketId: first, ticketCount, amount, fee } = purchase;
     if (charges.enteredOf(first) !== undefined) return this.mixedPurchase(first, ticketCount, show, context);
-    const paymentId = tickets.pageOf(first).paymentId[tickets.rowOf(first)];
-    const way = this.paymentMethodOf(tickets.refundMethodOf(first), paymentId);
+    const { refundMethod, paymentId } = tickets.known(first);
+    const way = this.paymentMethodOf(refundMethod, paymentId);
     const tax = this.taxOfTickets(first, ticketCount, show);
     this.issue(show, purchase, way, amount - fee, tax, false, 0, context);
     this.issueForFee(show, purchase, way, fee, false, context);
@@ -53,20 +53,16 @@ export class ReceiptBook {
 
   /** Issues the receipts of returned tickets, also if the venue keeps the whole price. */
   returned({ show, tickets: refunded, repayment, method }: RefundResult, context: Context): void {
-    if (context.version < BOOKS) return;
     const { tickets } = this.office;
     const { taxPpm } = show.terms;
     let kept = 0;
     const lines = refunded.map(({ ticketId, charges = [] }) => {
-      const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-      kept += page.keptAmount[at];
-      const tax = taxIn(page.price[at] - page.fee[at], taxPpm) - taxIn(earnedWith(page, at), taxPpm);
-      return { charges, tax, fee: repayment.fee === 0 ? 0 : page.fee[at] };
+      const ticket = tickets.known(ticketId);
+      kept += ticket.keptAmount;
+      const tax = taxIn(ticket.priceWithoutFee, taxPpm) - taxIn(earnedWith(ticket), taxPpm);
+      return { charges, tax, fee: repayment.fee === 0 ? 0 : ticket.fee };
     });
-    const shares =
-      context.version < ORDER_LEDGER
-        ? sharesWithFeesFirst(repayment, totalOf(lines, "tax"))
-        : sharesOf(lines);
+    const shares = this.divideRefund(lines, repayment, context);
     this.issueShares(show, shares, true, kept, context);
     for (const orderId of new Set(shares.map(({ payer }) => payer.orderId))) {
       const own = shares.filter(({ payer }) => payer.orderId === orderId);
@@ -80,8 +76,7 @@ export class ReceiptBook {
     }
     if (shares.length > 0) return;
     const [{ ticketId }] = refunded;
-    const payer = { accountId: tickets.accountOf(ticketId), orderId: tickets.orderOf(ticketId) };
-    this.issue(show, payer, this.paymentMethodOf(method, 0), 0, 0, true, kept, context);
+    this.issue(show, tickets.known(ticketId), this.paymentMethodOf(method, 0), 0, 0, true, kept, context);
   }
 
   /** Sums a refund by payment method, as its receipts do. The clerk pays by these. */
@@ -139,7 +134,6 @@ export class ReceiptBook {
     isRefund: boolean,
     context: Context,
   ): OrderCredit[] {
-    if (context.version < BOOKS) return [];
     const { taxPpm } = show.terms;
     const all = charges.flat();
     const tax = charges.reduce((sum, ofTicket) => sum + taxIn(sumOf(ofTicket), taxPpm), 0);
@@ -180,14 +174,18 @@ export class ReceiptBook {
     this.issue(show, payer, to, amount, tax, true, 0, context);
   }
 
+  protected divideRefund(lines: readonly TicketLine[], _repayment: Repayment, _context: Context): Share[] {
+    return sharesOf(lines);
+  }
+
   private mixedPurchase(first: number, count: number, show: Show, context: Context): void {
     const { tickets, charges } = this.office;
     const lines = Array.from({ length: count }, (_, nth) => {
-      const [{ price, fee }, at] = [tickets.pageOf(first + nth), tickets.rowOf(first + nth)];
+      const { fee, priceWithoutFee } = tickets.known(first + nth);
       return {
         charges: charges.of(first + nth),
-        fee: fee[at],
-        tax: taxIn(price[at] - fee[at], show.terms.taxPpm),
+        fee,
+        tax: taxIn(priceWithoutFee, show.terms.taxPpm),
       };
     });
     this.issueShares(show, sharesOf(lines), false, 0, context);
@@ -213,10 +211,9 @@ export class ReceiptBook {
     const { tickets } = this.office;
     let [sum, price, tax] = [0, 0, 0];
     for (let ticketId = first; ticketId < first + count; ticketId++) {
-      const page = tickets.pageOf(ticketId);
-      const at = tickets.rowOf(ticketId);
-      if (page.price[at] - page.fee[at] !== price) {
-        price = page.price[at] - page.fee[at];
+      const ticket = tickets.known(ticketId);
+      if (ticket.priceWithoutFee !== price) {
+        price = ticket.priceWithoutFee;
         tax = taxIn(price, taxPpm);
       }
       sum += tax;
@@ -274,6 +271,9 @@ export class ReceiptBook {
     kept: number,
     context: Context,
   ): Encoder<"ReceiptIssued"> {
+    if (context.version >= RECEIPT_SUMS) {
+      addReceipt(this.office.shows.get(id), way, isRefund ? -amount : amount);
+    }
     const receipt = this.issued.publish(context);
     receipt.payeeAccountId = payeeAccountId;
     receipt.receiptNumber = this.office.payments.receiptNumbers.next(payeeAccountId);

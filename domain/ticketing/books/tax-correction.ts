@@ -5,6 +5,7 @@ import { earnedWith } from "../shows/takings.ts";
 import { correctedTicketsMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
+import type { Ticket } from "../tickets/ticket.ts";
 
 const million = 1_000_000;
 
@@ -27,11 +28,11 @@ export class TaxCorrection {
     if (show === undefined) return;
     if (show.phase === SalePhase.Cancelled) return context.reject(RejectionCode.ShowCancelled, showId);
     if (taxPpm > million) return context.reject(RejectionCode.PriceOutOfRange, taxPpm);
-    const ticketIds = taxPpm === show.terms.taxPpm ? [] : tickets.ofShow(showId);
-    if (ticketIds.length > correctedTicketsMax) {
+    const sold = taxPpm === show.terms.taxPpm ? [] : [...tickets.of("showId", showId)];
+    if (sold.length > correctedTicketsMax) {
       return context.reject(RejectionCode.LimitReached, correctedTicketsMax);
     }
-    const earned = ticketIds.map((id) => this.earnedWith(id)).filter(({ length }) => length > 0);
+    const earned = sold.map((ticket) => this.earnedWith(ticket)).filter(({ length }) => length > 0);
     new encoders.TaxCorrected().reply(context).set({ showId, taxPpm, ticketCount: earned.length });
     const credited = earned.flatMap((charges) => receipts.changed(show, [charges], true, context));
     show.terms = { ...show.terms, taxPpm };
@@ -41,11 +42,10 @@ export class TaxCorrection {
   }
 
   /** Returns the charges of a ticket, cut down to the revenue: without the fee, and without what was refunded. */
-  private earnedWith(ticketId: number): readonly Charge[] {
-    const { tickets, charges } = this.office;
-    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-    const { rest } = divide(charges.of(ticketId), page.fee[at]);
-    return divide(rest, earnedWith(page, at)).taken;
+  private earnedWith(ticket: Ticket): readonly Charge[] {
+    const { charges } = this.office;
+    const { rest } = divide(charges.of(ticket.id), ticket.fee);
+    return divide(rest, earnedWith(ticket)).taken;
   }
 }
 

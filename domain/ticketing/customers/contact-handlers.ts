@@ -45,10 +45,7 @@ export class ContactHandlers {
     events.guest(accountId, undefined, contact.name, context);
     if (!contacts.byAccount.has(accountId)) {
       customFieldHandlers.forgetAccount(accountId, context);
-      placement.erase(
-        orders.filter((order) => order.accountId === accountId),
-        context,
-      );
+      placement.erase(orders.ofAccount(accountId), context);
     } else if (former === undefined) placement.introduce(accountId, contact, context);
     for (const oldest of forgotten) {
       events.guest(oldest, undefined, "", context);
@@ -79,8 +76,9 @@ export class ContactHandlers {
     new encoders.GuestForgotten().reply(context).saleCount = holdIds.size + named.length;
     this.erase(named, context);
     this.destroyKeys(name, new Set(), context);
-    for (let id = tickets.next(0); id !== 0 && holdIds.size > 0; id = tickets.next(id)) {
-      if (holdIds.delete(tickets.holdOf(id))) forgetGuest(this.office, id, context);
+    for (const { id, holdId } of tickets.all()) {
+      if (holdIds.size === 0) break;
+      if (holdIds.delete(holdId)) forgetGuest(this.office, id, context);
     }
   }
 
@@ -128,8 +126,8 @@ export class ContactHandlers {
     const { tickets, placement, customFieldHandlers } = this.office;
     placement.erase(orders, context);
     for (const { orderId } of orders) {
-      for (const id of tickets.allOf("orderId", orderId)) {
-        customFieldHandlers.forgetPurchase(tickets.holdOf(id), context);
+      for (const { holdId } of tickets.of("orderId", orderId)) {
+        customFieldHandlers.forgetPurchase(holdId, context);
       }
     }
   }

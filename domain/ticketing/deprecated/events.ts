@@ -1,11 +1,13 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
-import { EmailingEvents as PresentEmailing } from "../emails/emailing-events.ts";
-import { OfficeEvents as PresentEvents } from "../office/office-events.ts";
 import { placesIn, purchaseIn, refundIn, repaymentIn } from "./results.ts";
 import { forwarding, type PartsOf, presentOffice } from "./wrapping.ts";
+import type { BoxOffice } from "../office/box-office.ts";
+import { Hold } from "../holds/hold.ts";
+import { VersionedEvents as PresentEvents } from "../legacy/versioned-events.ts";
+import { VersionedEmailingEvents as PresentEmailing } from "../legacy/versioned-orders.ts";
 
-export type EventParts = PartsOf<typeof PresentEvents>;
+export type EventParts = PartsOf<typeof PresentEvents> & Pick<BoxOffice, "holds">;
 
 /** Publishes the result in `change`. */
 export class OfficeEvents extends forwarding(PresentEvents, ["charged", "guest", "paidBetween", "sale"]) {
@@ -22,7 +24,7 @@ export class OfficeEvents extends forwarding(PresentEvents, ["charged", "guest",
   }
 
   hold(slot: number, context: Context): void {
-    this.present.hold(slot, context);
+    this.present.hold(new Hold(this.office.holds, slot), context);
   }
 
   purchase(context: Context): void {
@@ -53,7 +55,7 @@ export class OfficeEvents extends forwarding(PresentEvents, ["charged", "guest",
 }
 
 export class EmailingEvents extends OfficeEvents {
-  constructor(office: PartsOf<typeof PresentEmailing>) {
+  constructor(office: PartsOf<typeof PresentEmailing> & EventParts) {
     super(office, new PresentEmailing(presentOffice(office)));
   }
 }

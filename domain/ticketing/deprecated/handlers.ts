@@ -1,14 +1,25 @@
-// These classes have kept their signatures, but call members of the office that have not.
-import { AfterSaleHandlers as PresentAfterSaleHandlers } from "../after-sale/after-sale-handlers.ts";
-import { TicketExchange as PresentTicketExchange } from "../after-sale/ticket-exchange.ts";
+// These classes call members of the office whose signatures have changed. Some also named holds by their slots.
+import type { Context } from "../../contract/context.ts";
+import { EmailHandlers as PresentEmailHandlers } from "../emails/email-handlers.ts";
+import { holdAt, slotsOf } from "./slots.ts";
 import { InvoiceHandlers as PresentInvoiceHandlers } from "../books/invoice-handlers.ts";
 import { WaitingListHandlers as PresentWaitingListHandlers } from "../fairness/waiting-list-handlers.ts";
-import { HoldHandlers as PresentHoldHandlers } from "../holds/hold-handlers.ts";
-import { PaymentHandlers as PresentPaymentHandlers } from "../payments/payment-handlers.ts";
 import { SubscriptionHandlers as PresentSubscriptionHandlers } from "../series/subscription-handlers.ts";
 import { ShowHandlers as PresentShowHandlers } from "../shows/show-handlers.ts";
 import { ShowRefunds as PresentShowRefunds } from "../shows/show-refunds.ts";
 import { withReleasedOffice } from "./wrapping.ts";
+import type { Hold } from "../holds/hold.ts";
+import type { Payment } from "../payments/payment-book.ts";
+import { noSlot } from "../holds/hold-table.ts";
+import {
+  VersionedOutageWatch as PresentOutageWatch,
+  VersionedHoldHandlers as PresentHoldHandlers,
+} from "../legacy/versioned-holds.ts";
+import {
+  VersionedAfterSaleHandlers as PresentAfterSaleHandlers,
+  VersionedTicketExchange as PresentTicketExchange,
+} from "../legacy/versioned-tickets.ts";
+import { VersionedPaymentHandlers as PresentPaymentHandlers } from "../legacy/versioned-orders.ts";
 
 export const AfterSaleHandlers = withReleasedOffice(PresentAfterSaleHandlers);
 export type AfterSaleHandlers = PresentAfterSaleHandlers;
@@ -25,8 +36,32 @@ export type WaitingListHandlers = PresentWaitingListHandlers;
 export const HoldHandlers = withReleasedOffice(PresentHoldHandlers);
 export type HoldHandlers = PresentHoldHandlers;
 
-export const PaymentHandlers = withReleasedOffice(PresentPaymentHandlers);
-export type PaymentHandlers = PresentPaymentHandlers;
+export class PaymentHandlers extends withReleasedOffice(PresentPaymentHandlers) {
+  takePlaces(payment: Payment, context: Context): number[] | undefined {
+    const holds = this.holdPlacesOf(payment, context);
+    return holds && slotsOf(holds);
+  }
+}
+
+export class EmailHandlers extends withReleasedOffice(PresentEmailHandlers) {
+  override seatsHeld(hold: Hold | number, context: Context): void {
+    super.seatsHeld(holdAt(this.office.holds, hold), context);
+  }
+}
+
+export class OutageWatch extends withReleasedOffice(PresentOutageWatch) {
+  override mayKeep(hold: Hold | number, context: Context): boolean {
+    return hold !== noSlot && super.mayKeep(holdAt(this.office.holds, hold), context);
+  }
+
+  override keep(hold: Hold | number, context: Context): void {
+    super.keep(holdAt(this.office.holds, hold), context);
+  }
+
+  look(context: Context): number[] {
+    return slotsOf(this.extendHolds(context));
+  }
+}
 
 export const SubscriptionHandlers = withReleasedOffice(PresentSubscriptionHandlers);
 export type SubscriptionHandlers = PresentSubscriptionHandlers;

@@ -1,12 +1,15 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
-import { type PendingHold, HoldChecks as PresentChecks } from "../holds/hold-checks.ts";
+import type { PendingHold } from "../holds/hold-checks.ts";
 import type { BoxOffice } from "../office/box-office.ts";
 import type { Buyer } from "../office/permissions.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import { noteCheck, noteHold } from "./results.ts";
 import { type PartsOf, presentOffice, Wrapper } from "./wrapping.ts";
+import { Hold } from "../holds/hold.ts";
+import { noSlot } from "../holds/hold-table.ts";
+import { VersionedHoldChecks as PresentChecks } from "../legacy/versioned-holds.ts";
 
 /** Remembers the buyer that `owner` has found, for the checks that follow. */
 export class HoldChecks extends Wrapper<PresentChecks> {
@@ -53,7 +56,8 @@ export class HoldChecks extends Wrapper<PresentChecks> {
 
   seats(show: Show, seats: Int32Array, count: number, slot: number, context: Context): number {
     const chosen = seats.subarray(0, count);
-    return noteCheck(this.parts, this.present.seats(show, this.buyer(), chosen, slot, context));
+    const hold = slot === noSlot ? undefined : new Hold(this.parts.holds, slot);
+    return noteCheck(this.parts, this.present.seats(show, this.buyer(), chosen, hold, context));
   }
 
   patience(show: Show, accountId: number, seats: Int32Array, count: number, context: Context): number {

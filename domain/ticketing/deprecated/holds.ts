@@ -3,23 +3,23 @@ import type { Show } from "../halls/show.ts";
 import type { HoldExtras } from "../extensions/extension-records.ts";
 import type { WaitingParty } from "../fairness/waiting-list.ts";
 import type { SeatRequest } from "../holds/best-available.ts";
-import { HoldChanges as PresentChanges } from "../holds/hold-changes.ts";
-import {
-  type HoldRequest,
-  type HoldResult,
-  HoldLifecycle as PresentLifecycle,
-} from "../holds/hold-lifecycle.ts";
+import type { HoldRequest, HoldResult } from "../holds/hold-lifecycle.ts";
 import { noSlot } from "../holds/hold-table.ts";
 import { areaPlaces, noSection, seatPlaces } from "../holds/places.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import type { PaidPlaces } from "../payments/payment-book.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import type { HoldChecks } from "./hold-checks.ts";
-import { OwnSeats } from "./own-seats.ts";
+import { giverOf, OwnSeats } from "./own-seats.ts";
 import { noteCheck, noteHold } from "./results.ts";
-import { forwarding, type PartsOf, presentOffice, Wrapper } from "./wrapping.ts";
+import { type PartsOf, presentOffice, Wrapper } from "./wrapping.ts";
+import { Hold } from "../holds/hold.ts";
+import {
+  VersionedHoldLifecycle as PresentLifecycle,
+  VersionedHoldChanges as PresentChanges,
+} from "../legacy/versioned-holds.ts";
 
-export class HoldLifecycle extends forwarding(PresentLifecycle, ["countSeats", "discount", "noteUnpaid"]) {
+export class HoldLifecycle extends Wrapper<PresentLifecycle> {
   readonly ownSeats: OwnSeats;
 
   constructor(private readonly parts: PartsOf<typeof PresentLifecycle> & { readonly checks: HoldChecks }) {
@@ -38,7 +38,8 @@ export class HoldLifecycle extends forwarding(PresentLifecycle, ["countSeats", "
   ): number {
     return this.withRequest(showId, accountId, customFields, context, (request) => {
       const hold = this.present.holdSeats(request, seats.subarray(0, count).sort(), wheelchairs, context);
-      this.ownSeats.givers.splice(0, Infinity, ...(hold instanceof Rejection ? [] : (hold.sources ?? [])));
+      const sources = hold instanceof Rejection ? [] : (hold.sources ?? []);
+      this.ownSeats.givers.splice(0, Infinity, ...sources.map(giverOf));
       return hold;
     });
   }
@@ -114,13 +115,26 @@ export class HoldLifecycle extends forwarding(PresentLifecycle, ["countSeats", "
   }
 
   describe(slot: number): void {
-    const { holds } = this.parts;
-    noteHold(this.parts, { slot, show: holds.showAt(slot), changed: holds.placesOf(slot) });
+    const hold = this.holdAt(slot);
+    noteHold(this.parts, { hold, show: hold.show, changed: hold.places });
+  }
+
+  countSeats(_show: Show, slot: number, change: number): void {
+    this.present.countSeats(this.holdAt(slot), change);
+  }
+
+  discount(_show: Show, slot: number, context: Context): void {
+    this.present.discount(this.holdAt(slot), context);
+  }
+
+  noteUnpaid(_show: Show, slot: number, seats: Int32Array, count: number, context: Context): boolean {
+    return this.present.noteUnpaid(this.holdAt(slot), seats.subarray(0, count), context);
   }
 
   holdAgain(accountId: number, place: PaidPlaces, extras: HoldExtras, context: Context): number {
     this.parts.checks.isForVenue = false;
-    const slot = this.present.holdAgain({ accountId, invoiceNumber: 0 }, place, extras, context);
+    const slot =
+      this.present.holdAgain({ accountId, invoiceNumber: 0 }, place, extras, context)?.slot ?? noSlot;
     if (slot !== noSlot) this.describe(slot);
     return slot;
   }
@@ -144,11 +158,15 @@ export class HoldLifecycle extends forwarding(PresentLifecycle, ["countSeats", "
   }
 
   voidHold(slot: number, context: Context): void {
-    noteHold(this.parts, this.present.voidHold(slot, context));
+    noteHold(this.parts, this.present.voidHold(this.holdAt(slot), context));
   }
 
   timeOutHold(holdId: number, context: Context): void {
     noteHold(this.parts, this.present.timeOutHold(holdId, context));
+  }
+
+  private holdAt(slot: number): Hold {
+    return new Hold(this.parts.holds, slot);
   }
 
   private withRequest(

@@ -1,12 +1,9 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
-import { ReceiptBook as PresentReceipts } from "../books/receipt-book.ts";
 import type { BoxOffice } from "../office/box-office.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
-import { TicketMoney as PresentMoney } from "../payments/ticket-money.ts";
 import { encoders } from "../ticketing-messages.ts";
-import { type RefundTerms, TicketRefunds as PresentRefunds } from "../tickets/ticket-refunds.ts";
-import { Till as PresentTill } from "../tickets/till.ts";
+import type { RefundTerms } from "../tickets/ticket-refunds.ts";
 import { cashIn } from "./office-change.ts";
 import {
   noteCheck,
@@ -18,6 +15,13 @@ import {
   refundIn,
 } from "./results.ts";
 import { forwarding, type PartsOf, presentOffice, Wrapper } from "./wrapping.ts";
+import { Hold } from "../holds/hold.ts";
+import {
+  VersionedTill as PresentTill,
+  VersionedTicketRefunds as PresentRefunds,
+  VersionedTicketMoney as PresentMoney,
+} from "../legacy/versioned-tickets.ts";
+import { VersionedReceiptBook as PresentReceipts } from "../legacy/versioned-events.ts";
 
 export class Till extends forwarding(PresentTill, ["unreserve"]) {
   constructor(private readonly parts: PartsOf<typeof PresentTill>) {
@@ -41,11 +45,14 @@ export class Till extends forwarding(PresentTill, ["unreserve"]) {
   }
 
   issueTickets(slot: number, context: Context): void {
-    notePurchase(this.parts, this.present.issueTickets(slot, context));
+    notePurchase(this.parts, this.present.issueTickets(new Hold(this.parts.holds, slot), context));
   }
 
   sellOutside(slot: number, paymentId: number, isByTerminal: boolean, context: Context): void {
-    notePurchase(this.parts, this.present.sellOutside(slot, paymentId, isByTerminal, context));
+    notePurchase(
+      this.parts,
+      this.present.sellOutside(new Hold(this.parts.holds, slot), paymentId, isByTerminal, context),
+    );
   }
 }
 

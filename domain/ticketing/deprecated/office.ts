@@ -6,6 +6,9 @@ import { HoldChecks } from "./hold-checks.ts";
 import { HoldChanges, HoldLifecycle } from "./holds.ts";
 import { ReceiptBook, TicketMoney, TicketRefunds, Till } from "./money.ts";
 import { OfficeChange } from "./office-change.ts";
+import { EmailHandlers, OutageWatch, PaymentHandlers } from "./handlers.ts";
+import { type MembersWithSlots, membersWithSlots } from "./slots.ts";
+import { TicketTable } from "./tables.ts";
 import type { HasChange } from "./wrapping.ts";
 
 interface Wrappers extends HasChange {
@@ -19,10 +22,20 @@ interface Wrappers extends HasChange {
   readonly till: Till;
 }
 
+/** Subclasses without state, which add released methods to the very objects that the rules use. */
+const subclasses = {
+  tickets: TicketTable,
+  emailHandlers: EmailHandlers,
+  outageWatch: OutageWatch,
+  paymentHandlers: PaymentHandlers,
+};
+type Subclassed = { readonly [Name in keyof typeof subclasses]: InstanceType<(typeof subclasses)[Name]> };
+
 /** The wrappers come first, so that calls get their signatures. With `Office`, unchanged exports still accept it. */
-export type ReleasedOffice = Wrappers & Office;
+export type ReleasedOffice = Wrappers & MembersWithSlots & Subclassed & Office;
 
 export class BoxOffice extends PresentBoxOffice {
+  override readonly tickets: TicketTable = new TicketTable();
   readonly change: OfficeChange = new OfficeChange();
 }
 
@@ -37,6 +50,9 @@ export class Ticketing extends PresentTicketing {
 }
 
 function wrapOffice(present: Office): ReleasedOffice {
+  for (const [name, Class] of Object.entries(subclasses)) {
+    Object.setPrototypeOf(present[name as keyof Subclassed], Class.prototype);
+  }
   const office = Object.assign(Object.create(BoxOffice.prototype), present) as ReleasedOffice;
   const wrappers: Wrappers = {
     change: new OfficeChange(),
@@ -49,5 +65,5 @@ function wrapOffice(present: Office): ReleasedOffice {
     refunds: new TicketRefunds(office),
     till: new Till(office),
   };
-  return Object.assign(office, wrappers);
+  return Object.assign(office, wrappers, membersWithSlots(present));
 }

@@ -2,8 +2,15 @@ import type { BoxOffice } from "../office/box-office.ts";
 import { freeOwnSeats, repriceSources, restoreSources, type SourceHold } from "../holds/own-seats.ts";
 import type { Show } from "../halls/show.ts";
 import { REPEATED_HOLDS_LIMITED } from "../ticketing-versions.ts";
+import { Hold } from "../holds/hold.ts";
+import { givesUpSeatsIn } from "../legacy/versioned-holds.ts";
 
-export type Giver = SourceHold;
+export interface Giver {
+  readonly slot: number;
+  readonly seats: Int32Array;
+}
+
+export const giverOf = ({ hold, seats }: SourceHold): Giver => ({ slot: hold.slot, seats });
 
 /** The released form of `holds/own-seats.ts`, which remembers its last result. */
 export class OwnSeats {
@@ -13,24 +20,27 @@ export class OwnSeats {
 
   take(show: Show, accountId: number, seats: Int32Array, count: number, version: number): void {
     // The caller used to decide whether its version moves seats at all.
-    const sources = freeOwnSeats(
-      this.office,
-      show,
-      accountId,
-      seats.subarray(0, count),
-      Math.max(version, REPEATED_HOLDS_LIMITED),
-    );
-    this.givers.splice(0, Infinity, ...sources);
+    const since = Math.max(version, REPEATED_HOLDS_LIMITED);
+    const { holds, payments } = this.office;
+    const isSource = (hold: Hold): boolean =>
+      hold.accountId === accountId && givesUpSeatsIn(since, hold, payments);
+    const sources = freeOwnSeats(holds, show, seats.subarray(0, count), isSource);
+    this.givers.splice(0, Infinity, ...sources.map(giverOf));
   }
 
-  giveBack(show: Show): void {
-    restoreSources(this.office.holds, show, this.givers.splice(0));
+  giveBack(_show: Show): void {
+    restoreSources(this.sources());
+    this.givers.length = 0;
   }
 
   /** @returns the earliest deadline of the old holds, infinite if no seat has moved */
-  settle(show: Show): number {
-    const { holds } = this.office;
-    repriceSources(holds, show, this.givers);
-    return Math.min(...this.givers.map(({ slot }) => holds.deadline[slot]));
+  settle(_show: Show): number {
+    const sources = this.sources();
+    repriceSources(sources);
+    return Math.min(...sources.map(({ hold }) => hold.deadline));
+  }
+
+  private sources(): SourceHold[] {
+    return this.givers.map(({ slot, seats }) => ({ hold: new Hold(this.office.holds, slot), seats }));
   }
 }

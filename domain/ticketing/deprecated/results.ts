@@ -10,17 +10,18 @@ import type { RefundResult } from "../tickets/ticket-refunds.ts";
 import type { Purchase } from "../tickets/till.ts";
 import type { OfficeChange } from "./office-change.ts";
 import type { HasChange } from "./wrapping.ts";
+import { Hold } from "../holds/hold.ts";
 
 /** @returns 0, or the rejection code, as do the other `note…` functions */
 export function noteCheck({ change }: HasChange, refusal: Rejection | undefined): number {
   return refusal ? change.refuse(refusal.code, refusal.value) : 0;
 }
 
-export function noteHold({ change }: HasChange, hold: PendingHold | HoldResult | Rejection): number {
-  if (hold instanceof Rejection) return noteCheck({ change }, hold);
-  change.slot = hold.slot;
-  change.show = hold.show;
-  if ("changed" in hold) setPlaces(change, hold.changed);
+export function noteHold({ change }: HasChange, result: PendingHold | HoldResult | Rejection): number {
+  if (result instanceof Rejection) return noteCheck({ change }, result);
+  change.slot = result.hold.slot;
+  change.show = result.show;
+  if ("changed" in result) setPlaces(change, result.changed);
   return 0;
 }
 
@@ -49,7 +50,7 @@ export function noteRefund(
   change.show = refund.show;
   change.paidAmount = refund.amount;
   change.refundMethod = refund.method;
-  change.isPaidOutside = tickets.refundMethodOf(refund.tickets[0].ticketId) !== RefundWay.Account;
+  change.isPaidOutside = tickets.known(refund.tickets[0].ticketId).refundMethod !== RefundWay.Account;
   change.refunded.splice(0, Infinity, ...refund.tickets);
   change.refundShares.splice(0, Infinity, ...(refund.shares ?? []));
   setPlaces(change, refund.freed);
@@ -67,7 +68,7 @@ export function repaymentIn({ paidBack, paidFee, refundsDue }: OfficeChange): Re
 export function purchaseIn({ change, holds }: HasChange & Pick<BoxOffice, "holds">): Purchase {
   const { slot, show, orderId, paidBy } = change;
   return {
-    slot,
+    hold: new Hold(holds, slot),
     show,
     changed: placesIn(change),
     holdId: holds.id[slot],
@@ -85,7 +86,7 @@ export function purchaseIn({ change, holds }: HasChange & Pick<BoxOffice, "holds
 export function refundIn({ change, tickets }: HasChange & Pick<BoxOffice, "tickets">): RefundResult {
   return {
     show: change.show,
-    accountId: tickets.accountOf(change.refunded[0].ticketId),
+    accountId: tickets.known(change.refunded[0].ticketId).accountId,
     freed: placesIn(change),
     tickets: change.refunded,
     amount: change.paidAmount,

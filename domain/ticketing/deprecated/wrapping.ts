@@ -4,8 +4,8 @@
 // Many methods kept their arguments and changed only their result, so one object cannot serve both kinds of caller. An old
 // program sees wrappers, and the rules see the objects inside them.
 import type { Office } from "../office/office.ts";
-import { Permissions } from "../office/permissions.ts";
 import type { OfficeChange } from "./office-change.ts";
+import { VersionedPermissions } from "../legacy/versioned-holds.ts";
 
 type WrappedName =
   | "checks"
@@ -37,7 +37,9 @@ export class Wrapper<Present> {
 export function presentOffice(office: object): Office {
   return new Proxy(office as Office, {
     get(parts, name): unknown {
-      if (name === "permissions") return parts.permissions ?? new Permissions(parts.accounts, parts.shows);
+      if (name === "permissions") {
+        return parts.permissions ?? new VersionedPermissions(parts.accounts, parts.shows);
+      }
       const member: unknown = Reflect.get(parts, name);
       return member instanceof Wrapper ? member.present : member;
     },

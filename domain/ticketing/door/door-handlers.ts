@@ -2,19 +2,12 @@ import type { Context } from "../../contract/context.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import { normalPriceType } from "../prices/tariff.ts";
-import { type Show, noSeat } from "../halls/show.ts";
-import { TicketFlag } from "../tickets/ticket-table.ts";
-import {
-  type Decoder,
-  encoders,
-  OrderStep,
-  RejectionCode,
-  SalePhase,
-  TicketStatus,
-} from "../ticketing-messages.ts";
+import { noSeat } from "../halls/show.ts";
+import { type Decoder, encoders, OrderStep, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { mayScan } from "../ticketing-roles.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
+import type { Ticket } from "../tickets/ticket.ts";
 
 const listMax = 500;
 
@@ -31,39 +24,35 @@ export class DoorHandlers {
   onCheckIn(command: Decoder<"CheckIn">, context: Context): void {
     const { tickets } = this.office;
     const { ticketId, showId, issue, scannedAt = context.now } = command.toObject();
-    const isEarlier = this.wasBeforeVoid(ticketId, scannedAt, context);
-    const show = this.find(ticketId, context, isEarlier);
-    if (show === undefined) return;
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    if (showId !== undefined && showId !== show.terms.id) {
-      return context.reject(RejectionCode.OtherShow, show.terms.id);
+    const isEarlier = wasBeforeVoid(tickets.get(ticketId), scannedAt, context);
+    const ticket = this.find(ticketId, context, isEarlier);
+    if (ticket === undefined) return;
+    if (showId !== undefined && showId !== ticket.showId) {
+      return context.reject(RejectionCode.OtherShow, ticket.showId);
     }
-    const isFormerCode = isEarlier && page.status[at] === TicketStatus.Valid && issue === page.issue[at] - 1;
-    const isValidCode = issue === undefined || issue === page.issue[at] || isFormerCode;
+    const isFormerCode = isEarlier && ticket.isValid && issue === ticket.issue - 1;
+    const isValidCode = issue === undefined || issue === ticket.issue || isFormerCode;
     if (!isValidCode) return context.reject(RejectionCode.CodeReplaced);
     // The clock of a device may be wrong.
-    const time = Math.max(page.soldAt[at], Math.min(scannedAt, context.now));
-    const first = page.enteredAt[at];
-    if ((page.flags[at] & TicketFlag.Inside) !== 0) {
-      if (time < first) page.enteredAt[at] = time;
+    const time = Math.max(ticket.soldAt, Math.min(scannedAt, context.now));
+    const first = ticket.enteredAt;
+    if (ticket.isInside) {
+      if (time < first) ticket.enteredAt = time;
       return context.reject(RejectionCode.TicketInside, Math.min(first, time));
     }
-    page.flags[at] |= TicketFlag.Inside;
-    if (first === 0) page.enteredAt[at] = time;
-    this.answer(ticketId, context);
+    ticket.isInside = true;
+    if (first === 0) ticket.enteredAt = time;
+    this.answer(ticket, context);
   }
 
   onCheckOut({ ticketId }: Decoder<"CheckOut">, context: Context): void {
-    const { tickets } = this.office;
-    if (this.find(ticketId, context) === undefined) return;
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    if ((page.flags[at] & TicketFlag.Inside) === 0) {
+    const ticket = this.find(ticketId, context);
+    if (ticket === undefined) return;
+    if (!ticket.isInside) {
       return context.reject(RejectionCode.TicketNotInside, ticketId);
     }
-    page.flags[at] &= ~TicketFlag.Inside;
-    this.answer(ticketId, context);
+    ticket.isInside = false;
+    this.answer(ticket, context);
   }
 
   onTicketsOfShow(query: Decoder<"TicketsOfShow">, context: Context): void {
@@ -75,72 +64,53 @@ export class DoorHandlers {
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     // An usher sees whether a ticket is valid, not whose it is, unless the window has sold it.
     const isSeller = permissions.maySell(show, context);
-    const nameOf = (id: number): string => {
-      const [accountId, orderId] = [tickets.accountOf(id), tickets.orderOf(id)];
+    const nameOf = ({ accountId, orderId, holdId }: Ticket): string => {
       if (orderId === 0) {
-        return (
-          guests.get(tickets.holdOf(id)) ?? ((isSeller && contacts.byAccount.get(accountId)?.name) || "")
-        );
+        return guests.get(holdId) ?? ((isSeller && contacts.byAccount.get(accountId)?.name) || "");
       }
       const isShown = isSeller || accountId === show.terms.payeeAccountId;
       return (isShown && orders.get(orderId)?.name) || "";
     };
-    const found: number[] = [];
-    const next = (ticketId: number): number => tickets.nextOf("showId", showId, ticketId);
-    let ticketId = next(afterTicketId);
-    for (; ticketId !== 0 && found.length <= listMax; ticketId = next(ticketId)) found.push(ticketId);
+    const found = [...tickets.of("showId", showId, afterTicketId, listMax + 1)];
     new encoders.ShowTicketList().reply(context).set({
       showId,
       isLast: found.length <= listMax,
-      tickets: found.slice(0, listMax).map((id) => {
-        const page = tickets.pageOf(id);
-        const at = tickets.rowOf(id);
-        return {
-          ...this.placeOf(id),
-          accountId: page.accountId[at],
-          status: page.status[at] as TicketStatus,
-          issue: page.issue[at],
-          priceType: page.priceType[at],
-          orderId: page.orderId[at] || undefined,
-          guestName: nameOf(id),
-        };
-      }),
+      tickets: found.slice(0, listMax).map((ticket) => ({
+        ...this.placeOf(ticket),
+        accountId: ticket.accountId,
+        status: ticket.status,
+        issue: ticket.issue,
+        priceType: ticket.priceType,
+        orderId: ticket.orderId || undefined,
+        guestName: nameOf(ticket),
+      })),
     });
   }
 
-  /** True if a scan happened after the sale of a ticket, and before its refund or its last change of hands. */
-  private wasBeforeVoid(ticketId: number, scannedAt: number, { now }: Context): boolean {
-    const { tickets } = this.office;
-    if (!tickets.has(ticketId)) return false;
-    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-    return scannedAt >= page.soldAt[at] && scannedAt < Math.min(page.voidedAt[at], now);
-  }
-
   /** Finds a ticket that the caller may scan, or rejects the command. @param wasValid true if it was when it was scanned */
-  private find(ticketId: number, context: Context, wasValid = false): Show | undefined {
+  private find(ticketId: number, context: Context, wasValid = false): Ticket | undefined {
     const { shows, tickets, permissions } = this.office;
-    const show = shows.get(tickets.showOf(ticketId));
+    const ticket = tickets.get(ticketId);
+    const show = ticket && shows.get(ticket.showId);
     if (!mayScan(context) && !permissions.mayRun(show, context)) context.reject(RejectionCode.Forbidden);
-    else if (show === undefined) context.reject(RejectionCode.UnknownTicket, ticketId);
-    else if (wasValid) return show;
-    else if (tickets.statusOf(ticketId) === TicketStatus.Refunded) {
+    else if (ticket === undefined) context.reject(RejectionCode.UnknownTicket, ticketId);
+    else if (wasValid) return ticket;
+    else if (!ticket.isValid) {
       context.reject(RejectionCode.TicketRefunded, ticketId);
-    } else if (show.phase === SalePhase.Cancelled && context.version >= REFUND_METHODS) {
+    } else if (show!.phase === SalePhase.Cancelled && context.version >= REFUND_METHODS) {
       context.reject(RejectionCode.ShowCancelled);
-    } else return show;
+    } else return ticket;
     return undefined;
   }
 
-  private answer(ticketId: number, context: Context): void {
-    const { tickets, shows } = this.office;
-    const showId = tickets.showOf(ticketId);
-    const place = this.placeOf(ticketId);
-    const { priceList, priceType, seat, section } = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
+  private answer(ticket: Ticket, context: Context): void {
+    const { id: ticketId, showId, priceList, priceType, seat, section } = ticket;
+    const { shows } = this.office;
+    const place = this.placeOf(ticket);
     const show = shows.get(showId)!;
-    const category = categoryOf(show, seat[at], section[at]);
-    const isNormal = priceType[at] === normalPriceType;
-    const priceName = isNormal ? "" : show.tariff.lists[priceList[at]].nameOf(category, priceType[at]);
+    const category = categoryOf(show, seat, section);
+    const isNormal = priceType === normalPriceType;
+    const priceName = isNormal ? "" : show.tariff.lists[priceList].nameOf(category, priceType);
     new encoders.TicketScanned().reply(context).set({ ...place, showId, priceName });
     new encoders.TicketEntered().publish(context).set({ ...place, showId });
     this.office.timeline.ofTickets(
@@ -151,20 +121,20 @@ export class DoorHandlers {
     );
   }
 
-  private placeOf(ticketId: number) {
-    const { shows, tickets } = this.office;
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    const { chart } = shows.get(page.showId[at])!.plan;
-    const seat = page.seat[at];
-    const enteredAt = page.enteredAt[at];
-    const ticket = {
+  private placeOf({ id: ticketId, showId, section, seat, enteredAt, isInside }: Ticket) {
+    const { chart } = this.office.shows.get(showId)!.plan;
+    const place = {
       ticketId,
-      isInside: (page.flags[at] & TicketFlag.Inside) !== 0,
+      isInside,
       ...(enteredAt === 0 ? {} : { enteredAt }),
-      sectionNumber: page.section[at] + 1,
+      sectionNumber: section + 1,
     };
-    if (seat === noSeat) return { ...ticket, rowName: "", label: "" };
-    return { ...ticket, seat, ...seatNameOf(chart, seat) };
+    if (seat === noSeat) return { ...place, rowName: "", label: "" };
+    return { ...place, seat, ...seatNameOf(chart, seat) };
   }
+}
+
+/** True if a scan happened after the sale of a ticket, and before its refund or its last change of hands. */
+function wasBeforeVoid(ticket: Ticket | undefined, scannedAt: number, { now }: Context): boolean {
+  return ticket !== undefined && scannedAt >= ticket.soldAt && scannedAt < Math.min(ticket.voidedAt, now);
 }

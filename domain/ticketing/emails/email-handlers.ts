@@ -9,7 +9,6 @@ import {
   OrderStep,
   type Outcome,
   RejectionCode,
-  TicketStatus,
 } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import {
@@ -23,6 +22,7 @@ import { addressKey, type Buyer } from "../orders/order-book.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
 import { sendTicketsToContacts } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
+import type { Hold } from "../holds/hold.ts";
 
 const listMax = 100;
 
@@ -41,7 +41,7 @@ type Receiver = Pick<DueEmail, "accountId" | "orderId">;
 /** Notes the emails that follow from changes, and the outcomes of sending them. Cold path. */
 export class EmailHandlers {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "catalogue"
       | "limits"
@@ -121,19 +121,15 @@ export class EmailHandlers {
   newCodes(ticketIds: readonly number[], context: Context): void {
     const { tickets } = this.office;
     for (const firstTicketId of [...ticketIds].sort((a, b) => a - b)) {
+      const { accountId, showId, orderId } = tickets.known(firstTicketId);
       // The book joins consecutive ones.
-      const ticket = { firstTicketId, ticketCount: 1, orderId: tickets.orderOf(firstTicketId) };
-      this.note("tickets", tickets.accountOf(firstTicketId), tickets.showOf(firstTicketId), context, ticket);
+      this.note("tickets", accountId, showId, context, { firstTicketId, ticketCount: 1, orderId });
     }
   }
 
   /** Notes an email about seats that are held after the customer has left the page. */
-  seatsHeld(slot: number, context: Context): void {
-    const { accountId, showId, deadline } = this.office.holds;
-    this.note("seats-held", accountId[slot], showId[slot], context, {
-      deadline: deadline[slot],
-      orderId: this.office.holds.noteOf(slot).orderId,
-    });
+  seatsHeld({ accountId, showId, deadline, note }: Hold, context: Context): void {
+    this.note("seats-held", accountId, showId, context, { deadline, orderId: note.orderId });
   }
 
   onChooseLanguage({ accountId, language }: Decoder<"ChooseLanguage">, context: Context): void {
@@ -248,14 +244,13 @@ export class EmailHandlers {
 
   private *guestsOf(showId: number, kind: EmailKind, context: Context): Generator<Receiver> {
     const { tickets, holds, payments, reservationNotices } = this.office;
-    for (const id of tickets.ofShow(showId)) {
-      if (tickets.statusOf(id) !== TicketStatus.Valid) continue;
-      yield { accountId: tickets.accountOf(id), orderId: tickets.orderOf(id) };
+    for (const { isValid, accountId, orderId } of tickets.of("showId", showId)) {
+      if (isValid) yield { accountId, orderId };
     }
     if (context.version < UNPAID_ORDER_EMAILS) return;
-    for (const slot of holds.pendingOf("showId", showId)) {
-      const orderId = reservationNotices.orderOf(slot, context);
-      if (orderId !== 0) yield { accountId: holds.accountId[slot], orderId };
+    for (const hold of holds.listPending("showId", showId)) {
+      const orderId = reservationNotices.orderOf(hold, context);
+      if (orderId !== 0) yield { accountId: hold.accountId, orderId };
     }
     if (kind !== "show-cancelled") return;
     // The recipient of an overdue invoice has no seats, but may be about to transfer the money.

@@ -1,17 +1,17 @@
 import type { Context } from "../../contract/context.ts";
-import { type EventParts, OfficeEvents } from "../office/office-events.ts";
+import type { EventParts } from "../office/office-events.ts";
 import type { Show } from "../halls/show.ts";
 import { isPrepaid, paidAmong, sumOf } from "../payments/ticket-charges.ts";
-import { ORDER_LEDGER, ORDERS } from "../ticketing-versions.ts";
 import { RefundWay, SalePhase } from "../ticketing-messages.ts";
-import { emailRefundToContact } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
 import type { Purchase } from "../tickets/till.ts";
 import type { Repayment } from "../payments/ticket-money.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
+import type { Hold } from "../holds/hold.ts";
+import { VersionedEvents } from "../legacy/versioned-events.ts";
 
 /** Publishes the changes of a command, and starts the emails and refunds that follow from them. */
-export class EmailingEvents extends OfficeEvents {
+export class EmailingEvents extends VersionedEvents {
   constructor(
     protected override readonly office: EventParts &
       Pick<
@@ -28,11 +28,11 @@ export class EmailingEvents extends OfficeEvents {
     super(office);
   }
 
-  override hold(slot: number, context: Context): void {
-    super.hold(slot, context);
-    const { holds, deposits, prepayments, reservationNotices } = this.office;
-    reservationNotices.holdChanged(slot, context);
-    if (deposits.hasPrepaid) prepayments.review(holds.accountId[slot], context);
+  override hold(hold: Hold, context: Context): void {
+    super.hold(hold, context);
+    const { deposits, prepayments, reservationNotices } = this.office;
+    reservationNotices.holdChanged(hold, context);
+    if (deposits.hasPrepaid) prepayments.review(hold.accountId, context);
   }
 
   override purchase(purchase: Purchase, context: Context): void {
@@ -44,9 +44,13 @@ export class EmailingEvents extends OfficeEvents {
 
   override paidBack(show: Show, repayment: Repayment, context: Context): void {
     super.paidBack(show, repayment, context);
-    const { dueRefunds, funding, refundHandlers } = this.office;
-    for (const { refundId } of repayment.refundsDue) refundHandlers.start(refundId, context);
-    if (context.version < ORDER_LEDGER) return;
+    for (const { refundId } of repayment.refundsDue) this.office.refundHandlers.start(refundId, context);
+    this.followUpRepayment(show, repayment, context);
+  }
+
+  /** Offsets the refunds against the orders' debts, and tells the buyers about the rest. */
+  protected followUpRepayment(show: Show, repayment: Repayment, context: Context): void {
+    const { dueRefunds, funding } = this.office;
     for (const { orderId } of repayment.refundsDue) funding.settleDebts(orderId, context);
     this.confirmWindowRefunds(show, repayment, context);
     // A transfer takes days, and may need the guest's account. The email about a cancellation says so itself.
@@ -62,7 +66,10 @@ export class EmailingEvents extends OfficeEvents {
 
   override refund(refund: RefundResult, context: Context): void {
     super.refund(refund, context);
-    if (context.version < ORDERS) return emailRefundToContact(this.office, refund, context);
+    this.emailRefund(refund, context);
+  }
+
+  protected emailRefund(refund: RefundResult, context: Context): void {
     const { emailHandlers } = this.office;
     // The money goes to the order that paid. A payment service reports when it has paid.
     for (const charge of refund.repayment.charges) {

@@ -1,7 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { utf8Length } from "../../contract/values/text.ts";
 import type { Show } from "../halls/show.ts";
-import { noSlot } from "../holds/hold-table.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 
@@ -24,13 +23,13 @@ export class CustomFieldHandlers {
 
   onHoldFields({ holdId }: Decoder<"HoldFields">, context: Context): void {
     const { holds, records, permissions } = this.office;
-    const slot = holds.find(holdId);
+    const hold = holds.get(holdId);
     const purchase = records.purchases.get(holdId);
-    const accountId = slot === noSlot ? purchase?.accountId : holds.accountId[slot];
+    const accountId = hold?.accountId ?? purchase?.accountId;
     if (accountId === undefined || permissions.mayRead(accountId, context) !== 0) {
       return context.reject(RejectionCode.UnknownHold, holdId);
     }
-    const { customFields } = purchase ?? holds.extrasOf(slot);
+    const { customFields } = purchase ?? hold!.extras;
     new encoders.HoldFieldDetails().reply(context).set({ holdId, customFields });
   }
 
@@ -41,18 +40,17 @@ export class CustomFieldHandlers {
     if (!permissions.maySell(show, context)) return context.reject(RejectionCode.Forbidden);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     const found: { ticketId: number; customFields: string }[] = [];
-    const next = (ticketId: number): number => tickets.nextOf("showId", showId, ticketId);
-    let ticketId = records.purchases.size === 0 ? 0 : next(afterTicketId);
-    for (
-      let bytes = 0;
-      ticketId !== 0 && found.length < listMax && bytes < listBytesMax;
-      ticketId = next(ticketId)
-    ) {
-      const customFields = records.customFieldsOf(tickets.holdOf(ticketId), tickets.accountOf(ticketId));
+    const candidates = records.purchases.size === 0 ? [] : tickets.of("showId", showId, afterTicketId);
+    let isLast = true;
+    let bytes = 0;
+    for (const { id: ticketId, holdId, accountId } of candidates) {
+      isLast = found.length < listMax && bytes < listBytesMax;
+      if (!isLast) break;
+      const customFields = records.customFieldsOf(holdId, accountId);
       if (customFields !== "") found.push({ ticketId, customFields });
       bytes += utf8Length(customFields);
     }
-    new encoders.TicketFieldList().reply(context).set({ showId, isLast: ticketId === 0, tickets: found });
+    new encoders.TicketFieldList().reply(context).set({ showId, isLast, tickets: found });
   }
 
   /** Erases all answers of an account: of holds, payments and purchases, in the history, and in the log. Prices stay. */
@@ -61,8 +59,8 @@ export class CustomFieldHandlers {
     context.erase?.({ accountId });
     for (const holdId of keyLinks.takeHolds(accountId)) context.erase?.({ holdId });
     for (const [holdId, { prices }] of holds.extras) {
-      const slot = holds.find(holdId);
-      if (holds.accountId[slot] === accountId) holds.setExtras(slot, { prices, customFields: "" });
+      const hold = holds.get(holdId);
+      if (hold?.accountId === accountId) hold.extras = { prices, customFields: "" };
     }
     for (const [paymentId, places] of records.payments) {
       if (payments.get(paymentId)!.accountId !== accountId) continue;
@@ -94,7 +92,7 @@ export class CustomFieldHandlers {
    */
   leave(show: Show, ticketId: number, context: Context): void {
     const { records, tickets } = this.office;
-    const holdId = tickets.holdOf(ticketId);
+    const holdId = tickets.known(ticketId).holdId;
     if (records.purchases.get(holdId)?.accountId === show.terms.payeeAccountId) {
       this.forgetPurchase(holdId, context);
     }

@@ -22,15 +22,15 @@ export function exchangeDraft(
   const { ticketIds, accountId } = selected;
   const { show, area, seats } = wanted;
   const places = ticketIds.map((ticketId, nth) => {
-    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
+    const ticket = tickets.known(ticketId);
     // Without a hook that sets prices, the discount of a former one stays, like that of a voucher.
     const paid = hooks.setsPrices ? records.officePrices.get(ticketId) : undefined;
-    const { price } = exchangedPrice(selected.show, page, at, wanted, nth, context, paid);
-    return placeOf(show, area === noSection ? seats[nth] : noSeat, area, page.priceType[at], price);
+    const { price } = exchangedPrice(selected.show, ticket, wanted, nth, context, paid);
+    return placeOf(show, area === noSection ? seats[nth] : noSeat, area, ticket.priceType, price);
   });
   const unpriced = places.find(({ price }) => price < 0);
   if (unpriced !== undefined) return new Rejection(RejectionCode.UnknownPriceType, unpriced.priceType);
-  const customFields = records.customFieldsOf(tickets.holdOf(ticketIds[0]), accountId);
+  const customFields = records.customFieldsOf(tickets.known(ticketIds[0]).holdId, accountId);
   return {
     reason: "exchange",
     show,

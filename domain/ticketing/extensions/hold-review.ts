@@ -11,6 +11,7 @@ import type { HoldDraft } from "./office-hooks.ts";
 import type { Office } from "../office/office.ts";
 import type { Places } from "../holds/places.ts";
 import type { HoldRequest } from "../holds/hold-lifecycle.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /** Parts of a pending hold that a command changes. */
 export interface HoldChange extends Partial<PriceTerms>, Partial<HeldPlaces> {
@@ -23,9 +24,9 @@ export class HoldReview {
   constructor(private readonly office: Pick<Office, "holds" | "tickets" | "hooks">) {}
 
   /** True if a change of the hold needs a review. The prices of a removed extension end with the next change. */
-  isNeededFor(slot: number): boolean {
-    const { hooks, holds } = this.office;
-    return hooks.reviewsHolds || !isEmpty(holds.extrasOf(slot));
+  isNeededFor(hold: Hold): boolean {
+    const { hooks } = this.office;
+    return hooks.reviewsHolds || !isEmpty(hold.extras);
   }
 
   /** @param terms those that replace the voucher's */
@@ -42,18 +43,18 @@ export class HoldReview {
     return this.office.hooks.review(draft, context);
   }
 
-  ofChange(slot: number, changed: HoldChange, context: Context): HoldExtras | Rejection {
-    const { holds, hooks } = this.office;
-    const show = holds.showAt(slot);
-    const next = { ...holds.placesOf(slot), ...holds.noteOf(slot), ...holds.extrasOf(slot), ...changed };
+  ofChange(hold: Hold, changed: HoldChange, context: Context): HoldExtras | Rejection {
+    const { hooks } = this.office;
+    const { show } = hold;
+    const next = { ...hold.places, ...hold.note, ...hold.extras, ...changed };
     const draft: HoldDraft = {
       reason: "change",
       show,
-      accountId: holds.accountId[slot],
-      holdId: holds.id[slot],
-      isByOffice: holds.byOffice[slot] === 1,
-      places: placesOf(show, next, holds.priceList[slot], next),
-      previousCount: changed.previousCount ?? holds.count[slot],
+      accountId: hold.accountId,
+      holdId: hold.id,
+      isByOffice: hold.isByOffice,
+      places: placesOf(show, next, hold.priceList, next),
+      previousCount: changed.previousCount ?? hold.seatCount,
       customFields: next.customFields,
     };
     return hooks.review(draft, context);
@@ -78,10 +79,10 @@ export class HoldReview {
   }
 
   /** Gives a hold the result of its review, and keeps the changes of the extensions. */
-  apply(slot: number, extras: HoldExtras, context: Context): void {
-    const { holds, hooks } = this.office;
-    holds.setExtras(slot, extras);
-    holds.amount[slot] = holdAmount(holds.showAt(slot), holds, slot);
+  apply(hold: Hold, extras: HoldExtras, context: Context): void {
+    const { hooks } = this.office;
+    hold.extras = extras;
+    hold.amount = holdAmount(hold);
     hooks.keep(context);
   }
 }

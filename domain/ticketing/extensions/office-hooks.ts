@@ -21,6 +21,7 @@ import type {
   WantedHold,
 } from "./theatre-hooks.ts";
 import type { Office } from "../office/office.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /** A hold as it would be after a command. Extensions see it before anything changes. */
 export interface HoldDraft {
@@ -48,9 +49,7 @@ export class OfficeHooks {
   private readonly beforeRefund: Hook<Refund>;
   private readonly afterRefund: Hook<Refund>;
 
-  constructor(
-    private readonly office: Pick<Office, "extensions" | "holds" | "deposits" | "tickets" | "records">,
-  ) {
+  constructor(private readonly office: Pick<Office, "extensions" | "deposits" | "tickets" | "records">) {
     const { extensions } = office;
     this.fields = extensions.customFieldsOf("theatre");
     this.beforeHold = extensions.hook("beforeHold");
@@ -119,14 +118,14 @@ export class OfficeHooks {
   /** @returns the account that prepays a checkout, or 0 */
   prepaidAccountOf(
     { accountId, assetId, amount }: Pick<Checkout, "accountId" | "assetId" | "amount">,
-    slots: readonly number[],
+    holds: readonly Hold[],
     context: Context,
   ): number | Rejection {
     if (!this.prepaidAccount.isUsed || context.version < ORDER_LEDGER) return 0;
-    const { holds, deposits } = this.office;
-    const isPartlyPrepaid = deposits.of(holds.noteOf(slots[0]).orderId).some(isPrepaid);
-    const showIds = slots.map((slot) => holds.showId[slot]);
-    const customFields = customValuesOf(holds.extrasOf(slots[0]).customFields);
+    const { deposits } = this.office;
+    const isPartlyPrepaid = deposits.of(holds[0].note.orderId).some(isPrepaid);
+    const showIds = holds.map((hold) => hold.showId);
+    const customFields = customValuesOf(holds[0].extras.customFields);
     const checkout = {
       accountId,
       assetId,
@@ -175,8 +174,7 @@ export class OfficeHooks {
   ): void {
     if (!this.afterSale.isUsed) return;
     const tickets = ticketIds.map((ticketId) => this.ticketOf(show, ticketId));
-    const accountId = this.office.tickets.accountOf(ticketIds[0]);
-    const orderId = this.office.tickets.orderOf(ticketIds[0]);
+    const { accountId, orderId } = this.office.tickets.known(ticketIds[0]);
     const { customFields } = tickets[0];
     this.afterSale.tell(
       { reason, ...factsOf(show), orderId, accountId, amount, tickets, customFields },
@@ -192,7 +190,7 @@ export class OfficeHooks {
     return {
       reason: show.phase === SalePhase.Cancelled ? "cancelledShow" : "return",
       ...factsOf(show),
-      accountId: this.office.tickets.accountOf(ticketIds[0]),
+      accountId: this.office.tickets.known(ticketIds[0]).accountId,
       amount,
       tickets: ticketIds.map((ticketId) => this.ticketOf(show, ticketId)),
     };
@@ -200,14 +198,13 @@ export class OfficeHooks {
 
   private ticketOf(show: Show, ticketId: number): SoldTicket {
     const { tickets, records } = this.office;
-    const { seat, section, priceType, price, fee, holdId, accountId } = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
+    const { seat, section, priceType, priceWithoutFee, fee, holdId, accountId } = tickets.known(ticketId);
     return {
       ticketId,
-      ...placeOf(show, seat[at], section[at], priceType[at], price[at] - fee[at]),
-      fee: fee[at],
-      holdId: holdId[at],
-      customFields: customValuesOf(records.customFieldsOf(holdId[at], accountId[at])),
+      ...placeOf(show, seat, section, priceType, priceWithoutFee),
+      fee,
+      holdId,
+      customFields: customValuesOf(records.customFieldsOf(holdId, accountId)),
     };
   }
 }

@@ -6,6 +6,7 @@ import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
 import type { Voucher } from "./vouchers.ts";
 import type { Office } from "../office/office.ts";
 import { noSection } from "../holds/places.ts";
+import type { Hold } from "../holds/hold.ts";
 
 type Discount = Omit<PriceTerms, "priceTypes">;
 
@@ -40,15 +41,14 @@ export function discountOf(
  */
 export function changedDiscount(
   office: Pick<Office, "holds" | "tickets">,
-  slot: number,
+  hold: Hold,
   places: HeldPlaces,
   version: number,
 ): Discount | undefined {
-  const { holds } = office;
-  const show = holds.showAt(slot);
-  const { subscriptionId, discountPpm } = holds.noteOf(slot);
+  const { show } = hold;
+  const { subscriptionId, discountPpm } = hold.note;
   if (show.vouchers.codeOf.size === 0 || subscriptionId !== 0) return undefined;
-  const discount = discountOf(office, show, holds.accountId[slot], places, version);
+  const discount = discountOf(office, show, hold.accountId, places, version);
   return discount.discountPpm > 0 || discountPpm > 0 ? discount : undefined;
 }
 
@@ -75,7 +75,7 @@ function seatsOfAllocation(
     if (own.has(seat)) seats.push(seat);
     else if (owner !== 0) {
       const isHeld = show.state[seat] === SeatState.Held;
-      const otherId = isHeld ? holds.accountId[holds.find(owner)] : tickets.accountOf(owner);
+      const otherId = isHeld ? holds.known(owner).accountId : tickets.known(owner).accountId;
       if (show.customerOf(otherId) === customerId) otherCount++;
     }
   }

@@ -93,25 +93,25 @@ export class WaitingListHandlers {
           return holds;
         }
         // A party that an extension rejects keeps its place, and the next one gets the seats.
-        const hold = holdLifecycle.holdForParty(show, party, context);
-        if (!(hold instanceof Rejection)) holds.set(party.accountId, this.offer(hold, party, context));
-        else if (hold.code === RejectionCode.SoldOut) unmet.add(party);
+        const placed = holdLifecycle.holdForParty(show, party, context);
+        if (!(placed instanceof Rejection)) holds.set(party.accountId, this.offer(placed, party, context));
+        else if (placed.code === RejectionCode.SoldOut) unmet.add(party);
       }
     }
     return holds;
   }
 
   /** Publishes the offer for a party. @returns the hold */
-  private offer({ slot, show, changed }: HoldResult, { accountId }: WaitingParty, context: Context): number {
-    const { holds, events, deadlines, emailHandlers } = this.office;
+  private offer({ hold, show, changed }: HoldResult, { accountId }: WaitingParty, context: Context): number {
+    const { events, deadlines, emailHandlers } = this.office;
     show.waiting.remove(accountId);
     events.seats(show, changed, context);
-    deadlines.keepUntil(slot, context.now + offerUs, context);
-    events.hold(slot, context);
-    const holdId = holds.id[slot];
-    const offer = { accountId, showId: show.terms.id, holdId, deadline: holds.deadline[slot] };
+    deadlines.keepUntil(hold, context.now + offerUs, context);
+    events.hold(hold, context);
+    const holdId = hold.id;
+    const offer = { accountId, showId: show.terms.id, holdId, deadline: hold.deadline };
     new encoders.SeatsOffered().publish(context).set(offer);
-    emailHandlers.seatsHeld(slot, context);
+    emailHandlers.seatsHeld(hold, context);
     return holdId;
   }
 

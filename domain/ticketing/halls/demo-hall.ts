@@ -21,7 +21,7 @@ const rowNames = "ABCDEFGHJKLMNPQRSTUVWXYZ"; // Without I and O, which look like
 export function demoHallPlan(chartId: number = DEMO_CHART_ID): HallPlan {
   return {
     chartId,
-    name: "Lockstep Theatre",
+    name: "Main Hall",
     focalX: 0,
     focalY: 0,
     sections: [

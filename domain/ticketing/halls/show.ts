@@ -15,7 +15,7 @@ import type { Tariff } from "../prices/tariff.ts";
 import type { SeatingPlan } from "./seating-plan.ts";
 import { UnpaidSeats } from "../seating/unpaid-seats.ts";
 import { SalePhase, SeatState } from "../ticketing-messages.ts";
-import { WIDER_STATE } from "../ticketing-versions.ts";
+import { RECEIPT_SUMS, WIDER_STATE } from "../ticketing-versions.ts";
 
 const ofPayee = ({ payeeAccountId }: Readonly<Record<string, unknown>>): number => payeeAccountId as number;
 
@@ -55,10 +55,14 @@ export const showFields = {
   commissionPpm: since(WIDER_STATE, number, 0),
   /** Amount paid to the organiser so far, in minor units. */
   settledAmount: since(WIDER_STATE, number, 0),
+  cashReceipts: since(RECEIPT_SUMS, number, 0),
+  cardReceipts: since(RECEIPT_SUMS, number, 0),
 };
 
 /** Terms that an operator chooses when a show is created. */
-export type ShowTerms = Readonly<Omit<StateOf<typeof showFields>, "chartId" | "phase" | "settledAmount">>;
+export type ShowTerms = Readonly<
+  Omit<StateOf<typeof showFields>, "chartId" | "phase" | "settledAmount" | "cashReceipts" | "cardReceipts">
+>;
 
 /** Marks the end of a list of seats. */
 export const noSeat = -1;
@@ -101,6 +105,9 @@ export class Show {
   apartFreeCount = 0;
   /** Amount paid to the organiser so far, in minor units. */
   settledAmount = 0;
+  /** Sums of its receipts in cash, and by card or bank transfer. A refund by another method can take one below 0. */
+  cashReceipts = 0;
+  cardReceipts = 0;
   readonly unpaid: UnpaidSeats = new UnpaidSeats();
   /** Seats and places that each customer holds or owns; no entry for 0. */
   readonly customerSeats: Map<number, number> = new Map();

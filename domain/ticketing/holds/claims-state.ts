@@ -1,8 +1,8 @@
 import { StoredRows } from "../../contract/services/state/stored-columns.ts";
 import { type StatePart, wants } from "../../contract/services/state/stored-state.ts";
 import { noSeat } from "../halls/show.ts";
-import { ticketFields, TicketFlag, type TicketsCopy } from "../tickets/ticket-table.ts";
-import { HoldStatus, TicketStatus } from "../ticketing-messages.ts";
+import { ticketFields, type TicketsCopy } from "../tickets/ticket-table.ts";
+import { HoldStatus } from "../ticketing-messages.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { WIDER_STATE } from "../ticketing-versions.ts";
 import { holdFields, type HoldsCopy, storedNote } from "./hold-table.ts";
@@ -85,15 +85,13 @@ export const ticketsPart: StatePart<TicketingState> = {
     const { tickets } = office;
     const rows = new StoredRows(ticketFields, version);
     for (let id = reader.entity("ticket"); id !== undefined; id = reader.entity("ticket")) {
-      const page = tickets.makeRoom(id);
-      const row = tickets.rowOf(id);
-      rows.read(reader, page, row);
-      if (page.status[row] !== TicketStatus.Valid) continue;
+      rows.read(reader, tickets.makeRoom(id), tickets.rowOf(id));
+      const { isValid, isByOffice, showId, accountId, section, seat } = tickets.known(id);
+      if (!isValid) continue;
       tickets.validCount++;
-      const show = office.shows.get(page.showId[row])!;
-      const section = page.section[row];
-      if ((page.flags[row] & TicketFlag.ByOffice) === 0) show.countSeats(page.accountId[row], 1);
-      if (page.seat[row] !== noSeat) show.restoreSold(page.seat[row], id);
+      const show = office.shows.get(showId)!;
+      if (!isByOffice) show.countSeats(accountId, 1);
+      if (seat !== noSeat) show.restoreSold(seat, id);
       else {
         show.generalAdmissionSold[section]++;
         show.sectionFree[section]--;

@@ -1,27 +1,17 @@
 import { type Context, Role } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
-import { noSlot } from "./hold-table.ts";
 import { keptSeat } from "../seating/kept-seats.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { seatLeftAlone } from "./single-seat-rule.ts";
-import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
+import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { HoldStatus, RejectionCode, SalePhase, SeatState } from "../ticketing-messages.ts";
-import {
-  DISCREET_REJECTIONS,
-  LARGER_VENUES,
-  OFFICE_AT_ANY_TIME,
-  REPEATED_HOLDS_LIMITED,
-  PAYMENTS_FIRST,
-  SHARES,
-  STRICT_LIMITS,
-  WHEELCHAIR_PLACES,
-} from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 import type { Buyer } from "../office/permissions.ts";
+import type { Hold } from "./hold.ts";
 
 /** A pending hold that the caller may act on. */
 export interface PendingHold {
-  readonly slot: number;
+  readonly hold: Hold;
   readonly show: Show;
   readonly buyer: Buyer;
 }
@@ -34,10 +24,11 @@ export interface PendingHold {
  */
 export class HoldChecks {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       "accounts" | "holds" | "payments" | "proofs" | "permissions" | "hooks"
-    >,
+    > &
+      Partial<Pick<Office, "fork">>,
   ) {}
 
   /** Checks that the buyer may get `count` more places from the venue. */
@@ -67,9 +58,9 @@ export class HoldChecks {
   }
 
   /** Checks that the show is on sale to the buyer. The venue and operators also buy outside the public sale. */
-  phase(show: Show, buyer: Buyer, { version, roles }: Context): Rejection | undefined {
+  phase(show: Show, buyer: Buyer, { roles }: Pick<Context, "roles">): Rejection | undefined {
     if (show.phase === SalePhase.Cancelled) return new Rejection(RejectionCode.ShowCancelled);
-    const isOperator = version >= OFFICE_AT_ANY_TIME && (roles & Role.Operator) !== 0;
+    const isOperator = (roles & Role.Operator) !== 0;
     return buyer.isForVenue || isOperator || isPresale(show, buyer) ? undefined : this.publicSale(show);
   }
 
@@ -85,9 +76,9 @@ export class HoldChecks {
     return isProved ? undefined : new Rejection(RejectionCode.ProofNeeded);
   }
 
-  partySize(count: number, { version }: Context): Rejection | undefined {
-    const countMax = version >= LARGER_VENUES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
-    return count < 1 || count > countMax ? new Rejection(RejectionCode.CountOutOfRange, count) : undefined;
+  partySize(count: number, _context: Context): Rejection | undefined {
+    const isInRange = count >= 1 && count <= seatsPerHoldMax;
+    return isInRange ? undefined : new Rejection(RejectionCode.CountOutOfRange, count);
   }
 
   /** Checks that `count` more places are within the customer's ticket limit. */
@@ -98,8 +89,8 @@ export class HoldChecks {
   }
 
   /** Checks the limit again when money arrives for places that have not counted against it since the request. */
-  limitAtPayment(show: Show, buyer: Buyer, count: number, { version }: Context): Rejection | undefined {
-    return version >= STRICT_LIMITS ? this.limit(show, buyer, count) : undefined;
+  limitAtPayment(show: Show, buyer: Buyer, count: number, _context: Context): Rejection | undefined {
+    return this.limit(show, buyer, count);
   }
 
   /** Checks that the waiting room has admitted the customer. Only new holds need the admission. */
@@ -110,17 +101,23 @@ export class HoldChecks {
   }
 
   /** Checks that the account may have one more pending hold. */
-  holdQuota(accountId: number, { version }: Context): Rejection | undefined {
+  holdQuota(accountId: number, _context: Context): Rejection | undefined {
     const { holds } = this.office;
-    const isFull = version >= SHARES ? !holds.hasRoomFor(accountId) : holds.isFull;
-    return isFull ? new Rejection(RejectionCode.LimitReached, holds.pendingMax) : undefined;
+    const hasRoom = holds.hasRoomFor(accountId);
+    return hasRoom ? undefined : new Rejection(RejectionCode.LimitReached, holds.pendingMax);
   }
 
   /**
    * Checks that all seats, in ascending order, are available.
-   * @param slot of the hold that gets the seats, or `noSlot`
+   * @param hold the one that gets the seats; undefined for a new one
    */
-  seats(show: Show, buyer: Buyer, seats: Int32Array, slot: number, context: Context): Rejection | undefined {
+  seats(
+    show: Show,
+    buyer: Buyer,
+    seats: Int32Array,
+    hold: Hold | undefined,
+    context: Context,
+  ): Rejection | undefined {
     for (let i = 0; i < seats.length; i++) {
       const seat = seats[i];
       if (seat < 0 || seat >= show.plan.seatCount) {
@@ -129,7 +126,7 @@ export class HoldChecks {
       if (i > 0 && seats[i - 1] === seat) return new Rejection(RejectionCode.SeatRepeated, seat);
       const state = show.state[seat];
       if (state === SeatState.Free) continue;
-      if (state === SeatState.House && this.mayHaveHouseSeat(show, buyer, seat, slot, context)) continue;
+      if (state === SeatState.House && this.mayHaveHouseSeat(show, buyer, seat, hold, context)) continue;
       const isTaken = state === SeatState.Held || state === SeatState.Sold;
       return new Rejection(isTaken ? RejectionCode.SeatTaken : RejectionCode.SeatNotForSale, seat);
     }
@@ -144,8 +141,8 @@ export class HoldChecks {
   }
 
   /** Checks that the customer has not kept the seats for too long in holds without a purchase. */
-  hoarding(show: Show, buyer: Buyer, seats: Int32Array, { version, now }: Context): Rejection | undefined {
-    if (buyer.isForVenue || version < REPEATED_HOLDS_LIMITED) return undefined;
+  hoarding(show: Show, buyer: Buyer, seats: Int32Array, { now }: Context): Rejection | undefined {
+    if (buyer.isForVenue) return undefined;
     const customerId = show.customerOf(buyer.accountId);
     const until = show.unpaid.barredUntil(seats, seats.length, customerId, now, show.terms.holdDurationUs);
     return until === 0 ? undefined : new Rejection(RejectionCode.HeldTooLong, until);
@@ -161,78 +158,73 @@ export class HoldChecks {
     buyer: Buyer,
     seats: Int32Array,
     wheelchairs: number,
-    { version }: Context,
+    _context: Context,
   ): Rejection | undefined {
     if (buyer.isForVenue) return undefined;
-    const { isApart, isNoneApart } = show.plan;
-    const kept = version >= WHEELCHAIR_PLACES ? keptSeat(show, seats, seats.length, wheelchairs) : noSeat;
+    const kept = keptSeat(show, seats, seats.length, wheelchairs);
     if (kept !== noSeat) return new Rejection(RejectionCode.KeptForWheelchairs, kept);
-    const alone = seatLeftAlone(
-      show,
-      seats,
-      seats.length,
-      version >= WHEELCHAIR_PLACES ? isApart : isNoneApart,
-    );
+    const alone = seatLeftAlone(show, seats, seats.length, show.plan.isApart);
     return alone === noSeat ? undefined : new Rejection(RejectionCode.LeavesSingleSeat, alone);
   }
 
   /** Finds a pending hold that the caller may act on. */
   pending(holdId: number, context: Context): PendingHold | Rejection {
     const { holds, permissions } = this.office;
-    const slot = holds.find(holdId);
-    if (slot === noSlot) return new Rejection(RejectionCode.UnknownHold, holdId);
-    const rejection = permissions.checkOwner(holds.accountId[slot], context);
-    // Before version 2, the rejection disclosed the owner of the hold.
-    if (rejection) {
-      return context.version >= DISCREET_REJECTIONS
-        ? new Rejection(RejectionCode.UnknownHold, holdId)
-        : rejection;
+    const hold = holds.get(holdId);
+    // The holds of other customers look like unknown ones.
+    if (hold === undefined || permissions.checkOwner(hold.accountId, context)) {
+      return new Rejection(RejectionCode.UnknownHold, holdId);
     }
-    const status = holds.status[slot];
+    const { status } = hold;
     if (status === HoldStatus.Posted) {
-      return new Rejection(RejectionCode.HoldPosted, holds.firstTicketId[slot]);
+      return new Rejection(RejectionCode.HoldPosted, hold.firstTicketId);
     }
     if (status === HoldStatus.Voided) return new Rejection(RejectionCode.HoldVoided);
     if (status === HoldStatus.TimedOut) {
-      return new Rejection(RejectionCode.HoldTimedOut, holds.deadline[slot]);
+      return new Rejection(RejectionCode.HoldTimedOut, hold.deadline);
     }
-    const show = holds.showAt(slot);
+    const { show } = hold;
     if (show.phase === SalePhase.Cancelled) return new Rejection(RejectionCode.ShowCancelled);
-    const buyer = permissions.authorize(holds.accountId[slot], show, context);
-    return buyer instanceof Rejection ? buyer : { slot, show, buyer };
+    const buyer = permissions.authorize(hold.accountId, show, context);
+    return buyer instanceof Rejection ? buyer : { hold, show, buyer };
   }
 
   /** Finds a pending hold that the caller may change: no payment service is taking money for it. */
   changeable(holdId: number, context: Context): PendingHold | Rejection {
-    const hold = this.pending(holdId, context);
-    if (hold instanceof Rejection || context.version < PAYMENTS_FIRST) return hold;
+    const pending = this.pending(holdId, context);
+    if (pending instanceof Rejection) return pending;
     const paymentId = this.office.payments.underWayFor(holdId);
-    return paymentId === undefined ? hold : new Rejection(RejectionCode.PaymentUnderWay, paymentId);
+    return paymentId === undefined ? pending : new Rejection(RejectionCode.PaymentUnderWay, paymentId);
   }
 
   /** Finds a pending hold that the caller may buy: it has all required custom fields. */
   buyable(holdId: number, context: Context): PendingHold | Rejection {
-    const { holds, payments, hooks } = this.office;
-    const hold = this.pending(holdId, context);
-    if (hold instanceof Rejection) return hold;
-    if (context.version < STRICT_LIMITS && !hooks.reviewsHolds) return hold;
+    const { payments, hooks } = this.office;
+    const pending = this.pending(holdId, context);
+    if (pending instanceof Rejection) return pending;
     // The hold of an exchange does not count against the limit, and extensions have seen it only as that exchange.
     const payment = payments.open.get(payments.underWayFor(holdId) ?? 0);
     if (payment !== undefined && payment.exchangedIds.length > 0) {
       return new Rejection(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
-    if (!hooks.reviewsHolds) return hold;
-    const missing = hooks.fields.missingIn(holds.extrasOf(hold.slot).customFields);
-    return missing === undefined ? hold : new Rejection(missing.code);
+    if (!hooks.reviewsHolds) return pending;
+    const missing = hooks.fields.missingIn(pending.hold.extras.customFields);
+    return missing === undefined ? pending : new Rejection(missing.code);
   }
 
   /**
    * True if the caller may hold a seat that the venue keeps: the office, the customer of a hold for which the
    * office has reserved the seat, or a customer with a voucher for it.
    */
-  private mayHaveHouseSeat(show: Show, buyer: Buyer, seat: number, slot: number, context: Context): boolean {
+  private mayHaveHouseSeat(
+    show: Show,
+    buyer: Buyer,
+    seat: number,
+    hold: Hold | undefined,
+    context: Context,
+  ): boolean {
     if ((context.roles & Role.Operator) !== 0 || buyer.isForVenue) return true;
-    if (slot !== noSlot && this.office.holds.noteOf(slot).houseSeats.includes(seat)) return true;
+    if (hold?.note.houseSeats.includes(seat)) return true;
     const allocation = show.allocations.get(seat);
     if (allocation === undefined) return false;
     return show.vouchers.of(show.customerOf(buyer.accountId))?.allocation === allocation;

@@ -1,14 +1,18 @@
 import type { Context } from "../../contract/context.ts";
 import { reject, Rejection } from "../../contract/rejection.ts";
 import type { SeatRequest } from "./best-available.ts";
-import { noSlot } from "./hold-table.ts";
 import { seatPrice } from "../prices/seat-price.ts";
 import { WHEELCHAIRS_UNSPECIFIED } from "../seating/kept-seats.ts";
 import { nameSeat, parseSeatNames } from "../seating/seat-names.ts";
 import { noSeat, type Show } from "../halls/show.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
-import { type Decoder, encoders, RejectionCode, SeatAttributes } from "../ticketing-messages.ts";
-import { COUNTED_CHANGES, NAMED_SEATS } from "../ticketing-versions.ts";
+import {
+  type Decoder,
+  type Encoder,
+  encoders,
+  RejectionCode,
+  SeatAttributes,
+} from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import { areaPlaces, noSection } from "./places.ts";
 import type { HoldRequest, HoldResult } from "./hold-lifecycle.ts";
@@ -25,7 +29,7 @@ export class HoldHandlers {
   private readonly holdBought = new encoders.HoldBought();
 
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "shows"
       | "holds"
@@ -47,7 +51,7 @@ export class HoldHandlers {
 
   onHoldSeats(command: Decoder<"HoldSeats">, context: Context): void {
     const { holdLifecycle, shows } = this.office;
-    const seats = readSeats(command, shows.get(command.showId), context);
+    const seats = this.readSeats(command, shows.get(command.showId), context);
     if (seats instanceof Rejection) return reject(seats, context);
     const request = this.readRequest(command, context);
     if (request instanceof Rejection) return reject(request, context);
@@ -75,8 +79,10 @@ export class HoldHandlers {
     // A party that accepts wheelchair places without a number of wheelchairs counts as one with a wheelchair.
     const asked = (attributesAllowed & SeatAttributes.Accessible) === 0 ? 0 : 1;
     const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : asked;
-    const hold = this.office.holdLifecycle.holdBestAvailable(request, wanted, wheelchairs, context);
-    this.answerHold(hold, context);
+    this.answerHold(
+      this.office.holdLifecycle.holdBestAvailable(request, wanted, wheelchairs, context),
+      context,
+    );
   }
 
   onHoldPlaces(command: Decoder<"HoldPlaces">, context: Context): void {
@@ -87,20 +93,20 @@ export class HoldHandlers {
   }
 
   onExchangeHold(command: Decoder<"ExchangeHold">, context: Context): void {
-    const hold = this.exchangeHold(command, context);
-    this.answerHold(hold, context);
-    if (!(hold instanceof Rejection)) this.office.waitingListHandlers.offerFreed(hold.show, context);
+    const changed = this.exchangeHold(command, context);
+    this.answerHold(changed, context);
+    if (!(changed instanceof Rejection)) this.office.waitingListHandlers.offerFreed(changed.show, context);
   }
 
-  private exchangeHold(command: Decoder<"ExchangeHold">, context: Context): HoldResult | Rejection {
+  protected exchangeHold(command: Decoder<"ExchangeHold">, context: Context): HoldResult | Rejection {
     const { holdChanges, holds, shows } = this.office;
     const { holdId } = command;
-    const slot = holds.find(holdId);
-    const seats = readSeats(command, slot === noSlot ? undefined : shows.get(holds.showId[slot]), context);
+    const hold = holds.get(holdId);
+    const seats = this.readSeats(command, hold && shows.get(hold.showId), context);
     if (seats instanceof Rejection) return seats;
-    if (context.version >= COUNTED_CHANGES && seats.length === 0 && slot !== noSlot) {
-      const count = command.hasSeatCount ? command.seatCount : holds.count[slot] - 1;
-      if (holds.area[slot] !== noSection) return holdChanges.exchangePlaces(holdId, count, context);
+    if (seats.length === 0 && hold !== undefined) {
+      const count = command.hasSeatCount ? command.seatCount : hold.seatCount - 1;
+      if (hold.area !== noSection) return holdChanges.exchangePlaces(holdId, count, context);
       if (command.hasSeatCount) return holdChanges.keepSeats(holdId, count, context);
     }
     return holdChanges.exchangeSeats(holdId, seats, context);
@@ -117,48 +123,50 @@ export class HoldHandlers {
   }
 
   onExtendHold(command: Decoder<"ExtendHold">, context: Context): void {
-    const { holdLifecycle, holds, events } = this.office;
+    const { holdLifecycle, events } = this.office;
     const { holdId } = command;
-    const hold = holdLifecycle.extendHold(holdId, context);
-    if (hold instanceof Rejection) return reject(hold, context);
+    const pending = holdLifecycle.extendHold(holdId, context);
+    if (pending instanceof Rejection) return reject(pending, context);
+    const { hold } = pending;
     const extended = this.holdExtended.reply(context);
     extended.holdId = holdId;
-    extended.deadline = holds.deadline[hold.slot];
-    events.hold(hold.slot, context);
+    extended.deadline = hold.deadline;
+    events.hold(hold, context);
   }
 
   onReserveHold(command: Decoder<"ReserveHold">, context: Context): void {
     const { holdId } = command;
-    const { holdLifecycle, holds, hooks, events, checkouts, emailHandlers } = this.office;
+    const { holdLifecycle, hooks, events, checkouts, emailHandlers } = this.office;
     const split = checkouts.splitReservation(holdId, context);
     if (split instanceof Rejection) return reject(split, context);
-    const hold = holdLifecycle.reserveHold(holdId, command.hasPayBy ? command.payBy : 0, context);
-    if (hold instanceof Rejection) {
+    const pending = holdLifecycle.reserveHold(holdId, command.hasPayBy ? command.payBy : 0, context);
+    if (pending instanceof Rejection) {
       if (split) hooks.drop();
-      return reject(hold, context);
+      return reject(pending, context);
     }
+    const { hold } = pending;
     if (split) hooks.keep(context);
-    this.holdExtended.reply(context).set({ holdId, deadline: holds.deadline[hold.slot] });
-    events.hold(hold.slot, context);
-    this.office.reservationNotices.planReminder(hold.slot, context);
-    const isEmailedLater = this.office.placement.reserve(hold.slot, context);
+    this.holdExtended.reply(context).set({ holdId, deadline: hold.deadline });
+    events.hold(hold, context);
+    this.office.reservationNotices.planReminder(hold, context);
+    const isEmailedLater = this.office.placement.reserve(hold, context);
     if (split !== undefined && split.addedAmount > 0) {
-      checkouts.prepay(holds.noteOf(hold.slot).orderId, split, context);
+      checkouts.prepay(hold.note.orderId, split, context);
       if (split.dueAmount === 0) return;
     }
-    if (!isEmailedLater) emailHandlers.seatsHeld(hold.slot, context);
+    if (!isEmailedLater) emailHandlers.seatsHeld(hold, context);
   }
 
   onReleaseHold(command: Decoder<"ReleaseHold">, context: Context): void {
     const { holdLifecycle, events, waitingListHandlers } = this.office;
     const { holdId } = command;
-    const orderId = this.office.reservationNotices.orderOf(this.office.holds.find(holdId), context);
-    const hold = holdLifecycle.releaseHold(holdId, context);
-    if (hold instanceof Rejection) return reject(hold, context);
+    const orderId = this.office.reservationNotices.orderOf(this.office.holds.get(holdId), context);
+    const released = holdLifecycle.releaseHold(holdId, context);
+    if (released instanceof Rejection) return reject(released, context);
     this.holdReleased.reply(context).holdId = holdId;
-    events.holdAndSeats(hold, context);
-    this.office.reservationNotices.ended(hold.slot, orderId, context);
-    waitingListHandlers.offerFreed(hold.show, context);
+    events.holdAndSeats(released, context);
+    this.office.reservationNotices.ended(released.hold, orderId, context);
+    waitingListHandlers.offerFreed(released.show, context);
   }
 
   onBuyHold({ holdId }: Decoder<"BuyHold">, context: Context): void {
@@ -185,21 +193,20 @@ export class HoldHandlers {
 
   onHoldEnds(timer: Decoder<"HoldEnds">, context: Context): void {
     const { holdLifecycle, holds, outageWatch, events, waitingListHandlers } = this.office;
-    const slot = holds.find(timer.key);
-    if (outageWatch.mayKeep(slot, context)) {
-      outageWatch.keep(slot, context);
-      return events.hold(slot, context);
+    const hold = holds.known(timer.key);
+    if (outageWatch.mayKeep(hold, context)) {
+      outageWatch.keep(hold, context);
+      return events.hold(hold, context);
     }
-    const orderId = this.office.reservationNotices.orderOf(slot, context);
-    const hold = holdLifecycle.timeOutHold(timer.key, context);
-    events.holdAndSeats(hold, context);
-    this.office.reservationNotices.ended(slot, orderId, context);
+    const orderId = this.office.reservationNotices.orderOf(hold, context);
+    events.holdAndSeats(holdLifecycle.timeOutHold(timer.key, context), context);
+    this.office.reservationNotices.ended(hold, orderId, context);
     waitingListHandlers.offerFreed(hold.show, context);
   }
 
   onOutageWatch(_timer: Decoder<"OutageWatch">, context: Context): void {
     const { outageWatch, events } = this.office;
-    for (const slot of outageWatch.look(context)) events.hold(slot, context);
+    for (const hold of outageWatch.extendHolds(context)) events.hold(hold, context);
   }
 
   /** Reads the fields that all commands for a new hold share, and authorizes the caller. */
@@ -216,43 +223,51 @@ export class HoldHandlers {
     return buyer instanceof Rejection ? buyer : { reason: "hold", show, buyer, customFields };
   }
 
-  private answerHold(hold: HoldResult | Rejection, context: Context): void {
-    const { holds, events } = this.office;
-    if (hold instanceof Rejection) return reject(hold, context);
-    const { slot, show } = hold;
+  private answerHold(result: HoldResult | Rejection, context: Context): void {
+    if (result instanceof Rejection) return reject(result, context);
+    const { hold, show } = result;
     const placed = this.holdPlaced.reply(context);
-    placed.holdId = holds.id[slot];
-    placed.showId = holds.showId[slot];
-    placed.accountId = holds.accountId[slot];
-    placed.deadline = holds.deadline[slot];
-    placed.amount = holds.amount[slot];
-    placed.seatCount = holds.count[slot];
-    if (holds.area[slot] !== noSection) placed.sectionNumber = holds.area[slot] + 1;
+    placed.holdId = hold.id;
+    placed.showId = hold.showId;
+    placed.accountId = hold.accountId;
+    placed.deadline = hold.deadline;
+    placed.amount = hold.amount;
+    placed.seatCount = hold.seatCount;
+    if (hold.area !== noSection) placed.sectionNumber = hold.area + 1;
     const { seats } = placed;
     let nth = 0;
-    for (let seat = holds.firstSeat[slot]; seat !== noSeat; seat = show.seatAfter(seat)) {
+    for (let seat = hold.firstSeat; seat !== noSeat; seat = show.seatAfter(seat)) {
       seats.add();
       seats.seat = seat;
-      seats.price = seatPrice(show, holds, slot, nth++, seat);
-      if (context.version >= NAMED_SEATS) nameSeat(show.plan.chart, seat, seats);
+      seats.price = seatPrice(hold, nth++, seat);
+      this.nameSeat(show, seat, seats, context);
     }
-    events.holdAndSeats(hold, context);
+    this.office.events.holdAndSeats(result, context);
   }
-}
 
-/** Reads the chosen seats, given by index or else by name. @returns them in ascending order */
-function readSeats(
-  command: Decoder<"HoldSeats"> | Decoder<"ExchangeHold">,
-  show: Show | undefined,
-  { version }: Context,
-): Int32Array | Rejection {
-  const given = command.seats;
-  const seats = new Int32Array(given.count);
-  for (let nth = 0; given.next(); nth++) seats[nth] = given.seat; // An index above 2^31 becomes negative, which is unknown, too.
-  sortAscending(seats, seats.length);
-  if (seats.length > 0 || version < NAMED_SEATS || show === undefined) return seats;
-  const named = parseSeatNames(show.plan.chart, command.seatNames, version);
-  if (named instanceof Rejection) return named;
-  if (named.length > seatsPerHoldMax) return new Rejection(RejectionCode.CountOutOfRange, named.length);
-  return Int32Array.from(named).sort();
+  protected nameSeat(
+    show: Show,
+    seat: number,
+    entry: Encoder<"HoldPlaced">["seats"],
+    _context: Context,
+  ): void {
+    nameSeat(show.plan.chart, seat, entry);
+  }
+
+  /** Reads the chosen seats, given by index or else by name. @returns them in ascending order */
+  protected readSeats(
+    command: Decoder<"HoldSeats"> | Decoder<"ExchangeHold">,
+    show: Show | undefined,
+    { version }: Context,
+  ): Int32Array | Rejection {
+    const given = command.seats;
+    const seats = new Int32Array(given.count);
+    for (let nth = 0; given.next(); nth++) seats[nth] = given.seat; // An index above 2^31 becomes negative, which is unknown, too.
+    sortAscending(seats, seats.length);
+    if (seats.length > 0 || show === undefined) return seats;
+    const named = parseSeatNames(show.plan.chart, command.seatNames, version);
+    if (named instanceof Rejection) return named;
+    if (named.length > seatsPerHoldMax) return new Rejection(RejectionCode.CountOutOfRange, named.length);
+    return Int32Array.from(named).sort();
+  }
 }

@@ -2,14 +2,12 @@ import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import type { SeatRequest } from "./best-available.ts";
-import { OneRowFinder } from "../legacy/old-seating.ts";
 import { changedDiscount } from "../fairness/voucher-seats.ts";
 import type { WaitingParty } from "../fairness/waiting-list.ts";
-import { noSlot } from "./hold-table.ts";
 import type { PaidPlaces, Payment } from "../payments/payment-book.ts";
 import { holdAmount } from "../prices/seat-price.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
-import { type Show, noSeat } from "../halls/show.ts";
+import type { Show } from "../halls/show.ts";
 import { holdDurationUsMax } from "../ticketing-limits.ts";
 import {
   encoders,
@@ -19,14 +17,6 @@ import {
   SeatState,
   Together,
 } from "../ticketing-messages.ts";
-import {
-  EXTENDED_IN_A_PAUSE,
-  FOUND_SEATS,
-  MOVED_SHOWS,
-  REPEATED_HOLDS_LIMITED,
-  PAYMENTS_FIRST,
-} from "../ticketing-versions.ts";
-import { reserved } from "./hold-deadlines.ts";
 import type { HoldExtras } from "../extensions/extension-records.ts";
 import type { HoldReason } from "../extensions/theatre-hooks.ts";
 import { priceTypesAt } from "../prices/price-types.ts";
@@ -34,7 +24,8 @@ import type { Office } from "../office/office.ts";
 import { areaPlaces, type ChangedPlaces, noSection, type Places, seatPlaces } from "./places.ts";
 import type { Buyer } from "../office/permissions.ts";
 import type { PendingHold } from "./hold-checks.ts";
-import { freeOwnSeats, repriceSources, restoreSources, type SourceHold } from "./own-seats.ts";
+import { freeOwnSeats, givesUpSeats, repriceSources, restoreSources, type SourceHold } from "./own-seats.ts";
+import { type Hold, HoldExtension } from "./hold.ts";
 
 /** What every request for a new hold has, beside its places. */
 export interface HoldRequest {
@@ -47,25 +38,25 @@ export interface HoldRequest {
 
 /** A hold that was placed, changed or ended. */
 export interface HoldResult {
-  /** Its row in `HoldTable`. */
-  readonly slot: number;
+  readonly hold: Hold;
   readonly show: Show;
   readonly changed: ChangedPlaces;
   /** Holds that gave up seats to it. */
   readonly sources?: readonly SourceHold[];
 }
 
+export type Finder = Pick<SeatFinder, "choose" | "countFree" | "countAccessible">;
+
 /**
  * Places holds, which reserve seats until a deadline, and ends them. `HoldChanges` changes pending holds. A method that
  * returns a `Rejection` has changed nothing.
  */
 export class HoldLifecycle {
-  private readonly oneRowFinder = new OneRowFinder();
   private readonly finder = new SeatFinder();
   private readonly holdEnds = new encoders.HoldEnds();
 
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       "shows" | "holds" | "tickets" | "payments" | "checks" | "deadlines" | "outageWatch" | "hooks" | "review"
     >,
@@ -82,12 +73,18 @@ export class HoldLifecycle {
     context: Context,
   ): HoldResult | Rejection {
     const { show, buyer } = request;
-    const sources = freeOwnSeats(this.office, show, buyer.accountId, seats, context.version);
-    const hold =
+    const isSource = (hold: Hold): boolean => this.isSource(hold, buyer, context);
+    const sources = freeOwnSeats(this.office.holds, show, seats, isSource);
+    const placed =
       this.checkSeats(show, buyer, seats, wheelchairs, context) ??
       this.placeReviewed(request, seatPlaces(seats), context, sources);
-    if (hold instanceof Rejection) restoreSources(this.office.holds, show, sources);
-    return hold;
+    if (placed instanceof Rejection) restoreSources(sources);
+    return placed;
+  }
+
+  /** True if the buyer may take seats from a pending hold into a new one. */
+  protected isSource(hold: Hold, { accountId }: Buyer, _context: Context): boolean {
+    return hold.accountId === accountId && givesUpSeats(hold, this.office.payments);
   }
 
   /** Checks that the buyer may hold the seats, which are in ascending order. */
@@ -102,7 +99,7 @@ export class HoldLifecycle {
     return (
       checks.sale(show, buyer, seats.length, context) ??
       checks.admission(show, buyer, context) ??
-      checks.seats(show, buyer, seats, noSlot, context) ??
+      checks.seats(show, buyer, seats, undefined, context) ??
       checks.neighbours(show, buyer, seats, wheelchairs, context) ??
       checks.hoarding(show, buyer, seats, context) ??
       checks.holdQuota(buyer.accountId, context)
@@ -121,32 +118,15 @@ export class HoldLifecycle {
       checks.sale(show, buyer, wanted.count, context) ??
       checks.admission(show, buyer, context) ??
       checks.holdQuota(buyer.accountId, context) ??
-      this.findBest(show, wanted, wheelchairs, context);
+      findBest(this.finderFor(context), show, wanted, wheelchairs);
     if (seats instanceof Rejection) return seats;
     return (
       checks.hoarding(show, buyer, seats, context) ?? this.placeReviewed(request, seatPlaces(seats), context)
     );
   }
 
-  private findBest(
-    show: Show,
-    wanted: SeatRequest,
-    wheelchairs: number,
-    { version }: Context,
-  ): Int32Array | Rejection {
-    const { section, count } = wanted;
-    if (section >= show.plan.sectionCount || (section >= 0 && show.plan.sectionCapacity[section] > 0)) {
-      return new Rejection(RejectionCode.UnknownSection, section + 1);
-    }
-    const free = section < 0 ? show.freeCount : show.sectionFree[section];
-    if (free < count) return new Rejection(RejectionCode.SoldOut, free);
-    const finder = version < FOUND_SEATS ? this.oneRowFinder : this.finder;
-    const seats = finder.choose(show, wanted, wheelchairs);
-    if (seats !== undefined) return seats;
-    const accessible = wheelchairs > 0 ? finder.countAccessible(show, wanted) : 0;
-    if (accessible < wheelchairs) return new Rejection(RejectionCode.SoldOut, accessible);
-    const suited = finder.countFree(show, wanted);
-    return new Rejection(suited < count ? RejectionCode.SoldOut : RejectionCode.NotTogether, suited);
+  protected finderFor(_context: Context): Finder {
+    return this.finder;
   }
 
   /** @param places in a general-admission area */
@@ -176,76 +156,73 @@ export class HoldLifecycle {
     context: Context,
     sources: readonly SourceHold[] = [],
   ): HoldResult | Rejection {
-    const { hooks, review, holds } = this.office;
+    const { hooks, review } = this.office;
     const { show, buyer } = request;
     if (!hooks.reviewsHolds && sources.length === 0) return this.place(show, buyer, places, context);
-    const reviewed = new Map<number, HoldExtras>();
-    for (const { slot, seats: before } of sources) {
-      if (holds.count[slot] === 0 || !review.isNeededFor(slot)) continue;
-      const priceTypes = priceTypesAt(show, holds, slot, before, holds.placesOf(slot).seats);
-      const ofSource = review.ofChange(slot, { priceTypes, previousCount: before.length }, context);
+    const reviewed = new Map<Hold, HoldExtras>();
+    for (const { hold, seats: before } of sources) {
+      if (hold.seatCount === 0 || !review.isNeededFor(hold)) continue;
+      const priceTypes = priceTypesAt(hold, before, hold.places.seats);
+      const ofSource = review.ofChange(hold, { priceTypes, previousCount: before.length }, context);
       if (ofSource instanceof Rejection) return ofSource;
-      reviewed.set(slot, ofSource);
+      reviewed.set(hold, ofSource);
     }
     const extras = review.ofNew(request, places, context);
     if (extras instanceof Rejection) return extras;
-    const hold = this.place(show, buyer, places, context);
-    this.settleSources(hold, sources, context);
-    for (const [slot, each] of reviewed.set(hold.slot, extras)) review.apply(slot, each, context);
-    return { ...hold, sources };
+    const placed = this.place(show, buyer, places, context);
+    this.settleSources(placed.hold, sources, context);
+    for (const [hold, each] of reviewed.set(placed.hold, extras)) review.apply(hold, each, context);
+    return { ...placed, sources };
   }
 
   /** Places a hold without any check. */
   place(show: Show, buyer: Buyer, places: Places, context: Context): HoldResult {
     const { holds, deadlines, outageWatch } = this.office;
     const { area, seats, count } = places;
-    const slot = holds.begin();
+    const hold = holds.add({
+      showId: show.terms.id,
+      accountId: buyer.accountId,
+      isByOffice: buyer.isForVenue,
+      places,
+      placedAt: context.now,
+      priceList: show.tariff.at(context.now),
+    });
     const houseSeats = buyer.isForVenue ? houseSeatsAmong(show, seats) : [];
-    if (houseSeats.length > 0) holds.changeNote(slot, { houseSeats });
-    if (area === noSection) show.holdSeats(seats, count, holds.id[slot]);
+    if (houseSeats.length > 0) hold.changeNote({ houseSeats });
+    if (area === noSection) show.holdSeats(seats, count, hold.id);
     else {
       show.sectionFree[area] -= count;
       show.generalAdmissionHeld[area] += count;
     }
-    holds.showId[slot] = show.terms.id;
-    holds.accountId[slot] = buyer.accountId;
-    holds.placedAt[slot] = context.version >= REPEATED_HOLDS_LIMITED ? context.now : 0;
-    holds.count[slot] = count;
-    holds.firstSeat[slot] = area === noSection ? seats[0] : noSeat;
-    holds.area[slot] = area;
-    holds.byOffice[slot] = buyer.isForVenue ? 1 : 0;
-    holds.deadline[slot] = deadlines.lastUntil(slot, context.now + show.terms.holdDurationUs, context);
-    holds.priceList[slot] = show.tariff.at(context.now);
-    this.discount(show, slot, context);
-    holds.amount[slot] = holdAmount(show, holds, slot);
-    this.countSeats(show, slot, count);
-    this.holdEnds.schedule(context, holds.deadline[slot], holds.id[slot]);
+    hold.deadline = deadlines.lastUntil(hold, context.now + show.terms.holdDurationUs, context);
+    this.discount(hold, context);
+    hold.amount = holdAmount(hold);
+    this.countSeats(hold, count);
+    this.holdEnds.schedule(context, hold.deadline, hold.id);
     outageWatch.begin(context);
-    return { slot, show, changed: places };
+    return { hold, show, changed: places };
   }
 
+  /** Extends a hold once, also while the sale is paused: that may be because payments fail. */
   extendHold(holdId: number, context: Context): PendingHold | Rejection {
-    const { holds, checks, deadlines } = this.office;
-    const hold = checks.pending(holdId, context);
-    if (hold instanceof Rejection) return hold;
-    const { slot, show } = hold;
-    // The sale may be paused because payments fail. Customers then need more time.
-    const rejection = context.version >= EXTENDED_IN_A_PAUSE ? undefined : checks.publicSale(show);
-    if (rejection) return rejection;
+    const { checks, deadlines } = this.office;
+    const pending = checks.pending(holdId, context);
+    if (pending instanceof Rejection) return pending;
+    const { hold, show } = pending;
     if (show.terms.extensionUs === 0) return new Rejection(RejectionCode.NotExtendable);
-    if (holds.extended[slot] !== 0) {
-      return new Rejection(RejectionCode.HoldAlreadyExtended, holds.deadline[slot]);
+    if (hold.isExtended) {
+      return new Rejection(RejectionCode.HoldAlreadyExtended, hold.deadline);
     }
-    holds.extended[slot] = 1;
-    const later = holds.deadline[slot] + show.terms.extensionUs;
-    holds.deadline[slot] = deadlines.lastUntil(slot, later, context);
-    this.holdEnds.schedule(context, holds.deadline[slot], holdId);
-    return hold;
+    hold.extension = HoldExtension.Extended;
+    const later = hold.deadline + show.terms.extensionUs;
+    hold.deadline = deadlines.lastUntil(hold, later, context);
+    this.holdEnds.schedule(context, hold.deadline, holdId);
+    return pending;
   }
 
   releaseHold(holdId: number, context: Context): HoldResult | Rejection {
-    const hold = this.office.checks.pending(holdId, context);
-    return hold instanceof Rejection ? hold : this.voidHold(hold.slot, context);
+    const pending = this.office.checks.pending(holdId, context);
+    return pending instanceof Rejection ? pending : this.voidHold(pending.hold, context);
   }
 
   /**
@@ -254,58 +231,61 @@ export class HoldLifecycle {
    * @param payBy 0 for the latest date that the show allows
    */
   reserveHold(holdId: number, payBy: number, context: Context): PendingHold | Rejection {
-    const { holds, checks } = this.office;
-    const hold = checks.pending(holdId, context);
-    if (hold instanceof Rejection) return hold;
-    const { slot, show, buyer } = hold;
+    const { checks } = this.office;
+    const pending = checks.pending(holdId, context);
+    if (pending instanceof Rejection) return pending;
+    const { hold, show, buyer } = pending;
     const { payLaterUs, startsAt } = show.terms;
     if (!buyer.isForVenue && payLaterUs === 0) return new Rejection(RejectionCode.NotExtendable);
-    if (!buyer.isForVenue && holds.extended[slot] === reserved) {
-      return new Rejection(RejectionCode.HoldAlreadyExtended, holds.deadline[slot]);
+    if (!buyer.isForVenue && hold.isReserved) {
+      return new Rejection(RejectionCode.HoldAlreadyExtended, hold.deadline);
     }
     const latest = buyer.isForVenue ? context.now + holdDurationUsMax : context.now + payLaterUs;
     const wanted = payBy === 0 ? context.now + payLaterUs : payBy;
     const isInTime = wanted > context.now && wanted <= latest;
     if (!isInTime) return new Rejection(RejectionCode.PayByOutOfRange, latest);
-    holds.extended[slot] = reserved;
-    holds.deadline[slot] = startsAt > context.now ? Math.min(wanted, startsAt) : wanted;
-    this.holdEnds.schedule(context, holds.deadline[slot], holdId);
-    return hold;
+    hold.extension = HoldExtension.Reserved;
+    hold.deadline = startsAt > context.now ? Math.min(wanted, startsAt) : wanted;
+    this.holdEnds.schedule(context, hold.deadline, holdId);
+    return pending;
   }
 
   /**
    * Holds the places of a late payment again, at its price. The caller keeps or drops the changes of extensions.
-   * @returns the slot, or `noSlot` if the places are not available, or exceed the customer's limit
+   * @returns undefined if the places are not available, or exceed the customer's limit
    */
   holdAgain(
     { accountId, invoiceNumber }: Pick<Payment, "accountId" | "invoiceNumber">,
     place: PaidPlaces,
     extras: HoldExtras,
     context: Context,
-  ): number {
+  ): Hold | undefined {
     const { shows, holds, checks, review } = this.office;
     const { area, placeCount: count, priceList, priceTypes } = place;
     const { discountPpm, discountedCount, discountedSeats, subscriptionId } = place;
     const show = shows.get(place.showId);
-    const ended = holds.find(place.holdId);
-    const status = holds.status[ended];
-    const isReleased = status === HoldStatus.Voided && context.version >= PAYMENTS_FIRST;
-    const isOver = status === HoldStatus.Posted || isReleased;
-    if (show === undefined || show.phase === SalePhase.Cancelled || isOver) return noSlot;
-    if (checks.holdQuota(accountId, context)) return noSlot;
+    const ended = holds.get(place.holdId);
+    const isOver = ended !== undefined && this.isFinal(ended, context);
+    if (show === undefined || show.phase === SalePhase.Cancelled || isOver) return undefined;
+    if (checks.holdQuota(accountId, context)) return undefined;
     // Only the office writes invoices, and their money may come when the table has forgotten the hold.
-    const isForVenue = invoiceNumber > 0 || (ended !== noSlot && holds.byOffice[ended] === 1);
-    if (checks.limitAtPayment(show, { accountId, isForVenue }, count, context)) return noSlot;
+    const isForVenue = invoiceNumber > 0 || ended?.isByOffice === true;
+    if (checks.limitAtPayment(show, { accountId, isForVenue }, count, context)) return undefined;
     const seats = Int32Array.from(place.seats);
     const areFree = seats.every((seat) => show.state[seat] === SeatState.Free);
-    if (!areFree || (area !== noSection && show.sectionFree[area] < count)) return noSlot;
-    if (!review.allowsAgain(show, accountId, place, extras, context)) return noSlot;
-    const { slot } = this.place(show, { accountId, isForVenue: false }, { area, seats, count }, context);
-    holds.priceList[slot] = priceList;
-    holds.changeNote(slot, { priceTypes, discountPpm, discountedCount, discountedSeats, subscriptionId });
-    holds.setExtras(slot, extras);
-    holds.amount[slot] = holdAmount(show, holds, slot);
-    return slot;
+    if (!areFree || (area !== noSection && show.sectionFree[area] < count)) return undefined;
+    if (!review.allowsAgain(show, accountId, place, extras, context)) return undefined;
+    const { hold } = this.place(show, { accountId, isForVenue: false }, { area, seats, count }, context);
+    hold.priceList = priceList;
+    hold.changeNote({ priceTypes, discountPpm, discountedCount, discountedSeats, subscriptionId });
+    hold.extras = extras;
+    hold.amount = holdAmount(hold);
+    return hold;
+  }
+
+  /** True if a late payment cannot revive the hold, because the customer has bought or released it. */
+  protected isFinal({ status }: Hold, _context: Context): boolean {
+    return status === HoldStatus.Posted || status === HoldStatus.Voided;
   }
 
   /** Holds places for a party of the waiting list. The rejection is `SoldOut`, or that of an extension. */
@@ -333,59 +313,56 @@ export class HoldLifecycle {
   }
 
   /** Ends a pending hold before its deadline, without any check. */
-  voidHold(slot: number, context: Context): HoldResult {
-    this.holdEnds.cancel(context, this.office.holds.id[slot]);
-    return this.end(slot, HoldStatus.Voided, context);
+  voidHold(hold: Hold, context: Context): HoldResult {
+    this.holdEnds.cancel(context, hold.id);
+    return this.end(hold, HoldStatus.Voided, context);
   }
 
   /** Ends a hold at its deadline and frees its seats. */
   timeOutHold(holdId: number, context: Context): HoldResult {
-    const { holds } = this.office;
-    const slot = holds.find(holdId);
+    const hold = this.office.holds.known(holdId);
     // The end of a hold cancels its timer, so the hold of a timer that fires is pending.
-    invariant(slot !== noSlot && holds.status[slot] === HoldStatus.Pending);
-    return this.end(slot, HoldStatus.TimedOut, context);
+    invariant(hold.isPending);
+    return this.end(hold, HoldStatus.TimedOut, context);
   }
 
   /**
    * Applies the discount of the customer's voucher to as many seats as it allows, or the discount of a
    * subscription.
-   * @param slot of a hold whose seats do not count for the customer yet
+   * @param hold one whose seats do not count for the customer yet
    */
-  discount(show: Show, slot: number, { version }: Context): void {
-    const { holds } = this.office;
-    if (show.vouchers.codeOf.size === 0 || holds.noteOf(slot).subscriptionId !== 0) return;
-    show.vouchers.onHeld(show.customerOf(holds.accountId[slot]), holds.byOffice[slot] === 1);
-    const discount = changedDiscount(this.office, slot, holds.placesOf(slot), version);
-    if (discount !== undefined) holds.changeNote(slot, discount);
+  discount(hold: Hold, { version }: Context): void {
+    const { show } = hold;
+    if (show.vouchers.codeOf.size === 0 || hold.note.subscriptionId !== 0) return;
+    show.vouchers.onHeld(show.customerOf(hold.accountId), hold.isByOffice);
+    const discount = changedDiscount(this.office, hold, hold.places, version);
+    if (discount !== undefined) hold.changeNote(discount);
   }
 
   /** Counts the seats of a hold against the customer's limit, unless the office has placed the hold. */
-  countSeats(show: Show, slot: number, change: number): void {
-    const { holds } = this.office;
-    if (holds.byOffice[slot] === 0) show.countSeats(holds.accountId[slot], change);
+  countSeats(hold: Hold, change: number): void {
+    if (!hold.isByOffice) hold.show.countSeats(hold.accountId, change);
   }
 
   /**
    * Shortens the new hold to the deadlines of the holds that gave up seats to it, and ends holds without
    * seats.
    */
-  private settleSources({ slot, show }: HoldResult, sources: readonly SourceHold[], context: Context): void {
-    const { holds } = this.office;
-    repriceSources(holds, show, sources);
-    let deadline = holds.deadline[slot];
-    for (const source of sources) {
-      deadline = Math.min(deadline, holds.deadline[source.slot]);
-      holds.placedAt[slot] = Math.min(holds.placedAt[slot], holds.placedAt[source.slot]);
+  private settleSources(hold: Hold, sources: readonly SourceHold[], context: Context): void {
+    repriceSources(sources);
+    let deadline = hold.deadline;
+    for (const { hold: source } of sources) {
+      deadline = Math.min(deadline, source.deadline);
+      hold.placedAt = Math.min(hold.placedAt, source.placedAt);
     }
-    if (deadline < holds.deadline[slot]) {
-      holds.deadline[slot] = deadline;
-      this.holdEnds.schedule(context, deadline, holds.id[slot]);
+    if (deadline < hold.deadline) {
+      hold.deadline = deadline;
+      this.holdEnds.schedule(context, deadline, hold.id);
     }
-    for (const source of sources) {
-      if (holds.count[source.slot] > 0) continue;
-      this.holdEnds.cancel(context, holds.id[source.slot]);
-      holds.end(source.slot, HoldStatus.Voided);
+    for (const { hold: source } of sources) {
+      if (source.seatCount > 0) continue;
+      this.holdEnds.cancel(context, source.id);
+      source.end(HoldStatus.Voided);
     }
   }
 
@@ -394,14 +371,13 @@ export class HoldLifecycle {
    * them for some time.
    * @returns true if the hold has none of the seats any more
    */
-  noteUnpaid(show: Show, slot: number, seats: Int32Array, count: number, { now }: Context): boolean {
-    const { id, accountId, placedAt, byOffice } = this.office.holds;
+  noteUnpaid(hold: Hold, seats: Int32Array, { now }: Context): boolean {
+    const { id, show, accountId, placedAt, isByOffice } = hold;
     let isGone = true;
-    for (let i = 0; i < count; i++) {
-      if (show.owner[seats[i]] === id[slot]) isGone = false;
-      else if (byOffice[slot] === 0 && placedAt[slot] !== 0) {
-        const customerId = show.customerOf(accountId[slot]);
-        show.unpaid.note(seats[i], customerId, placedAt[slot], now, show.terms.holdDurationUs);
+    for (const seat of seats) {
+      if (show.owner[seat] === id) isGone = false;
+      else if (!isByOffice && placedAt !== 0) {
+        show.unpaid.note(seat, show.customerOf(accountId), placedAt, now, show.terms.holdDurationUs);
       }
     }
     return isGone;
@@ -411,35 +387,53 @@ export class HoldLifecycle {
    * Removes a show that was cancelled or has begun from a subscription, whose other holds can then be bought
    * without it.
    */
-  private leaveSubscription(slot: number, { now, version }: Context): void {
+  protected leaveSubscription(hold: Hold, { now }: Context): void {
     const { holds } = this.office;
-    const { phase, terms } = holds.showAt(slot);
+    const { phase, terms } = hold.show;
     const hasBegun = terms.startsAt !== 0 && terms.startsAt <= now;
     const isOver = phase === SalePhase.Cancelled || hasBegun;
-    if (!isOver || version < MOVED_SHOWS) return;
-    const { subscriptionId, subscriptionCount } = holds.noteOf(slot);
-    for (const other of holds.pendingOf("accountId", holds.accountId[slot])) {
-      const isSame = holds.noteOf(other).subscriptionId === subscriptionId;
-      if (isSame) holds.changeNote(other, { subscriptionCount: subscriptionCount - 1 });
+    if (!isOver) return;
+    const { subscriptionId, subscriptionCount } = hold.note;
+    for (const other of holds.listPending("accountId", hold.accountId)) {
+      const isSame = other.note.subscriptionId === subscriptionId;
+      if (isSame) other.changeNote({ subscriptionCount: subscriptionCount - 1 });
     }
   }
 
-  private end(slot: number, status: HoldStatus, context: Context): HoldResult {
-    const { holds } = this.office;
-    const show = holds.showAt(slot);
-    const places = holds.placesOf(slot);
+  private end(hold: Hold, status: HoldStatus, context: Context): HoldResult {
+    const { show, places } = hold;
     const { area, seats, count } = places;
     if (area === noSection) show.freeSeats(seats, count);
     else {
       show.generalAdmissionHeld[area] -= count;
       show.sectionFree[area] += count;
     }
-    this.countSeats(show, slot, -count);
-    if (holds.noteOf(slot).subscriptionId !== 0) this.leaveSubscription(slot, context);
-    this.noteUnpaid(show, slot, seats, seats.length, context);
-    holds.end(slot, status);
-    return { slot, show, changed: places };
+    this.countSeats(hold, -count);
+    if (hold.note.subscriptionId !== 0) this.leaveSubscription(hold, context);
+    this.noteUnpaid(hold, seats, context);
+    hold.end(status);
+    return { hold, show, changed: places };
   }
+}
+
+function findBest(
+  finder: Finder,
+  show: Show,
+  wanted: SeatRequest,
+  wheelchairs: number,
+): Int32Array | Rejection {
+  const { section, count } = wanted;
+  if (section >= show.plan.sectionCount || (section >= 0 && show.plan.sectionCapacity[section] > 0)) {
+    return new Rejection(RejectionCode.UnknownSection, section + 1);
+  }
+  const free = section < 0 ? show.freeCount : show.sectionFree[section];
+  if (free < count) return new Rejection(RejectionCode.SoldOut, free);
+  const seats = finder.choose(show, wanted, wheelchairs);
+  if (seats !== undefined) return seats;
+  const accessible = wheelchairs > 0 ? finder.countAccessible(show, wanted) : 0;
+  if (accessible < wheelchairs) return new Rejection(RejectionCode.SoldOut, accessible);
+  const suited = finder.countFree(show, wanted);
+  return new Rejection(suited < count ? RejectionCode.SoldOut : RejectionCode.NotTogether, suited);
 }
 
 function houseSeatsAmong(show: Show, seats: Int32Array): number[] {

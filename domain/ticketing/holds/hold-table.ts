@@ -21,6 +21,8 @@ import { HoldStatus } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS, ORDERS, WIDER_STATE } from "../ticketing-versions.ts";
 import { type HoldExtras, isEmpty, noExtras } from "../extensions/extension-records.ts";
 import { areaPlaces, noSection, type Places, seatPlaces } from "./places.ts";
+import { Hold } from "./hold.ts";
+import { invariant } from "../../contract/values/invariant.ts";
 
 /** Marks a missing slot: the hold is unknown, or was forgotten after its end. */
 export const noSlot = -1;
@@ -69,7 +71,7 @@ export const holdFields = {
   count: i32,
   /** Index of the general-admission area, or -1. */
   area: i32,
-  /** 1 after an extension of the deadline, 2 after a later payment date. */
+  /** `HoldExtension`. */
   extended: u8,
   /** First ticket of the hold, whose ids are consecutive; 0 unless it was bought. */
   firstTicketId: f64,
@@ -89,6 +91,10 @@ const allFields = {
   placedAt: f64,
 };
 
+type HoldOwner = "showId" | "accountId";
+
+export type NewHold = Pick<Hold, "showId" | "accountId" | "isByOffice" | "places" | "placedAt" | "priceList">;
+
 export interface HoldsCopy extends TableOf<typeof allFields> {
   readonly lastId: number;
   readonly notes: readonly (readonly [holdId: number, note: HoldNote])[];
@@ -99,6 +105,8 @@ export interface HoldsCopy extends TableOf<typeof allFields> {
  * lookup costs one remainder. The table remembers an ended hold until a newer one needs its slot. It never
  * overwrites a pending hold, but skips the id that would need its slot. Every hold is first pending and ends
  * once: posted (bought), voided (released) or timed out.
+ *
+ * Rules use `get`, `known`, `add` and the lists, which return views. Slots and columns are for `Hold` and for snapshots.
  *
  * Hot path: the columns are allocated at the start. The table writes nothing to unused slots, so they take no
  * physical memory.
@@ -137,6 +145,47 @@ export class HoldTable extends tableOf(allFields) {
     const { pendingCount, pendingMax } = this;
     if (isWithinShare(pendingCount, pendingCount, pendingMax)) return true;
     return isWithinShare(this.pendingOf("accountId", accountId).length, pendingCount, pendingMax);
+  }
+
+  /** @returns undefined if the hold is unknown, or was forgotten after its end */
+  get(holdId: number): Hold | undefined {
+    const slot = this.find(holdId);
+    return slot === noSlot ? undefined : new Hold(this, slot);
+  }
+
+  /** Returns a hold that must be there, such as that of a held seat. */
+  known(holdId: number): Hold {
+    const hold = this.get(holdId);
+    invariant(hold !== undefined);
+    return hold;
+  }
+
+  /** Adds a pending hold. The table must not be full. The caller takes the places, and sets the deadline and the amount. */
+  add({ showId, accountId, isByOffice, places, placedAt, priceList }: NewHold): Hold {
+    const slot = this.begin();
+    this.showId[slot] = showId;
+    this.accountId[slot] = accountId;
+    this.byOffice[slot] = isByOffice ? 1 : 0;
+    this.area[slot] = places.area;
+    this.count[slot] = places.count;
+    this.firstSeat[slot] = places.area === noSection ? places.seats[0] : noSeat;
+    this.placedAt[slot] = placedAt;
+    this.priceList[slot] = priceList;
+    return new Hold(this, slot);
+  }
+
+  /** Lists the pending holds of a show or an account, at most `countMax`, in the order of their slots. */
+  listPending(owner: HoldOwner, ownerId: number, countMax: number = Infinity): Hold[] {
+    return this.pendingOf(owner, ownerId, countMax).map((slot) => new Hold(this, slot));
+  }
+
+  /** Lists all pending holds, in the order of their ids. */
+  allPending(): Hold[] {
+    const pending: Hold[] = [];
+    for (let slot = 0; slot < this.slotsEnd; slot++) {
+      if (this.status[slot] === HoldStatus.Pending) pending.push(new Hold(this, slot));
+    }
+    return pending.sort((a, b) => a.id - b.id);
   }
 
   /** Finds a hold. @returns its slot, or `noSlot` */
@@ -185,7 +234,7 @@ export class HoldTable extends tableOf(allFields) {
   }
 
   noteOf(slot: number): HoldNote {
-    return this.notes.get(this.id[slot]) ?? emptyNote;
+    return (this.notes.size === 0 ? undefined : this.notes.get(this.id[slot])) ?? emptyNote;
   }
 
   changeNote(slot: number, changes: Partial<HoldNote>): void {
@@ -231,7 +280,7 @@ export class HoldTable extends tableOf(allFields) {
   }
 
   /** Lists the slots of pending holds of a show or an account, at most `countMax`. */
-  pendingOf(column: "showId" | "accountId", value: number, countMax: number = Infinity): number[] {
+  pendingOf(column: HoldOwner, value: number, countMax: number = Infinity): number[] {
     const values = this[column];
     const slots: number[] = [];
     for (let slot = values.indexOf(value); slot >= 0; slot = values.indexOf(value, slot + 1)) {

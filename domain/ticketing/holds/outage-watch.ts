@@ -1,8 +1,7 @@
 import type { Context } from "../../contract/context.ts";
-import { encoders, HoldStatus } from "../ticketing-messages.ts";
-import { OUTAGES, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
+import { encoders } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
-import { reserved } from "./hold-deadlines.ts";
+import type { Hold } from "./hold.ts";
 
 const intervalUs = 5_000_000;
 
@@ -15,41 +14,41 @@ export class OutageWatch {
   dueAt = 0;
   private readonly timer = new encoders.OutageWatch();
 
-  constructor(private readonly office: Pick<Office, "limits" | "holds" | "deadlines">) {}
+  constructor(protected readonly office: Pick<Office, "limits" | "holds" | "deadlines">) {}
 
   /** Starts the timer when seats are held. Hot path. */
   begin(context: Context): void {
-    if (this.dueAt !== 0 || context.version < OUTAGES || this.office.limits.outageUs === Infinity) return;
+    if (this.dueAt !== 0 || this.office.limits.outageUs === Infinity) return;
     this.dueAt = context.now + intervalUs;
     this.timer.schedule(context, this.dueAt, 0);
   }
 
   /** True if a hold whose deadline has passed lasts longer, because the cluster was away. */
-  mayKeep(slot: number, context: Context): boolean {
-    const { holds, deadlines } = this.office;
-    const isMissed = this.hasMissed(holds.deadline[slot], context);
-    return isMissed && deadlines.lastUntil(slot, context.now + intervalUs, context) > context.now;
+  mayKeep(hold: Hold, context: Context): boolean {
+    const { deadlines } = this.office;
+    const isMissed = this.hasMissed(hold.deadline, context);
+    return isMissed && deadlines.lastUntil(hold, context.now + intervalUs, context) > context.now;
   }
 
   /** True if the deadline passed during an outage. */
-  private hasMissed(deadline: number, { now, version }: Context): boolean {
-    return version >= OUTAGES && now - deadline >= this.office.limits.outageUs;
+  protected hasMissed(deadline: number, { now }: Context): boolean {
+    return now - deadline >= this.office.limits.outageUs;
   }
 
   /** Keeps a hold whose deadline passed during an outage, until the watch extends all holds. */
-  keep(slot: number, context: Context): void {
-    this.office.deadlines.keepUntil(slot, context.now + intervalUs, context);
+  keep(hold: Hold, context: Context): void {
+    this.office.deadlines.keepUntil(hold, context.now + intervalUs, context);
   }
 
-  /** Handles the timer. @returns the slots of the holds that last longer */
-  look(context: Context): number[] {
+  /** Handles the timer. @returns the holds that last longer */
+  extendHolds(context: Context): Hold[] {
     const { holds, deadlines } = this.office;
     const awayUs = context.now - (this.dueAt - intervalUs); // The outage may have begun right after the timer was set.
     const wasAway = this.hasMissed(this.dueAt, context);
-    const longer = wasAway ? holds.slotsById().filter((slot) => this.hasLostTime(slot, context)) : [];
-    for (const slot of longer) {
-      deadlines.keepUntil(slot, holds.deadline[slot] + awayUs, context);
-      if (holds.placedAt[slot] !== 0) holds.placedAt[slot] += awayUs;
+    const longer = wasAway ? holds.allPending().filter((hold) => this.hasLostTime(hold, context)) : [];
+    for (const hold of longer) {
+      deadlines.keepUntil(hold, hold.deadline + awayUs, context);
+      if (hold.placedAt !== 0) hold.placedAt += awayUs;
     }
     this.dueAt = 0;
     if (holds.pendingCount > 0) this.begin(context);
@@ -57,9 +56,7 @@ export class OutageWatch {
   }
 
   /** A reservation keeps the deadline that its guest was told, unless that fell into the outage. */
-  private hasLostTime(slot: number, { now, version }: Context): boolean {
-    const { status, extended, deadline } = this.office.holds;
-    const isDated = version >= UNPAID_ORDER_EMAILS && extended[slot] === reserved;
-    return status[slot] === HoldStatus.Pending && (!isDated || deadline[slot] <= now + intervalUs);
+  protected hasLostTime(hold: Hold, { now }: Context): boolean {
+    return !hold.isReserved || hold.deadline <= now + intervalUs;
   }
 }

@@ -39,8 +39,9 @@ export class LedgerHandlers {
     const listed = new Map<number | string, Listed>(
       ledgerBook.of(orderId).map((each) => [each.ledgerId, this.describe(each)]),
     );
-    for (const ticketId of tickets.allOf("orderId", orderId).filter((id) => !ledgerBook.shares.has(id))) {
-      const { assetId } = shows.get(tickets.showOf(ticketId))!.terms;
+    for (const { id: ticketId, showId } of tickets.of("orderId", orderId)) {
+      if (ledgerBook.shares.has(ticketId)) continue;
+      const { assetId } = shows.get(showId)!.terms;
       for (const charge of charges.keptOf(ticketId)) {
         const { accountId, paymentId } = charge;
         const way = charges.methodOf(charge);

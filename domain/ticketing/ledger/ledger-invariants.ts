@@ -1,5 +1,5 @@
 import type { BoxOffice } from "../office/box-office.ts";
-import { PaymentWay, RefundState, TicketStatus } from "../ticketing-messages.ts";
+import { PaymentWay, RefundState } from "../ticketing-messages.ts";
 import { isReversed, totalOf } from "./ledger-payment.ts";
 
 /** Lists tickets whose shares differ from their price, and payments whose money is used twice or owed without having come. */
@@ -9,8 +9,7 @@ export function ledgerViolations({
 }: Pick<BoxOffice, "ledgerBook" | "tickets">): string[] {
   const found: string[] = [];
   for (const [ticketId, shares] of ledgerBook.shares) {
-    const [{ status, price, keptAmount }, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-    const kept = status[at] === TicketStatus.Valid ? price[at] : keptAmount[at];
+    const kept = tickets.known(ticketId).retainedAmount;
     if (totalOf(shares) !== kept) {
       found.push(`ticket ${ticketId} has shares of ${totalOf(shares)}, not ${kept}`);
     }

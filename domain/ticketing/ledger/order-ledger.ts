@@ -1,13 +1,14 @@
 import type { Context } from "../../contract/context.ts";
 import type { Office } from "../office/office.ts";
 import { isOpen, type Payment } from "../payments/payment-book.ts";
-import { divide, isPrepaid, newPayment, sumOf } from "../payments/ticket-charges.ts";
+import { type Booking, divide, isPrepaid, newPayment, sumOf } from "../payments/ticket-charges.ts";
 import { showsPerSeriesMax } from "../ticketing-limits.ts";
 import { OrderStep, PaymentStatus, PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import { BY_TRANSFER, type Deposit, depositOf } from "./deposits.ts";
 import type { Purchase } from "../tickets/till.ts";
 import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
 import { type BankEntry, confirmedBy, type LedgerPayment } from "./ledger-payment.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /** Most deposits of one order. A payment that completes the order is always taken. */
 export const depositsMax = 50;
@@ -16,7 +17,7 @@ export const paymentMax: number = 2 ** 46;
 
 /** The unpaid part of an order. */
 export interface Unpaid {
-  readonly slots: readonly number[];
+  readonly holds: readonly Hold[];
   /** Its open invoice or card payment. */
   readonly payment: Payment | undefined;
   readonly dueAmount: number;
@@ -50,7 +51,7 @@ export type Received = Pick<Deposit, "way" | "amount" | "transferId"> & {
  */
 export class OrderLedger {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "holds"
       | "tickets"
@@ -80,32 +81,33 @@ export class OrderLedger {
 
   unpaidOf(orderId: number, accountId: number): Unpaid {
     const { orders, payments } = this.office;
-    const slots = this.slotsOf(orderId, accountId);
+    const holds = this.holdsOf(orderId, accountId);
     const open = payments.open.get(orders.get(orderId)?.paymentId ?? 0);
     // An invoice stays due after its seats are free again, because a late transfer buys them if they still are.
     if (open !== undefined && open.invoiceNumber > 0) {
-      return { slots, payment: open, dueAmount: this.dueOn(open) };
+      return { holds, payment: open, dueAmount: this.dueOn(open) };
     }
-    const dueAmount = this.dueFor(orderId, slots) + this.office.ledgerBook.debtOf(orderId);
-    return { slots, payment: slots.length === 0 ? undefined : open, dueAmount };
+    const dueAmount = this.dueFor(orderId, holds) + this.office.ledgerBook.debtOf(orderId);
+    return { holds, payment: holds.length === 0 ? undefined : open, dueAmount };
   }
 
   /** Lists the unpaid orders that have no invoice, the earliest deadline first. */
   reservations(context: Context): Reservation[] {
-    const { holds, orders, payments, ledgerBook, reservationNotices } = this.office;
-    const byOrder = new Map<number, number[]>();
-    for (const holdId of holds.notes.keys()) {
-      const slot = holds.find(holdId);
-      const orderId = reservationNotices.orderOf(slot, context);
+    const { orders, payments, ledgerBook, reservationNotices } = this.office;
+    const byOrder = new Map<number, Hold[]>();
+    for (const holdId of this.office.holds.notes.keys()) {
+      const hold = this.office.holds.get(holdId);
+      const orderId = reservationNotices.orderOf(hold, context);
       const { invoiceNumber = 0 } = payments.open.get(orders.get(orderId)?.paymentId ?? 0) ?? {};
-      if (orderId !== 0 && invoiceNumber === 0) byOrder.set(orderId, [...(byOrder.get(orderId) ?? []), slot]);
+      if (hold === undefined || orderId === 0 || invoiceNumber !== 0) continue;
+      byOrder.set(orderId, [...(byOrder.get(orderId) ?? []), hold]);
     }
-    const reserved = Array.from(byOrder, ([orderId, slots]) => ({
+    const reserved = Array.from(byOrder, ([orderId, holds]) => ({
       orderId,
       name: orders.get(orderId)?.name ?? "",
-      assetId: holds.showAt(slots[0]).terms.assetId,
-      dueAmount: this.dueFor(orderId, slots) + ledgerBook.debtOf(orderId),
-      payBy: Math.min(...slots.map((slot) => holds.deadline[slot])),
+      assetId: holds[0].show.terms.assetId,
+      dueAmount: this.dueFor(orderId, holds) + ledgerBook.debtOf(orderId),
+      payBy: Math.min(...holds.map((hold) => hold.deadline)),
     }));
     const debtors = ledgerBook
       .debtorIds()
@@ -120,8 +122,8 @@ export class OrderLedger {
     return [...debtors, ...reserved].sort((a, b) => a.payBy - b.payBy || a.orderId - b.orderId);
   }
 
-  dueFor(orderId: number, slots: readonly number[]): number {
-    return Math.max(0, this.priceOf(slots) - this.depositedBy(orderId));
+  dueFor(orderId: number, holds: readonly Hold[]): number {
+    return Math.max(0, this.priceOf(holds) - this.depositedBy(orderId));
   }
 
   /** A paid invoice is due again after a reversal. */
@@ -151,7 +153,7 @@ export class OrderLedger {
   unneededOf(orderId: number): Deposit[] {
     const { deposits } = this.office;
     const usable = deposits.usableOf(orderId);
-    const price = usable.length === 0 ? 0 : this.priceOf(this.slotsOf(orderId, usable[0]!.accountId));
+    const price = usable.length === 0 ? 0 : this.priceOf(this.holdsOf(orderId, usable[0]!.accountId));
     return [...this.office.storedDeposits.filedOf(orderId), ...divide(usable, price).rest];
   }
 
@@ -160,13 +162,12 @@ export class OrderLedger {
   }
 
   /** Books money for reserved seats without an invoice, which `checkPurchase` has accepted. */
-  payHolds(orderId: number, slots: readonly number[], received: Received, context: Context): void {
-    const { holds } = this.office;
-    const { id: showId, payeeAccountId, assetId } = holds.showAt(slots[0]).terms;
-    const payer = { orderId, accountId: holds.accountId[slots[0]], paymentId: 0, reference: "" };
+  payHolds(orderId: number, holds: readonly Hold[], received: Received, context: Context): void {
+    const { id: showId, payeeAccountId, assetId } = holds[0].show.terms;
+    const payer = { orderId, accountId: holds[0].accountId, paymentId: 0, reference: "" };
     const paid = { ...payer, ...received, showId, payeeAccountId, assetId, refundId: 0, fileId: 0 };
-    const isEnough = this.depositedBy(orderId) + paid.amount >= this.priceOf(slots);
-    this.book(paid, isEnough ? slots : undefined, context);
+    const isEnough = this.depositedBy(orderId) + paid.amount >= this.priceOf(holds);
+    this.book(paid, isEnough ? holds : undefined, context);
     if (!isPrepaid(paid)) this.emailBuyer(paid, isEnough, context);
   }
 
@@ -177,35 +178,35 @@ export class OrderLedger {
    * @returns true if the money came too late for the seats
    */
   payInvoice(invoice: Payment, received: Received, reference: string, context: Context): boolean {
-    const { holds, payments, records, paymentHandlers, paymentRequests, invoiceHandlers } = this.office;
+    const { payments, records, paymentHandlers, paymentRequests, invoiceHandlers } = this.office;
     const paid = depositFor(invoice, received);
     const isEnough = isOpen(invoice) && paid.amount >= this.dueForSeats(invoice);
-    const slots = isEnough ? paymentHandlers.takePlaces(invoice, context) : undefined;
-    this.book(paid, slots, context);
-    if (slots !== undefined) {
+    const holds = isEnough ? paymentHandlers.holdPlacesOf(invoice, context) : undefined;
+    this.book(paid, holds, context);
+    if (holds !== undefined) {
       const bought = {
         status: PaymentStatus.Bought,
         reference,
-        firstTicketId: holds.firstTicketId[slots[0]],
+        firstTicketId: holds[0].firstTicketId,
       };
       paymentRequests.publish(payments.change(invoice, bought), context);
     }
-    const isLate = isEnough && slots === undefined;
+    const isLate = isEnough && holds === undefined;
     if (isLate) invoiceHandlers.cancel({ ...invoice, reference }, context, PaymentStatus.Refunded);
     if (isEnough) records.payments.delete(invoice.paymentId);
     else if (!isOpen(invoice)) this.office.depositLedger.settleTransfers(invoice, context);
     const isForDebt = !isOpen(invoice) && context.version >= PAYMENT_LEDGER;
-    this.emailBuyer(paid, slots !== undefined || isForDebt, context);
+    this.emailBuyer(paid, holds !== undefined || isForDebt, context);
     return isLate;
   }
 
   /** Books a reported payment for held seats: a card for the rest of a partly paid order, or the transfer of an invoice. */
-  payRestByCard(payment: Payment, slots: readonly number[], reference: string, context: Context): void {
+  payRestByCard(payment: Payment, holds: readonly Hold[], reference: string, context: Context): void {
     const paid = {
       ...depositFor(payment, { way: RefundWay.Card, amount: payment.amount, transferId: 0 }),
       reference,
     };
-    this.book(paid, slots, context);
+    this.book(paid, holds, context);
     this.emailBuyer(paid, true, context);
   }
 
@@ -226,6 +227,17 @@ export class OrderLedger {
     this.emailBuyer(paid, true, context);
   }
 
+  /** Books a transfer for an order that has no reserved seats. It pays the order's debt, and the rest is owed back. */
+  payWithoutSeats(
+    payer: Booking & Pick<Deposit, "orderId" | "accountId">,
+    received: Received,
+    context: Context,
+  ): void {
+    const paid = { paymentId: 0, reference: "", refundId: 0, fileId: 0, ...payer, ...received };
+    this.book(paid, undefined, context);
+    this.emailBuyer(paid, true, context);
+  }
+
   /** Returns an order's latest invoice, also if it is paid or cancelled. */
   invoiceOf(orderId: number): Payment | undefined {
     const { orders, payments } = this.office;
@@ -243,18 +255,17 @@ export class OrderLedger {
     timeline.note(deposit, OrderStep.RefundPaid, { assetId, amount }, context);
   }
 
-  /** Enters a payment. @param slots holds that it buys together with the order's deposits; undefined if it buys none */
-  private book(paid: Deposit & Received, slots: readonly number[] | undefined, context: Context): void {
-    const { deposits, depositLedger, funding, receipts, prepayments } = this.office;
-    if (context.version < PAYMENT_LEDGER) return depositLedger.book(paid, slots, context);
+  /** Enters a payment. @param holds those that it buys together with the order's deposits; undefined if it buys none */
+  protected book(paid: Deposit & Received, holds: readonly Hold[] | undefined, context: Context): void {
+    const { deposits, funding, receipts, prepayments } = this.office;
     const earlier = deposits.of(paid.orderId);
     const payment = paid.amount === 0 ? undefined : this.enter(paid, context);
     let unused = payment === undefined ? [] : [depositOf(payment, paid.amount)];
-    if (slots !== undefined) {
+    if (holds !== undefined) {
       for (const deposit of earlier) receipts.deposit(deposit, true, context);
       // The office cannot pay a card back, so a card's money is used first, and none of it is left over.
       const funds = payment?.method === PaymentWay.Card ? [...unused, ...earlier] : deposits.of(paid.orderId);
-      unused = this.sell(slots, funds, paid, context);
+      unused = this.sell(holds, funds, paid, context);
     }
     for (const deposit of unused) receipts.deposit(deposit, false, context);
     funding.settle(paid.orderId, context);
@@ -263,7 +274,7 @@ export class OrderLedger {
 
   private enter({ entry, ledgerId: _other, ...paid }: Deposit & Received, context: Context): LedgerPayment {
     const { ledgerBook, charges, refundAccounts } = this.office;
-    const method = charges.methodOf(paid);
+    const method = entry === undefined ? charges.methodOf(paid) : PaymentWay.Transfer;
     const mayNeedAccount = paid.way === RefundWay.Card && (entry?.iban ?? "") === "";
     return ledgerBook.add({
       ...newPayment(paid, method, paid),
@@ -281,37 +292,34 @@ export class OrderLedger {
    * @param last the payment that completes the order
    * @returns what is left of the funds
    */
-  sell(slots: readonly number[], funds: readonly Deposit[], last: Deposit, context: Context): Deposit[] {
-    const { holds, placement, events } = this.office;
+  sell(holds: readonly Hold[], funds: readonly Deposit[], last: Deposit, context: Context): Deposit[] {
+    const { placement, events } = this.office;
     let left = [...funds];
-    for (const slot of slots) {
-      const { taken, rest } = divide(left, holds.amount[slot]);
+    for (const hold of holds) {
+      const { taken, rest } = divide(left, hold.amount);
       left = rest;
-      placement.assign(slot, last.orderId);
-      const purchase = this.issue(slot, taken.length === 0 ? [{ ...last, amount: 0 }] : taken, context);
+      placement.assign(hold, last.orderId);
+      const purchase = this.issue(hold, taken.length === 0 ? [{ ...last, amount: 0 }] : taken, context);
       events.purchase(purchase, context);
     }
     return left;
   }
 
   /** Issues the tickets of a hold. Each notes its shares, so that a refund goes back to whoever paid. */
-  private issue(slot: number, paid: readonly Deposit[], context: Context): Purchase {
-    const { holds, tickets, charges, till, prepayments } = this.office;
+  protected issue(hold: Hold, paid: readonly Deposit[], context: Context): Purchase {
+    const { tickets, charges, till, prepayments } = this.office;
     const [{ way, paymentId }] = paid;
     prepayments.spend(paid);
-    const purchase = till.sellOutside(slot, paymentId, way === RefundWay.Terminal, context);
-    const hasPrepaid = paid.some(isPrepaid);
-    const isPlain = !hasPrepaid && paid.every((each) => each.way === way && each.paymentId === paymentId);
-    if (isPlain && context.version < PAYMENT_LEDGER) return purchase;
+    const purchase = till.sellOutside(hold, paymentId, way === RefundWay.Terminal, context);
     let funds = paid;
-    for (let nth = 0; nth < holds.count[slot]; nth++) {
-      const ticketId = holds.firstTicketId[slot] + nth;
-      const { taken, rest } = divide(funds, tickets.pageOf(ticketId).price[tickets.rowOf(ticketId)]);
-      charges.set(ticketId, taken, context.version);
-      if (way === RefundWay.Account) tickets.notePaymentMethod(ticketId, way, 0);
+    for (let nth = 0; nth < hold.seatCount; nth++) {
+      const ticket = tickets.known(hold.firstTicketId + nth);
+      const { taken, rest } = divide(funds, ticket.price);
+      charges.set(ticket.id, taken, context.version);
+      if (way === RefundWay.Account) ticket.notePayment(way, 0);
       funds = rest;
     }
-    return hasPrepaid ? { ...purchase, charges: paid } : purchase;
+    return paid.some(isPrepaid) ? { ...purchase, charges: paid } : purchase;
   }
 
   /** Tells the buyer of money that has not, or not all, become tickets. */
@@ -328,17 +336,17 @@ export class OrderLedger {
     });
   }
 
-  private slotsOf(orderId: number, accountId: number): number[] {
+  private holdsOf(orderId: number, accountId: number): Hold[] {
     const { holds } = this.office;
     return holds
-      .pendingOf("accountId", accountId)
-      .filter((slot) => holds.noteOf(slot).orderId === orderId)
-      .sort((a, b) => holds.id[a] - holds.id[b])
+      .listPending("accountId", accountId)
+      .filter((hold) => hold.note.orderId === orderId)
+      .sort((a, b) => a.id - b.id)
       .slice(0, showsPerSeriesMax);
   }
 
-  private priceOf(slots: readonly number[]): number {
-    return slots.reduce((sum, slot) => sum + this.office.holds.amount[slot], 0);
+  private priceOf(holds: readonly Hold[]): number {
+    return holds.reduce((sum, hold) => sum + hold.amount, 0);
   }
 }
 

@@ -9,6 +9,7 @@ import { type Decoder, encoders, RefundWay, RejectionCode } from "../ticketing-m
 import type { Deposit } from "./deposits.ts";
 import type { Received } from "./order-ledger.ts";
 import type { Checkout } from "../extensions/theatre-hooks.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /**
  * Pays orders from accounts that extensions own, such as those of gift cards. Cold path.
@@ -49,10 +50,10 @@ export class Prepayments {
   /** Asks extensions which account prepays a checkout. The caller keeps or drops their changes. @returns 0 for none */
   findAccount(
     checkout: Pick<Checkout, "accountId" | "assetId" | "amount">,
-    slots: readonly number[],
+    holds: readonly Hold[],
     context: Context,
   ): number | Rejection {
-    const accountId = this.office.hooks.prepaidAccountOf(checkout, slots, context);
+    const accountId = this.office.hooks.prepaidAccountOf(checkout, holds, context);
     if (accountId instanceof Rejection || accountId === 0) return accountId;
     return this.check(accountId, checkout.assetId, 0) ?? accountId;
   }

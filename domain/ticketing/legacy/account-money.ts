@@ -21,23 +21,20 @@ export function refundThroughHolder(
   { keptAmount, isFeeRefunded }: RefundTerms,
 ): RefundedMoney | Rejection {
   const { tickets, accounts, shows, ticketCosts } = office;
-  const [first] = ticketIds;
-  const { payeeAccountId, feeAccountId, assetId } = shows.get(tickets.showOf(first))!.terms;
-  const accountId = tickets.accountOf(first);
-  const method = tickets.refundMethodOf(first);
+  const { showId, accountId, refundMethod: method } = tickets.known(ticketIds[0]);
+  const { payeeAccountId, feeAccountId, assetId } = shows.get(showId)!.terms;
   const isPaidOutside = method !== RefundWay.Account;
   const refunded: RefundedTicket[] = [];
   const allShares: RefundShare[] = [];
   let fee = 0;
   let total = 0;
   for (const ticketId of ticketIds) {
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    const refundable = page.price[at] - (isFeeRefunded ? 0 : page.fee[at]);
+    const ticket = tickets.known(ticketId);
+    const refundable = ticket.price - (isFeeRefunded ? 0 : ticket.fee);
     const { amount, shares } = ticketCosts.refundOf(ticketId, refundable, keptAmount);
-    refunded.push({ ticketId, amount, paymentId: page.paymentId[at] });
+    refunded.push({ ticketId, amount, paymentId: ticket.paymentId });
     if (!isPaidOutside) allShares.push(...shares);
-    if (isFeeRefunded) fee += page.fee[at];
+    if (isFeeRefunded) fee += ticket.fee;
     total += amount;
   }
   const to = isPaidOutside ? EXTERNAL_ACCOUNT : accountId;
@@ -99,7 +96,7 @@ export function settleThroughHolder(
   const isOutside =
     isForVenue &&
     [RefundWay.Cash, RefundWay.Terminal].some((way) => {
-      return selected.ticketIds.every((id) => tickets.refundMethodOf(id) === way);
+      return selected.ticketIds.every((id) => tickets.known(id).refundMethod === way);
     });
   const holder = isOutside ? EXTERNAL_ACCOUNT : accountId;
   const [amount, isRefund] = [Math.abs(difference), difference < 0];
@@ -111,7 +108,7 @@ export function settleThroughHolder(
   for (const [nth, ticketId] of selected.ticketIds.entries()) {
     // The payment leaves memory together with its show.
     const isChanged = wanted.show !== selected.show || differences[nth] !== 0;
-    if (isChanged && !isOutside) tickets.notePaidByAccount(ticketId);
+    if (isChanged && !isOutside) tickets.known(ticketId).notePayment(RefundWay.Account, 0);
   }
   return {
     paidBack: [],
@@ -128,7 +125,7 @@ export function payResale(
 ): boolean {
   const { accounts, tickets, events, hooks } = office;
   const { assetId } = show.terms;
-  const code = accounts.transfer(accountId, tickets.accountOf(ticketId), assetId, price);
+  const code = accounts.transfer(accountId, tickets.known(ticketId).accountId, assetId, price);
   if (code !== 0) {
     hooks.drop();
     if (code === AccountsRejection.InsufficientFunds) {
@@ -138,7 +135,7 @@ export function payResale(
   }
   hooks.keep(context);
   new encoders.TicketsMoved().reply(context).set({ accountId, ticketCount: 1, amount: price });
-  events.paidBetween(accountId, tickets.accountOf(ticketId), price, show, context);
-  tickets.notePaidByAccount(ticketId);
+  events.paidBetween(accountId, tickets.known(ticketId).accountId, price, show, context);
+  tickets.known(ticketId).notePayment(RefundWay.Account, 0);
   return true;
 }

@@ -10,11 +10,13 @@ import {
   ORDERS,
   PAYMENT_CHECKS,
   PAYMENT_LEDGER,
+  RECEIPT_SUMS,
   REFUND_EFFECTS,
   UNPAID_ORDER_EMAILS,
 } from "../ticketing-versions.ts";
 import { migrateToJournal } from "./journal-migration.ts";
 import { migrateToLedger } from "./ledger-migration.ts";
+import { migrateToReceiptSums } from "./receipt-sums-migration.ts";
 
 /** Most reservations that get a reminder at the activation, because one command sets a limited number of timers. */
 const remindersMax = 30_000;
@@ -37,11 +39,12 @@ export function takeOverOpenWork(office: Office, context: Context): void {
   if (version === ORDER_LEDGER) office.promisedParts.migrate(context);
   if (version === PAYMENT_LEDGER) migrateToLedger(office, context);
   if (version === BANK_JOURNAL) migrateToJournal(office, context);
+  if (version === RECEIPT_SUMS) migrateToReceiptSums(office);
   if (version === UNPAID_ORDER_EMAILS) {
     const unpaid = office.holds
-      .slotsById()
-      .filter((slot) => office.reservationNotices.orderOf(slot, context) !== 0);
-    for (const slot of unpaid.slice(-remindersMax)) office.reservationNotices.planReminder(slot, context);
+      .allPending()
+      .filter((hold) => office.reservationNotices.orderOf(hold, context) !== 0);
+    for (const hold of unpaid.slice(-remindersMax)) office.reservationNotices.planReminder(hold, context);
   }
   if (version === ISSUED_DOCUMENTS) office.documentMigration.migrate(context);
   if (version === CHECKS_PER_PAYMENT) {

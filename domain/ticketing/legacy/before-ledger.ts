@@ -12,22 +12,22 @@ import type { Repayment } from "../payments/ticket-money.ts";
 
 // Money of unpaid orders in version 4, where an order was paid at once and only a transfer knew of its part payments.
 
-type Payer = Pick<Office, "holds" | "records" | "paymentRequests" | "paymentHandlers" | "invoiceHandlers">;
+type Payer = Pick<Office, "records" | "paymentRequests" | "paymentHandlers" | "invoiceHandlers">;
 
 /** Books the whole amount of an order. Cash and the terminal cancel its invoice. */
 export function payWholeOrder(
   office: Payer,
-  { slots, payment }: Unpaid,
+  { holds, payment }: Unpaid,
   way: PaymentWay,
   context: Context,
 ): void {
-  const { holds, invoiceHandlers, paymentHandlers } = office;
+  const { invoiceHandlers, paymentHandlers } = office;
   if (way === PaymentWay.Transfer) {
     return void captureWhole(office, payment!, `recorded ${payment!.paymentId}`, context);
   }
   if (payment !== undefined && payment.invoiceNumber > 0) invoiceHandlers.cancel(payment, context);
   paymentHandlers.sellAtWindow(
-    slots.map((slot) => holds.id[slot]),
+    holds.map((hold) => hold.id),
     way === PaymentWay.Terminal,
     "",
     context,

@@ -4,21 +4,22 @@ import type { Office } from "../office/office.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
 import { RefundWay } from "../ticketing-messages.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /** Accounts of one address whose tickets are sent again: each browser of a guest has one. */
 const accountsOfEmailMax = 5;
 
 /** Notes the name by which the window finds the tickets of a sold hold. @param name may be empty */
 export function nameGuest(
-  office: Pick<Office, "holds" | "guests" | "events">,
-  slot: number,
+  office: Pick<Office, "guests" | "events">,
+  hold: Hold,
   name: string,
   context: Context,
 ): void {
   if (name === "" || context.version >= ORDERS) return;
-  const { guests, holds, events } = office;
-  guests.set(holds.id[slot], name);
-  events.guest(holds.accountId[slot], holds.id[slot], name, context);
+  const { guests, events } = office;
+  guests.set(hold.id, name);
+  events.guest(hold.accountId, hold.id, name, context);
 }
 
 /** Deletes the name that the window noted with the sale of a ticket, and the custom fields of that sale, in the history too. */
@@ -32,9 +33,9 @@ export function forgetGuest(
   ticketId: number,
   context: Context,
 ): void {
-  const holdId = tickets.holdOf(ticketId);
+  const { holdId, accountId } = tickets.known(ticketId);
   if (!guests.delete(holdId)) return;
-  events.guest(tickets.accountOf(ticketId), holdId, "", context);
+  events.guest(accountId, holdId, "", context);
   customFieldHandlers.forgetPurchase(holdId, context);
 }
 

@@ -3,6 +3,7 @@ import type { Office } from "../office/office.ts";
 import type { Payment } from "../payments/payment-book.ts";
 import { OrderStep, type PaymentWay } from "../ticketing-messages.ts";
 import type { Deposit } from "../ledger/deposits.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /** The money of unpaid orders in version 5, which stored each deposit until tickets or a refund replaced it. */
 export class DepositLedger {
@@ -13,9 +14,9 @@ export class DepositLedger {
     >,
   ) {}
 
-  /** @param slots holds that the payment buys together with the order's deposits; undefined if it buys none */
-  book(last: Deposit, slots: readonly number[] | undefined, context: Context): void {
-    if (slots === undefined) return this.deposit(last, context);
+  /** @param holds those that the payment buys together with the order's deposits; undefined if it buys none */
+  book(last: Deposit, holds: readonly Hold[] | undefined, context: Context): void {
+    if (holds === undefined) return this.deposit(last, context);
     const { storedDeposits: deposits, payments, receipts, formerTransfers, ledger } = this.office;
     const { orderId } = last;
     const earlier = deposits.usableOf(orderId);
@@ -24,7 +25,7 @@ export class DepositLedger {
     deposits.set(orderId, deposits.filedOf(orderId));
     for (const deposit of earlier) receipts.deposit(deposit, true, context);
     for (const { transferId, amount } of funds) formerTransfers.use(transferId, amount, context);
-    for (const surplus of ledger.sell(slots, funds, last, context)) {
+    for (const surplus of ledger.sell(holds, funds, last, context)) {
       this.deposit({ ...surplus, transferId: 0 }, context);
     }
   }

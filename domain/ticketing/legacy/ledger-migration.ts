@@ -38,8 +38,8 @@ export function migrateToLedger(office: Office, context: Context): void {
 
 function enterTickets({ tickets, charges, payments }: Office, { version }: Context): void {
   const invoiceIds = new Set(Array.from(payments.invoices(), ({ paymentId }) => paymentId));
-  for (let id = tickets.next(0); id !== 0; id = tickets.next(id)) {
-    const isInvoiced = invoiceIds.has(tickets.pageOf(id).paymentId[tickets.rowOf(id)]);
+  for (const { id, paymentId } of tickets.all()) {
+    const isInvoiced = invoiceIds.has(paymentId);
     if (isInvoiced || charges.byTicket.has(id)) charges.set(id, charges.keptOf(id), version);
   }
   charges.byTicket.clear();

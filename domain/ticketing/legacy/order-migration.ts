@@ -1,18 +1,16 @@
 import type { Context } from "../../contract/context.ts";
 import { PARTITION_IDS } from "../../partitions/partition-numbers.ts";
-import { reserved } from "../holds/hold-deadlines.ts";
 import {
   type Decoder,
   encoders,
-  HoldStatus,
   OrderStep,
   PaymentWay,
   RefundWay,
   TicketStatus,
 } from "../ticketing-messages.ts";
-import { TicketFlag } from "../tickets/ticket-table.ts";
 import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
+import type { Ticket } from "../tickets/ticket.ts";
 
 /** Most tickets that one step publishes. Each has a few events, and a position of the log has 65,536. */
 const stepMax = 1_000;
@@ -63,8 +61,12 @@ export class OrderMigration {
     const { tickets, orders, charges, payments, contacts, guests, placement } = this.office;
     const byPurchase = new Map<string, number>();
     const paid = new Set<number>();
-    const orderOf = (ticketId: number, accountId: number, paymentId: number, isHolder: boolean): number => {
-      const [holdId, showId] = [tickets.holdOf(ticketId), tickets.showOf(ticketId)];
+    const orderOf = (
+      { holdId, showId }: Ticket,
+      accountId: number,
+      paymentId: number,
+      isHolder: boolean,
+    ): number => {
       const purchase = paymentId === 0 ? `${accountId} hold ${holdId}` : `${accountId} payment ${paymentId}`;
       let orderId = byPurchase.get(purchase);
       if (orderId === undefined) {
@@ -84,18 +86,17 @@ export class OrderMigration {
       payments.change(payment, { orderId });
       paid.add(paymentId);
     };
-    for (let id = tickets.next(0); id !== 0; id = tickets.next(id)) {
-      const [page, at] = [tickets.pageOf(id), tickets.rowOf(id)];
-      const holderId = page.accountId[at];
-      const holderOrderId = (page.orderId[at] = orderOf(id, holderId, page.paymentId[at], true));
-      notePayment(page.paymentId[at], holderId, holderOrderId);
-      const migrated = charges.byTicket.get(id)?.map((charge) => {
+    for (const ticket of tickets.all()) {
+      const holderId = ticket.accountId;
+      const holderOrderId = (ticket.orderId = orderOf(ticket, holderId, ticket.paymentId, true));
+      notePayment(ticket.paymentId, holderId, holderOrderId);
+      const migrated = charges.byTicket.get(ticket.id)?.map((charge) => {
         const { accountId, paymentId } = charge;
-        const orderId = accountId === holderId ? holderOrderId : orderOf(id, accountId, paymentId, false);
+        const orderId = accountId === holderId ? holderOrderId : orderOf(ticket, accountId, paymentId, false);
         notePayment(paymentId, accountId, orderId);
         return { ...charge, orderId };
       });
-      if (migrated !== undefined) charges.byTicket.set(id, migrated);
+      if (migrated !== undefined) charges.byTicket.set(ticket.id, migrated);
     }
     for (const due of payments.refunds.values()) {
       const { orderId = 0, places = [] } = payments.get(due.paymentId) ?? {};
@@ -108,16 +109,15 @@ export class OrderMigration {
   private markSubscriptions(): void {
     const { tickets, payments, series } = this.office;
     const discounted = [...series.values()].filter(({ discountPpm }) => discountPpm > 0);
-    for (let id = discounted.length === 0 ? 0 : tickets.next(0); id !== 0; id = tickets.next(id)) {
-      const [page, at] = [tickets.pageOf(id), tickets.rowOf(id)];
-      const places = payments.get(page.paymentId[at])?.places ?? [];
+    for (const ticket of discounted.length === 0 ? [] : tickets.all()) {
+      const places = payments.get(ticket.paymentId)?.places ?? [];
       const isSubscription = discounted.some(({ discountPpm, showIds }) => {
         const ofSeries = places.filter(
           (place) => place.discountPpm === discountPpm && showIds.includes(place.showId),
         );
-        return ofSeries.length > 1 && ofSeries.some(({ holdId }) => holdId === page.holdId[at]);
+        return ofSeries.length > 1 && ofSeries.some(({ holdId }) => holdId === ticket.holdId);
       });
-      if (isSubscription) page.flags[at] |= TicketFlag.Subscription;
+      if (isSubscription) ticket.isSubscription = true;
     }
   }
 
@@ -132,16 +132,13 @@ export class OrderMigration {
       const { orderId, mail } = order;
       placement.setBuyer({ ...order, paymentId }, { name: nameIn(recipient), mail }, context);
       payments.change(invoice, { orderId });
-      for (const slot of places.map(({ holdId }) => holds.find(holdId))) {
-        if (holds.status[slot] === HoldStatus.Pending) placement.assign(slot, orderId);
+      for (const hold of places.map(({ holdId }) => holds.get(holdId))) {
+        if (hold?.isPending) placement.assign(hold, orderId);
       }
       timeline.note(order, OrderStep.Invoiced, { showId: showIds[0], assetId, amount }, context);
     }
-    const reservations = holds.slotsById().filter((slot) => {
-      const isReserved = holds.status[slot] === HoldStatus.Pending && holds.extended[slot] === reserved;
-      return isReserved && holds.noteOf(slot).orderId === 0;
-    });
-    for (const slot of reservations.slice(0, stepMax)) placement.reserve(slot, context);
+    const reservations = holds.allPending().filter((hold) => hold.isReserved && hold.note.orderId === 0);
+    for (const hold of reservations.slice(0, stepMax)) placement.reserve(hold, context);
   }
 
   private publishSome(afterTicketId: number, lastOrderId: number, context: Context): void {
@@ -155,26 +152,26 @@ export class OrderMigration {
     let id = afterTicketId;
     for (let count = 0; count < stepMax; count++) {
       id = tickets.next(id);
+      const ticket = tickets.get(id);
       // Only tickets from before the activation have no time of sale.
-      if (id === 0 || tickets.pageOf(id).soldAt[tickets.rowOf(id)] !== 0) return;
-      const [page, at] = [tickets.pageOf(id), tickets.rowOf(id)];
-      const { id: showId, assetId } = shows.get(page.showId[at])!.terms;
-      const ticket = { ticketId: id, ticketCount: 1, showId, assetId, clerkPrincipalId: undefined };
-      const holder = { orderId: page.orderId[at], accountId: page.accountId[at] };
+      if (ticket?.soldAt !== 0) return;
+      const { id: showId, assetId } = shows.get(ticket.showId)!.terms;
+      const details = { ticketId: id, ticketCount: 1, showId, assetId, clerkPrincipalId: undefined };
+      const holder = { orderId: ticket.orderId, accountId: ticket.accountId };
       if (holder.orderId <= lastOrderId) {
         name(holder.orderId);
-        timeline.note(holder, OrderStep.Migrated, ticket, context);
+        timeline.note(holder, OrderStep.Migrated, details, context);
       }
       for (const charge of charges.of(id)) {
         if (charge.orderId > lastOrderId || charge.amount === 0) continue;
         const isTransfer = charge.way === RefundWay.Card && payments.isInvoice(charge.paymentId);
         const way = isTransfer ? PaymentWay.Transfer : (charge.way as number as PaymentWay);
         name(charge.orderId);
-        timeline.note(charge, OrderStep.Paid, { ...ticket, way, amount: charge.amount }, context);
+        timeline.note(charge, OrderStep.Paid, { ...details, way, amount: charge.amount }, context);
         // A refund since the activation has a time, and a receipt with the order.
-        if (page.status[at] !== TicketStatus.Refunded || page.voidedAt[at] !== 0) continue;
-        const amount = page.price[at] - page.keptAmount[at];
-        timeline.note(charge, OrderStep.Refunded, { ...ticket, way, amount }, context);
+        if (ticket.status !== TicketStatus.Refunded || ticket.voidedAt !== 0) continue;
+        const amount = ticket.price - ticket.keptAmount;
+        timeline.note(charge, OrderStep.Refunded, { ...details, way, amount }, context);
       }
     }
     new encoders.OrdersGoOn()

@@ -1,31 +1,23 @@
 import type { Context } from "../../contract/context.ts";
-import { publishRefundThroughHolder } from "../legacy/account-money.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { nameSeat } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import {
-  type Encoder,
-  encoders,
-  type HoldStatus,
-  OrderStep,
-  RefundWay,
-  type SeatState,
-} from "../ticketing-messages.ts";
+import { type Encoder, encoders, OrderStep, RefundWay, type SeatState } from "../ticketing-messages.ts";
 import { type Charge, payingAccountOf } from "../payments/ticket-charges.ts";
-import { GUEST_NAMES, NAMED_SEATS, PAYMENT_EVENTS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "./office.ts";
 import { type ChangedPlaces, noSection } from "../holds/places.ts";
 import type { HoldResult } from "../holds/hold-lifecycle.ts";
 import type { Purchase } from "../tickets/till.ts";
 import type { Repayment } from "../payments/ticket-money.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /** Calculates `showSectionId`, as the contract defines it. */
 export function showSectionIdOf(showId: number, section: number): number {
   return showId * 1_000 + section + 1;
 }
 
-export type EventParts = Pick<Office, "holds" | "tickets" | "receipts" | "records" | "hooks" | "timeline">;
+export type EventParts = Pick<Office, "tickets" | "receipts" | "records" | "hooks" | "timeline">;
 
 /** Money that a customer pays or gets back, in minor units. */
 export interface MoneyFlow {
@@ -84,28 +76,27 @@ export class OfficeEvents {
     }
   }
 
-  holdAndSeats({ slot, show, changed, sources }: HoldResult, context: Context): void {
+  holdAndSeats({ hold, show, changed, sources }: HoldResult, context: Context): void {
     this.seats(show, changed, context);
-    this.hold(slot, context);
-    if (sources !== undefined) for (const source of sources) this.hold(source.slot, context);
+    this.hold(hold, context);
+    if (sources !== undefined) for (const source of sources) this.hold(source.hold, context);
   }
 
-  hold(slot: number, context: Context): void {
-    const { holds } = this.office;
+  hold(hold: Hold, context: Context): void {
     const changed = this.holdChanged.publish(context);
-    changed.accountId = holds.accountId[slot];
-    changed.holdId = holds.id[slot];
-    changed.showId = holds.showId[slot];
-    changed.deadline = holds.deadline[slot];
-    changed.amount = holds.amount[slot];
-    changed.seatCount = holds.count[slot];
-    changed.status = holds.status[slot] as HoldStatus;
-    changed.isExtended = holds.extended[slot] !== 0;
+    changed.accountId = hold.accountId;
+    changed.holdId = hold.id;
+    changed.showId = hold.showId;
+    changed.deadline = hold.deadline;
+    changed.amount = hold.amount;
+    changed.seatCount = hold.seatCount;
+    changed.status = hold.status;
+    changed.isExtended = hold.isExtended;
   }
 
   /** Publishes the name of a customer, or of a guest at the window. */
   guest(accountId: number, holdId: number | undefined, name: string, context: Context): void {
-    if (context.version >= GUEST_NAMES) this.guestNamed.publish(context).set({ accountId, holdId, name });
+    this.guestNamed.publish(context).set({ accountId, holdId, name });
   }
 
   /** Publishes the purchase of a hold, and reports it to extensions. */
@@ -155,8 +146,11 @@ export class OfficeEvents {
       refunded.amount = amount;
       refunded.ticketCount = at - first;
     }
-    if (context.version < REFUND_METHODS) return publishRefundThroughHolder(this, refund, context);
-    this.paidBack(show, refund.repayment, context);
+    this.refundedMoney(refund, context);
+  }
+
+  protected refundedMoney(refund: RefundResult, context: Context): void {
+    this.paidBack(refund.show, refund.repayment, context);
     this.office.receipts.returned(refund, context);
   }
 
@@ -198,7 +192,6 @@ export class OfficeEvents {
 
   /** Publishes a customer's payment or refund: one event for the price, and one for the booking fee in its amount. */
   payment(show: Show, flow: MoneyFlow, fee: number, context: Context): void {
-    if (context.version < PAYMENT_EVENTS) return;
     const { payeeAccountId, feeAccountId } = show.terms;
     this.paid(show, { ...flow, amount: flow.amount - fee }, payeeAccountId, context);
     this.paid(show, { ...flow, amount: fee }, feeAccountId, context);
@@ -223,24 +216,22 @@ export class OfficeEvents {
 
   /** Publishes the places of new or exchanged tickets of one purchase. */
   places(show: Show, firstTicketId: number, ticketCount: number, context: Context): void {
-    if (context.version < NAMED_SEATS) return;
     const { tickets } = this.office;
     const { plan } = show;
-    const purchase = tickets.pageOf(firstTicketId);
+    const first = tickets.known(firstTicketId);
     const printed = this.ticketPlaces.publish(context);
-    printed.accountId = purchase.accountId[tickets.rowOf(firstTicketId)];
-    printed.holdId = purchase.holdId[tickets.rowOf(firstTicketId)];
+    printed.accountId = first.accountId;
+    printed.holdId = first.holdId;
     printed.showId = show.terms.id;
     printed.firstTicketId = firstTicketId;
     const { places } = printed;
     for (let ticketId = firstTicketId; ticketId < firstTicketId + ticketCount; ticketId++) {
-      const page = tickets.pageOf(ticketId);
-      const at = tickets.rowOf(ticketId);
-      const seat = page.seat[at];
+      const ticket = tickets.known(ticketId);
+      const { seat } = ticket;
       places.add();
-      places.sectionNumber = page.section[at] + 1;
-      places.price = page.price[at];
-      places.category = categoryOf(show, seat, page.section[at]);
+      places.sectionNumber = ticket.section + 1;
+      places.price = ticket.price;
+      places.category = categoryOf(show, seat, ticket.section);
       if (seat === noSeat) continue;
       places.seat = seat;
       nameSeat(plan.chart, seat, places);

@@ -4,7 +4,6 @@ import { Rejection } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { CLERKS_RUN_NO_SHOWS, ORGANISERS, OWNERS_SELL } from "../ticketing-versions.ts";
 
 /** The account that gets seats, with the caller's rights in this request. */
 export interface Buyer {
@@ -34,9 +33,8 @@ export class Permissions {
    * @param show undefined for an unknown show; only operators learn that it does not exist
    */
   mayRun(show: Show | undefined, context: Context): boolean {
-    if (context.version < CLERKS_RUN_NO_SHOWS && isOffice(context)) return true;
     if ((context.roles & Role.Operator) !== 0) return true;
-    if (show === undefined || context.version < ORGANISERS) return false;
+    if (show === undefined) return false;
     const { payeeAccountId, organiserAccountId } = show.terms;
     return this.isOwn(payeeAccountId, context) || this.isOwn(organiserAccountId, context);
   }
@@ -69,7 +67,7 @@ export class Permissions {
    * that account: the box office holds seats with it, and in a small theatre its owner is the clerk.
    */
   authorize(accountId: number, show: Show, context: Context): Buyer | Rejection {
-    const isPayee = accountId === show.terms.payeeAccountId && context.version >= OWNERS_SELL;
+    const isPayee = accountId === show.terms.payeeAccountId;
     const isForVenue = isOffice(context) && (isPayee || !this.isOwn(accountId, context));
     return this.checkOwner(accountId, context) ?? { accountId, isForVenue };
   }

@@ -43,6 +43,7 @@ export class OrderBook {
   lastId = 0;
   readonly byId: Map<number, Order> = new Map();
   private readonly byAddress = new Map<string, Set<number>>();
+  private readonly byAccount = new Map<number, Set<number>>();
   /** No stored order has a lower id. Only saves time: snapshots change the order of a map. */
   private lowestId = Infinity;
 
@@ -53,10 +54,11 @@ export class OrderBook {
   }
 
   set(order: Order): void {
-    const { orderId, mail } = order;
+    const { orderId, accountId, mail } = order;
     this.unlist(orderId);
     this.byId.set(orderId, order);
     this.lowestId = Math.min(this.lowestId, orderId);
+    this.byAccount.set(accountId, (this.byAccount.get(accountId) ?? new Set<number>()).add(orderId));
     if (mail !== "") {
       const address = addressKey(mail);
       this.byAddress.set(address, (this.byAddress.get(address) ?? new Set<number>()).add(orderId));
@@ -74,6 +76,13 @@ export class OrderBook {
   /** Lists the orders of an email address, the newest first. */
   withAddress(mail: string): number[] {
     return [...(this.byAddress.get(addressKey(mail)) ?? [])].sort((a, b) => b - a);
+  }
+
+  /** Lists the orders of an account, the oldest first. */
+  ofAccount(accountId: number): Order[] {
+    return [...(this.byAccount.get(accountId) ?? [])]
+      .sort((a, b) => a - b)
+      .map((each) => this.byId.get(each)!);
   }
 
   /** Lists orders in the order of their ids. Reads all of them. */
@@ -94,9 +103,10 @@ export class OrderBook {
   }
 
   private unlist(orderId: number): void {
-    const address = addressKey(this.byId.get(orderId)?.mail ?? "");
-    const orderIds = this.byAddress.get(address);
-    if (orderIds?.delete(orderId) === true && orderIds.size === 0) this.byAddress.delete(address);
+    const order = this.byId.get(orderId);
+    if (order === undefined) return;
+    removeFrom(this.byAddress, addressKey(order.mail), orderId);
+    removeFrom(this.byAccount, order.accountId, orderId);
   }
 
   private oldestId(): number {
@@ -108,6 +118,11 @@ export class OrderBook {
     for (const orderId of this.byId.keys()) this.lowestId = Math.min(this.lowestId, orderId);
     return this.lowestId;
   }
+}
+
+function removeFrom<Key>(index: Map<Key, Set<number>>, key: Key, orderId: number): void {
+  const orderIds = index.get(key);
+  if (orderIds?.delete(orderId) === true && orderIds.size === 0) index.delete(key);
 }
 
 export const orderParts: readonly StatePart<TicketingState>[] = [

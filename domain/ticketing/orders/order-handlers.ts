@@ -15,21 +15,19 @@ import {
   RefundWay,
   RejectionCode,
   SalePhase,
-  TicketStatus,
 } from "../ticketing-messages.ts";
-import { TicketFlag } from "../tickets/ticket-table.ts";
 import { buyerOrdersMax, orderTicketsMax } from "./orders-part.ts";
 import type { Office } from "../office/office.ts";
-import { ORDER_LEDGER, PAYMENT_LEDGER } from "../ticketing-versions.ts";
-import { payWholeOrder } from "../legacy/before-ledger.ts";
 import { depositsMax, paymentMax, type Unpaid } from "../ledger/order-ledger.ts";
 import { BY_TRANSFER } from "../ledger/deposits.ts";
 import { paidAmong } from "../payments/ticket-charges.ts";
+import type { Hold } from "../holds/hold.ts";
+import type { Ticket } from "../tickets/ticket.ts";
 
 /** Handles the office's commands for one order, and the queries of orders. Cold path. */
 export class OrderHandlers {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "shows"
       | "holds"
@@ -62,10 +60,10 @@ export class OrderHandlers {
 
   onChangeOrder(command: Decoder<"ChangeOrder">, context: Context): void {
     const { orderId, ...buyer } = command.toObject();
-    const { tickets, placement, timeline } = this.office;
+    const { placement, timeline } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
-    const showIds = this.ticketsOf(orderId).map((ticketId) => tickets.showOf(ticketId));
+    const showIds = this.ticketsOf(orderId).map(({ showId }) => showId);
     const order = placement.stored(orderId, accountId, showIds);
     new encoders.OrderUpdated().reply(context).orderId = orderId;
     placement.setBuyer(order, buyer, context);
@@ -73,84 +71,87 @@ export class OrderHandlers {
   }
 
   onResendOrder({ orderId }: Decoder<"ResendOrder">, context: Context): void {
-    const { orders, shows, tickets, emailHandlers } = this.office;
+    const { orders, shows, emailHandlers } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     if (!orders.get(orderId)?.mail) return context.reject(RejectionCode.OrderWithoutAddress, orderId);
-    const hasTickets = this.ticketsOf(orderId).some((ticketId) => {
-      const { startsAt } = shows.get(tickets.showOf(ticketId))!.terms;
+    const hasTickets = this.ticketsOf(orderId).some(({ showId, isValid }) => {
+      const { startsAt } = shows.get(showId)!.terms;
       const isOver = startsAt !== 0 && startsAt + DAY_US <= context.now;
-      return tickets.statusOf(ticketId) === TicketStatus.Valid && !isOver;
+      return isValid && !isOver;
     });
-    const { slots } = this.office.ledger.unpaidOf(orderId, accountId);
-    if (!hasTickets && slots.length === 0) return context.reject(RejectionCode.NothingToSend, orderId);
+    const { holds } = this.office.ledger.unpaidOf(orderId, accountId);
+    if (!hasTickets && holds.length === 0) return context.reject(RejectionCode.NothingToSend, orderId);
     new encoders.OrderUpdated().reply(context).orderId = orderId;
     if (hasTickets) emailHandlers.note("tickets", accountId, 0, context, { orderId });
-    if (slots.length > 0) emailHandlers.seatsHeld(slots[0], context);
+    if (holds.length > 0) emailHandlers.seatsHeld(holds[0], context);
   }
 
   onReservationStands({ key: orderId }: Decoder<"ReservationStands">, context: Context): void {
     const order = this.office.orders.get(orderId);
-    const [slot] = order === undefined ? [] : this.office.ledger.unpaidOf(orderId, order.accountId).slots;
-    if (slot !== undefined) this.office.emailHandlers.seatsHeld(slot, context);
+    const [hold] = order === undefined ? [] : this.office.ledger.unpaidOf(orderId, order.accountId).holds;
+    if (hold !== undefined) this.office.emailHandlers.seatsHeld(hold, context);
   }
 
   onPayOrder(command: Decoder<"PayOrder">, context: Context): void {
     const paid = command.toObject();
-    const { orderId, way, amount } = paid;
-    const { ledger, transfers, paymentHandlers } = this.office;
+    const { orderId, amount } = paid;
+    const { ledger, paymentHandlers } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     const unpaid = ledger.unpaidOf(orderId, accountId);
     const rejection = this.checkPayment(paid, unpaid, context);
     if (rejection) return reject(rejection, context);
     new encoders.OrderUpdated().reply(context).orderId = orderId;
-    const { slots, payment } = unpaid;
+    const { payment } = unpaid;
     if (payment?.invoiceNumber === 0 && amount === unpaid.dueAmount) {
       paymentHandlers.abandon(payment, context);
     }
-    if (context.version < ORDER_LEDGER) return payWholeOrder(this.office, unpaid, way, context);
+    this.book(paid, unpaid, context);
+  }
+
+  protected book(paid: Message<"PayOrder">, unpaid: Unpaid, context: Context): void {
+    const { orderId, way, amount } = paid;
+    const { holds, payment } = unpaid;
+    const { ledger } = this.office;
     const atWindow = way === PaymentWay.Cash ? RefundWay.Cash : RefundWay.Terminal;
     const received =
       way === PaymentWay.Prepaid
-        ? this.office.prepayments.receive(paid.prepaidAccountId!, this.assetOf(orderId, slots), amount)
+        ? this.office.prepayments.receive(paid.prepaidAccountId!, this.assetOf(orderId, holds), amount)
         : { way: way === PaymentWay.Transfer ? BY_TRANSFER : atWindow, amount, transferId: 0 };
     if (isDebt(unpaid)) return ledger.payDebt(orderId, received, context);
     if (payment === undefined || payment.invoiceNumber === 0) {
-      return ledger.payHolds(orderId, slots, received, context);
-    }
-    if (way === PaymentWay.Transfer && context.version < PAYMENT_LEDGER) {
-      transfers.expect(payment.paymentId, amount);
+      return ledger.payHolds(orderId, holds, received, context);
     }
     ledger.payInvoice(payment, received, `recorded ${payment.paymentId}`, context);
   }
 
   onCancelOrder({ orderId }: Decoder<"CancelOrder">, context: Context): void {
-    const { holds, ledger, holdLifecycle, events, invoiceHandlers, paymentHandlers } = this.office;
+    const { ledger, holdLifecycle, events, invoiceHandlers, paymentHandlers } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
-    const { slots, payment } = ledger.unpaidOf(orderId, accountId);
-    if (slots.length === 0 && payment === undefined) return context.reject(RejectionCode.NothingToPay);
+    const { holds, payment } = ledger.unpaidOf(orderId, accountId);
+    if (holds.length === 0 && payment === undefined) return context.reject(RejectionCode.NothingToPay);
     new encoders.OrderUpdated().reply(context).orderId = orderId;
-    const showId = payment?.places[0].showId ?? holds.showId[slots[0]];
+    const showId = payment?.places[0].showId ?? holds[0].showId;
     if (payment?.invoiceNumber === 0) paymentHandlers.abandon(payment, context);
     else if (payment !== undefined) invoiceHandlers.cancel(payment, context);
-    for (const slot of slots) {
-      events.holdAndSeats(holdLifecycle.voidHold(slot, context), context);
-      this.office.waitingListHandlers.offerFreed(holds.showAt(slot), context);
+    for (const hold of holds) {
+      events.holdAndSeats(holdLifecycle.voidHold(hold, context), context);
+      this.office.waitingListHandlers.offerFreed(hold.show, context);
     }
     this.office.emailHandlers.note("order-cancelled", accountId, showId, context, { orderId });
   }
 
   onOrder(query: Decoder<"Order">, context: Context): void {
     const { orderId, afterTicketId = 0 } = query.toObject();
-    const { orders, holds } = this.office;
+    const { orders } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     const { name = "", mail = "" } = orders.get(orderId) ?? {};
-    const { slots, payment, dueAmount } = this.office.ledger.unpaidOf(orderId, accountId);
+    const { holds, payment, dueAmount } = this.office.ledger.unpaidOf(orderId, accountId);
     const all = this.ticketsOf(orderId);
-    const ticketIds = all.filter((ticketId) => ticketId > afterTicketId);
+    const listed = all.filter(({ id }) => id > afterTicketId);
     new encoders.OrderDetails().reply(context).set({
       orderId,
       accountId,
@@ -158,15 +159,15 @@ export class OrderHandlers {
       ...this.balanceOf(orderId, all),
       paymentId: payment?.paymentId,
       invoiceNumber: payment?.invoiceNumber || undefined,
-      isLast: ticketIds.length <= orderTicketsMax,
-      holds: slots.map((slot) => ({
-        holdId: holds.id[slot],
-        showId: holds.showId[slot],
-        deadline: holds.deadline[slot],
-        amount: holds.amount[slot],
-        seatCount: holds.count[slot],
+      isLast: listed.length <= orderTicketsMax,
+      holds: holds.map((hold) => ({
+        holdId: hold.id,
+        showId: hold.showId,
+        deadline: hold.deadline,
+        amount: hold.amount,
+        seatCount: hold.seatCount,
       })),
-      tickets: ticketIds.slice(0, orderTicketsMax).map((ticketId) => this.describe(ticketId)),
+      tickets: listed.slice(0, orderTicketsMax).map((ticket) => this.describe(ticket)),
       name,
       mail,
     });
@@ -181,7 +182,7 @@ export class OrderHandlers {
   private checkPayment(paid: Message<"PayOrder">, unpaid: Unpaid, context: Context): Rejection | undefined {
     const { accounts, ledger, prepayments } = this.office;
     const { orderId, way, amount, prepaidAccountId } = paid;
-    const { slots, payment, dueAmount } = unpaid;
+    const { holds, payment, dueAmount } = unpaid;
     const invoice = payment !== undefined && payment.invoiceNumber > 0 ? payment : undefined;
     const isTransfer =
       way === PaymentWay.Transfer && (isDebt(unpaid) ? ledger.invoiceOf(orderId) : invoice) !== undefined;
@@ -191,43 +192,48 @@ export class OrderHandlers {
         ? isTransfer || way === PaymentWay.Cash || way === PaymentWay.Terminal
         : way === PaymentWay.Prepaid && accounts.ownerOf(prepaidAccountId) === context.principalId;
     if (!isFit) return new Rejection(RejectionCode.PaymentWayUnfit);
-    const isWhole = invoice === undefined || invoice.places.length === slots.length;
-    if (needsSeats && (slots.length === 0 || !isWhole)) return new Rejection(RejectionCode.NothingToPay);
+    const isWhole = invoice === undefined || invoice.places.length === holds.length;
+    if (needsSeats && (holds.length === 0 || !isWhole)) return new Rejection(RejectionCode.NothingToPay);
     if ((paid.dueAmount ?? dueAmount) !== dueAmount) {
       return new Rejection(RejectionCode.PriceChanged, dueAmount);
     }
     if (amount !== dueAmount) {
-      // The box office gives change. A transfer has arrived as it is.
-      const mayDiffer = context.version >= ORDER_LEDGER && (isTransfer || amount < dueAmount);
-      if (!mayDiffer) return new Rejection(RejectionCode.PriceChanged, dueAmount);
+      if (!this.mayDiffer(amount, dueAmount, isTransfer, context)) {
+        return new Rejection(RejectionCode.PriceChanged, dueAmount);
+      }
       if (amount === 0 || amount > paymentMax) return new Rejection(RejectionCode.AmountOutOfRange, amount);
       if (!ledger.hasRoom(orderId)) return new Rejection(RejectionCode.LimitReached, depositsMax);
     }
     const rejection = needsSeats ? this.checkSeats(unpaid, context) : undefined;
     if (rejection || prepaidAccountId === undefined) return rejection;
-    return prepayments.check(prepaidAccountId, this.assetOf(orderId, slots), amount);
+    return prepayments.check(prepaidAccountId, this.assetOf(orderId, holds), amount);
   }
 
-  private checkSeats({ slots, payment }: Unpaid, context: Context): Rejection | undefined {
+  /** The box office gives change. A transfer has arrived as it is. */
+  protected mayDiffer(amount: number, dueAmount: number, isTransfer: boolean, _context: Context): boolean {
+    return isTransfer || amount < dueAmount;
+  }
+
+  private checkSeats({ holds, payment }: Unpaid, context: Context): Rejection | undefined {
     if (payment?.status === PaymentStatus.Authorised) {
       return new Rejection(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
-    const holdIds = slots.map((slot) => this.office.holds.id[slot]);
+    const holdIds = holds.map((hold) => hold.id);
     return checkPurchase(this.office, holdIds, context);
   }
 
-  /** @param slots empty for a debt */
-  private assetOf(orderId: number, slots: readonly number[]): number {
-    const { holds, ledgerBook } = this.office;
-    return slots.length === 0 ? ledgerBook.of(orderId)[0].assetId : holds.showAt(slots[0]).terms.assetId;
+  /** @param holds empty for a debt */
+  private assetOf(orderId: number, holds: readonly Hold[]): number {
+    const { ledgerBook } = this.office;
+    return holds.length === 0 ? ledgerBook.of(orderId)[0].assetId : holds[0].show.terms.assetId;
   }
 
   /** Describes what an order has paid without getting tickets, and what the venue owes it. */
-  private balanceOf(orderId: number, ticketIds: readonly number[]) {
+  private balanceOf(orderId: number, tickets: readonly Ticket[]) {
     const { orders, payments, ledger, ledgerBook, ledgerHandlers, owedMoneyHandlers } = this.office;
     const refunds = [
       ...owedMoneyHandlers.owedTo(orderId),
-      ...ticketIds.flatMap((id) => this.uncollected(id)),
+      ...tickets.flatMap((ticket) => this.uncollected(ticket)),
     ];
     const owedBy = (...ways: PaymentWay[]): number =>
       refunds.reduce((sum, { way, amount }) => sum + (ways.includes(way) ? amount : 0), 0);
@@ -245,14 +251,18 @@ export class OrderHandlers {
   }
 
   /** Lists the payments of a ticket of a cancelled show that waits for its refund at the box office; nothing for any other. */
-  private uncollected(ticketId: number): { way: PaymentWay; amount: number; assetId: number }[] {
-    const { tickets, shows, charges, receipts } = this.office;
-    const { phase, terms } = shows.get(tickets.showOf(ticketId))!;
-    const isOwed = phase === SalePhase.Cancelled && tickets.statusOf(ticketId) === TicketStatus.Valid;
+  private uncollected({
+    id: ticketId,
+    showId,
+    isValid,
+  }: Ticket): { way: PaymentWay; amount: number; assetId: number }[] {
+    const { shows, charges, receipts } = this.office;
+    const { phase, terms } = shows.get(showId)!;
+    const isOwed = phase === SalePhase.Cancelled && isValid;
     if (!isOwed || !charges.isPaidAtWindow(ticketId)) return [];
-    return paidAmong(charges.of(ticketId)).map(({ way, paymentId, amount }) => ({
-      way: receipts.paymentMethodOf(way, paymentId),
-      amount,
+    return paidAmong(charges.of(ticketId)).map((charge) => ({
+      way: charge.way === RefundWay.Card ? charges.methodOf(charge) : receipts.paymentMethodOf(charge.way, 0),
+      amount: charge.amount,
       assetId: terms.assetId,
     }));
   }
@@ -261,43 +271,42 @@ export class OrderHandlers {
   private accountOf(orderId: number, context: Context): number | undefined {
     const { orders, tickets, permissions } = this.office;
     const order = orders.get(orderId);
-    const ticketId = order !== undefined || orderId === 0 ? 0 : tickets.nextOf("orderId", orderId, 0);
-    const accountId = ticketId === 0 ? order?.accountId : tickets.accountOf(ticketId);
+    const [ticket] = order !== undefined || orderId === 0 ? [] : tickets.of("orderId", orderId);
+    const accountId = ticket?.accountId ?? order?.accountId;
     // Numbers are consecutive, so the orders of other customers look like unknown ones.
     if (accountId !== undefined && permissions.mayRead(accountId, context) === 0) return accountId;
     context.reject(RejectionCode.UnknownOrder, orderId);
     return undefined;
   }
 
-  private ticketsOf(orderId: number): number[] {
-    return this.office.tickets.allOf("orderId", orderId);
+  private ticketsOf(orderId: number): Ticket[] {
+    return [...this.office.tickets.of("orderId", orderId)];
   }
 
-  private describe(ticketId: number): Message<"OrderDetails">["tickets"][number] {
-    const { tickets, shows, charges } = this.office;
-    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-    const { terms, plan } = shows.get(page.showId[at])!;
-    const seat = page.seat[at];
+  private describe(ticket: Ticket): Message<"OrderDetails">["tickets"][number] {
+    const { shows, charges } = this.office;
+    const { id: ticketId, seat } = ticket;
+    const { terms, plan } = shows.get(ticket.showId)!;
     const paidBy = charges.of(ticketId);
     return {
       ticketId,
       showId: terms.id,
-      price: page.price[at],
-      feeAmount: page.fee[at],
-      taxAmount: taxIn(page.price[at] - page.fee[at], terms.taxPpm),
-      priceType: page.priceType[at],
-      status: page.status[at] as TicketStatus,
-      issue: page.issue[at],
-      isInside: (page.flags[at] & TicketFlag.Inside) !== 0,
-      isSubscription: (page.flags[at] & TicketFlag.Subscription) !== 0,
+      price: ticket.price,
+      feeAmount: ticket.fee,
+      taxAmount: taxIn(ticket.priceWithoutFee, terms.taxPpm),
+      priceType: ticket.priceType,
+      status: ticket.status,
+      issue: ticket.issue,
+      isInside: ticket.isInside,
+      isSubscription: ticket.isSubscription,
       isPaidAtWindow: charges.isPaidAtWindow(ticketId),
-      isGift: paidBy.some(({ orderId, amount }) => amount > 0 && orderId !== page.orderId[at]),
-      sectionNumber: page.section[at] + 1,
+      isGift: paidBy.some(({ orderId, amount }) => amount > 0 && orderId !== ticket.orderId),
+      sectionNumber: ticket.section + 1,
       ...(seat === noSeat ? { rowName: "", label: "" } : { seat, ...seatNameOf(plan.chart, seat) }),
     };
   }
 }
 
 /** True if all that is due is for tickets or refunds of reversed payments. */
-const isDebt = ({ slots, payment, dueAmount }: Unpaid): boolean =>
-  slots.length === 0 && payment === undefined && dueAmount > 0;
+const isDebt = ({ holds, payment, dueAmount }: Unpaid): boolean =>
+  holds.length === 0 && payment === undefined && dueAmount > 0;

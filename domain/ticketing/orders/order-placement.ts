@@ -1,21 +1,20 @@
 import type { Context } from "../../contract/context.ts";
 import { encoders, OrderStep } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { ORDERS, SHARED_CHECKOUT } from "../ticketing-versions.ts";
 import type { Buyer, Order } from "./order-book.ts";
 import { isEncrypted, storedBytesMax } from "../../contract/values/personal.ts";
 import { buyer } from "./orders-part.ts";
 import type { Office } from "../office/office.ts";
+import type { Hold } from "../holds/hold.ts";
+import type { Ticket } from "../tickets/ticket.ts";
 
 /**
  * Opens orders and sets their buyers. An order begins when seats are bought, reserved or invoiced, or a payment is
  * requested. It copies the account's contact then, so a later buyer with the same account does not take it over.
- *
- * Methods that return an order's id return 0 before version 4.
  */
 export class OrderPlacement {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "holds"
       | "tickets"
@@ -31,7 +30,6 @@ export class OrderPlacement {
 
   /** Opens an order. Hot path: no allocation for an account without a contact. */
   open(accountId: number, showId: number, context: Context): number {
-    if (context.version < ORDERS) return 0;
     const { orders, contacts } = this.office;
     const orderId = ++orders.lastId;
     const contact = contacts.byAccount.get(accountId);
@@ -40,9 +38,8 @@ export class OrderPlacement {
   }
 
   /** Returns the order of a hold that is being bought; a new one if it has none. Hot path. */
-  ofHold(slot: number, context: Context): number {
-    const { holds } = this.office;
-    return holds.noteOf(slot).orderId || this.open(holds.accountId[slot], holds.showId[slot], context);
+  ofHold(hold: Hold, context: Context): number {
+    return hold.note.orderId || this.open(hold.accountId, hold.showId, context);
   }
 
   /**
@@ -51,16 +48,13 @@ export class OrderPlacement {
    * @param name replaces the name of the buyer, unless it is empty
    */
   join(holdIds: readonly number[], name: string, context: Context): void {
-    if (context.version < ORDERS) return;
-    const { holds } = this.office;
-    const slots = holdIds.map((holdId) => holds.find(holdId));
-    const orderOf = (slot: number): number => holds.noteOf(slot).orderId;
-    for (const slot of slots) {
-      const accountId = holds.accountId[slot];
-      const sibling = slots.find((other) => holds.accountId[other] === accountId && orderOf(other) !== 0);
-      const orderId = orderOf(slot) || this.ofHold(sibling ?? slot, context);
-      this.assign(slot, orderId);
-      if (name !== "") this.rename(this.stored(orderId, accountId, [holds.showId[slot]]), name, context);
+    const holds = holdIds.map((holdId) => this.office.holds.known(holdId));
+    for (const hold of holds) {
+      const { accountId } = hold;
+      const sibling = holds.find((other) => other.accountId === accountId && other.note.orderId !== 0);
+      const orderId = hold.note.orderId || this.ofHold(sibling ?? hold, context);
+      this.assign(hold, orderId);
+      if (name !== "") this.rename(this.stored(orderId, accountId, [hold.showId]), name, context);
     }
   }
 
@@ -71,27 +65,28 @@ export class OrderPlacement {
    * @param name replaces the name of the buyer, unless it is empty
    */
   checkOut(holdIds: readonly number[], name: string, context: Context): number {
-    if (context.version < ORDERS) return 0;
-    const { holds, contacts } = this.office;
-    const slots = holdIds.map((holdId) => holds.find(holdId));
-    const [accountId, showId] = [holds.accountId[slots[0]], holds.showId[slots[0]]];
-    const unpaidId = this.unpaidOrderOf(slots);
+    const holds = holdIds.map((holdId) => this.office.holds.known(holdId));
+    const [{ accountId, showId }] = holds;
+    const unpaidId = this.unpaidOrderOf(holds);
     const orderId = unpaidId ?? this.open(accountId, showId, context);
     const order = this.stored(orderId, accountId, [showId]);
-    // Staff have asked for no contact, and may have corrected the order's.
-    const isByStaff = context.version >= SHARED_CHECKOUT && isOffice(context);
-    const contact = isByStaff ? undefined : contacts.byAccount.get(accountId);
+    const contact = this.contactAtCheckout(accountId, context);
     if (name !== "") this.rename(order, name, context);
     else if (unpaidId !== undefined && contact !== undefined) this.setBuyer(order, contact, context);
-    for (const slot of slots) this.assign(slot, orderId);
+    for (const hold of holds) this.assign(hold, orderId);
     return orderId;
   }
 
+  /** Staff have asked for no contact, and may have corrected the order's. */
+  protected contactAtCheckout(accountId: number, context: Context): Buyer | undefined {
+    return isOffice(context) ? undefined : this.office.contacts.byAccount.get(accountId);
+  }
+
   /** Returns the order that `checkOut` continues; undefined if it opens one. */
-  unpaidOrderOf(slots: readonly number[]): number | undefined {
-    const { holds, tickets } = this.office;
-    return slots
-      .map((slot) => holds.noteOf(slot).orderId)
+  unpaidOrderOf(holds: readonly Hold[]): number | undefined {
+    const { tickets } = this.office;
+    return holds
+      .map((hold) => hold.note.orderId)
       .find((orderId) => orderId !== 0 && tickets.nextOf("orderId", orderId, 0) === 0);
   }
 
@@ -100,49 +95,44 @@ export class OrderPlacement {
    *
    * @returns true if its email waits, because a checkout reserves the order's other holds next
    */
-  reserve(slot: number, context: Context): boolean {
-    if (context.version < ORDERS) return false;
-    const { holds, timeline } = this.office;
-    const showId = holds.showId[slot];
-    const order = this.stored(this.ofHold(slot, context), holds.accountId[slot], [showId]);
-    this.assign(slot, order.orderId);
-    const details = { showId, deadline: holds.deadline[slot], ticketCount: holds.count[slot] };
+  reserve(hold: Hold, context: Context): boolean {
+    const { timeline } = this.office;
+    const { showId } = hold;
+    const order = this.stored(this.ofHold(hold, context), hold.accountId, [showId]);
+    this.assign(hold, order.orderId);
+    const details = { showId, deadline: hold.deadline, ticketCount: hold.seatCount };
     timeline.note(order, OrderStep.Reserved, details, context);
     if (order.paymentId === 0) return false;
     new encoders.ReservationStands().schedule(context, context.now + checkoutUs, order.orderId);
     return true;
   }
 
-  assign(slot: number, orderId: number): void {
-    const { holds, orders } = this.office;
+  assign(hold: Hold, orderId: number): void {
+    const { orders } = this.office;
     if (orderId === 0) return;
-    holds.changeNote(slot, { orderId });
-    orders.keepWith(orderId, holds.showId[slot]);
+    hold.changeNote({ orderId });
+    orders.keepWith(orderId, hold.showId);
   }
 
   /** Moves a ticket to the order of its new holder. */
-  moveTicket(ticketId: number, orderId: number, accountId: number, context: Context): void {
-    const { tickets, timeline } = this.office;
-    const formerId = tickets.orderOf(ticketId);
-    timeline.ofTickets(ticketId, 1, OrderStep.TransferredOut, context, orderId);
-    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-    page.accountId[at] = accountId;
-    page.orderId[at] = orderId;
-    if (orderId !== 0) this.stored(orderId, accountId, [page.showId[at]]);
-    timeline.ofTickets(ticketId, 1, OrderStep.TransferredIn, context, formerId);
+  moveTicket(ticket: Ticket, orderId: number, accountId: number, context: Context): void {
+    const { timeline } = this.office;
+    const formerId = ticket.orderId;
+    timeline.ofTickets(ticket.id, 1, OrderStep.TransferredOut, context, orderId);
+    ticket.accountId = accountId;
+    ticket.orderId = orderId;
+    if (orderId !== 0) this.stored(orderId, accountId, [ticket.showId]);
+    timeline.ofTickets(ticket.id, 1, OrderStep.TransferredIn, context, formerId);
   }
 
   /** Gives an account's first contact to the orders that it has placed anonymously. */
   introduce(accountId: number, contact: Buyer, context: Context): void {
     const { tickets, orders } = this.office;
-    if (context.version < ORDERS) return;
     const named = new Set<number>();
-    const next = (ticketId: number): number => tickets.nextOf("accountId", accountId, ticketId);
-    for (let id = next(0); id !== 0; id = next(id)) {
-      const orderId = tickets.orderOf(id);
-      if (named.has(orderId)) orders.keepWith(orderId, tickets.showOf(id));
+    for (const { orderId, showId } of tickets.of("accountId", accountId)) {
+      if (named.has(orderId)) orders.keepWith(orderId, showId);
       else if (orders.get(orderId) === undefined && named.size < introducedMax) {
-        this.setBuyer(this.stored(orderId, accountId, [tickets.showOf(id)]), contact, context);
+        this.setBuyer(this.stored(orderId, accountId, [showId]), contact, context);
         named.add(orderId);
       }
     }

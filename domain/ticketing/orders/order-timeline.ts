@@ -31,16 +31,15 @@ export class OrderTimeline {
     context: Context,
     otherOrderId: number = 0,
   ): void {
-    const { tickets } = this;
-    const orderId = tickets.orderOf(ticketId);
+    const { orderId, accountId, showId } = this.tickets.known(ticketId);
     if (orderId === 0) return;
     const noted = this.noted.publish(context);
     noted.orderId = orderId;
-    noted.accountId = tickets.accountOf(ticketId);
+    noted.accountId = accountId;
     noted.ticketId = ticketId;
     noted.ticketCount = ticketCount;
     noted.step = step;
-    noted.showId = tickets.showOf(ticketId);
+    noted.showId = showId;
     if (otherOrderId !== 0) noted.otherOrderId = otherOrderId;
     if (isStaff(context)) noted.clerkPrincipalId = context.principalId;
   }

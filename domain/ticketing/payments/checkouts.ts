@@ -1,18 +1,15 @@
 import type { Context } from "../../contract/context.ts";
 import { reject, Rejection } from "../../contract/rejection.ts";
-import { reserved } from "../holds/hold-deadlines.ts";
-import { noSlot } from "../holds/hold-table.ts";
-import { replacedBalance } from "../legacy/replaced-prepayment.ts";
 import type { Office } from "../office/office.ts";
 import { type Decoder, encoders, RefundWay, RejectionCode } from "../ticketing-messages.ts";
-import { SHARED_CHECKOUT } from "../ticketing-versions.ts";
 import { checkPurchase } from "./held-together.ts";
 import type { Payment } from "./payment-book.ts";
 import { divide, isPrepaid, sumOf } from "./ticket-charges.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /** How the price of some holds is paid, in minor units. */
 export interface Split {
-  readonly slots: readonly number[];
+  readonly holds: readonly Hold[];
   readonly assetId: number;
   /** Account that an extension has named; 0 for none. */
   readonly prepaidAccountId: number;
@@ -32,7 +29,7 @@ export interface Split {
  */
 export class Checkouts {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "accounts"
       | "holds"
@@ -52,11 +49,8 @@ export class Checkouts {
     const split = checkPurchase(this.office, holdIds, context) ?? this.split(holdIds, context, minimumAmount);
     this.office.hooks.drop();
     if (split instanceof Rejection) return reject(split, context);
-    const { prepaidAmount, addedAmount, dueAmount } = split;
-    const balance =
-      context.version < SHARED_CHECKOUT
-        ? replacedBalance(this.office, split)
-        : prepaidAmount - addedAmount + this.freeOf(split);
+    const { prepaidAmount, dueAmount } = split;
+    const balance = this.balanceOf(split, context);
     new encoders.PrepaymentDetails().reply(context).set({ balance, prepaidAmount, dueAmount });
   }
 
@@ -67,23 +61,23 @@ export class Checkouts {
    * @param minimumAmount smallest rest that the other method can pay. Prepaid money leaves that much, or nothing
    */
   split(holdIds: readonly number[], context: Context, minimumAmount: number = 0): Split | Rejection {
-    const { holds, hooks, deposits, ledger, placement, prepayments } = this.office;
-    const slots = holdIds.map((holdId) => holds.find(holdId));
-    const { assetId } = holds.showAt(slots[0]).terms;
-    const amount = slots.reduce((sum, slot) => sum + holds.amount[slot], 0);
-    const checkout = { accountId: holds.accountId[slots[0]], assetId, amount };
-    const prepaidAccountId = amount === 0 ? 0 : prepayments.findAccount(checkout, slots, context);
+    const { hooks, deposits, ledger, placement, prepayments } = this.office;
+    const holds = holdIds.map((holdId) => this.office.holds.known(holdId));
+    const { assetId } = holds[0].show.terms;
+    const amount = holds.reduce((sum, hold) => sum + hold.amount, 0);
+    const checkout = { accountId: holds[0].accountId, assetId, amount };
+    const prepaidAccountId = amount === 0 ? 0 : prepayments.findAccount(checkout, holds, context);
     if (prepaidAccountId instanceof Rejection) {
       hooks.drop();
       return prepaidAccountId;
     }
-    const orderId = placement.unpaidOrderOf(slots) ?? 0;
+    const orderId = placement.unpaidOrderOf(holds) ?? 0;
     const earlier = sumOf(divide(deposits.of(orderId), amount).taken.filter(isPrepaid));
-    const unpaid = ledger.dueFor(orderId, slots);
+    const unpaid = ledger.dueFor(orderId, holds);
     const rest = Math.max(0, unpaid - this.freeOf({ prepaidAccountId, assetId }));
     const dueAmount = rest > 0 && minimumAmount <= unpaid + earlier ? Math.max(rest, minimumAmount) : rest;
     const addedAmount = unpaid - dueAmount;
-    return { slots, assetId, prepaidAccountId, addedAmount, prepaidAmount: earlier + addedAmount, dueAmount };
+    return { holds, assetId, prepaidAccountId, addedAmount, prepaidAmount: earlier + addedAmount, dueAmount };
   }
 
   /** Divides the price of a sale at the counter. @returns undefined if cash or the terminal pays all of it */
@@ -92,7 +86,7 @@ export class Checkouts {
     seenAmount: number | undefined,
     context: Context,
   ): Split | Rejection | undefined {
-    const { holds, hooks } = this.office;
+    const { hooks } = this.office;
     if (seenAmount === undefined && !this.mayBePrepaid(context)) return undefined;
     const split = this.split(holdIds, context);
     if (split instanceof Rejection) return split;
@@ -100,7 +94,7 @@ export class Checkouts {
       hooks.drop();
       return new Rejection(RejectionCode.PriceChanged, split.dueAmount);
     }
-    const price = split.slots.reduce((sum, slot) => sum + holds.amount[slot], 0);
+    const price = split.holds.reduce((sum, hold) => sum + hold.amount, 0);
     // A till that names no amount knows nothing of deposits, and has taken the price.
     if (split.prepaidAmount > 0 || (seenAmount ?? price) < price) return split;
     hooks.keep(context);
@@ -118,13 +112,13 @@ export class Checkouts {
    * @returns undefined if no extension prepays, if the hold has been through a checkout, or if it could not be bought yet
    */
   splitReservation(holdId: number, context: Context): Split | Rejection | undefined {
-    const { holds, ledger, payments, placement } = this.office;
-    const slot = holds.find(holdId);
-    if (!this.mayBePrepaid(context) || slot === noSlot || holds.extended[slot] === reserved) return undefined;
-    const orderId = placement.unpaidOrderOf([slot]);
-    if (orderId === undefined && holds.noteOf(slot).orderId !== 0) return undefined;
-    const slots = orderId === undefined ? [slot] : ledger.unpaidOf(orderId, holds.accountId[slot]).slots;
-    const holdIds = slots.map((each) => holds.id[each]);
+    const { ledger, payments, placement } = this.office;
+    const hold = this.office.holds.get(holdId);
+    if (!this.mayBePrepaid(context) || hold === undefined || hold.isReserved) return undefined;
+    const orderId = placement.unpaidOrderOf([hold]);
+    if (orderId === undefined && hold.note.orderId !== 0) return undefined;
+    const holds = orderId === undefined ? [hold] : ledger.unpaidOf(orderId, hold.accountId).holds;
+    const holdIds = holds.map((each) => each.id);
     const isBeingPaid = holdIds.some((id) => payments.underWayFor(id) !== undefined);
     return isBeingPaid || checkPurchase(this.office, holdIds, context)
       ? undefined
@@ -134,14 +128,14 @@ export class Checkouts {
   /** Books the prepaid part of a split. If nothing is due then, it issues the tickets. */
   prepay(orderId: number, split: Split, context: Context): void {
     const { deposits, ledger, prepayments } = this.office;
-    const { slots, prepaidAccountId, assetId, addedAmount, dueAmount } = split;
+    const { holds, prepaidAccountId, assetId, addedAmount, dueAmount } = split;
     if (addedAmount > 0) {
-      ledger.payHolds(orderId, slots, prepayments.receive(prepaidAccountId, assetId, addedAmount), context);
+      ledger.payHolds(orderId, holds, prepayments.receive(prepaidAccountId, assetId, addedAmount), context);
     } else if (addedAmount < 0) {
       const latestFirst = deposits.of(orderId).filter(isPrepaid).toReversed();
       prepayments.giveBack(divide(latestFirst, -addedAmount).taken, context);
     } else if (dueAmount === 0) {
-      ledger.payHolds(orderId, slots, { way: RefundWay.Cash, amount: 0, transferId: 0 }, context);
+      ledger.payHolds(orderId, holds, { way: RefundWay.Cash, amount: 0, transferId: 0 }, context);
     }
   }
 
@@ -153,15 +147,20 @@ export class Checkouts {
 
   /** Frees the prepaid money of a cart whose card payment has failed. A reservation keeps its own. */
   undo({ orderId, accountId }: Payment, context: Context): void {
-    const { deposits, holds, ledger, prepayments } = this.office;
-    if (context.version < SHARED_CHECKOUT || !deposits.of(orderId).some(isPrepaid)) return;
-    const { slots, payment } = ledger.unpaidOf(orderId, accountId);
-    if (payment !== undefined || slots.some((slot) => holds.extended[slot] === reserved)) return;
+    const { deposits, ledger, prepayments } = this.office;
+    if (!deposits.of(orderId).some(isPrepaid)) return;
+    const { holds, payment } = ledger.unpaidOf(orderId, accountId);
+    if (payment !== undefined || holds.some((hold) => hold.isReserved)) return;
     prepayments.giveBack(deposits.of(orderId), context);
   }
 
-  private mayBePrepaid({ version }: Context): boolean {
-    return version >= SHARED_CHECKOUT && this.office.hooks.prepays;
+  protected mayBePrepaid(_context: Context): boolean {
+    return this.office.hooks.prepays;
+  }
+
+  /** Returns the prepaid money that the checkout can use. */
+  protected balanceOf(split: Split, _context: Context): number {
+    return split.prepaidAmount - split.addedAmount + this.freeOf(split);
   }
 
   private freeOf({ prepaidAccountId, assetId }: Pick<Split, "prepaidAccountId" | "assetId">): number {

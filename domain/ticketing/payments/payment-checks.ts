@@ -2,7 +2,6 @@ import type { Context } from "../../contract/context.ts";
 import { DAY_US } from "../../contract/values/wall-clock.ts";
 import type { Office } from "../office/office.ts";
 import { type Decoder, effects, encoders, type Outcome } from "../ticketing-messages.ts";
-import { CHECKS_PER_PAYMENT } from "../ticketing-versions.ts";
 
 const checkUs = 5_000_000;
 
@@ -14,11 +13,10 @@ const checkUs = 5_000_000;
  * outcome, and closes a page on which the guest could still pay, as after a sale at the window.
  */
 export class PaymentChecks {
-  constructor(private readonly office: Pick<Office, "payments" | "paymentPolling">) {}
+  constructor(protected readonly office: Pick<Office, "payments" | "paymentPolling">) {}
 
   start(paymentId: number, context: Context): void {
-    if (context.version >= CHECKS_PER_PAYMENT) schedule(paymentId, checkUs, context);
-    else this.office.paymentPolling.pollSoon(context);
+    schedule(paymentId, checkUs, context);
   }
 
   onPaymentCheckDue({ paymentId, pauseUs }: Decoder<"PaymentCheckDue">, context: Context): void {

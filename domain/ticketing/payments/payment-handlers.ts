@@ -1,10 +1,8 @@
 import type { Context } from "../../contract/context.ts";
 import { reject, Rejection } from "../../contract/rejection.ts";
-import { noSlot } from "../holds/hold-table.ts";
 import {
   type Decoder,
   encoders,
-  HoldStatus,
   PaymentOutcome,
   PaymentStatus,
   RefundCause,
@@ -16,12 +14,11 @@ import { checkOnePayer, checkPurchase } from "./held-together.ts";
 import { isCaptured, isCardPayment, isOpen, isSettledBy, type Payment } from "./payment-book.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 import { nameIn } from "../orders/order-placement.ts";
-import { CHECKED_REFUNDS, PAYMENT_LEDGER, SHARED_CHECKOUT } from "../ticketing-versions.ts";
 import { nameGuest } from "../legacy/before-orders.ts";
-import { replacePrepayment } from "../legacy/replaced-prepayment.ts";
 import type { Split } from "./checkouts.ts";
 import type { Office } from "../office/office.ts";
 import type { Purchase } from "../tickets/till.ts";
+import type { Hold } from "../holds/hold.ts";
 
 type Sale = Pick<Purchase, "amount" | "ticketCount" | "orderId">;
 
@@ -42,7 +39,7 @@ const captureUs = 600_000_000;
  */
 export class PaymentHandlers {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "holds"
       | "payments"
@@ -96,7 +93,7 @@ export class PaymentHandlers {
         ? this.sellAtWindow(holdIds, isByCard, guestName, context)
         : this.sellRest(split, isByCard, guestName, context);
     if (sold instanceof Rejection) return reject(sold, context);
-    const firstTicketId = holds.firstTicketId[holds.find(holdId)];
+    const firstTicketId = holds.known(holdId).firstTicketId;
     const orderId = sold.orderId || undefined;
     new encoders.HoldBought().reply(context).set({ holdId, firstTicketId, ...sold, orderId });
   }
@@ -109,9 +106,9 @@ export class PaymentHandlers {
     let ticketCount = 0;
     let orderId = 0;
     for (const sold of holdIds) {
-      const slot = holds.find(sold);
-      const purchase = this.sell(slot, 0, isByCard, context);
-      nameGuest(this.office, slot, guestName, context);
+      const hold = holds.known(sold);
+      const purchase = this.sell(hold, 0, isByCard, context);
+      nameGuest(this.office, hold, guestName, context);
       amount += purchase.amount;
       ticketCount += purchase.ticketCount;
       orderId = purchase.orderId;
@@ -121,16 +118,16 @@ export class PaymentHandlers {
 
   /** Sells holds of which cash or the terminal pays only a part. */
   private sellRest(split: Split, isByCard: boolean, guestName: string, context: Context): Sale | Rejection {
-    const { checkouts, holds, hooks, ledger, payments, placement } = this.office;
-    const { slots, dueAmount: amount } = split;
-    const holdIds = slots.map((slot) => holds.id[slot]);
+    const { checkouts, hooks, ledger, payments, placement } = this.office;
+    const { holds, dueAmount: amount } = split;
+    const holdIds = holds.map((hold) => hold.id);
     const open = [
       ...new Set(holdIds.flatMap((id) => payments.open.get(payments.underWayFor(id) ?? 0) ?? [])),
     ];
     const binding = open.find((each) => !isCardPayment(each) || each.status === PaymentStatus.Authorised);
     const rejection = binding
       ? new Rejection(RejectionCode.PaymentUnderWay, binding.paymentId)
-      : checkOnePayer(this.office, slots);
+      : checkOnePayer(holds);
     if (rejection) {
       hooks.drop();
       return rejection;
@@ -140,8 +137,8 @@ export class PaymentHandlers {
     const orderId = placement.checkOut(holdIds, guestName, context);
     checkouts.prepay(orderId, split, context);
     const way = isByCard ? RefundWay.Terminal : RefundWay.Cash;
-    if (amount > 0) ledger.payHolds(orderId, slots, { way, amount, transferId: 0 }, context);
-    return { amount, orderId, ticketCount: slots.reduce((sum, slot) => sum + holds.count[slot], 0) };
+    if (amount > 0) ledger.payHolds(orderId, holds, { way, amount, transferId: 0 }, context);
+    return { amount, orderId, ticketCount: holds.reduce((sum, hold) => sum + hold.seatCount, 0) };
   }
 
   /** Ends an open card payment. Money that still arrives for it is refunded once its seats are sold. */
@@ -151,26 +148,30 @@ export class PaymentHandlers {
 
   onRequestPayment(command: Decoder<"RequestPayment">, context: Context): void {
     const { holdId, cardToken = "", minimumAmount, others } = command.toObject();
-    const { holds, hooks, payments, checkouts, paymentRequests } = this.office;
+    const { hooks, payments, checkouts, paymentRequests } = this.office;
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
     if (asked instanceof Rejection) return reject(asked, context);
     const split = checkouts.split(holdIds, context, minimumAmount);
     if (split instanceof Rejection) return reject(split, context);
-    const { slots } = split;
+    const { holds } = split;
     hooks.keep(context);
-    const deadline = Math.min(...slots.map((slot) => holds.deadline[slot]));
+    const deadline = Math.min(...holds.map((hold) => hold.deadline));
     const orderId = this.office.placement.checkOut(holdIds, "", context);
-    let amount = split.dueAmount;
-    if (context.version >= SHARED_CHECKOUT) checkouts.prepay(orderId, split, context);
-    else amount = replacePrepayment(this.office, orderId, split, context);
+    const amount = this.prepay(orderId, split, context);
     const payment = paymentRequests.add({ ...asked, amount, cardToken, orderId });
     new encoders.PaymentRequested()
       .reply(context)
       .set({ paymentId: payment.paymentId, holdId, amount, deadline, orderId: orderId || undefined });
     if (amount > 0) return paymentRequests.announce(payment, context);
-    const bought = { status: PaymentStatus.Bought, firstTicketId: holds.firstTicketId[slots[0]] };
+    const bought = { status: PaymentStatus.Bought, firstTicketId: holds[0].firstTicketId };
     paymentRequests.publish(payments.change(payment, bought), context);
+  }
+
+  /** Books the prepaid part of a card payment. @returns the amount that the payment service is asked for */
+  protected prepay(orderId: number, split: Split, context: Context): number {
+    this.office.checkouts.prepay(orderId, split, context);
+    return split.dueAmount;
   }
 
   onReportPayment(command: Decoder<"ReportPayment">, context: Context): void {
@@ -249,24 +250,20 @@ export class PaymentHandlers {
     const { holds, payments, deadlines, events } = this.office;
     const authorised = payments.change(payment, { status: PaymentStatus.Authorised, reference });
     for (const { holdId } of payment.places) {
-      const slot = holds.find(holdId);
-      if (slot === noSlot || holds.status[slot] !== HoldStatus.Pending) continue;
-      deadlines.keepUntil(slot, context.now + captureUs, context);
-      events.hold(slot, context);
+      const hold = holds.get(holdId);
+      if (!hold?.isPending) continue;
+      deadlines.keepUntil(hold, context.now + captureUs, context);
+      events.hold(hold, context);
     }
     return authorised;
   }
 
   capture(payment: Payment, reference: string, taken: number, context: Context): Payment {
-    const { payments, holds, placement } = this.office;
+    const { payments, placement } = this.office;
     const { paymentId } = payment;
     if (isSettledBy(payment, reference)) return payment; // A repeated report.
     if (isCaptured(payment)) {
-      this.office.refundHandlers.giveBack(paymentId, taken, reference, context); // A second charge.
-      if (context.version >= CHECKED_REFUNDS) {
-        const secondCharges = [...payment.secondCharges, { reference, refundId: payments.lastRefundId }];
-        payments.change(payment, { secondCharges });
-      }
+      this.refundSecondCharge(payment, reference, taken, context);
       return payment;
     }
     if (payment.exchangedIds.length > 0 || payment.offeredId !== 0) {
@@ -275,26 +272,37 @@ export class PaymentHandlers {
     // Deposits pay the part of the price that the payment has not asked for, unless they were paid back meanwhile.
     const deposited = payment.places.reduce((sum, place) => sum + place.amount, 0) - payment.amount;
     const isEnough = taken === payment.amount && this.office.ledger.depositedBy(payment.orderId) >= deposited;
-    const slots = isEnough ? this.takePlaces(payment, context) : undefined;
-    if (slots === undefined) {
+    const holds = isEnough ? this.holdPlacesOf(payment, context) : undefined;
+    if (holds === undefined) {
       this.office.refundHandlers.giveBack(paymentId, taken, reference, context);
       return payments.change(payment, { status: PaymentStatus.Refunded, reference });
     }
-    const holdIds = slots.map((slot) => holds.id[slot]);
+    const holdIds = holds.map((hold) => hold.id);
     // A payment from before version 4 has no order yet.
     const orderId = payment.orderId || placement.checkOut(holdIds, nameIn(payment.recipient), context);
-    const isTransfer = !isCardPayment(payment) && context.version >= PAYMENT_LEDGER;
-    if (deposited > 0 || isTransfer) {
-      this.office.ledger.payRestByCard({ ...payment, orderId }, slots, reference, context);
+    if (deposited > 0 || this.needsConfirmation(payment, context)) {
+      this.office.ledger.payRestByCard({ ...payment, orderId }, holds, reference, context);
     } else {
-      for (const slot of slots) {
-        placement.assign(slot, orderId);
-        this.sell(slot, paymentId, false, context);
-        nameGuest(this.office, slot, nameIn(payment.recipient), context);
+      for (const hold of holds) {
+        placement.assign(hold, orderId);
+        this.sell(hold, paymentId, false, context);
+        nameGuest(this.office, hold, nameIn(payment.recipient), context);
       }
     }
-    const firstTicketId = holds.firstTicketId[slots[0]];
+    const firstTicketId = holds[0].firstTicketId;
     return payments.change(payment, { status: PaymentStatus.Bought, reference, firstTicketId, orderId });
+  }
+
+  protected refundSecondCharge(payment: Payment, reference: string, taken: number, context: Context): void {
+    const { payments, refundHandlers } = this.office;
+    refundHandlers.giveBack(payment.paymentId, taken, reference, context);
+    const secondCharges = [...payment.secondCharges, { reference, refundId: payments.lastRefundId }];
+    payments.change(payment, { secondCharges });
+  }
+
+  /** A transfer goes into the ledger, where it is a claim until the bank shows it. */
+  protected needsConfirmation(payment: Payment, _context: Context): boolean {
+    return !isCardPayment(payment);
   }
 
   /** Exchanges or resells the tickets that the payment is for, or returns the money. */
@@ -314,40 +322,36 @@ export class PaymentHandlers {
     return payments.change(payment, { status, reference, firstTicketId });
   }
 
-  /**
-   * Holds all places of a payment. @returns the slots of the pending holds; undefined if a place is not
-   * available
-   */
-  takePlaces(payment: Payment, context: Context): number[] | undefined {
+  /** Holds all places of a payment. @returns the pending holds; undefined if a place is not available */
+  holdPlacesOf(payment: Payment, context: Context): Hold[] | undefined {
     const { paymentId, places } = payment;
-    const { holds, holdLifecycle, records, hooks } = this.office;
-    const slots: number[] = [];
-    const heldAgain: number[] = [];
+    const { holdLifecycle, records, hooks } = this.office;
+    const holds: Hold[] = [];
+    const heldAgain: Hold[] = [];
     for (const [nth, place] of places.entries()) {
-      const pending = holds.find(place.holdId);
-      const isPending = pending !== noSlot && holds.status[pending] === HoldStatus.Pending;
-      const isCancelled = isPending && holds.showAt(pending).phase === SalePhase.Cancelled;
-      if (isPending && !isCancelled && holds.amount[pending] === place.amount) {
-        slots.push(pending);
+      const paidFor = this.office.holds.get(place.holdId);
+      const isPending = paidFor?.isPending === true;
+      if (isPending && paidFor.show.phase !== SalePhase.Cancelled && paidFor.amount === place.amount) {
+        holds.push(paidFor);
         continue;
       }
       const extras = records.payments.get(paymentId)?.[nth] ?? noExtras;
-      const slot = isPending ? noSlot : holdLifecycle.holdAgain(payment, place, extras, context);
-      if (slot === noSlot) {
+      const hold = isPending ? undefined : holdLifecycle.holdAgain(payment, place, extras, context);
+      if (hold === undefined) {
         hooks.drop();
         for (const again of heldAgain) holdLifecycle.voidHold(again, context);
         return undefined;
       }
-      slots.push(slot);
-      heldAgain.push(slot);
+      holds.push(hold);
+      heldAgain.push(hold);
     }
     hooks.keep(context);
-    return slots;
+    return holds;
   }
 
-  private sell(slot: number, paymentId: number, isByTerminal: boolean, context: Context): Purchase {
+  private sell(hold: Hold, paymentId: number, isByTerminal: boolean, context: Context): Purchase {
     const { till, events } = this.office;
-    const purchase = till.sellOutside(slot, paymentId, isByTerminal, context);
+    const purchase = till.sellOutside(hold, paymentId, isByTerminal, context);
     events.purchase(purchase, context);
     return purchase;
   }

@@ -2,11 +2,11 @@ import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { encoders, OrderStep, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
-import { ORDERS } from "../ticketing-versions.ts";
 import { checkOnePayer, checkPurchase } from "./held-together.ts";
 import { noPlaces, type PaidPlaces, type Payment } from "./payment-book.ts";
 import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
 import type { Office } from "../office/office.ts";
+import type { Hold } from "../holds/hold.ts";
 
 type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToken" | "places" | "orderId"> &
   Partial<
@@ -19,7 +19,7 @@ type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToke
 /** Opens payments of money from outside, and publishes their changes. */
 export class PaymentRequests {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       "holds" | "payments" | "checks" | "records" | "orders" | "timeline" | "paymentChecks"
     >,
@@ -27,16 +27,16 @@ export class PaymentRequests {
 
   /** Checks that one payment can buy the holds. @returns its terms */
   ask(holdIds: readonly number[], context: Context): Omit<AskedPayment, "cardToken" | "orderId"> | Rejection {
-    const { holds, payments } = this.office;
+    const { payments } = this.office;
     const rejection = checkPurchase(this.office, holdIds, context);
     if (rejection) return rejection;
-    const slots = holdIds.map((id) => holds.find(id));
-    const accountId = holds.accountId[slots[0]];
-    const { assetId } = holds.showAt(slots[0]).terms;
-    const mixed = checkOnePayer(this.office, slots);
+    const holds = holdIds.map((id) => this.office.holds.known(id));
+    const accountId = holds[0].accountId;
+    const { assetId } = holds[0].show.terms;
+    const mixed = checkOnePayer(holds);
     if (mixed) return mixed;
     const underWay = holdIds.map((id) => payments.underWayFor(id)).find((id) => id !== undefined);
-    const places = slots.map((slot) => this.placesOf(slot, context));
+    const places = holds.map((hold) => this.placesOf(hold, context));
     const amount = places.reduce((sum, place) => sum + place.amount, 0);
     const isPayable = amount > 0 && amount <= AMOUNT_MAX;
     if (underWay !== undefined) return new Rejection(RejectionCode.PaymentUnderWay, underWay);
@@ -59,7 +59,7 @@ export class PaymentRequests {
   }
 
   private extrasOf({ places }: AskedPayment): HoldExtras[] {
-    return places.map(({ holdId }) => this.office.holds.extras.get(holdId) ?? noExtras);
+    return places.map(({ holdId }) => this.office.holds.get(holdId)?.extras ?? noExtras);
   }
 
   announce(payment: Payment, context: Context): void {
@@ -78,24 +78,22 @@ export class PaymentRequests {
     this.office.timeline.note(payment, step, { showId: places[0].showId, assetId, amount }, context);
   }
 
-  private placesOf(slot: number, { version }: Context): PaidPlaces {
-    const { holds } = this.office;
-    const show = holds.showAt(slot);
-    const { priceTypes, discountPpm, discountedCount, discountedSeats } = holds.noteOf(slot);
+  protected placesOf(hold: Hold, _context: Context): PaidPlaces {
+    const { priceTypes, discountPpm, discountedCount, discountedSeats } = hold.note;
     return {
       ...noPlaces,
-      holdId: holds.id[slot],
-      showId: show.terms.id,
-      amount: holds.amount[slot],
-      area: holds.area[slot],
-      placeCount: holds.count[slot],
-      priceList: holds.priceList[slot],
-      seats: [...holds.placesOf(slot).seats],
+      holdId: hold.id,
+      showId: hold.showId,
+      amount: hold.amount,
+      area: hold.area,
+      placeCount: hold.seatCount,
+      priceList: hold.priceList,
+      seats: [...hold.places.seats],
       priceTypes,
       discountPpm,
       discountedCount,
       discountedSeats,
-      subscriptionId: version < ORDERS ? 0 : holds.noteOf(slot).subscriptionId,
+      subscriptionId: hold.note.subscriptionId,
     };
   }
 }

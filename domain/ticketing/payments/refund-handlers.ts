@@ -10,8 +10,8 @@ import {
   RejectionCode,
   ReversalStatus,
 } from "../ticketing-messages.ts";
-import { BOOKS, PAYMENT_LEDGER, REFUND_EFFECTS } from "../ticketing-versions.ts";
-import { type DueRefund, type Payment, subjectOf } from "./payment-book.ts";
+import { BOOKS, PAYMENT_LEDGER } from "../ticketing-versions.ts";
+import type { DueRefund, Payment } from "./payment-book.ts";
 import type { Office } from "../office/office.ts";
 import { isLive } from "../ledger/ledger-payment.ts";
 
@@ -24,7 +24,7 @@ const reversalsMax = 100;
  */
 export class RefundHandlers {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       "payments" | "emailHandlers" | "timeline" | "dueRefunds" | "ledgerBook" | "payouts"
     >,
@@ -35,7 +35,7 @@ export class RefundHandlers {
     const { dueRefunds } = this.office;
     const { reversals } = this.office.payments;
     const whole = dueRefunds.get(refundId);
-    if (context.version < REFUND_EFFECTS || whole === undefined) return;
+    if (whole === undefined) return;
     if (whole.isForOffice || whole.effectId !== 0 || reversals.isDisputed(whole)) return;
     const due = this.deduct(whole, context);
     if (due === undefined) return;
@@ -92,10 +92,7 @@ export class RefundHandlers {
     if (amount === 0) return context.reject(RejectionCode.AmountOutOfRange, amount);
     new encoders.RefundNoted().reply(context).refundId = refundId;
     const effectId = this.office.dueRefunds.get(refundId)?.effectId ?? 0;
-    const reopened =
-      context.version < PAYMENT_LEDGER
-        ? payments.reopen(refundId, payment, amount)
-        : this.reopen(refundId, payment, amount, context);
+    const reopened = this.reopen(refundId, payment, amount, context);
     if (reopened === undefined) return;
     effects.RefundCard.cancel(context, effectId);
     const due = this.deduct(reopened, context);
@@ -131,17 +128,14 @@ export class RefundHandlers {
   giveBack(paymentId: number, amount: number, reference: string, context: Context): void {
     const { payments } = this.office;
     const payment = payments.get(paymentId)!;
-    const due =
-      context.version < PAYMENT_LEDGER
-        ? payments.giveBack(paymentId, amount, reference, subjectOf(payment))
-        : this.office.dueRefunds.addForCharge(
-            payment,
-            reference,
-            { refundId: ++payments.lastRefundId, amount },
-            context,
-          );
+    const due = this.addRefund(payment, amount, reference, context);
     if (!due.isForOffice) new encoders.RefundDue().publish(context).set(due);
     this.start(due.refundId, context);
+  }
+
+  protected addRefund(payment: Payment, amount: number, reference: string, context: Context): DueRefund {
+    const refundId = ++this.office.payments.lastRefundId;
+    return this.office.dueRefunds.addForCharge(payment, reference, { refundId, amount }, context);
   }
 
   /** Removes a refund that the customer has got, and notes an email about it. */
@@ -151,7 +145,7 @@ export class RefundHandlers {
   }
 
   /** Makes a refund due again, for the office. @returns undefined if nothing is left to do */
-  private reopen(
+  protected reopen(
     refundId: number,
     payment: Payment,
     amount: number,

@@ -11,7 +11,7 @@ import {
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { BoxOffice } from "../office/box-office.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
-import { LedgerState, PaymentWay, RefundWay, TicketStatus } from "../ticketing-messages.ts";
+import { LedgerState, PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import { ORDERS, PAYMENT_LEDGER, REFUND_METHODS } from "../ticketing-versions.ts";
 import { isReversed, type LedgerPayment } from "../ledger/ledger-payment.ts";
 import type { NewPayment, Share } from "../ledger/ledger-book.ts";
@@ -123,9 +123,7 @@ export class TicketCharges {
 
   /** Lists what the venue has of a ticket, also of one that was refunded before version 6. */
   keptOf(ticketId: number): Charge[] {
-    const { tickets } = this.office;
-    const [{ status, price, keptAmount }, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-    return divide(this.of(ticketId), status[at] === TicketStatus.Valid ? price[at] : keptAmount[at]).taken;
+    return divide(this.of(ticketId), this.office.tickets.known(ticketId).retainedAmount).taken;
   }
 
   methodOf(charge: Charge): PaymentWay {
@@ -230,13 +228,9 @@ export class TicketCharges {
 
   private fromColumns(ticketId: number): Charge[] {
     const { tickets, payments, ticketCosts } = this.office;
-    const page = tickets.pageOf(ticketId);
-    const at = tickets.rowOf(ticketId);
-    const way = tickets.refundMethodOf(ticketId);
-    const paymentId = page.paymentId[at];
+    const { refundMethod: way, paymentId, accountId, orderId, price } = tickets.known(ticketId);
     const reference = payments.get(paymentId)?.reference ?? "";
-    const [accountId, orderId] = [page.accountId[at], page.orderId[at]];
-    const charge = { way, accountId, paymentId, reference, amount: page.price[at], orderId };
+    const charge = { way, accountId, paymentId, reference, amount: price, orderId };
     const cost = ticketCosts.byTicket.get(ticketId);
     if (cost === undefined || way !== RefundWay.Account) return [charge];
     // The ticket was resold before version 3.

@@ -7,8 +7,6 @@ import { RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { DueRefund } from "./payment-book.ts";
 import { bookingOf, type Charge, isPrepaid, payingAccountOf, sumOf } from "./ticket-charges.ts";
 import type { Office } from "../office/office.ts";
-import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
-import { storeRefunds } from "../legacy/stored-refunds.ts";
 
 /** Money that has gone back to customers. */
 export interface Repayment {
@@ -25,7 +23,9 @@ export interface Repayment {
  * `Rejection` has moved nothing.
  */
 export class TicketMoney {
-  constructor(private readonly office: Pick<Office, "accounts" | "payments" | "settlement" | "dueRefunds">) {}
+  constructor(
+    protected readonly office: Pick<Office, "accounts" | "payments" | "settlement" | "dueRefunds">,
+  ) {}
 
   /** Pays the payee of a show. */
   collect({ terms }: Show, { way, accountId, amount }: Charge): Rejection | undefined {
@@ -57,11 +57,11 @@ export class TicketMoney {
       this.move(EXTERNAL_ACCOUNT, payingAccountOf(charge), assetId, amount);
       if (!isPrepaid(charge)) accounts.owed.add(accountId, assetId, amount);
     }
-    const refundsDue =
-      context.version < PAYMENT_LEDGER
-        ? storeRefunds(this.office, show, charges)
-        : this.office.dueRefunds.addForTickets(charges, bookingOf(show));
-    return { charges, fee, refundsDue };
+    return { charges, fee, refundsDue: this.addRefundsDue(show, charges, context) };
+  }
+
+  protected addRefundsDue(show: Show, charges: readonly Charge[], _context: Context): readonly DueRefund[] {
+    return this.office.dueRefunds.addForTickets(charges, bookingOf(show));
   }
 
   private move(from: number, to: number, assetId: number, amount: number): void {

@@ -1,6 +1,5 @@
-import type { HoldTable } from "../holds/hold-table.ts";
-import type { Show } from "../halls/show.ts";
 import { normalPriceType } from "./tariff.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /**
  * Assigns the price types of a hold to its new seats. Guests whose seats stay keep them; the others take the new
@@ -8,26 +7,20 @@ import { normalPriceType } from "./tariff.ts";
  *
  * @param before previous seats of the hold, in ascending order
  */
-export function reassignPriceTypes(show: Show, holds: HoldTable, slot: number, before: Int32Array): void {
-  if (holds.noteOf(slot).priceTypes.length === 0) return;
-  holds.changeNote(slot, { priceTypes: priceTypesAt(show, holds, slot, before, holds.placesOf(slot).seats) });
+export function reassignPriceTypes(hold: Hold, before: Int32Array): void {
+  if (hold.note.priceTypes.length === 0) return;
+  hold.changeNote({ priceTypes: priceTypesAt(hold, before, hold.places.seats) });
 }
 
 /** Calculates the price types that `reassignPriceTypes` gives a hold at these seats. */
-export function priceTypesAt(
-  show: Show,
-  holds: HoldTable,
-  slot: number,
-  before: Int32Array,
-  seats: Int32Array,
-): number[] {
-  const { priceTypes } = holds.noteOf(slot);
-  const list = show.tariff.lists[holds.priceList[slot]];
+export function priceTypesAt(hold: Hold, before: Int32Array, seats: Int32Array): number[] {
+  const { priceTypes } = hold.note;
+  const list = hold.prices;
   const priceTypeOf = new Map(Array.from(before, (seat, nth) => [seat, priceTypes[nth] ?? normalPriceType]));
   const kept = new Set(seats);
   const moving = [...priceTypeOf].filter(([seat]) => !kept.has(seat)).map(([, priceType]) => priceType);
   return Array.from(seats, (seat) => {
     const priceType = priceTypeOf.get(seat) ?? moving.shift() ?? normalPriceType;
-    return list.total(show.plan.category[seat], priceType) < 0 ? normalPriceType : priceType;
+    return list.total(hold.show.plan.category[seat], priceType) < 0 ? normalPriceType : priceType;
   });
 }

@@ -1,7 +1,9 @@
-import type { HoldNote, HoldTable } from "../holds/hold-table.ts";
+import { emptyNote, type HoldNote } from "../holds/hold-table.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { shareOf, taxIn } from "./share.ts";
 import { feeOf, normalPriceType, type PriceList } from "./tariff.ts";
+import type { Hold } from "../holds/hold.ts";
+import { noExtras } from "../extensions/extension-records.ts";
 
 /** Parts of a hold's note that decide its prices. */
 export type PriceTerms = Pick<HoldNote, "priceTypes" | "discountPpm" | "discountedCount" | "discountedSeats">;
@@ -12,23 +14,21 @@ export type PriceTerms = Pick<HoldNote, "priceTypes" | "discountPpm" | "discount
  * @param nth index among the seats of the hold, from 0
  * @param seat `noSeat` in a general-admission area
  */
-export function seatPrice(show: Show, holds: HoldTable, slot: number, nth: number, seat: number): number {
-  const list = show.tariff.lists[holds.priceList[slot]];
-  const category = categoryOf(show, seat, holds.area[slot]);
-  if (holds.notes.size === 0 && holds.extras.size === 0) return list.total(category);
-  const price =
-    holds.extrasOf(slot).prices.at(nth) ?? officePrice(list, category, holds.noteOf(slot), nth, seat);
-  return price + feeOf(price, list.fee);
+export function seatPrice(hold: Hold, nth: number, seat: number): number {
+  const { show, prices, area, note, extras } = hold;
+  const category = categoryOf(show, seat, area);
+  if (note === emptyNote && extras === noExtras) return prices.total(category);
+  const price = extras.prices.at(nth) ?? officePrice(prices, category, note, nth, seat);
+  return price + feeOf(price, prices.fee);
 }
 
 /** Calculates the booking fee in the price of a seat. */
-export function seatFee(show: Show, holds: HoldTable, slot: number, nth: number, seat: number): number {
-  const list = show.tariff.lists[holds.priceList[slot]];
-  if (list.isWithoutFee) return 0;
-  const category = categoryOf(show, seat, holds.area[slot]);
-  const price =
-    holds.extrasOf(slot).prices.at(nth) ?? officePrice(list, category, holds.noteOf(slot), nth, seat);
-  return feeOf(price, list.fee);
+export function seatFee(hold: Hold, nth: number, seat: number): number {
+  const { prices } = hold;
+  if (prices.isWithoutFee) return 0;
+  const category = categoryOf(hold.show, seat, hold.area);
+  const price = hold.extras.prices.at(nth) ?? officePrice(prices, category, hold.note, nth, seat);
+  return feeOf(price, prices.fee);
 }
 
 /** Calculates the price of a seat before extensions change it, without the fee. */
@@ -53,26 +53,26 @@ export function categoryOf(show: Show, seat: number, area: number): number {
 }
 
 /** Calculates the price of all seats of a hold, including fees. */
-export function holdAmount(show: Show, holds: HoldTable, slot: number): number {
-  return sum(show, holds, slot, seatPrice);
+export function holdAmount(hold: Hold): number {
+  return sum(hold, seatPrice);
 }
 
 /** Calculates the booking fees in `holdAmount`. */
-export function holdFee(show: Show, holds: HoldTable, slot: number): number {
-  return show.tariff.lists[holds.priceList[slot]].isWithoutFee ? 0 : sum(show, holds, slot, seatFee);
+export function holdFee(hold: Hold): number {
+  return hold.prices.isWithoutFee ? 0 : sum(hold, seatFee);
 }
 
 /** Calculates the tax in `holdAmount`, as the receipts do: for each seat, and without the booking fee. */
-export function holdTax(show: Show, holds: HoldTable, slot: number): number {
-  return sum(show, holds, slot, (...seat) => taxIn(seatPrice(...seat) - seatFee(...seat), show.terms.taxPpm));
+export function holdTax(hold: Hold): number {
+  return sum(hold, (...seat) => taxIn(seatPrice(...seat) - seatFee(...seat), hold.show.terms.taxPpm));
 }
 
-function sum(show: Show, holds: HoldTable, slot: number, of: typeof seatPrice): number {
+function sum(hold: Hold, of: typeof seatPrice): number {
   let amount = 0;
-  let seat = holds.firstSeat[slot];
-  for (let nth = 0; nth < holds.count[slot]; nth++) {
-    amount += of(show, holds, slot, nth, seat);
-    if (seat !== noSeat) seat = show.seatAfter(seat);
+  let seat = hold.firstSeat;
+  for (let nth = 0; nth < hold.seatCount; nth++) {
+    amount += of(hold, nth, seat);
+    if (seat !== noSeat) seat = hold.show.seatAfter(seat);
   }
   return amount;
 }

@@ -22,6 +22,7 @@ import { areaPlaces, noSection, type Places, seatPlaces } from "../holds/places.
 import type { Buyer } from "../office/permissions.ts";
 import type { HoldRequest } from "../holds/hold-lifecycle.ts";
 import { parseSeatNames } from "../seating/seat-names.ts";
+import type { Hold } from "../holds/hold.ts";
 
 /** Places that a subscription holds in each show. */
 interface SeriesPlaces extends Places {
@@ -36,15 +37,7 @@ export class SubscriptionHandlers {
   constructor(
     private readonly office: Pick<
       Office,
-      | "accounts"
-      | "shows"
-      | "holds"
-      | "series"
-      | "permissions"
-      | "events"
-      | "holdLifecycle"
-      | "hooks"
-      | "review"
+      "accounts" | "shows" | "series" | "permissions" | "events" | "holdLifecycle" | "hooks" | "review"
     >,
   ) {}
 
@@ -64,11 +57,11 @@ export class SubscriptionHandlers {
     if (places instanceof Rejection) return reject(places, context);
     const extras = this.reviewEach(shows, { ...request, customFields }, series, places, context);
     if (extras instanceof Rejection) return this.abort(extras, context);
-    const slots = this.holdEach(shows, request.accountId, places, context);
-    if (slots instanceof Rejection) return this.abort(slots, context);
-    for (const [nth, each] of extras.entries()) review.apply(slots[nth], each, context);
-    this.join(slots, series, places, context);
-    this.answer(slots, request, context);
+    const holds = this.holdEach(shows, request.accountId, places, context);
+    if (holds instanceof Rejection) return this.abort(holds, context);
+    for (const [nth, each] of extras.entries()) review.apply(holds[nth], each, context);
+    this.join(holds, series, places, context);
+    this.answer(holds, request, context);
   }
 
   /** Rejects a subscription to some of whose holds extensions may have consented. */
@@ -168,57 +161,56 @@ export class SubscriptionHandlers {
     return rejection ?? buyer;
   }
 
-  /** Holds the places in each show. After a rejection, no hold remains. @returns the slots of the holds */
+  /** Holds the places in each show. After a rejection, no hold remains. @returns the holds */
   private holdEach(
     shows: readonly Show[],
     accountId: number,
     places: SeriesPlaces,
     context: Context,
-  ): number[] | Rejection {
-    const { holdLifecycle, holds } = this.office;
-    const slots: number[] = [];
+  ): Hold[] | Rejection {
+    const { holdLifecycle } = this.office;
+    const holds: Hold[] = [];
     const undo = (rejection: Rejection): Rejection => {
-      for (const slot of slots) holdLifecycle.voidHold(slot, context);
+      for (const hold of holds) holdLifecycle.voidHold(hold, context);
       return rejection;
     };
     let amount = 0;
     for (const show of shows) {
       const buyer = this.check(show, accountId, places, context);
       if (buyer instanceof Rejection) return undo(buyer);
-      const { slot } = holdLifecycle.place(show, buyer, places, context);
-      slots.push(slot);
-      amount += holds.amount[slot];
+      const { hold } = holdLifecycle.place(show, buyer, places, context);
+      holds.push(hold);
+      amount += hold.amount;
       if (amount > AMOUNT_MAX) return undo(new Rejection(RejectionCode.AmountOutOfRange));
     }
-    return slots;
+    return holds;
   }
 
   /** Joins the holds to a subscription, which has a discount and must be bought as a whole. */
-  private join(slots: readonly number[], series: Series, places: Places, context: Context): void {
-    const { holds, events } = this.office;
-    const terms = { subscriptionId: holds.id[slots[0]], subscriptionCount: slots.length };
+  private join(holds: readonly Hold[], series: Series, places: Places, context: Context): void {
+    const { events } = this.office;
+    const terms = { subscriptionId: holds[0].id, subscriptionCount: holds.length };
     const discount = discountOf(series, places.count);
-    for (const slot of slots) {
-      holds.changeNote(slot, { ...terms, ...discount });
-      holds.amount[slot] = holdAmount(holds.showAt(slot), holds, slot);
-      events.seats(holds.showAt(slot), places, context);
-      events.hold(slot, context);
+    for (const hold of holds) {
+      hold.changeNote({ ...terms, ...discount });
+      hold.amount = holdAmount(hold);
+      events.seats(hold.show, places, context);
+      events.hold(hold, context);
     }
   }
 
   private answer(
-    slots: readonly number[],
+    holds: readonly Hold[],
     { seriesId, accountId }: Message<"HoldSeries">,
     context: Context,
   ): void {
-    const { holds } = this.office;
     new encoders.SeriesHeld().reply(context).set({
       seriesId,
       accountId,
-      amount: slots.reduce((sum, slot) => sum + holds.amount[slot], 0),
-      deadline: Math.min(...slots.map((slot) => holds.deadline[slot])),
-      holds: slots.map((slot) => {
-        return { holdId: holds.id[slot], showId: holds.showId[slot], amount: holds.amount[slot] };
+      amount: holds.reduce((sum, hold) => sum + hold.amount, 0),
+      deadline: Math.min(...holds.map((hold) => hold.deadline)),
+      holds: holds.map((hold) => {
+        return { holdId: hold.id, showId: hold.showId, amount: hold.amount };
       }),
     });
   }

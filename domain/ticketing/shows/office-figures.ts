@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
-import { encoders, HoldStatus, type Message, SeatState } from "../ticketing-messages.ts";
+import { encoders, type Message, SeatState } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 
 /** Counts all seats, holds and tickets anew, so that a graph of the figures shows that they agree. */
@@ -24,18 +24,16 @@ export function answerFigures(
     }
     beyondCount += counted.beyondCount;
   }
-  let claimedCount = 0;
-  let pendingHoldCount = 0;
-  for (let slot = 0; slot < holds.slotsEnd; slot++) {
-    if (holds.status[slot] !== HoldStatus.Pending) continue;
-    pendingHoldCount++;
-    if (holds.deadline[slot] > context.now) claimedCount += holds.count[slot];
-  }
+  const pending = holds.allPending();
+  const claimedCount = pending.reduce(
+    (sum, hold) => sum + (hold.deadline > context.now ? hold.seatCount : 0),
+    0,
+  );
   const ticketCount = tickets.validCount;
   const answer: Message<"OfficeFiguresDetails"> = {
     ...figures,
     ticketCount,
-    pendingHoldCount,
+    pendingHoldCount: pending.length,
     oversoldCount: beyondCount + Math.abs(ticketCount - figures.soldCount),
     orphanedCount: Math.abs(figures.heldCount - claimedCount),
   };

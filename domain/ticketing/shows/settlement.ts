@@ -113,10 +113,7 @@ export class Settlement {
     if (show.phase === SalePhase.Cancelled) return 0;
     const { tickets } = this.office;
     let amount = 0;
-    for (const id of tickets.ofShow(show.terms.id)) {
-      const page = tickets.pageOf(id);
-      amount += earnedWith(page, tickets.rowOf(id));
-    }
+    for (const ticket of tickets.of("showId", show.terms.id)) amount += earnedWith(ticket);
     return amount;
   }
 
@@ -124,13 +121,11 @@ export class Settlement {
   private earnedByShow(shows: readonly Show[]): ReadonlyMap<Show, number> {
     const { tickets, shows: all } = this.office;
     const earned = new Map(shows.map((show) => [show, 0]));
-    for (let id = shows.length === 0 ? 0 : tickets.next(0); id !== 0; id = tickets.next(id)) {
-      const page = tickets.pageOf(id);
-      const at = tickets.rowOf(id);
-      const show = all.get(page.showId[at])!;
+    for (const ticket of shows.length === 0 ? [] : tickets.all()) {
+      const show = all.get(ticket.showId)!;
       const before = earned.get(show);
       const isAsked = before !== undefined && show.phase !== SalePhase.Cancelled;
-      if (isAsked) earned.set(show, before + earnedWith(page, at));
+      if (isAsked) earned.set(show, before + earnedWith(ticket));
     }
     return earned;
   }

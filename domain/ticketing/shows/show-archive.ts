@@ -2,7 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import { forgetGuest } from "../legacy/before-orders.ts";
 import { leaveSeries } from "../series/series-handlers.ts";
 import type { Show } from "../halls/show.ts";
-import { type Decoder, encoders, SalePhase, TicketStatus } from "../ticketing-messages.ts";
+import { type Decoder, encoders, SalePhase } from "../ticketing-messages.ts";
 import { ARCHIVED_SHOWS, ISSUED_DOCUMENTS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 import { archivePayments } from "../ledger/ledger-archive.ts";
@@ -97,7 +97,6 @@ export class ShowArchive {
     const isOld = Math.max(terms.startsAt, terms.onSaleAt) + owedUs <= now;
     if (isOld || version < REFUND_METHODS) return false;
     const { payments, tickets } = this.office;
-    const isValid = (id: number): boolean => tickets.statusOf(id) === TicketStatus.Valid;
     const isCancelled = phase === SalePhase.Cancelled;
     if (this.office.deposits.all().some(({ showId }) => showId === terms.id)) return true;
     const { ledgerBook, dueRefunds } = this.office;
@@ -105,12 +104,13 @@ export class ShowArchive {
       return true;
     }
     return (
-      payments.owesFor(terms.id, dueRefunds.all()) || (isCancelled && tickets.ofShow(terms.id).some(isValid))
+      payments.owesFor(terms.id, dueRefunds.all()) ||
+      (isCancelled && [...tickets.of("showId", terms.id)].some(({ isValid }) => isValid))
     );
   }
 
   private isHeld({ terms }: Show): boolean {
-    return this.office.holds.pendingOf("showId", terms.id, 1).length > 0;
+    return this.office.holds.listPending("showId", terms.id, 1).length > 0;
   }
 
   private remove(show: Show, context: Context): void {
@@ -119,8 +119,8 @@ export class ShowArchive {
     // The organiser receives the amount due now, as far as the payee's balance allows.
     settlement.settle(show, context);
     let soldCount = 0;
-    for (const id of tickets.ofShow(showId)) {
-      if (tickets.statusOf(id) === TicketStatus.Valid) soldCount++;
+    for (const { id, isValid } of tickets.of("showId", showId)) {
+      if (isValid) soldCount++;
       forgetGuest(this.office, id, context);
       this.office.customFieldHandlers.leave(show, id, context);
       offers.delete(id);

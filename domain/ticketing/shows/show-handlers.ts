@@ -160,7 +160,7 @@ export class ShowHandlers {
     const { startsAt, onSaleAt } = show.terms;
     if (startsAt !== before.startsAt) {
       const changed = deadlines.moveDeadlines(show, before.startsAt, context);
-      for (const slot of changed) events.hold(slot, context);
+      for (const hold of changed) events.hold(hold, context);
       const hasDates = startsAt !== 0 && before.startsAt !== 0;
       if (hasDates) show.tariff.move(startsAt - before.startsAt, context.now);
     }
@@ -273,12 +273,12 @@ export class ShowHandlers {
   }
 
   private continueCancelling(show: Show, context: Context): void {
-    const { holds, holdLifecycle, events, showRefunds } = this.office;
-    const slots = holds.pendingOf("showId", show.terms.id, holdsPerStep);
-    for (const slot of slots) {
-      events.holdAndSeats(holdLifecycle.voidHold(slot, context), context);
+    const { holdLifecycle, events, showRefunds } = this.office;
+    const holds = this.office.holds.listPending("showId", show.terms.id, holdsPerStep);
+    for (const hold of holds) {
+      events.holdAndSeats(holdLifecycle.voidHold(hold, context), context);
     }
-    const isNext = slots.length < holdsPerStep;
+    const isNext = holds.length < holdsPerStep;
     const nextAt = isNext ? showRefunds.refundSome(show, context) : context.now + stepUs;
     if (nextAt !== undefined) new encoders.RefundsGoOn().schedule(context, nextAt, show.terms.id);
   }

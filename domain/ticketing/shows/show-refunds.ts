@@ -1,9 +1,9 @@
 import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
-import { TicketStatus } from "../ticketing-messages.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
+import type { Ticket } from "../tickets/ticket.ts";
 
 /** Most tickets that one step refunds. */
 const stepMax = 100;
@@ -25,15 +25,13 @@ export class ShowRefunds {
     const { tickets, refunds, settlement, events } = this.office;
     const { id: showId } = show.terms;
     if (show.settledAmount > 0) settlement.settle(show, context);
-    const valid: number[] = [];
-    const next = (ticketId: number): number => tickets.nextOf("showId", showId, ticketId);
-    let id = next(this.doneUpTo.get(showId) ?? 0);
-    for (; id !== 0 && valid.length <= stepMax; id = next(id)) {
+    const valid: Ticket[] = [];
+    for (const ticket of tickets.of("showId", showId, this.doneUpTo.get(showId))) {
       // The guest has to come for the money, and the ticket stays valid until then.
-      const isAtWindow = context.version >= REFUND_METHODS && this.office.charges.isPaidAtWindow(id);
-      if (tickets.statusOf(id) === TicketStatus.Valid && !isAtWindow) valid.push(id);
+      const isAtWindow = context.version >= REFUND_METHODS && this.office.charges.isPaidAtWindow(ticket.id);
+      if (ticket.isValid && !isAtWindow && valid.push(ticket) > stepMax) break;
     }
-    for (const ticketIds of this.byOrder(valid.slice(0, stepMax))) {
+    for (const ticketIds of byOrder(valid.slice(0, stepMax))) {
       const refund = refunds.refund(ticketIds, { keptAmount: 0, isFeeRefunded: true }, context);
       if (refund instanceof Rejection) return context.now + retryUs;
       events.refund(refund, context);
@@ -42,24 +40,24 @@ export class ShowRefunds {
     if (valid.length <= stepMax) this.doneUpTo.delete(showId);
     return valid.length > stepMax ? context.now + stepUs : undefined;
   }
+}
 
-  /** Joins neighbouring tickets of an order, whose buyer then gets one refund and one email. */
-  private byOrder(ticketIds: readonly number[]): number[][] {
-    const { tickets } = this.office;
-    const runs: number[][] = [];
-    for (const id of ticketIds) {
-      const run = runs.at(-1);
-      const isAlike =
-        run !== undefined &&
-        tickets.orderOf(id) !== 0 &&
-        tickets.orderOf(id) === tickets.orderOf(run[0]) &&
-        tickets.refundMethodOf(id) === tickets.refundMethodOf(run[0]) &&
-        // A refund frees places of one general-admission area.
-        tickets.pageOf(id).section[tickets.rowOf(id)] ===
-          tickets.pageOf(run[0]).section[tickets.rowOf(run[0])];
-      if (isAlike) run.push(id);
-      else runs.push([id]);
-    }
-    return runs;
+/** Joins neighbouring tickets of an order, whose buyer then gets one refund and one email. @returns their ids */
+function byOrder(tickets: readonly Ticket[]): number[][] {
+  const runs: number[][] = [];
+  for (const [nth, ticket] of tickets.entries()) {
+    if (nth > 0 && isRefundedWith(ticket, tickets[nth - 1])) runs.at(-1)!.push(ticket.id);
+    else runs.push([ticket.id]);
   }
+  return runs;
+}
+
+function isRefundedWith({ orderId, refundMethod, section }: Ticket, other: Ticket): boolean {
+  // A refund frees places of one general-admission area.
+  return (
+    orderId !== 0 &&
+    orderId === other.orderId &&
+    refundMethod === other.refundMethod &&
+    section === other.section
+  );
 }

@@ -1,13 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { categoryOf } from "../prices/seat-price.ts";
-import {
-  type Decoder,
-  encoders,
-  type Message,
-  RejectionCode,
-  SalePhase,
-  TicketStatus,
-} from "../ticketing-messages.ts";
+import { type Decoder, encoders, type Message, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { Takings } from "./takings.ts";
 import type { Office } from "../office/office.ts";
 
@@ -30,25 +23,24 @@ export class ShowReport {
     const show = shows.get(showId);
     if (!permissions.maySell(show, context)) return context.reject(RejectionCode.Forbidden);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
-    const takings = new Takings();
+    const takings = new Takings(context.version);
+    takings.addReceipts(show);
     let enteredCount = 0;
     const sales = new Map<number, Sales>();
-    for (const id of tickets.ofShow(showId)) {
-      const page = tickets.pageOf(id);
-      const at = tickets.rowOf(id);
-      if (page.enteredAt[at] !== 0) enteredCount++;
-      takings.addTicket(show, page, at, charges.enteredOf(id));
-      const isSold = page.status[at] === TicketStatus.Valid && show.phase !== SalePhase.Cancelled;
+    for (const ticket of tickets.of("showId", showId)) {
+      if (ticket.isUsed) enteredCount++;
+      takings.add(show, ticket, charges.enteredOf(ticket.id));
+      const isSold = ticket.isValid && show.phase !== SalePhase.Cancelled;
       if (!isSold) continue;
-      const price = page.price[at] - page.fee[at];
-      const priceType = page.priceType[at];
-      const category = categoryOf(show, page.seat[at], page.section[at]);
+      const price = ticket.priceWithoutFee;
+      const { priceType } = ticket;
+      const category = categoryOf(show, ticket.seat, ticket.section);
       const key = category * 256 + priceType;
       const { ticketCount, paidAmount } = sales.get(key) ?? { ticketCount: 0, paidAmount: 0 };
       sales.set(key, {
         category,
         priceType,
-        priceName: show.tariff.lists[page.priceList[at]].nameOf(category, priceType),
+        priceName: show.tariff.lists[ticket.priceList].nameOf(category, priceType),
         ticketCount: ticketCount + 1,
         paidAmount: paidAmount + price,
       });

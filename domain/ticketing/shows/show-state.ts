@@ -61,12 +61,18 @@ export const showParts: readonly StatePart<TicketingState>[] = [
   partOf(
     new StoredEntity("show", showFields),
     ({ catalogue: { shows } }) =>
-      Array.from(shows.values(), ({ terms, plan, phase, settledAmount }) => {
-        return { ...terms, chartId: plan.chart.id, phase, settledAmount };
+      Array.from(shows.values(), ({ terms, plan, phase, settledAmount, cashReceipts, cardReceipts }) => {
+        return { ...terms, chartId: plan.chart.id, phase, settledAmount, cashReceipts, cardReceipts };
       }),
-    ({ catalogue, office: { accounts } }, { chartId, phase, settledAmount, ...terms }) => {
+    (
+      { catalogue, office: { accounts } },
+      { chartId, phase, settledAmount, cashReceipts, cardReceipts, ...terms },
+    ) => {
       const show = new Show(terms, catalogue.plans.get(chartId)!, new Tariff(), accounts);
-      catalogue.shows.set(terms.id, Object.assign(show, { phase, settledAmount }));
+      catalogue.shows.set(
+        terms.id,
+        Object.assign(show, { phase, settledAmount, cashReceipts, cardReceipts }),
+      );
       catalogue.noteChange();
     },
   ),

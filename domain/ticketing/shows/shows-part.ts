@@ -15,6 +15,7 @@ import {
   BOOKS,
   KEPT_AMOUNTS,
   PAYMENT_LEDGER,
+  RECEIPT_SUMS,
   REFUND_METHODS,
   TAX_CORRECTIONS,
 } from "../ticketing-versions.ts";
@@ -24,10 +25,10 @@ const paidAmount = u53("revenue of valid tickets, and what the payee kept of ref
 const taxAmount = u53("tax contained in the revenue, rounded half up for each ticket", "minor units");
 const feeAmount = u53("booking fees paid in addition to the revenue", "minor units");
 const cashAmount = u53(
-  "part of revenue and fees that customers paid in cash at the box office",
+  "sum of the receipts in cash, with fees and deposits, less refunds; at least 0",
   "minor units",
 );
-const cardAmount = u53("part of revenue and fees that was paid by card or bank transfer", "minor units");
+const cardAmount = u53("the same of the receipts by card or bank transfer", "minor units");
 
 // Figures of both reports since version 3.
 const newerFigures = {
@@ -43,6 +44,16 @@ const newerFigures = {
   unpaidAmount: since(
     PAYMENT_LEDGER,
     optional(u53("part of revenue and fees whose payment was reversed", "minor units")),
+  ),
+  cashDeficitAmount: since(
+    RECEIPT_SUMS,
+    optional(
+      u53("amount by which the receipts in cash are below 0, after refunds of other payments", "minor units"),
+    ),
+  ),
+  cardDeficitAmount: since(
+    RECEIPT_SUMS,
+    optional(u53("the same of the receipts by card or bank transfer", "minor units")),
   ),
 };
 

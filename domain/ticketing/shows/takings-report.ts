@@ -29,7 +29,7 @@ export class TakingsReport {
       const { id, startsAt, organiserAccountId } = show.terms;
       const isAsked = show.terms.assetId === assetId && startsAt >= fromUs && startsAt < toUs;
       if (!isAsked || !permissions.maySell(show, context)) continue;
-      const account = accounts.get(organiserAccountId) ?? newAccount(organiserAccountId);
+      const account = accounts.get(organiserAccountId) ?? newAccount(organiserAccountId, context);
       accounts.set(organiserAccountId, account);
       accountOf.set(id, account);
       addShow(account, show);
@@ -49,20 +49,19 @@ export class TakingsReport {
   private addTickets(accountOf: ReadonlyMap<number, Account>): void {
     const { shows, tickets, charges } = this.office;
     if (accountOf.size === 0) return;
-    for (let id = tickets.next(0); id !== 0; id = tickets.next(id)) {
-      const page = tickets.pageOf(id);
-      const at = tickets.rowOf(id);
-      const showId = page.showId[at];
-      accountOf.get(showId)?.takings.addTicket(shows.get(showId)!, page, at, charges.enteredOf(id));
+    for (const ticket of tickets.all()) {
+      const { showId } = ticket;
+      accountOf.get(showId)?.takings.add(shows.get(showId)!, ticket, charges.enteredOf(ticket.id));
     }
   }
 }
 
-function newAccount(organiserAccountId: number): Account {
-  return { organiserAccountId, takings: new Takings(), showCount: 0, settledAmount: 0 };
+function newAccount(organiserAccountId: number, { version }: Context): Account {
+  return { organiserAccountId, takings: new Takings(version), showCount: 0, settledAmount: 0 };
 }
 
 function addShow(account: Account, show: Show): void {
   account.showCount++;
+  account.takings.addReceipts(show);
   account.settledAmount += show.settledAmount;
 }

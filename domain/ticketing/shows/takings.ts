@@ -1,8 +1,9 @@
 import { taxIn } from "../prices/share.ts";
 import type { Show } from "../halls/show.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
-import { TicketFlag, type TicketPage } from "../tickets/ticket-table.ts";
-import { RefundWay, SalePhase, TicketStatus } from "../ticketing-messages.ts";
+import { RefundWay, SalePhase } from "../ticketing-messages.ts";
+import { RECEIPT_SUMS } from "../ticketing-versions.ts";
+import type { Ticket } from "../tickets/ticket.ts";
 
 /** Revenue of tickets, in minor units of their asset. */
 export class Takings {
@@ -17,10 +18,7 @@ export class Takings {
   taxAmount = 0;
   /** Booking fees paid in addition to the revenue. */
   feeAmount = 0;
-  /**
-   * Part of revenue and fees that was paid in cash at the window. `cardAmount` is the part that was paid by
-   * card or bank transfer.
-   */
+  /** Sums of the receipts in cash, and by card or bank transfer. */
   cashAmount = 0;
   cardAmount = 0;
   /** Part whose payment was reversed. */
@@ -29,16 +27,24 @@ export class Takings {
   owedCount = 0;
   owedAmount = 0;
 
+  /** @param version before 7, shows have no sums of receipts, and the methods that paid for their tickets stand in */
+  constructor(private readonly version: number = 0) {}
+
+  addReceipts({ cashReceipts, cardReceipts }: Show): void {
+    this.cashAmount += cashReceipts;
+    this.cardAmount += cardReceipts;
+  }
+
   /** @param charges the ticket's shares in the ledger; undefined if its columns have its one payment */
-  addTicket({ terms, phase }: Show, page: TicketPage, at: number, charges?: readonly Charge[]): void {
-    const isValid = page.status[at] === TicketStatus.Valid;
+  add({ terms, phase }: Show, ticket: Ticket, charges?: readonly Charge[]): void {
+    const { isValid } = ticket;
     if (isValid && phase === SalePhase.Cancelled) {
       this.owedCount++;
-      this.owedAmount += page.price[at];
+      this.owedAmount += ticket.price;
       return;
     }
-    const price = earnedWith(page, at);
-    const fee = isValid ? page.fee[at] : Math.min(page.fee[at], page.keptAmount[at]);
+    const price = earnedWith(ticket);
+    const fee = isValid ? ticket.fee : Math.min(ticket.fee, ticket.keptAmount);
     if (isValid) this.ticketCount++;
     else {
       this.refundedCount++;
@@ -47,7 +53,7 @@ export class Takings {
     this.paidAmount += price;
     this.feeAmount += fee;
     this.taxAmount += taxIn(price, terms.taxPpm);
-    if (charges === undefined) return this.addOutside(paymentMethodOf(page, at), price + fee);
+    if (charges === undefined) return this.addOutside(ticket.refundMethod, price + fee);
     for (const { way, amount, isUnpaid } of charges) {
       if (isUnpaid === true) this.unpaidAmount += amount;
       else this.addOutside(way, amount);
@@ -55,15 +61,25 @@ export class Takings {
   }
 
   private addOutside(way: RefundWay, amount: number): void {
+    if (this.version >= RECEIPT_SUMS) return;
     if (way === RefundWay.Cash) this.cashAmount += amount;
     else if (way !== RefundWay.Account) this.cardAmount += amount;
   }
 
   /** Returns the figures for a reply. Those that earlier versions do not know are absent if they are 0. */
   toReply() {
-    const { keptAmount, owedCount, owedAmount, unpaidAmount, ...figures } = this;
+    const { ticketCount, refundedCount, paidAmount, taxAmount, feeAmount, cashAmount, cardAmount } = this;
+    const { keptAmount, owedCount, owedAmount, unpaidAmount } = this;
     return {
-      ...figures,
+      ticketCount,
+      refundedCount,
+      paidAmount,
+      taxAmount,
+      feeAmount,
+      cashAmount: Math.max(0, cashAmount),
+      cardAmount: Math.max(0, cardAmount),
+      cashDeficitAmount: cashAmount < 0 ? -cashAmount : undefined,
+      cardDeficitAmount: cardAmount < 0 ? -cardAmount : undefined,
       keptAmount: keptAmount || undefined,
       owedCount: owedCount || undefined,
       owedAmount: owedAmount || undefined,
@@ -73,13 +89,6 @@ export class Takings {
 }
 
 /** Calculates the payee's revenue of a ticket: its price without the fee, or what was kept of it. */
-export function earnedWith(page: TicketPage, at: number): number {
-  const paid = page.status[at] === TicketStatus.Valid ? page.price[at] : page.keptAmount[at];
-  return Math.max(0, paid - page.fee[at]);
-}
-
-function paymentMethodOf({ flags, paymentId }: TicketPage, at: number): RefundWay {
-  if ((flags[at] & TicketFlag.PaidOutside) === 0) return RefundWay.Account;
-  const isByCard = paymentId[at] !== 0 || (flags[at] & TicketFlag.ByTerminal) !== 0;
-  return isByCard ? RefundWay.Card : RefundWay.Cash;
+export function earnedWith(ticket: Ticket): number {
+  return Math.max(0, ticket.retainedAmount - ticket.fee);
 }

@@ -1,7 +1,7 @@
 import { AnyRequest } from "@lockstep/test-kit/drawing/any-request";
 import type { Random } from "@lockstep/test-kit/drawing/random";
 import { ticketingContract } from "../ticketing-contract.ts";
-import { HoldStatus, TicketStatus } from "../ticketing-messages.ts";
+
 import type { BoxOfficeHost } from "./ticketing-host.ts";
 
 const largest = Number.MAX_SAFE_INTEGER;
@@ -28,13 +28,12 @@ export const ticketingRequests: AnyRequest<BoxOfficeHost> = new AnyRequest(ticke
 
 function pendingHold({ ticketing }: BoxOfficeHost, random: Random): number {
   const { holds } = ticketing.office;
-  const pending = [...holds.id].filter((_, slot) => holds.status[slot] === HoldStatus.Pending);
+  const pending = holds.allPending().map(({ id }) => id);
   return random.pick([random.below(99), ...pending, ...pending]);
 }
 
 function validTicket({ ticketing }: BoxOfficeHost, random: Random): number {
   const { tickets } = ticketing.office;
-  const ids = Array.from({ length: tickets.lastId }, (_, at) => at + 1);
-  const valid = ids.filter((id) => tickets.has(id) && tickets.statusOf(id) === TicketStatus.Valid);
+  const valid = [...tickets.all()].filter(({ isValid }) => isValid).map(({ id }) => id);
   return random.pick([random.below(99), ...valid, ...valid]);
 }

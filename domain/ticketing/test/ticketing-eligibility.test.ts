@@ -1,14 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { ticketingContract } from "../ticketing-contract.ts";
-import {
-  PaymentOutcome,
-  PaymentStatus,
-  SalePhase,
-  SaleSwitch,
-  TicketStatus,
-  Together,
-} from "../ticketing-messages.ts";
+import { PaymentOutcome, PaymentStatus, SalePhase, SaleSwitch, Together } from "../ticketing-messages.ts";
 import { REJECTED_SHOW_CHANGES, STRICT_LIMITS } from "../ticketing-versions.ts";
 import { type BoxOfficeHost, type Caller, customer, type Message, operator } from "./ticketing-host.ts";
 import { drawn, holdDurationUs, showTerms } from "./ticketing-office.ts";
@@ -98,10 +91,8 @@ class Theatre {
   /** Counts Ann's tickets and held places, without the counter that the limit uses. */
   get annsCount(): number {
     const { tickets, holds } = this.host.ticketing.office;
-    const owned = tickets
-      .ofShow(showId)
-      .filter((id) => tickets.accountOf(id) === ann && tickets.statusOf(id) === TicketStatus.Valid);
-    return holds.pendingOf("accountId", ann).reduce((sum, slot) => sum + holds.count[slot], owned.length);
+    const owned = [...tickets.of("accountId", ann)].filter((each) => each.showId === showId && each.isValid);
+    return holds.listPending("accountId", ann).reduce((sum, hold) => sum + hold.seatCount, owned.length);
   }
 }
 

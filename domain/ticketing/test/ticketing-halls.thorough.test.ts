@@ -231,9 +231,8 @@ class BareService {
 
   timeOutAll(): void {
     const { holds } = this.ticketing.office;
-    for (const slot of holds.slotsById()) {
-      if (holds.status[slot] !== 1) continue;
-      this.service.onTimer(decoders.HoldEnds.templateId, holds.id[slot], NO_VIEW, this.context);
+    for (const { id } of holds.allPending()) {
+      this.service.onTimer(decoders.HoldEnds.templateId, id, NO_VIEW, this.context);
     }
   }
 }

@@ -4,7 +4,7 @@ import { Role } from "../../contract/context.ts";
 import { protocol } from "../../contract/protocol.ts";
 import { ticketingContract } from "../ticketing-contract.ts";
 import { type TicketingLimits, ticketingLimits } from "../ticketing-limits.ts";
-import { decoders, HoldStatus, ticketingCodecs, ticketingService } from "../ticketing-messages.ts";
+import { decoders, ticketingCodecs, ticketingService } from "../ticketing-messages.ts";
 import { Ticketing } from "../ticketing-service.ts";
 import { type Outcome, Scenario } from "../../contract/test/scenario.ts";
 import { loadState, recordState } from "../../contract/test/state-record.ts";
@@ -108,8 +108,8 @@ export class BoxOfficeHost {
     const { holds } = this.ticketing.office;
     const timers = this.scenario.pending.filter(([, kind]) => kind === decoders.HoldEnds.templateId);
     const wrong = timers.filter(([deadline, , key]) => {
-      const slot = holds.find(key);
-      return slot < 0 || holds.status[slot] !== HoldStatus.Pending || holds.deadline[slot] !== deadline;
+      const hold = holds.get(key);
+      return !hold?.isPending || hold.deadline !== deadline;
     });
     if (timers.length !== holds.pendingCount) return ["a hold without a timer"];
     return wrong.map(([, , key]) => `the timer of hold ${key} is wrong`);

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { Payouts } from "../ledger/payouts.ts";
-import { Takings } from "../shows/takings.ts";
+import { ReceiptBook } from "../books/receipt-book.ts";
 import { LedgerBook } from "../ledger/ledger-book.ts";
 import { PayersSeason } from "./ticketing-payers.ts";
 
@@ -34,16 +34,16 @@ test("the seasons notice a payout that a recorded transfer funds", () => {
   expect(play).toThrow(/each payer gets back what she paid|every report equals the ledger/);
 });
 
-test("the seasons notice a report that counts a refunded ticket by its first method", () => {
-  const addTicket = original(Takings.prototype, "addTicket");
-  vi.spyOn(Takings.prototype, "addTicket").mockImplementation(function (
-    this: Takings,
+test("the seasons notice a report that counts a refund by the method of its payment", () => {
+  const change = original(ReceiptBook.prototype, "paymentMethodChanged");
+  vi.spyOn(ReceiptBook.prototype, "paymentMethodChanged").mockImplementation(function (
+    this: ReceiptBook,
     show,
-    page,
-    at,
-    charges,
+    ...rest
   ) {
-    addTicket.call(this, show, page, at, page.keptAmount[at] > 0 ? undefined : charges);
+    const { cashReceipts, cardReceipts } = show;
+    change.call(this, show, ...rest);
+    Object.assign(show, { cashReceipts, cardReceipts });
   });
-  expect(play).toThrow("every report equals the ledger");
+  expect(play).toThrow("less its receipts");
 });

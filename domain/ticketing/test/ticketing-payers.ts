@@ -1,5 +1,6 @@
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
+import { Rejection } from "../../contract/rejection.ts";
 import { isLive, totalOf } from "../ledger/ledger-payment.ts";
 import type { Payout } from "../ledger/payouts.ts";
 import {
@@ -44,11 +45,13 @@ export class PayersSeason {
   private readonly venue: LedgerHost;
   private readonly parties: Party[] = [];
   private readonly endToEndIds = new Set<number>();
+  /** What the upgrade has counted for another show, because the ledger names one show for each payment. */
+  private readonly misplaced = new Map<number, readonly number[]>();
   private version: number;
 
   constructor(private readonly seed: number) {
     this.random = new Random(seed);
-    this.version = this.random.pick([5, 6, 6]);
+    this.version = this.random.pick([5, 6, 7, 7]);
     this.venue = new LedgerHost(this.version);
   }
 
@@ -59,6 +62,7 @@ export class PayersSeason {
     }
     for (let step = 0; step < 150; step++) {
       if (step === 40 && this.version < 6) venue.host.activate((this.version = 6));
+      if (step === 80 && this.version < 7) this.activateReceiptSums();
       const steps = Object.entries(
         this.version < 6 ? this.officeSteps : { ...this.officeSteps, ...this.ledgerSteps },
       );
@@ -153,6 +157,15 @@ export class PayersSeason {
       this.venue.transfer(party, amount, iban);
       return move(party, iban, amount);
     },
+    "transfer without an invoice": (party) => {
+      if (this.version < 7) return false;
+      const [amount, iban] = [this.amountFor(party), this.ibanFor(party)];
+      const received = this.venue.asBank(({ orderTransfers }, context) =>
+        orderTransfers.receive(party.orderId, amount, { assetId: 1, ...this.venue.entry(iban) }, context),
+      );
+      return !(received instanceof Rejection) && move(party, iban, amount);
+    },
+    "refund by another method": (party) => this.random.chance(0.4) && this.payBackOtherwise(party),
     confirmation: (party) => this.confirm(party),
     reversal: (party) => {
       const wrong = this.venue
@@ -282,6 +295,41 @@ export class PayersSeason {
     return move(party, way, -amount);
   }
 
+  /** Pays a refund from the drawer, or one that is due there by transfer. */
+  private payBackOtherwise(party: Party): boolean {
+    const refund = this.venue.owed.find(
+      ({ orderId, way, isUnconfirmed, fileId }) =>
+        orderId === party.orderId && way !== Card && isUnconfirmed !== true && fileId === undefined,
+    );
+    // The ledger of version 6 does not keep that a card was refunded in cash.
+    if (refund === undefined || (refund.way === Terminal && this.version < 7)) return false;
+    const { refundId, way, amount } = refund;
+    party.isPooled = true;
+    this.venue.send("PayRefund", { refundId, amount, isByTransfer: way === Cash, isInCash: way !== Cash });
+    return way === Cash || move(party, Cash, -amount);
+  }
+
+  private activateReceiptSums(): void {
+    this.venue.host.activate((this.version = 7));
+    for (const showId of PRICES.keys()) this.misplaced.set(showId, this.reportLessReceipts(showId));
+    for (const nth of [0, 1]) {
+      this.expect(
+        REPORTS,
+        "error of the first sums",
+        sum([...this.misplaced.values()], (each) => each[nth]!),
+        0,
+      );
+    }
+  }
+
+  /** Compares a show's cash, and its cards and transfers. */
+  private reportLessReceipts(showId: number): number[] {
+    const report = this.venue.ask<Message<"ShowReportDetails">>("ShowReport", { showId });
+    const booked = (...ways: unknown[]): number =>
+      this.venue.booked((each) => each["showId"] === showId && ways.includes(each["way"]));
+    return [cashOf(report) - booked(Cash), cardsOf(report) - booked(Card, Terminal, Transfer)];
+  }
+
   /** A statement shows what was really sent for a recorded transfer, or the clerk reverses what it does not show. */
   private confirm(party: Party): boolean {
     const [claim] = this.venue.office.incoming.unconfirmed(party.orderId);
@@ -395,13 +443,25 @@ export class PayersSeason {
       fromUs: 0,
       toUs: 2 ** 52,
     }).organisers;
-    for (const figure of ["paidAmount", "feeAmount", "cashAmount", "cardAmount"] as const) {
+    for (const figure of ["paidAmount", "feeAmount"] as const) {
       this.expect(
         REPORTS,
         `takings' ${figure}`,
         takings[figure],
         sum(reports, (report) => report[figure]),
       );
+    }
+    this.expect(REPORTS, "takings' cash", cashOf(takings), sum(reports, cashOf));
+    this.expect(REPORTS, "takings' cards and transfers", cardsOf(takings), sum(reports, cardsOf));
+    for (const showId of this.version < 7 ? [] : PRICES.keys()) {
+      for (const [nth, difference] of this.reportLessReceipts(showId).entries()) {
+        this.expect(
+          REPORTS,
+          `report of show ${showId} less its receipts`,
+          difference,
+          this.misplaced.get(showId)?.[nth] ?? 0,
+        );
+      }
     }
     const payments = parties.flatMap((party) => venue.payments(party));
     const revenue = takings.paidAmount + takings.feeAmount;
@@ -414,6 +474,9 @@ export class PayersSeason {
     const all = this.real(Account, Cash, Card, Terminal, Transfer, Prepaid) + unseen;
     this.expect(REPORTS, "revenue", revenue + sum(payments, ({ balance }) => balance) + totalOf(dues), all);
     if (parties.some(({ isPooled }) => isPooled)) return;
+    const debts = sum(payments, ({ balance }) => Math.max(0, -balance));
+    this.expect(REPORTS, "debts", takings.unpaidAmount ?? 0, debts);
+    if (this.version >= 7) return;
     const deposited = (...ways: PaymentWay[]): number =>
       sum(payments, ({ way, balance }) => (ways.includes(way) ? Math.max(0, balance) : 0));
     this.expect(REPORTS, "cash", takings.cashAmount + deposited(Cash), this.real(Cash));
@@ -423,12 +486,6 @@ export class PayersSeason {
       takings.cardAmount + deposited(Terminal, Transfer) + totalOf(dues),
       this.real(Card, Terminal, Transfer) + unseen,
     );
-    this.expect(
-      REPORTS,
-      "debts",
-      takings.unpaidAmount ?? 0,
-      sum(payments, ({ balance }) => Math.max(0, -balance)),
-    );
   }
 
   private close(): void {
@@ -436,6 +493,7 @@ export class PayersSeason {
     for (const showId of PRICES.keys()) venue.send("CancelShow", { showId }, operator);
     venue.wait(1);
     for (const party of parties) while (this.confirm(party) || this.withTicket(party, "ReturnTickets", {}));
+    for (const party of parties.filter(({ isPooled }) => isPooled)) this.payBackOtherwise(party);
     for (const party of parties) while (this.payBack(party) || this.file() || this.debit());
     this.check();
     this.expect(PAYERS, "refunds left", venue.owed.length, 0);
@@ -448,7 +506,7 @@ export class PayersSeason {
       }
     }
     for (const _turn of [1, 2]) venue.wait(800);
-    venue.host.restart(6);
+    venue.host.restart(7);
     this.expect(BANK, "shows left", venue.office.shows.size, 0);
     this.expect(
       BANK,
@@ -469,6 +527,13 @@ function move({ paid }: Party, purse: PaymentWay | string, amount: number): true
   paid.set(purse, (paid.get(purse) ?? 0) + amount);
   return true;
 }
+
+type Figures = Pick<
+  Message<"ShowReportDetails">,
+  "cashAmount" | "cardAmount" | "cashDeficitAmount" | "cardDeficitAmount"
+>;
+const cashOf = ({ cashAmount, cashDeficitAmount = 0 }: Figures): number => cashAmount - cashDeficitAmount;
+const cardsOf = ({ cardAmount, cardDeficitAmount = 0 }: Figures): number => cardAmount - cardDeficitAmount;
 
 const sum = <Row>(rows: readonly Row[], valueOf: (row: Row) => number): number =>
   rows.reduce((total, row) => total + valueOf(row), 0);

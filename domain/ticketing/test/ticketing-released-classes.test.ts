@@ -7,7 +7,7 @@ import { Till } from "../deprecated/money.ts";
 import { type ReleasedOffice, Ticketing } from "../deprecated/office.ts";
 import { checkHolds, OfficeChange } from "../deprecated/office-change.ts";
 import { WHEELCHAIRS_UNSPECIFIED } from "../seating/kept-seats.ts";
-import { encoders, RejectionCode } from "../ticketing-messages.ts";
+import { encoders, RefundWay, RejectionCode, TicketStatus } from "../ticketing-messages.ts";
 import { BoxOfficeHost, type Caller, customer, type Message, operator } from "./ticketing-host.ts";
 import { buy, given, hall, holdSeats, seatPrice, showTerms } from "./ticketing-office.ts";
 
@@ -86,6 +86,40 @@ describe.each([2, 5])("in version %i", (version) => {
       new PaymentHandlers(office).sellAtWindow([1], false, "", context);
     });
     expect(sold).toEqual(present.send("SellHold", { holdId: 1 }).slice(1));
+  });
+
+  test("members of the office take and return slots", () => {
+    const { old } = offices();
+    old.send("RequestPayment", { holdId: 1, others: [] }, customer(2));
+    run(old, customer(2), (office, context) => {
+      const { holds, deadlines, ledger, outageWatch, payments, paymentHandlers, reservationNotices } = office;
+      const slot = holds.find(1);
+      const later = holds.deadline[slot] + 1;
+      deadlines.keepUntil(slot, later, context);
+      expect([holds.deadline[slot], ledger.dueFor(0, [slot])]).toEqual([later, 2 * seatPrice]);
+      expect(ledger.unpaidOf(holds.noteOf(slot).orderId, 2).slots).toEqual([slot]);
+      expect(paymentHandlers.takePlaces(payments.get(1)!, context)).toEqual([slot]);
+      expect([outageWatch.mayKeep(slot, context), outageWatch.look(context)]).toEqual([false, []]);
+      expect(reservationNotices.orderOf(holds.find(99), context)).toBe(0);
+      office.emailHandlers.seatsHeld(slot, context);
+    });
+  });
+
+  test("the table of tickets answers by id", () => {
+    const { old } = offices();
+    buy(old, 1);
+    const { tickets } = (old.ticketing as OldService).office;
+    expect([tickets.has(3), tickets.ofShow(7), tickets.accountOf(2), tickets.holdOf(2)]).toEqual([
+      false,
+      [1, 2],
+      2,
+      1,
+    ]);
+    tickets.notePaymentMethod(2, RefundWay.Terminal, 0);
+    expect([tickets.statusOf(2), tickets.refundMethodOf(2)]).toEqual([
+      TicketStatus.Valid,
+      RefundWay.Terminal,
+    ]);
   });
 
   test("HoldChecks remembers the caller, and the service does not use that", () => {

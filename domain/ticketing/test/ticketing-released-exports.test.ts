@@ -9,6 +9,16 @@ import {
   readSeatNames,
 } from "../deprecated/office-change.ts";
 import { OwnSeats } from "../deprecated/own-seats.ts";
+import {
+  changedDiscount,
+  earnedWith,
+  exchangedPrice,
+  holdAmount,
+  priceTypesAt,
+  seatPrice as priceOfSeat,
+  Takings,
+} from "../deprecated/tables.ts";
+import { normalPriceType } from "../prices/tariff.ts";
 import { RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import { customer } from "./ticketing-host.ts";
 import { buy, drawing, drawn, holdSeats, placePrice, seatPrice } from "./ticketing-office.ts";
@@ -69,4 +79,22 @@ test("OwnSeats takes a seat from a hold, and then restores or reprices the hold"
   expect([drawing(host), own.givers]).toEqual(["hh....", []]);
   own.take(show, 2, Int32Array.of(1), 1, version);
   expect([own.settle(show), office.holds.amount[1]]).toEqual([office.holds.deadline[1], seatPrice]);
+});
+
+test("prices take the slot of a hold, and the page and row of a ticket", () => {
+  const { host, office, show } = held();
+  const { holds, tickets } = office;
+  const slot = holds.find(1);
+  expect([holdAmount(show, holds, slot), priceOfSeat(show, holds, slot, 1, 1)]).toEqual([
+    2 * seatPrice,
+    seatPrice,
+  ]);
+  expect(priceTypesAt(show, holds, slot, Int32Array.of(0, 1), Int32Array.of(2))).toEqual([normalPriceType]);
+  expect(changedDiscount(office, slot, holds.placesOf(slot), version)).toBeUndefined();
+  buy(host, 1);
+  const [page, at, takings] = [tickets.pageOf(2), tickets.rowOf(2), new Takings()];
+  takings.addTicket(show, page, at);
+  expect([takings.paidAmount, earnedWith(page, at)]).toEqual([seatPrice, seatPrice]);
+  const standing = { show, area: 1, seats: new Int32Array(0) };
+  expect(exchangedPrice(show, page, at, standing, 0, context).price).toBe(placePrice);
 });

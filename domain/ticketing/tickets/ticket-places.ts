@@ -7,9 +7,9 @@ export function placesOfTickets(tickets: TicketTable, ticketIds: readonly number
   const seats: number[] = [];
   let area: number = noSection;
   for (const ticketId of ticketIds) {
-    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
-    if (page.seat[at] === noSeat) area = page.section[at];
-    else seats.push(page.seat[at]);
+    const ticket = tickets.known(ticketId);
+    if (ticket.seat === noSeat) area = ticket.section;
+    else seats.push(ticket.seat);
   }
   return { area, seats: Int32Array.from(seats).sort() };
 }

@@ -2,17 +2,8 @@ import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { type Charge, paidAmong, sumOf } from "../payments/ticket-charges.ts";
-import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
-import { encoders, RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
-import {
-  KEPT_AMOUNTS,
-  LARGER_VENUES,
-  NO_REFUNDS_INSIDE,
-  ORDER_LEDGER,
-  REFUND_METHODS,
-} from "../ticketing-versions.ts";
-import { TicketFlag, ticketTime } from "./ticket-table.ts";
-import { refundThroughHolder } from "../legacy/account-money.ts";
+import { seatsPerHoldMax } from "../ticketing-limits.ts";
+import { encoders, RefundWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import type { ChangedPlaces } from "../holds/places.ts";
 import type { Repayment } from "../payments/ticket-money.ts";
@@ -55,7 +46,7 @@ export interface RefundResult extends RefundedMoney {
 /** Refunds tickets and frees their seats. A method that returns a `Rejection` has changed nothing. */
 export class TicketRefunds {
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "accounts"
       | "shows"
@@ -74,23 +65,21 @@ export class TicketRefunds {
   /** Refunds `count` tickets of one purchase, from `firstTicketId` on. */
   refundTickets(firstTicketId: number, count: number, context: Context): RefundResult | Rejection {
     const { tickets, shows, permissions } = this.office;
-    const countMax = context.version >= LARGER_VENUES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
-    if (count < 1 || count > countMax) return new Rejection(RejectionCode.CountOutOfRange, count);
+    if (count < 1 || count > seatsPerHoldMax) return new Rejection(RejectionCode.CountOutOfRange, count);
     const show = shows.get(tickets.showOf(firstTicketId));
     if (!permissions.maySell(show, context)) return new Rejection(RejectionCode.Forbidden);
     const ticketIds = Array.from({ length: count }, (_, at) => firstTicketId + at);
-    const holdId = show === undefined ? 0 : tickets.holdOf(firstTicketId);
+    const first = tickets.get(firstTicketId);
     for (const ticketId of ticketIds) {
-      if (!tickets.has(ticketId)) return new Rejection(RejectionCode.UnknownTicket, ticketId);
+      const ticket = tickets.get(ticketId);
+      if (ticket === undefined) return new Rejection(RejectionCode.UnknownTicket, ticketId);
       // Tickets that were given to another account or exchanged for another show need a refund of their own.
       const isAlike =
-        tickets.holdOf(ticketId) === holdId &&
-        tickets.showOf(ticketId) === tickets.showOf(firstTicketId) &&
-        tickets.accountOf(ticketId) === tickets.accountOf(firstTicketId);
+        ticket.holdId === first?.holdId &&
+        ticket.showId === first.showId &&
+        ticket.accountId === first.accountId;
       if (!isAlike) return new Rejection(RejectionCode.NotOnePurchase, ticketId);
-      if (tickets.statusOf(ticketId) === TicketStatus.Refunded) {
-        return new Rejection(RejectionCode.TicketRefunded, ticketId);
-      }
+      if (!ticket.isValid) return new Rejection(RejectionCode.TicketRefunded, ticketId);
     }
     return this.return(ticketIds, 0, context);
   }
@@ -102,15 +91,15 @@ export class TicketRefunds {
   return(ticketIds: readonly number[], keptAmount: number, context: Context): RefundResult | Rejection {
     const { tickets, shows } = this.office;
     const isCancelled = shows.get(tickets.showOf(ticketIds[0]))!.phase === SalePhase.Cancelled;
-    const inside = ticketIds.find((id) => (tickets.flagsOf(id) & TicketFlag.Inside) !== 0);
-    if (inside !== undefined && !isCancelled && context.version >= NO_REFUNDS_INSIDE) {
+    const inside = ticketIds.find((id) => tickets.known(id).isInside);
+    if (inside !== undefined && !isCancelled) {
       return new Rejection(RejectionCode.TicketUsed, inside);
     }
     // A fee for the return of tickets that were never paid would stay behind as a debt.
     const isUnpaid = ticketIds.every((id) =>
       this.office.charges.enteredOf(id)?.some((each) => each.isUnpaid),
     );
-    const isWhole = (isCancelled && context.version >= REFUND_METHODS) || isUnpaid;
+    const isWhole = isCancelled || isUnpaid;
     return this.refund(ticketIds, { keptAmount: isWhole ? 0 : keptAmount, isFeeRefunded: isWhole }, context);
   }
 
@@ -120,10 +109,9 @@ export class TicketRefunds {
    */
   refund(ticketIds: readonly number[], terms: RefundTerms, context: Context): RefundResult | Rejection {
     const { tickets, shows, hooks } = this.office;
-    const [first] = ticketIds;
-    const show = shows.get(tickets.showOf(first))!;
-    const way = tickets.refundMethodOf(first);
-    const other = ticketIds.find((id) => tickets.refundMethodOf(id) !== way);
+    const first = tickets.known(ticketIds[0]);
+    const show = shows.get(first.showId)!;
+    const other = ticketIds.find((id) => tickets.known(id).refundMethod !== first.refundMethod);
     if (other !== undefined) return new Rejection(RejectionCode.NotOnePurchase, other);
     const amountOf = (): number => sumOf(ticketIds.flatMap((ticketId) => this.partsOf(ticketId, terms)));
     const money =
@@ -136,7 +124,7 @@ export class TicketRefunds {
     const refund = {
       ...money,
       show,
-      accountId: tickets.accountOf(first),
+      accountId: first.accountId,
       freed: placesOfTickets(tickets, ticketIds),
     };
     this.cancelTickets(refund, context);
@@ -164,16 +152,15 @@ export class TicketRefunds {
 
   private keptFeeOf(ticketId: number, { isFeeRefunded }: RefundTerms): number {
     const { tickets } = this.office;
-    return isFeeRefunded ? 0 : tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
+    return isFeeRefunded ? 0 : tickets.known(ticketId).fee;
   }
 
-  private payBack(
+  protected payBack(
     show: Show,
     ticketIds: readonly number[],
     terms: RefundTerms,
     context: Context,
   ): RefundedMoney | Rejection {
-    if (context.version < REFUND_METHODS) return refundThroughHolder(this.office, ticketIds, terms);
     const { tickets, money } = this.office;
     const refunded: RefundedTicket[] = [];
     const charges: Charge[] = [];
@@ -182,7 +169,7 @@ export class TicketRefunds {
       const parts = this.partsOf(ticketId, terms);
       refunded.push({ ticketId, amount: sumOf(parts), paymentId: 0, charges: parts.toReversed() });
       charges.push(...parts);
-      if (terms.isFeeRefunded) fee += tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
+      if (terms.isFeeRefunded) fee += tickets.known(ticketId).fee;
     }
     const repayment = money.payBack(show, charges, fee, context);
     if (repayment instanceof Rejection) return repayment;
@@ -192,28 +179,28 @@ export class TicketRefunds {
     // A reply names the method of what is not cash. Tickets of a purchase with several methods all name the first one.
     const paid = paidAmong(charges);
     const named = paid.find(({ way }) => way !== RefundWay.Cash) ?? paid.at(0);
-    const isNamed = named !== undefined && context.version >= ORDER_LEDGER;
-    const method = isNamed ? named.way : tickets.refundMethodOf(ticketIds[0]);
+    const method = named?.way ?? tickets.known(ticketIds[0]).refundMethod;
     return { tickets: refunded, amount: sumOf(charges), method, repayment };
   }
 
   /** Restores the seats of refunded tickets to their state before the hold. */
-  private cancelTickets({ show, accountId, tickets: refunded, freed }: RefundResult, context: Context): void {
-    const { version } = context;
+  protected cancelTickets(
+    { show, accountId, tickets: refunded, freed }: RefundResult,
+    context: Context,
+  ): void {
     const { tickets, offers, ticketCosts, charges } = this.office;
     let counted = 0;
     for (const { ticketId, amount } of refunded) {
-      const page = tickets.pageOf(ticketId);
-      const at = tickets.rowOf(ticketId);
-      tickets.cancel(ticketId, ticketTime(context));
-      if (version >= KEPT_AMOUNTS) page.keptAmount[at] = page.price[at] - amount;
+      const ticket = tickets.known(ticketId);
+      tickets.cancel(ticketId, context.now);
+      ticket.keptAmount = ticket.price - amount;
       offers.delete(ticketId);
       ticketCosts.byTicket.delete(ticketId);
       charges.byTicket.delete(ticketId);
-      if ((page.flags[at] & TicketFlag.ByOffice) === 0) counted++;
-      if (page.seat[at] === noSeat) {
-        show.generalAdmissionSold[page.section[at]]--;
-        show.sectionFree[page.section[at]]++;
+      if (!ticket.isByOffice) counted++;
+      if (ticket.seat === noSeat) {
+        show.generalAdmissionSold[ticket.section]--;
+        show.sectionFree[ticket.section]++;
       }
     }
     show.freeSeats(freed.seats, freed.seats.length);

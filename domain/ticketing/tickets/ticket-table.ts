@@ -1,4 +1,4 @@
-import type { ArrayCopier, Context } from "../../contract/context.ts";
+import type { ArrayCopier } from "../../contract/context.ts";
 import {
   copyTable,
   f64,
@@ -10,25 +10,13 @@ import {
 } from "../../contract/services/state/stored-columns.ts";
 import { since } from "../../contract/services/state/stored-entity.ts";
 import { normalPriceType } from "../prices/tariff.ts";
-import { RefundWay, TicketStatus } from "../ticketing-messages.ts";
+import { TicketStatus } from "../ticketing-messages.ts";
 import { KEPT_AMOUNTS, LATE_SCANS, ORDERS, RESALE_CAPS, WIDER_STATE } from "../ticketing-versions.ts";
+import { Ticket, TicketFlag } from "./ticket.ts";
+import { invariant } from "../../contract/values/invariant.ts";
 
 /** Tickets of one page: a power of two, so that a few bits of the ticket's id are its row. */
 const ticketsPerPage = 8_192;
-
-/** Bits of `TicketPage.flags`. */
-export const TicketFlag = {
-  /** Ticket of the office's sales, which does not count against the customer's limit. */
-  ByOffice: 1,
-  /** Ticket whose holder is in the venue. */
-  Inside: 2,
-  /** Ticket paid with money from outside, through a payment service or in cash. */
-  PaidOutside: 4,
-  /** Ticket paid by card at the window's terminal, not in cash. */
-  ByTerminal: 8,
-  /** Ticket with the discount of a subscription, since version 4. */
-  Subscription: 16,
-} as const;
 
 /** Fields of a ticket, in the order of snapshots. */
 export const ticketFields = {
@@ -68,16 +56,30 @@ export const ticketFields = {
   orderId: since(ORDERS, f64, 0),
 };
 
-/** Returns the time to note in a ticket: none before the version whose snapshots have it. */
-export const ticketTime = ({ now, version }: Context): number => (version >= LATE_SCANS ? now : 0);
-
 /** Page of tickets with consecutive ids, in columns. */
 export class TicketPage extends tableOf(ticketFields) {
   /** Number of remembered tickets on the page. */
   count = 0;
 }
 
-type TicketOwner = "showId" | "accountId" | "orderId";
+export type NewTicket = Pick<
+  Ticket,
+  | "showId"
+  | "accountId"
+  | "holdId"
+  | "orderId"
+  | "seat"
+  | "section"
+  | "price"
+  | "fee"
+  | "priceType"
+  | "priceList"
+  | "isByOffice"
+  | "isSubscription"
+  | "soldAt"
+>;
+
+export type TicketOwner = "showId" | "accountId" | "orderId";
 
 export interface TicketsCopy {
   readonly lastId: number;
@@ -87,6 +89,8 @@ export interface TicketsCopy {
 /**
  * Pages of tickets by id, from 1. Refunded tickets stay, so that the holder of a seat can be found. When a
  * show leaves memory, the table forgets its tickets, and drops pages without tickets.
+ *
+ * Rules use `add`, and the views of `get`, `known`, `all` and `of`. Pages and rows are for `Ticket` and for snapshots.
  */
 export class TicketTable {
   /** Last assigned id. */
@@ -100,9 +104,37 @@ export class TicketTable {
   /** Pages by number, in ascending order. Partitions and restores leave wide gaps. */
   private readonly pages = new Map<number, TicketPage>();
 
-  has(ticketId: number): boolean {
+  get(ticketId: number): Ticket | undefined {
     const page = this.pages.get(Math.floor(ticketId / ticketsPerPage));
-    return page !== undefined && page.status[this.rowOf(ticketId)] !== 0;
+    const row = this.rowOf(ticketId);
+    return page === undefined || page.status[row] === 0 ? undefined : new Ticket(ticketId, page, row);
+  }
+
+  /** Returns a ticket that must be there, such as one that `selectTickets` has accepted. */
+  known(ticketId: number): Ticket {
+    const ticket = this.get(ticketId);
+    invariant(ticket !== undefined);
+    return ticket;
+  }
+
+  /** Iterates over all tickets after an id, in the order of their ids. */
+  *all(afterId: number = 0): Generator<Ticket> {
+    for (let id = this.next(afterId); id !== 0; id = this.next(id)) yield this.known(id);
+  }
+
+  /** Iterates over the tickets of a show, an account or an order, in the order of their ids. */
+  *of(
+    owner: TicketOwner,
+    ownerId: number,
+    afterId: number = 0,
+    countMax: number = Infinity,
+  ): Generator<Ticket> {
+    let id = afterId;
+    for (let count = 0; count < countMax; count++) {
+      id = this.nextOf(owner, ownerId, id);
+      if (id === 0) return;
+      yield this.known(id);
+    }
   }
 
   pageOf(ticketId: number): TicketPage {
@@ -116,57 +148,27 @@ export class TicketTable {
 
   /** Finds the show of a ticket. @returns 0 for an unknown ticket */
   showOf(ticketId: number): number {
-    return this.has(ticketId) ? this.pageOf(ticketId).showId[this.rowOf(ticketId)] : 0;
+    return this.get(ticketId)?.showId ?? 0;
   }
 
-  accountOf(ticketId: number): number {
-    return this.pageOf(ticketId).accountId[this.rowOf(ticketId)];
-  }
-
-  holdOf(ticketId: number): number {
-    return this.pageOf(ticketId).holdId[this.rowOf(ticketId)];
-  }
-
-  orderOf(ticketId: number): number {
-    return this.pageOf(ticketId).orderId[this.rowOf(ticketId)];
-  }
-
-  statusOf(ticketId: number): number {
-    return this.pageOf(ticketId).status[this.rowOf(ticketId)];
-  }
-
-  flagsOf(ticketId: number): number {
-    return this.pageOf(ticketId).flags[this.rowOf(ticketId)];
-  }
-
-  /** Finds the payment method of a refund: money goes back to where it came from. */
-  refundMethodOf(ticketId: number): RefundWay {
-    const flags = this.flagsOf(ticketId);
-    if ((flags & TicketFlag.PaidOutside) === 0) return RefundWay.Account;
-    if ((flags & TicketFlag.ByTerminal) !== 0) return RefundWay.Terminal;
-    const { paymentId } = this.pageOf(ticketId);
-    return paymentId[this.rowOf(ticketId)] === 0 ? RefundWay.Cash : RefundWay.Card;
-  }
-
-  /**
-   * Notes that an account has paid for the ticket or a part of it. Refunds then go to the account, not to a
-   * payment service.
-   */
-  notePaidByAccount(ticketId: number): void {
+  /** Adds a valid ticket that its account has paid. @returns its id */
+  add(ticket: NewTicket): number {
+    const ticketId = this.issue(ticket.soldAt);
     const page = this.pageOf(ticketId);
-    const at = this.rowOf(ticketId);
-    page.paymentId[at] = 0;
-    page.flags[at] &= ~(TicketFlag.PaidOutside | TicketFlag.ByTerminal);
-  }
-
-  /** Notes the method of the payment that bought the ticket from its former holder. */
-  notePaymentMethod(ticketId: number, way: RefundWay, paymentId: number): void {
-    const page = this.pageOf(ticketId);
-    const at = this.rowOf(ticketId);
-    page.paymentId[at] = paymentId;
-    page.flags[at] &= ~(TicketFlag.PaidOutside | TicketFlag.ByTerminal);
-    if (way !== RefundWay.Account) page.flags[at] |= TicketFlag.PaidOutside;
-    if (way === RefundWay.Terminal) page.flags[at] |= TicketFlag.ByTerminal;
+    const row = this.rowOf(ticketId);
+    page.showId[row] = ticket.showId;
+    page.accountId[row] = ticket.accountId;
+    page.holdId[row] = ticket.holdId;
+    page.orderId[row] = ticket.orderId;
+    page.seat[row] = ticket.seat;
+    page.section[row] = ticket.section;
+    page.price[row] = ticket.price;
+    page.fee[row] = ticket.fee;
+    page.priceType[row] = ticket.priceType;
+    page.priceList[row] = ticket.priceList;
+    page.flags[row] =
+      (ticket.isByOffice ? TicketFlag.ByOffice : 0) | (ticket.isSubscription ? TicketFlag.Subscription : 0);
+    return ticketId;
   }
 
   /** Issues a valid ticket. The caller fills in the columns. @returns its id */
@@ -207,7 +209,7 @@ export class TicketTable {
 
   forget(ticketId: number): void {
     const page = this.pageOf(ticketId);
-    if (this.statusOf(ticketId) === TicketStatus.Valid) this.validCount--;
+    if (page.status[this.rowOf(ticketId)] === TicketStatus.Valid) this.validCount--;
     page.status[this.rowOf(ticketId)] = 0;
     page.count--;
     this.count--;
@@ -241,17 +243,6 @@ export class TicketTable {
       else return next + row - from;
     }
     return 0;
-  }
-
-  ofShow(showId: number): number[] {
-    return this.allOf("showId", showId);
-  }
-
-  allOf(column: TicketOwner, value: number): number[] {
-    const ticketIds: number[] = [];
-    let ticketId = this.nextOf(column, value, 0);
-    for (; ticketId !== 0; ticketId = this.nextOf(column, value, ticketId)) ticketIds.push(ticketId);
-    return ticketIds;
   }
 
   copyState(copy: ArrayCopier): TicketsCopy {

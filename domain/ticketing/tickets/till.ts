@@ -5,14 +5,14 @@ import { Rejection } from "../../contract/rejection.ts";
 import { noSection, type Places } from "../holds/places.ts";
 import { categoryOf, holdFee, officePrice, seatFee, seatPrice } from "../prices/seat-price.ts";
 import { normalPriceType } from "../prices/tariff.ts";
-import { noSeat, type Show } from "../halls/show.ts";
-import { TicketFlag, ticketTime } from "./ticket-table.ts";
-import { encoders, HoldStatus, RejectionCode } from "../ticketing-messages.ts";
-import { ORDERS } from "../ticketing-versions.ts";
+import { noSeat } from "../halls/show.ts";
+import { encoders, HoldStatus, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import type { PendingHold } from "../holds/hold-checks.ts";
 import type { HoldResult } from "../holds/hold-lifecycle.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
+import type { Hold } from "../holds/hold.ts";
+import { noExtras } from "../extensions/extension-records.ts";
 
 /** A hold that has become tickets. */
 export interface Purchase extends HoldResult {
@@ -37,7 +37,7 @@ export class Till {
   private readonly holdEnds = new encoders.HoldEnds();
 
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       "accounts" | "limits" | "holds" | "tickets" | "checks" | "records" | "placement"
     >,
@@ -45,15 +45,14 @@ export class Till {
 
   /** Buys a hold. The money and the seats change hands in one step, or the hold stays pending. */
   buyHold(holdId: number, context: Context): Purchase | Rejection {
-    const hold = this.reserve(holdId, 0, context);
-    if (hold instanceof Rejection) return hold;
-    const { subscriptionId } = this.office.holds.noteOf(hold.slot);
+    const pending = this.reserve(holdId, 0, context);
+    if (pending instanceof Rejection) return pending;
+    const { hold } = pending;
+    const { subscriptionId } = hold.note;
     const rejection =
-      subscriptionId === 0
-        ? this.settle(hold.slot)
-        : new Rejection(RejectionCode.BoughtTogether, subscriptionId);
+      subscriptionId === 0 ? this.settle(hold) : new Rejection(RejectionCode.BoughtTogether, subscriptionId);
     if (rejection) this.unreserve(holdId);
-    return rejection ?? this.issueTickets(hold.slot, context);
+    return rejection ?? this.issueTickets(hold, context);
   }
 
   /**
@@ -61,20 +60,20 @@ export class Till {
    * @param ticketCount number of tickets of other holds in the same purchase
    */
   reserve(holdId: number, ticketCount: number, context: Context): PendingHold | Rejection {
-    const { holds, accounts, checks, tickets, limits } = this.office;
-    const hold = checks.buyable(holdId, context);
-    if (hold instanceof Rejection) return hold;
-    const { slot, show, buyer } = hold;
+    const { accounts, checks, tickets, limits } = this.office;
+    const pending = checks.buyable(holdId, context);
+    if (pending instanceof Rejection) return pending;
+    const { hold, show, buyer } = pending;
     const { accountId } = buyer;
     const rejection = checks.account(buyer);
     if (rejection) return rejection;
-    if (tickets.count + ticketCount + holds.count[slot] > limits.ticketsMax) {
+    if (tickets.count + ticketCount + hold.seatCount > limits.ticketsMax) {
       return new Rejection(RejectionCode.LimitReached, limits.ticketsMax);
     }
     const { assetId } = show.terms;
-    const amount = holds.amount[slot];
+    const { amount } = hold;
     const code = amount === 0 ? 0 : accounts.hold(accountId, assetId, amount);
-    if (code === 0) return hold;
+    if (code === 0) return pending;
     const free =
       code === AccountsRejection.InsufficientFunds ? accounts.freeOf(accountId, assetId) : undefined;
     return new Rejection(code, free);
@@ -82,40 +81,37 @@ export class Till {
 
   /** Reserves the money for several holds, or for none. */
   reserveAll(holdIds: readonly number[], context: Context): Rejection | undefined {
-    const { holds } = this.office;
     let ticketCount = 0;
     for (const [at, holdId] of holdIds.entries()) {
-      const hold = this.reserve(holdId, ticketCount, context);
-      if (hold instanceof Rejection) {
+      const pending = this.reserve(holdId, ticketCount, context);
+      if (pending instanceof Rejection) {
         for (const reserved of holdIds.slice(0, at)) this.unreserve(reserved);
-        return hold;
+        return pending;
       }
-      ticketCount += holds.count[hold.slot];
+      ticketCount += pending.hold.seatCount;
     }
     return undefined;
   }
 
   /** Buys a hold whose money `reserveAll` has reserved. */
   buyReserved(holdId: number, context: Context): Purchase {
-    const slot = this.office.holds.find(holdId);
-    invariant(this.settle(slot) === undefined); // The payee exists, and the money is reserved.
-    return this.issueTickets(slot, context);
+    const hold = this.office.holds.known(holdId);
+    invariant(this.settle(hold) === undefined); // The payee exists, and the money is reserved.
+    return this.issueTickets(hold, context);
   }
 
   unreserve(holdId: number): void {
     const { holds, accounts } = this.office;
-    const slot = holds.find(holdId);
-    accounts.release(holds.accountId[slot], holds.showAt(slot).terms.assetId, holds.amount[slot]);
+    const hold = holds.known(holdId);
+    accounts.release(hold.accountId, hold.show.terms.assetId, hold.amount);
   }
 
   /** Pays with the money that `reserve` has set aside, completely or not at all. */
-  private settle(slot: number): Rejection | undefined {
-    const { holds, accounts } = this.office;
-    const show = holds.showAt(slot);
+  private settle(hold: Hold): Rejection | undefined {
+    const { accounts } = this.office;
+    const { show, accountId, amount } = hold;
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
-    const accountId = holds.accountId[slot];
-    const amount = holds.amount[slot];
-    const fee = holdFee(show, holds, slot);
+    const fee = holdFee(hold);
     const code = amount === 0 ? 0 : accounts.settle(accountId, payeeAccountId, assetId, amount - fee);
     // The payment to the payee succeeded, so the money for the fee is reserved, too.
     if (code === 0 && fee > 0) invariant(accounts.settle(accountId, feeAccountId, assetId, fee) === 0);
@@ -123,50 +119,46 @@ export class Till {
   }
 
   /** Issues the tickets of a pending hold. The caller handles the money. */
-  issueTickets(slot: number, context: Context): Purchase {
-    const { holds, tickets } = this.office;
-    const show = holds.showAt(slot);
-    const holdId = holds.id[slot];
-    const accountId = holds.accountId[slot];
-    const places = holds.placesOf(slot);
+  issueTickets(hold: Hold, context: Context): Purchase {
+    const { tickets } = this.office;
+    const { id: holdId, show, showId, accountId, places, priceList, isByOffice } = hold;
     const { area, seats, count } = places;
-    const { priceTypes, subscriptionId, discountPpm } = holds.noteOf(slot);
-    const isSubscription = subscriptionId !== 0 && discountPpm > 0 && context.version >= ORDERS;
-    const orderId = this.office.placement.ofHold(slot, context);
+    const { priceTypes, subscriptionId, discountPpm } = hold.note;
+    const isSubscription = subscriptionId !== 0 && discountPpm > 0;
+    const orderId = this.office.placement.ofHold(hold, context);
     this.holdEnds.cancel(context, holdId);
     const firstTicketId = tickets.lastId + 1;
-    holds.firstTicketId[slot] = firstTicketId;
+    hold.firstTicketId = firstTicketId;
     let totalFee = 0;
     for (let i = 0; i < count; i++) {
       const seat = area === noSection ? seats[i] : noSeat;
-      const priceType = priceTypes[i] ?? normalPriceType;
-      const fee = seatFee(show, holds, slot, i, seat);
-      const ticketId = tickets.issue(ticketTime(context));
-      const page = tickets.pageOf(ticketId);
-      const row = tickets.rowOf(ticketId);
-      page.showId[row] = show.terms.id;
-      page.accountId[row] = accountId;
-      page.holdId[row] = holdId;
-      page.orderId[row] = orderId;
-      page.seat[row] = seat;
-      page.section[row] = seat === noSeat ? area : show.sectionOf(seat);
-      page.price[row] = seatPrice(show, holds, slot, i, seat);
-      page.fee[row] = fee;
-      page.priceType[row] = priceType;
-      page.priceList[row] = holds.priceList[slot];
-      page.flags[row] = holds.byOffice[slot] === 1 ? TicketFlag.ByOffice : 0;
-      if (isSubscription) page.flags[row] |= TicketFlag.Subscription;
+      const fee = seatFee(hold, i, seat);
+      const ticketId = tickets.add({
+        showId,
+        accountId,
+        holdId,
+        orderId,
+        seat,
+        section: seat === noSeat ? area : show.sectionOf(seat),
+        price: seatPrice(hold, i, seat),
+        fee,
+        priceType: priceTypes[i] ?? normalPriceType,
+        priceList,
+        isByOffice,
+        isSubscription,
+        soldAt: context.now,
+      });
       totalFee += fee;
       if (seat !== noSeat) show.sellSeat(seat, ticketId);
     }
-    if (holds.extras.size > 0) this.keepExtras(show, slot, places);
-    holds.end(slot, HoldStatus.Posted);
+    if (hold.extras !== noExtras) this.keepExtras(hold, places);
+    hold.end(HoldStatus.Posted);
     if (area !== noSection) {
       show.generalAdmissionHeld[area] -= count;
       show.generalAdmissionSold[area] += count;
     }
     return {
-      slot,
+      hold,
       show,
       changed: places,
       holdId,
@@ -174,45 +166,43 @@ export class Till {
       orderId,
       firstTicketId,
       ticketCount: count,
-      amount: holds.amount[slot],
+      amount: hold.amount,
       fee: totalFee,
       isOutside: false,
     };
   }
 
   /** Moves the prices and answers from extensions to the new tickets of a hold. */
-  private keepExtras(show: Show, slot: number, { area, seats }: Places): void {
-    const { holds, records } = this.office;
-    const { prices, customFields } = holds.extrasOf(slot);
-    const accountId = holds.accountId[slot];
-    const list = show.tariff.lists[holds.priceList[slot]];
+  private keepExtras(hold: Hold, { area, seats }: Places): void {
+    const { records } = this.office;
+    const { prices, customFields } = hold.extras;
+    const { show, accountId } = hold;
+    const list = hold.prices;
     for (const [nth, price] of prices.entries()) {
       const seat = area === noSection ? seats[nth] : noSeat;
-      const own = officePrice(list, categoryOf(show, seat, area), holds.noteOf(slot), nth, seat);
-      records.notePrice(holds.firstTicketId[slot] + nth, own, price);
+      const own = officePrice(list, categoryOf(show, seat, area), hold.note, nth, seat);
+      records.notePrice(hold.firstTicketId + nth, own, price);
     }
     if (customFields === "") return;
-    records.purchases.set(holds.id[slot], { accountId, customFields });
+    records.purchases.set(hold.id, { accountId, customFields });
     records.accountIds.add(accountId);
   }
 
   /** Sells a hold for money from outside: cash, or a payment through a payment service. */
-  sellOutside(slot: number, paymentId: number, isByTerminal: boolean, context: Context): Purchase {
-    const { holds, accounts, tickets } = this.office;
-    const show = holds.showAt(slot);
-    const { payeeAccountId, feeAccountId, assetId } = show.terms;
-    const fee = holdFee(show, holds, slot);
-    const price = holds.amount[slot] - fee;
+  sellOutside(hold: Hold, paymentId: number, isByTerminal: boolean, context: Context): Purchase {
+    const { accounts, tickets } = this.office;
+    const { payeeAccountId, feeAccountId, assetId } = hold.show.terms;
+    const fee = holdFee(hold);
+    const price = hold.amount - fee;
     const paid = price === 0 ? 0 : accounts.transfer(EXTERNAL_ACCOUNT, payeeAccountId, assetId, price);
     const charged = fee === 0 ? 0 : accounts.transfer(EXTERNAL_ACCOUNT, feeAccountId, assetId, fee);
     invariant(paid === 0 && charged === 0); // The total of an asset stays far below its limit.
-    const purchase = this.issueTickets(slot, context);
-    const first = holds.firstTicketId[slot];
-    for (let ticketId = first; ticketId < first + holds.count[slot]; ticketId++) {
-      const page = tickets.pageOf(ticketId);
-      page.flags[tickets.rowOf(ticketId)] |=
-        TicketFlag.PaidOutside | (isByTerminal ? TicketFlag.ByTerminal : 0);
-      page.paymentId[tickets.rowOf(ticketId)] = paymentId;
+    const purchase = this.issueTickets(hold, context);
+    const outside = paymentId === 0 ? RefundWay.Cash : RefundWay.Card;
+    for (let nth = 0; nth < purchase.ticketCount; nth++) {
+      tickets
+        .known(purchase.firstTicketId + nth)
+        .notePayment(isByTerminal ? RefundWay.Terminal : outside, paymentId);
     }
     return { ...purchase, isOutside: true };
   }
