@@ -287,6 +287,7 @@ export class Journal<Rejection extends object> {
     const waiting = changeOf((each) => Number(isWaiting(each) && each.amount > 0));
     if (waiting !== 0) this.changeHead({ waitingCount: headOf(tables).waitingCount + waiting });
     const counted = changeOf((each) => (isCounted(each) ? each.amount - each.itemisedAmount : 0));
+    // Only the uploads of earlier releases mark a balance as interim.
     if (counted !== 0 && tables.days.get(dayKeyOf(entry))?.isInterim === true) {
       changeDay(tables, entry, ({ balance }) => ({ balance: balance! + counted }));
     }

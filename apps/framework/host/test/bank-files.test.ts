@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import AdmZip from "adm-zip";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { readBankFile, readStatement } from "../features/bank/bank-file.ts";
 import { identityOf } from "../features/bank/transfer-identity.ts";
 import { paymentsIn, referenceOf } from "../features/bank/transfer-reference.ts";
@@ -320,6 +320,94 @@ test("all statements of a ZIP file are read, and a broken one is named", () => {
 });
 
 const csvOf = (...rows: string[]): string => rows.join("\n");
+
+describe("totals", () => {
+  const entries = [
+    "Riverside School,Tickets,120.00,C",
+    "Ann Lee,Tickets,30.00,C",
+    "Power Works,January,20.00,D",
+  ];
+  const dated = (rows: readonly string[]): string[] => rows.map((row) => `2027-01-04,${row}`);
+  const amountsIn = (rows: readonly string[], closing?: string): unknown[] => {
+    const all =
+      closing === undefined
+        ? rows
+        : [...dated([",Opening balance,1000.00,C"]), ...rows, ...dated([`,Closing balance,${closing},C`])];
+    return readBankFile(Buffer.from(csvOf("Date,Name,Details,Amount,D/C", ...all))).map(
+      ({ decimal }) => decimal,
+    );
+  };
+
+  test.each([
+    ["Turnover", "Turnover"],
+    ["Total debits", "Total credits"],
+    ["Sum of debits (1)", "Sum of 2 credits"],
+    ["Debit turnover", "Credit turnover"],
+    ["Umsatz Soll", "Habenumsätze"],
+    ["Summe Belastungen", "Summe der Gutschriften"],
+    ["Total des débits", "Total des mouvements créditeurs"],
+    ["Total cargos", "Suma de abonos"],
+    ["Totale uscite", "Totale entrate"],
+    ["Totaal af", "Totaal bij"],
+  ])("%s and %s are no transfers, with or without a date, a mark, a sign or balances", (debits, credits) => {
+    for (const date of ["2027-01-04", ""]) {
+      for (const [out, into] of [
+        ["20.00,D", "150.00,C"],
+        ["20.00,", "150.00,"],
+        ["-20.00,", "+150.00,"],
+      ]) {
+        const totals = [`${date},,${debits},${out}`, `${date},,${credits},${into}`];
+        for (const rows of [
+          [...dated(entries), ...totals],
+          [...totals, ...dated(entries)],
+        ]) {
+          expect([amountsIn(rows), amountsIn(rows, "1130.00")]).toEqual(Array(2).fill(["120", "30"]));
+        }
+      }
+    }
+  });
+
+  test("each day may have its own, and rows may be counted", () => {
+    const day = [...entries, ",Turnover,20.00,D", ",Turnover,150.00,C", ",Number of credits,2,"];
+    expect(amountsIn(dated([...day, ...day, ",Total,260.00,C"]), "1260.00")).toHaveLength(4);
+  });
+
+  test("one row may have both sums", () => {
+    const rows = dated(["Tickets,,120.00", "Rent,20.00,", "Turnover,20.00,120.00"]);
+    expect(readBankFile(Buffer.from(csvOf("Date,Details,Debit,Credit", ...rows)))).toHaveLength(1);
+  });
+
+  test("the balances prove a total whose label has unknown words", () => {
+    expect(amountsIn(dated([...entries, ",Turnover January,150.00,C"]), "1130.00")).toHaveLength(2);
+  });
+
+  test("a statement that lacks a row is refused in spite of them", () => {
+    const rows = dated([...entries.slice(1), ",Turnover,20.00,D", ",Turnover,150.00,C"]);
+    expect(() => amountsIn(rows, "1130.00")).toThrow("do not add up");
+  });
+
+  test.each([
+    ["has a payer", [...entries, "ABC,Turnover,150.00,C"], undefined],
+    ["is no sum", [...entries, ",Turnover,70.00,C"], undefined],
+    ["equals one other transfer", [...entries.slice(1), "Li,Gift,5.00,C", ",Turnover,30.00,C"], undefined],
+    ["the balances need", [...entries, ",Turnover,150.00,C"], "1280.00"],
+    [
+      "the totals include",
+      [...entries, ",Turnover,150.00,C", ",Turnover,300.00,C", ",Turnover,20.00,D"],
+      "1280.00",
+    ],
+  ])("a transfer for “Turnover” that %s is read", (_, rows, closing) => {
+    expect(amountsIn(dated(rows), closing)).toHaveLength(3);
+  });
+
+  test("a running balance tells a transfer from a total", () => {
+    const countWith = (balance: string): number => {
+      const rows = dated(["Tickets,120.00,120.00", "Tickets,30.00,150.00", `Turnover,150.00,${balance}`]);
+      return readBankFile(Buffer.from(csvOf("Date,Details,Amount,Balance", ...rows))).length;
+    };
+    expect(["300.00", ""].map(countWith)).toEqual([3, 2]);
+  });
+});
 
 test("every row is a line, or is skipped with its reason, whatever its payer is called", () => {
   const payers = ["Gesamtschule Nord", "TOTAL", "Saldo GmbH", "Summe & Partner", "Closing Balance Band"];

@@ -31,6 +31,7 @@ export interface ListedEntry {
   readonly day: string;
   readonly amount: number;
   readonly openAmount: number;
+  readonly itemisedAmount: number;
   readonly state: StateName;
   readonly purpose: string;
 }
@@ -68,7 +69,11 @@ export interface Venue {
   upload(file: string, ask: Ask): Promise<unknown>;
   entries(cursor: { readonly toDay?: string; readonly beforeNumber?: number }): Promise<EntryPage>;
   report(): Promise<BankReport>;
-  assign(entry: ListedEntry, target: Exclude<TargetName, "claim">, targetId: string): Promise<unknown>;
+  assign(
+    entry: ListedEntry,
+    target: Exclude<TargetName, "claim" | "order">,
+    targetId: string,
+  ): Promise<unknown>;
   undo(entryId: string): Promise<unknown>;
   decide(entryId: string, isDuplicate: boolean): Promise<unknown>;
   /** Does a day's other business. @returns its payment file, if it has one */
@@ -118,7 +123,7 @@ export class BankWeek {
     await this.checkAtEnd();
   }
 
-  /** Plays the week, and leaves its differences open: the simulated staff cannot look an entry up by its value date. */
+  /** Plays the week, and leaves its differences open. */
   async uploadAll(): Promise<void> {
     const { bank, random, run } = this;
     const firstDay = bank.day;
@@ -199,8 +204,11 @@ export class BankWeek {
   /** Staff look each waiting entry up in online banking. */
   private async resolve(): Promise<void> {
     const { venue } = this;
+    const hasDismissed = await this.dismissSums();
+    if (hasDismissed || this.bank.habits.valueDates !== undefined) await this.bookMissing();
+    if (this.bank.habits.valueDates !== undefined) await this.bookMissingPayouts();
     for (const { entryId, state } of (await this.journal()).entries) {
-      // The last statement has released all that are transfers of their own.
+      // Otherwise, the last statement has released all that are transfers of their own.
       if (state === "held") await venue.decide(entryId, true);
       if (state === "held") this.seen.add("duplicate");
     }
@@ -216,12 +224,74 @@ export class BankWeek {
     await venue.tidy?.();
   }
 
+  /** Staff upload the notices of the week. @returns true if they had to dismiss a sum of credits that still waited */
+  private async dismissSums(): Promise<boolean> {
+    const { venue, bank, run } = this;
+    const batchOf = ({ state, day, amount }: ListedEntry): Booking | undefined =>
+      this.bookingsOn(day).find(
+        ({ cents, transfers }) => state === "open" && cents === amount && transfers.length > 1,
+      );
+    if (!(await this.journal()).entries.some(batchOf)) return false;
+    await venue.upload(bank.statement("camt.054").text, run.ask);
+    const { entries } = await this.journal();
+    const sums = entries.filter((each) => each.amount > 0 && !this.transferOf(each) && batchOf(each));
+    for (const { entryId } of sums) await venue.decide(entryId, true);
+    return sums.length > 0;
+  }
+
+  /** Staff count the equal credits of a payer at the bank and in the journal, and book those that wait beyond that. */
+  private async bookMissing(): Promise<void> {
+    for (const held of (await this.journal()).entries.filter(
+      ({ state, amount }) => state === "held" && amount > 0,
+    )) {
+      const transfer = this.transferOf(held);
+      const { entries, postings } = await this.journal();
+      const paid = transfersOf(this.bank.bookings).filter(({ cents }) => cents === held.amount);
+      const counted = entries.filter(
+        (each) =>
+          each.amount === held.amount &&
+          each.itemisedAmount === 0 &&
+          !["held", "duplicate"].includes(each.state),
+      );
+      if (transfer === undefined || counted.length >= paid.length) continue;
+      const payerId = this.venue.payers.find(({ reference }) => reference === transfer.purpose)?.id;
+      const isOfPayer = (entry: ListedEntry): boolean =>
+        entry.purpose === ""
+          ? postings.some(
+              ({ entryId, target, targetId }) =>
+                entryId === entry.entryId && target === "payment" && targetId === payerId,
+            )
+          : isOf(entry, transfer);
+      if (
+        counted.filter(isOfPayer).length < paid.filter(({ purpose }) => purpose === transfer.purpose).length
+      ) {
+        await this.venue.decide(held.entryId, false);
+      }
+    }
+  }
+
+  /** They also book a waiting payout, if no entry has paid it. */
+  private async bookMissingPayouts(): Promise<void> {
+    const payouts = transfersOf(this.bank.bookings.filter(({ fileId }) => fileId !== ""));
+    for (const held of (await this.journal()).entries.filter(({ state }) => state === "held")) {
+      const payout = payouts.find((each) => isOf(held, each));
+      if (payout === undefined || payouts.some((each) => each !== payout && isOf(held, each))) continue;
+      const isPaid = (await this.journal()).postings.some(
+        ({ target, targetId, amount }) =>
+          target === "payout" && amount < 0 && targetId === numberIn(payout.endToEnd),
+      );
+      if (!isPaid) await this.venue.decide(held.entryId, false);
+    }
+  }
+
+  private transferOf(entry: ListedEntry): Transfer | undefined {
+    return transfersOf(this.bookingsOn(entry.day)).find((each) => isOf(entry, each));
+  }
+
   private async assignByTruth(entry: ListedEntry, isTakenBack: boolean): Promise<unknown> {
     const { venue } = this;
-    const bookings = this.bank.bookings.filter(({ day }) => day === entry.day);
-    const transfer = transfersOf(bookings).find(
-      ({ cents, purpose }) => cents === entry.amount && compact(entry.purpose).includes(compact(purpose)),
-    );
+    const bookings = this.bookingsOn(entry.day);
+    const transfer = this.transferOf(entry);
     if ((transfer?.takesBack !== undefined) !== isTakenBack) return undefined;
     if (transfer === undefined) {
       const { fileId } = bookings.find(({ cents, fileId: id }) => cents === entry.amount && id !== "") ?? {};
@@ -233,6 +303,13 @@ export class BankWeek {
     if (payer === undefined) return venue.assign(entry, "own", "0");
     if ((transfer.takesBack ?? transfer).cents > 0) return venue.assign(entry, "payment", payer.id);
     return venue.assign(entry, "payout", numberIn(transfer.endToEnd));
+  }
+
+  /** Lists the bookings with this booking date, and then those with this value date. */
+  private bookingsOn(date: string): Booking[] {
+    const { bookings, habits } = this.bank;
+    const dates = new Set([date, dayAfter(date, -(habits.valueDates?.daysAfterBooking ?? 0))]);
+    return [...dates].flatMap((each) => bookings.filter(({ day }) => day === each));
   }
 
   private async checkAlways(): Promise<void> {
@@ -304,4 +381,6 @@ export function bankSeeds(count: number): number[] {
 const transfersOf = (bookings: readonly Booking[]): Transfer[] =>
   bookings.flatMap(({ transfers }) => transfers);
 const compact = (text: string): string => text.toLowerCase().replaceAll(/\W/g, "");
+const isOf = (entry: ListedEntry, { cents, purpose }: Transfer): boolean =>
+  cents === entry.amount && compact(entry.purpose).includes(compact(purpose));
 const numberIn = (id: string): string => String(Number(/\d+$/.exec(id)![0]));

@@ -85,6 +85,8 @@ export interface StatedAccount {
   /** IBAN or national account number, as the bank writes it; may be empty. */
   readonly name: string;
   readonly format: StatementFormat;
+  /** Short fingerprint of a CSV file's header, and of the roles of its columns. */
+  readonly layout?: string;
   /** Balance before the first line. Banks date it on the first day, or on the last day of the previous statement. */
   readonly opening?: StatedBalance;
   readonly closing?: StatedBalance;

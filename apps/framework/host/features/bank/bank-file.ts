@@ -1,5 +1,6 @@
 // Invariants: every row of an upload becomes a line or a skipped row with a reason, and nothing is read on a guess. What is in
 // doubt, and balances that do not add up, are a problem of the whole upload.
+import { hash } from "node:crypto";
 import { filesIn, type PackedFile, TextFileError, textIn } from "../../node/files/text-file.ts";
 import {
   type BankEntry,
@@ -158,6 +159,13 @@ class StatementReader {
     this.table = { layoutId, names, rows: firstRows, detected, corrections };
     this.firstTable ??= this.table;
     if (doubt !== undefined) throw new BankFileError(doubt);
-    return rowsInTable(table, mapping);
+    const { accounts = [], ...read } = rowsInTable(table, mapping);
+    const roles = JSON.stringify([
+      layoutId,
+      Object.entries(mapping.columns).map(String).sort(),
+      mapping.dateOrder,
+    ]);
+    const layout = hash("sha1", roles, "base64url").slice(0, 5);
+    return { ...read, accounts: accounts.map((account) => ({ ...account, layout })) };
   }
 }

@@ -31,7 +31,7 @@ export const COLUMN_NAMES: Readonly<Record<ColumnRole, readonly RegExp[]>> = {
     /^(soll|lastschrift$|belastung|ausgang|ausgabe|debit(?!or| card)|debet|paid out|money out|withdrawal|out$|cargo|debe$|uscite|dare$|addebit|af$|amount out$|betrag soll)/,
   ],
   amount: [
-    /^(betrag|umsatz\b|buchungsbetrag|amount|transaction amount|montant|importe|importo|bedrag|transactiebedrag|belopp|bel[oø]b|bel[oø]p)/,
+    /^(betrag|umsatz\b(?![ _-]?id$)|buchungsbetrag|amount|transaction amount|montant|importe|importo|bedrag|transactiebedrag|belopp|bel[oø]b|bel[oø]p)/,
   ],
   date: [
     /^(buchungs(tag|datum)|buchung$|booking|post(ing)? date|posted|completed date|boekdatum|bokf|date (de )?compta|data contabile)/,
@@ -112,3 +112,13 @@ export const ANY_BALANCE: RegExp = /^(tagessaldo|saldo|solde|kontostand)$/;
 /** Beginning of a row without a date that is no transaction. */
 export const SUMMARY_ROW: RegExp =
   /^(total[es]?|sum(me)?|gesamt(summe|betrag)?|totaal|(opening |closing )?balance|(anfangs|end)?saldo|(alter |neuer )?kontostand|solde)\b/;
+
+// A total has a label such as "Turnover", "Sum of debits (3)" or "Summe Gutschriften". These patterns match its single words.
+export const TOTAL_WORD: RegExp =
+  /^((sub|sous)?total[eist]?s?|totaux|(sub)?totaal|totalen|sums?|summ[ae]n?|somm[ae]|suma|som|turnovers?|movements?|mouvements?|movimientos|movimenti|cumul|gesamt(betrag)?|(gesamt|tages|monats|soll|haben)?(umsatz|umsa?e?tze)|(gesamt|zwischen|tages|umsatz|soll|haben)summen?|(debet|credit)?omzet|oms(a|æ|e)t+ning)$/;
+export const COUNT_WORD: RegExp = /^(number|count|anzahl|nombre|numero|aantal|antall?)$/;
+/** Says which rows a total has. */
+export const SIDE_WORD: RegExp =
+  /^((credit|debit|debet|kredit)(s|os?|i|eurs?)?|deposits?|withdrawals?|receipts|payments|incoming|outgoing|(in|out)flows?|soll|haben|gutschrift(en)?|(belastung|lastschrift)(en)?|(ein|aus)ga?e?nge?|einnahmen|ausgaben|abonos|cargos|ingresos|gastos|debe|haber|entrate|uscite|dare|avere|accrediti|addebiti|(bij|af)(schrijvingen|geschreven)?|insattningar|uttag)$/;
+export const FILLER_WORD: RegExp =
+  /^(of|the|all|for|and|in|out|paid|money|net|grand|amount|daily|day|month|period|transactions?|entries|items?|[cd]r?|de[rsl]?|du|la|los|van|alle[rn]?|und|buchungen|posten|operations?|operaciones|operazioni|general|transacties|mutaties|eur|usd|gbp|chf)$/;

@@ -29,6 +29,7 @@ import { type Row, type Table, tableIn } from "./csv-table.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { withoutRowNumbers } from "./entry-references.ts";
 import { brokenBalanceIn, type Movement, periodOf } from "./running-balance.ts";
+import { type Label, labelOf, totalsAmong } from "./total-rows.ts";
 import { idOf } from "./transfer-identity.ts";
 import { paymentsIn } from "./transfer-reference.ts";
 import {
@@ -59,10 +60,16 @@ interface Amount extends WrittenAmount {
   readonly written: string;
 }
 
+interface Stated {
+  readonly opening: bigint;
+  readonly closing: bigint;
+}
+
 class TableReader {
   /** Some banks spread the purpose over numbered columns, and break it anywhere. */
   private readonly purposeColumns: readonly number[];
   private readonly details: CsvDetails;
+  private readonly labels = new Map<Row, Label | undefined>();
 
   constructor(
     private readonly table: Table,
@@ -92,13 +99,14 @@ class TableReader {
       );
     }
     const mark = this.mapping.decimalMark ?? this.decimalMarkOf(amounts);
-    const isSigned = amounts.some(({ sign }) => sign === "-");
+    const isSigned = amounts.some(({ sign, row }) => sign === "-" && this.labelOf(row) !== "certain");
     const counts = new Map<string, number>();
     // An export of several accounts is one statement for each.
     const statements = new Map<string, number>();
     let account = rows.map((row) => this.details.ownAccountOf(row)).find(Boolean) ?? "";
     statements.set(account, 0);
-    const lines = amounts.map((each) => {
+    const undirected: Row[] = []; // Only a total may be.
+    const read = amounts.map((each) => {
       const { row } = each;
       const content = row.cells.join("\n");
       const nth = (counts.get(content) ?? 0) + 1;
@@ -108,15 +116,10 @@ class TableReader {
       const entry = this.entryOf(each, mark);
       const isPending = this.isPending(row);
       const direction = this.directionOf(each, isSigned);
-      if (direction === undefined && !isPending) {
-        throw fault(
-          row,
-          `${this.quote(row, "direction")} may mean money in or money out. Enter the value for money in.`,
-        );
-      }
+      if (direction === undefined && !isPending) undirected.push(row);
       const line: StatementLine = {
         id: idOf([...row.cells, `${nth}`]),
-        kind: isPending ? "pending" : direction!,
+        kind: isPending ? "pending" : (direction ?? "outgoing"),
         statement: statements.get(account)!,
         references: {},
         iban: undefined,
@@ -125,14 +128,23 @@ class TableReader {
       };
       return this.details.added(line, row);
     });
-    if (this.endsWithTotal(amounts.at(-1)?.row, lines)) {
-      lines.pop();
-      summaries.add(amounts.pop()!.row);
+    const lineOf = new Map(amounts.map(({ row }, at) => [row, read[at]!]));
+    const stated = this.statedIn([...summaries], mark);
+    for (const row of this.totalsIn(lineOf, stated, mark)) {
+      lineOf.delete(row);
+      summaries.add(row);
     }
-    const lineOf = new Map(amounts.map(({ row }, at) => [row, lines[at]!]));
-    const movements = this.checkedMovements(lineOf, mark);
-    const stated = this.checkedClosingRow([...summaries], lines, mark);
-    const balances = statements.size === 1 ? balancesOf(movements, stated) : {};
+    const unclear = undirected.find((row) => lineOf.has(row));
+    if (unclear !== undefined) {
+      throw fault(
+        unclear,
+        `${this.quote(unclear, "direction")} may mean money in or money out. Enter the value for money in.`,
+      );
+    }
+    const [lines, movements] = [[...lineOf.values()], this.movementsOf(lineOf, mark)];
+    this.checkRunningBalance(movements);
+    if (stated !== undefined) checkBalances(stated.opening, lines.map(movementOf), stated.closing);
+    const balances = statements.size === 1 ? balancesOf(movements, stated?.closing) : {};
     const accounts = Array.from(statements.keys(), (name): StatedAccount => ({
       name,
       format: "CSV",
@@ -146,22 +158,38 @@ class TableReader {
     return { lines: withoutRowNumbers(lines), skipped, accounts };
   }
 
-  /** True if the last row is called a total, and is the sum of the others, although it has a date. */
-  private endsWithTotal(last: Row | undefined, lines: readonly StatementLine[]): boolean {
-    const words = last === undefined ? "" : this.wordsOf(last).join();
-    return (
-      SUMMARY_ROW.exec(words)?.[0] === words &&
-      totalOf(lines.slice(0, -1).map(movementOf)) === movementOf(lines.at(-1)!)
+  /** Finds the rows that have a date and an amount, but only sum others. */
+  private totalsIn(
+    lineOf: ReadonlyMap<Row, StatementLine>,
+    stated: Stated | undefined,
+    mark: DecimalMark,
+  ): Row[] {
+    const booked = [...lineOf].filter(([, line]) => line.kind !== "pending");
+    if (booked.every(([row]) => this.labelOf(row) === undefined)) return [];
+    const isRunning = booked.some(([row]) => this.cell(row, "balance") !== "");
+    const addsUp = (kept: typeof booked): boolean =>
+      [...this.movementsOf(kept, mark).values()].every((each) => brokenBalanceIn(each) === undefined) &&
+      (stated === undefined ||
+        stated.opening + totalOf(kept.map(([, line]) => movementOf(line))) === stated.closing);
+    // A row that moves the running balance is a transaction, also at the end, where no other balance would miss it.
+    const isWhole = isRunning && addsUp(booked);
+    const rows = booked.map(([row, line]) => {
+      const label = isWhole && this.cell(row, "balance") !== "" ? undefined : this.labelOf(row);
+      return { row, amount: movementOf(line), label };
+    });
+    const totals = totalsAmong(rows, (left) =>
+      stated === undefined && !isRunning ? undefined : addsUp(booked.filter((_, at) => !left.has(rows[at]!))),
     );
+    return Array.from(totals, ({ row }) => row);
   }
 
-  /** Lists the booked rows of each currency. @throws BankFileError if their running balance does not add up */
-  private checkedMovements(
-    lineOf: ReadonlyMap<Row, StatementLine>,
+  /** Lists the booked rows of each currency. */
+  private movementsOf(
+    lines: Iterable<readonly [Row, StatementLine]>,
     mark: DecimalMark,
   ): Map<string | undefined, Movement[]> {
     const byCurrency = new Map<string | undefined, Movement[]>();
-    for (const [row, line] of lineOf) {
+    for (const [row, line] of lines) {
       if (line.kind === "pending") continue;
       if (!byCurrency.has(line.currency)) byCurrency.set(line.currency, []);
       const balance = signed(this.cell(row, "balance"), mark);
@@ -169,20 +197,21 @@ class TableReader {
         .get(line.currency)!
         .push({ line: row.line, day: line.bookedOn, amount: movementOf(line), balance });
     }
+    return byCurrency;
+  }
+
+  /** @throws BankFileError if the running balance does not add up */
+  private checkRunningBalance(byCurrency: ReadonlyMap<string | undefined, Movement[]>): void {
     const line = Array.from(byCurrency.values(), brokenBalanceIn).find((each) => each !== undefined);
-    if (line === undefined) return byCurrency;
+    if (line === undefined) return;
     throw fault(
       { line },
       `The balances in the column "${this.nameOf("balance")}" do not add up. Export all rows of one account, or choose None as the balance if your export leaves rows out.`,
     );
   }
 
-  /** Checks a table with one row for the opening balance and one for the closing balance. @returns the latter */
-  private checkedClosingRow(
-    summaries: readonly Row[],
-    lines: readonly StatementLine[],
-    mark: DecimalMark,
-  ): bigint | undefined {
+  /** Reads the balances of a table that has one row for the opening balance and one for the closing balance. */
+  private statedIn(summaries: readonly Row[], mark: DecimalMark): Stated | undefined {
     const [opening, closing] = [OPENING_BALANCE, CLOSING_BALANCE].map((label) => {
       const [row, other] = summaries.filter((each) => label.test(this.wordsOf(each)[0]!));
       if (row === undefined || other !== undefined) return undefined;
@@ -193,9 +222,7 @@ class TableReader {
       const isDebit = role === "debit" || DEBIT_MARK.test(plain(this.cell(row, "direction")));
       return balance !== undefined && balance > 0n && isDebit ? -balance : balance;
     });
-    if (opening === undefined || closing === undefined) return undefined;
-    checkBalances(opening, lines.map(movementOf), closing);
-    return closing;
+    return opening === undefined || closing === undefined ? undefined : { opening, closing };
   }
 
   private entryOf(
@@ -291,7 +318,28 @@ class TableReader {
     ) {
       return true;
     }
-    return !/\d/.test(this.cell(row, "date")) && SUMMARY_ROW.test(label) && !/RF ?\d/i.test(row.cells.join());
+    const hasDate = /\d/.test(this.cell(row, "date"));
+    if (!hasDate && SUMMARY_ROW.test(label) && !/RF ?\d/i.test(row.cells.join())) return true;
+    // No transaction lacks its date, or is both a credit and a debit.
+    const isNoTransaction =
+      (!hasDate && this.mapping.columns.date !== undefined) ||
+      (["credit", "debit"] as const).every((role) => /[1-9]/.test(this.cell(row, role)));
+    const total = this.labelOf(row);
+    return total === "count" || (isNoTransaction && (total === "certain" || total === "likely"));
+  }
+
+  /** A row that names another party or an invoice is no total, whatever else it says. */
+  private labelOf(row: Row): Label | undefined {
+    if (!this.labels.has(row)) {
+      const [label, payer] = [labelOf(this.wordsOf(row).join(" ")), plain(this.cell(row, "payer"))];
+      const isTransfer =
+        label === undefined ||
+        (payer !== "" && (labelOf(payer) ?? "possible") === "possible") ||
+        ibanIn(this.cell(row, "iban")) !== undefined ||
+        /RF ?\d/i.test(row.cells.join());
+      this.labels.set(row, isTransfer ? undefined : label);
+    }
+    return this.labels.get(row);
   }
 
   /** Lists the texts of a row, without its date, amounts, currency and marks. */

@@ -1,9 +1,6 @@
 import type { KnownEntry, Period } from "./journal-port.ts";
-import { addDays, addTo, type Row } from "./rows.ts";
-import { Traits } from "./traits.ts";
-
-/** Days by which two files may date one transfer apart: from Thursday to Tuesday over Easter. */
-export const NEAR_DAYS = 5;
+import { addTo, type Row } from "./rows.ts";
+import { Trait, Traits } from "./traits.ts";
 
 /** An entry while an upload is planned. */
 export interface DraftEntry extends Mutable<Omit<KnownEntry, "traits">> {
@@ -14,71 +11,93 @@ export interface DraftEntry extends Mutable<Omit<KnownEntry, "traits">> {
 }
 type Mutable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
-/** A row of the statement that is being planned. */
-export interface Sighting {
-  readonly row: Row;
-  readonly day: string;
-  readonly traits: Traits;
-  entry?: DraftEntry | undefined;
-}
+/** A row or an entry, as far as they are compared. */
+export type Described = Readonly<Pick<DraftEntry, "day" | "amount" | "traits" | "contentId" | "bankId">>;
 
 export const NO_ID = "0";
 
 export const isCounted = ({ state }: DraftEntry): boolean => state !== "held" && state !== "duplicate";
 
+/**
+ * Makes the test for the entries of a list. One that has a sum has its parts, and the other way round. But equal amounts may
+ * have led to a wrong split, so a part is left out if the rows that are compared with it may be its batch again.
+ */
+export function including(
+  entries: readonly DraftEntry[],
+  rows: readonly Described[] = [],
+): (entry: DraftEntry) => boolean {
+  const ids = new Set(entries.map(({ entryId }) => entryId));
+  const sumIds = new Set(entries.map(({ sumId }) => sumId));
+  const stated = new Set(
+    rows.flatMap(({ traits }) => (traits.isStated ? traits.values(Trait.BatchContent) : [])),
+  );
+  const mayBeRow = ({ traits }: DraftEntry): boolean =>
+    traits.has(Trait.Batch)
+      ? traits.values(Trait.BatchContent).some((each) => stated.has(each))
+      : rows.length > 0 && !traits.sharesFormat(rows[0]!.traits);
+  return (entry) =>
+    ids.has(entry.entryId) || sumIds.has(entry.entryId) || (ids.has(entry.sumId) && !mayBeRow(entry));
+}
+
+export const byDay = (one: Described, other: Described): number =>
+  Number(one.day > other.day) - Number(one.day < other.day);
+
 /** The journal's entries of a period, with the changes that an upload will make. */
 export class Draft {
-  readonly entries: Set<DraftEntry> = new Set();
+  readonly entries: Map<string, DraftEntry> = new Map();
+  /** Periods of which a statement has all entries. */
   readonly closed: Period[];
-  private readonly byDay = new Map<string, Map<number, DraftEntry[]>>();
+  private readonly byDay = new Map<string, DraftEntry[]>();
+  private readonly byAmount = new Map<number, DraftEntry[]>();
+  private readonly bookedSums = new Map<string, DraftEntry[]>();
   private readonly unseen = new Map<number, DraftEntry[]>();
-  private readonly nearDays = new Map<string, string[]>();
 
   constructor(known: readonly KnownEntry[], closed: readonly Period[]) {
     this.closed = [...closed];
     for (const each of known) this.add(Object.assign({}, each, { traits: Traits.parse(each.traits) }));
   }
 
+  get days(): string[] {
+    return [...this.byDay.keys()].sort();
+  }
+
   add(entry: DraftEntry): void {
-    if (entry.traits.isEmpty) return addTo(this.unseen, entry.contentId, entry);
-    this.entries.add(entry);
-    if (!this.byDay.has(entry.day)) this.byDay.set(entry.day, new Map());
-    addTo(this.byDay.get(entry.day)!, entry.amount, entry);
+    this.entries.set(entry.entryId, entry);
+    addTo(this.byDay, entry.day, entry);
+    addTo(this.byAmount, entry.amount, entry);
+    if (entry.isPosted && entry.amount > 0 && entry.traits.has(Trait.Collective)) {
+      addTo(this.bookedSums, entry.day, entry);
+    }
+    if (entry.traits.isEmpty && entry.contentId !== 0) addTo(this.unseen, entry.contentId, entry);
   }
 
   remove(entry: DraftEntry): void {
-    this.entries.delete(entry);
-    const alike = this.byDay.get(entry.day)!.get(entry.amount)!;
-    alike.splice(alike.lastIndexOf(entry), 1);
-  }
-
-  on(day: string, amount: number): readonly DraftEntry[] {
-    return this.byDay.get(day)?.get(amount) ?? [];
-  }
-
-  allOn(day: string): DraftEntry[] {
-    return [...(this.byDay.get(day)?.values() ?? [])].flat();
-  }
-
-  /** Lists those of the days around, the nearest first. */
-  near(day: string, amount: number): DraftEntry[] {
-    if (!this.nearDays.has(day)) {
-      const days = Array.from({ length: NEAR_DAYS }, (_, at) => [
-        addDays(day, -at - 1),
-        addDays(day, at + 1),
-      ]);
-      this.nearDays.set(day, days.flat());
+    this.entries.delete(entry.entryId);
+    for (const list of [this.byDay.get(entry.day)!, this.byAmount.get(entry.amount)!]) {
+      list.splice(list.lastIndexOf(entry), 1);
     }
-    return this.nearDays.get(day)!.flatMap((each) => this.on(each, amount));
   }
 
-  /** Lists those that an earlier version or a client has booked, and of which only the fingerprints are known. */
-  unseenWith(contentId: number): DraftEntry[] {
-    if (contentId === 0) return [];
-    return (this.unseen.get(contentId) ?? []).filter(({ traits }) => traits.isEmpty);
+  on(day: string): readonly DraftEntry[] {
+    return this.byDay.get(day) ?? [];
   }
 
   isClosed(day: string): boolean {
     return this.closed.some(({ fromDay, toDay }) => fromDay <= day && day <= toDay);
+  }
+
+  /** Lists the credits of a day that the bank marks as sums, and that staff have booked as a whole. */
+  bookedSumsOn(day: string): readonly DraftEntry[] {
+    return this.bookedSums.get(day) ?? [];
+  }
+
+  /**
+   * Lists the entries with the amount of any of these. Of an entry that an earlier version has booked, only the fingerprints
+   * are known, so those with equal content are included.
+   */
+  like(rows: readonly Described[]): DraftEntry[] {
+    const amounts = [...new Set(rows.map(({ amount }) => amount))];
+    const unseen = rows.flatMap(({ contentId }) => this.unseen.get(contentId) ?? []);
+    return [...new Set([...amounts.flatMap((amount) => this.byAmount.get(amount) ?? []), ...unseen])];
   }
 }

@@ -6,11 +6,11 @@ import { decimalOf, minorUnitsOf } from "../written-amount.ts";
 
 const MT940_REFERENCE_LENGTH = 16;
 
-export type TargetName = "payment" | "claim" | "payout" | "file" | "own";
+export type TargetName = "payment" | "claim" | "payout" | "file" | "own" | "order";
 
 /** Something of the product's that an entry names. */
 export interface Named {
-  readonly target: TargetName;
+  readonly target: Exclude<TargetName, "order">;
   readonly targetId: string;
 }
 
@@ -39,6 +39,8 @@ export interface Balance {
 /** Rows that are certainly different entries, because the bank lists them together. */
 export interface RowList {
   readonly format: StatementFormat;
+  /** Of a CSV file. */
+  readonly layout: string | undefined;
   readonly rows: readonly Row[];
   readonly opening: Balance | undefined;
   readonly closing: Balance | undefined;
@@ -61,7 +63,8 @@ export function listsOf(
       const balance = stated && read(stated, account);
       return balance && isDay(balance.day) ? { ...balance, isInterim: stated.isInterim === true } : undefined;
     });
-    const list = { format: account.format, rows: byStatement.get(at) ?? [], opening, closing };
+    const { format, layout } = account;
+    const list = { format, layout, rows: byStatement.get(at) ?? [], opening, closing };
     const page = lists.at(-1);
     if (page === undefined || !continues(page, list)) lists.push(list);
     else lists[lists.length - 1] = { ...list, rows: [...page.rows, ...list.rows], opening: page.opening };
@@ -119,6 +122,19 @@ export const fileOf = ({ place = "" }: StatementLine): string => place.slice(0, 
 
 export const addDays = (day: string, count: number): string =>
   new Date(Date.parse(day) + count * 86_400_000).toISOString().slice(0, 10);
+
+/** Parsing a day takes longer than the rest of a comparison. A journal has a few hundred. */
+const dayNumbers = new Map<string, number>();
+
+/** @returns NaN if a day is unknown */
+export function daysBetween(one: string, other: string): number {
+  for (const day of [one, other]) if (!dayNumbers.has(day)) dayNumbers.set(day, Date.parse(day) / 86_400_000);
+  return Math.abs(dayNumbers.get(one)! - dayNumbers.get(other)!);
+}
+
+/** The result may be no date. */
+export const withDayAndMonthSwapped = (day: string): string =>
+  `${day.slice(0, 4)}-${day.slice(8)}-${day.slice(5, 7)}`;
 
 /** `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {

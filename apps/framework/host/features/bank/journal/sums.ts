@@ -1,81 +1,154 @@
 // A bank may show a batch as one sum in one file, and as its transfers in another. Its money must count once.
 import { sumOf } from "@lockstep/domain/bank/journal-state";
-import { type DraftEntry, NO_ID } from "./draft.ts";
-import { addTo, groupBy } from "./rows.ts";
-import { Trait } from "./traits.ts";
+import { type Draft, type DraftEntry, isCounted, NO_ID } from "./draft.ts";
+import { addTo, daysBetween, groupBy } from "./rows.ts";
+import { overlaps, type Runs, spansOf } from "./runs.ts";
+import { intersect, Trait } from "./traits.ts";
 
-export interface Itemisation {
+/** Days by which files may date a sum and its transfers apart: from Thursday to Tuesday over Easter. */
+const NEAR_DAYS = 5;
+/** The doubt about a split that the journal already has in part. */
+const BEGUN = -1;
+
+export interface Split {
   readonly sum: DraftEntry;
   readonly parts: readonly DraftEntry[];
 }
 
 /**
- * Finds the sums among a day's entries whose transfers are known. Parts must add up exactly.
+ * Finds the sums whose transfers are known, around the days of a file. Parts must add up exactly.
  *
- * @param listed entries of the present statement, which lists either a sum or its parts
- * @param isClosed true if a statement has all of the day. Until then, an entry with a name may have the amount of a batch by chance.
+ * @param listed entries of that file, which lists either a sum or its parts
  */
-export function itemisationsOf(
-  entries: readonly DraftEntry[],
-  listed: ReadonlySet<DraftEntry>,
-  isClosed: boolean,
-): Itemisation[] {
-  const live = entries.filter(({ state }) => state !== "duplicate");
-  const maySum = live.filter(
-    ({ traits }) => traits.has(Trait.Collective) || !(traits.has(Trait.Subject) || traits.has(Trait.Batch)),
+export function splitsOf(draft: Draft, runs: Runs, listed: ReadonlySet<DraftEntry>): Split[] {
+  const own = [...new Set(Array.from(listed, ({ day }) => day))];
+  const entries = draft.days
+    .filter((day) => own.some((each) => daysBetween(day, each) <= NEAR_DAYS))
+    .flatMap((day) => draft.on(day));
+  const sums = groupBy(
+    entries.filter(
+      ({ state, traits, isPosted, openAmount, amount }) =>
+        state !== "duplicate" && !traits.isEmpty && (isPosted || openAmount === amount),
+    ),
+    ({ amount }) => amount,
   );
-  const sums = groupBy(maySum, ({ isPosted, amount, openAmount }) => (isPosted ? amount : openAmount));
-  const loose = live.filter(({ sumId }) => sumId === NO_ID);
-  const sides = [true, false].map((isListed) => loose.filter((each) => listed.has(each) === isListed));
+  const candidates = groupsOf(entries).flatMap((parts) => {
+    // An upload that was cut off has linked only some.
+    const begun = parts.find(({ sumId }) => sumId !== NO_ID);
+    if (begun === undefined) {
+      return (sums.get(sumOf(parts)) ?? []).map((sum) => ({ sum, parts, doubt: doubtOf(sum, parts[0]!) }));
+    }
+    const sum = draft.entries.get(begun.sumId);
+    return sum !== undefined && completes(sum, parts) ? [{ sum, parts, doubt: BEGUN }] : [];
+  });
+  const fits = (sum: DraftEntry, parts: readonly DraftEntry[]): boolean =>
+    !parts.some((part) => part === sum || (listed.has(part) && listed.has(sum))) &&
+    maySum(sum, parts, () => runs.isClosed(sum.day)) &&
+    ((sharesId(sum, parts[0]!) && sum.day === parts[0]!.day) || !mayRepeatBatch(draft, parts, listed));
   const used = new Set<DraftEntry>();
-  const found: Itemisation[] = [];
+  const splits: Split[] = [];
 
-  const look = (group: readonly DraftEntry[], isMarked: boolean): void => {
-    const parts = group.filter((each) => !used.has(each));
-    if (parts.length < (isMarked ? 1 : 2) || sumOf(parts) === 0) return;
-    const [sum] = (sums.get(sumOf(parts)) ?? [])
-      .filter((each) => !used.has(each) && !parts.includes(each))
-      .filter((each) => !(listed.has(each) && parts.some((part) => listed.has(part))))
-      .filter((each) => isClosed || !each.traits.has(Trait.Party) || evidenceFor(each, parts, isMarked) > 1)
-      .filter((each) => !each.isPosted || mayHavePosted(each, parts))
-      .filter((each) => evidenceFor(each, parts, isMarked) > 0)
-      .sort((one, other) => evidenceFor(other, parts, isMarked) - evidenceFor(one, parts, isMarked));
-    if (sum === undefined) return;
+  // Batches may have equal sums. The best evidence comes first, so that none takes the sum of its neighbour.
+  for (const { sum, parts, doubt } of candidates.sort((one, other) => one.doubt - other.doubt)) {
+    if (used.has(sum) || parts.some((part) => used.has(part))) continue;
+    if (doubt !== BEGUN && !fits(sum, parts)) continue;
     for (const each of [sum, ...parts]) used.add(each);
-    found.push({ sum, parts });
-  };
-  const batches = new Map<string, DraftEntry[]>();
-  for (const part of loose) {
-    for (const batch of new Set(part.traits.values(Trait.Batch))) addTo(batches, batch, part);
+    splits.push({ sum, parts });
   }
-  for (const parts of batches.values()) look(parts, true);
-  // Unmarked parts: all that only this statement lists, all that it does not list, or all that no balance has proved.
-  const added = sides[0]!.filter(({ change }) => change === "added");
-  for (const group of [added, ...sides, loose.filter(({ traits }) => !traits.isProved)]) {
-    for (const parts of groupBy(group, ({ amount }) => amount > 0).values()) look(parts, false);
-  }
-  return found;
+  return splits;
 }
 
-/** Two payment files of one day may have the same sum. Parts that name payouts belong to no sum that is booked as something else. */
-function mayHavePosted({ payoutId, amount }: DraftEntry, parts: readonly DraftEntry[]): boolean {
-  const named = parts.filter(({ traits }) => traits.has(Trait.Subject));
-  if (parts.some(({ isPosted }) => isPosted)) return false;
-  return amount > 0 || named.length === 0 || named.some(({ traits }) => traits.namesPayout(payoutId));
+const sharesId = (one: DraftEntry, other: DraftEntry): boolean =>
+  intersect(one.traits.bankIds, other.traits.bankIds);
+
+const doubtOf = (sum: DraftEntry, part: DraftEntry): number =>
+  (isCounted(sum) || sum.twinId === NO_ID ? 0 : 1_000) +
+  (sharesId(sum, part) ? 0 : 100) +
+  (sum.isPosted || !isCounted(sum) ? 10 : 0) +
+  daysBetween(sum.day, part.day);
+
+/** Lists the batches that files have marked, and then all that one layout has on a day and no statement has. */
+function groupsOf(entries: readonly DraftEntry[]): DraftEntry[][] {
+  const [batches, unmarked] = [new Map<string, DraftEntry[]>(), new Map<string, DraftEntry[]>()];
+  // A layout that marks batches lists nothing else as a part of one.
+  const marking = new Set(entries.flatMap(({ traits }) => (traits.has(Trait.Batch) ? traits.layouts : [])));
+  for (const entry of entries) {
+    const { day, amount, traits } = entry;
+    for (const batch of new Set(traits.values(Trait.Batch))) addTo(batches, batch, entry);
+    if (
+      !traits.isStated &&
+      !traits.isEmpty &&
+      (traits.has(Trait.Batch) || !(marking.has(traits.layouts[0]!) || traits.has(Trait.Collective)))
+    ) {
+      addTo(unmarked, `${day} ${amount > 0} ${traits.layouts[0]} ${traits.values(Trait.Batch)[0]}`, entry);
+    }
+  }
+  const isLoose = ({ sumId }: DraftEntry): boolean => sumId === NO_ID;
+  return [
+    ...[...batches.values()].filter((parts) => sumOf(parts) === parts[0]!.traits.batchTotal),
+    ...[...unmarked.values()].flatMap((all) => (all.every(isLoose) ? [all] : [all.filter(isLoose), all])),
+  ].filter((parts) => parts.length > 1 && parts.some(isLoose));
 }
 
-/** @returns 0 if the equal amount may be chance */
-function evidenceFor(
-  { traits, amount }: DraftEntry,
+const completes = ({ isPosted, openAmount }: DraftEntry, parts: readonly DraftEntry[]): boolean =>
+  !isPosted && openAmount === sumOf(parts.filter(({ sumId }) => sumId === NO_ID));
+
+/** False if the equal amount may be chance. */
+function maySum(sum: DraftEntry, parts: readonly DraftEntry[], isClosed: () => boolean): boolean {
+  const { traits, isPosted, payoutId } = sum;
+  const isBatch = parts.every((part) => part.traits.batchTotal === sum.amount);
+  if (daysBetween(sum.day, parts[0]!.day) > (isBatch ? NEAR_DAYS : 0)) return false;
+  // If statements have both, they must be two statements of the same entries.
+  const stated = traits.isStated ? parts.filter((part) => part.traits.isStated) : [];
+  const isApart = (part: DraftEntry): boolean =>
+    !spansOf(part).some((one) => spansOf(sum).some((other) => overlaps(one, other)));
+  if (
+    stated.some(
+      (part) => isApart(part) || (part.traits.shares(traits, Trait.Span) && part.traits.sharesFormat(traits)),
+    )
+  ) {
+    return false;
+  }
+  if (!isBatch && parts.some((part) => part.traits.sharesFormat(traits))) return false;
+  const named = parts.flatMap((part) => part.traits.values(Trait.Reference));
+  if (
+    traits.has(Trait.File) &&
+    !isBatch &&
+    named.filter((each) => each.startsWith("-")).length < parts.length
+  ) {
+    return false;
+  }
+  // A sum may quote the reference of one of its transfers.
+  if (traits.has(Trait.Reference) && !(isPosted && intersect(traits.values(Trait.Reference), named))) {
+    return false;
+  }
+  if (isPosted && parts.some((part) => part.isPosted)) return false;
+  // Two payment files of one day may have the same sum.
+  if (isPosted && sum.amount < 0 && named.length > 0 && !named.includes(`-${payoutId}`)) return false;
+  if (traits.has(Trait.Collective) || sharesId(sum, parts[0]!)) return true;
+  return sum.day === parts[0]!.day && !traits.isSingle && (isBatch || isClosed());
+}
+
+/**
+ * True if another day's batch or single transfers have all these references and amounts. A bank books a batch whole, so
+ * otherwise none of its parts is among the entries of a run, which is the proof that a sum lends them.
+ */
+function mayRepeatBatch(
+  draft: Draft,
   parts: readonly DraftEntry[],
-  isMarked: boolean,
-): number {
-  if (parts.some((part) => traits.sharesBankReference(part.traits))) return 3;
-  if (isMarked && parts[0]!.traits.batchTotal !== amount) return 0;
-  // A format has either the sum or its parts. One part of a batch may have been taken for an equal transfer beside it.
-  const besideSum = parts.filter((part) => traits.sharesFormat(part.traits));
-  if (besideSum.length >= (isMarked ? parts.length : 1)) return 0;
-  if (traits.has(Trait.Collective)) return 2;
-  if (traits.has(Trait.Account)) return 0;
-  return isMarked || traits.isProved || parts.every((part) => part.traits.isProved) ? 1 : 0;
+  listed: ReadonlySet<DraftEntry>,
+): boolean {
+  const keyOf = ({ amount, traits }: DraftEntry): string => `${amount} ${traits.reference}`;
+  const [own, total, first] = [new Set(parts), sumOf(parts), parts[0]!];
+  const others = draft
+    .like(parts)
+    .filter((each) => !own.has(each) && (isCounted(each) || each.traits.isStated || listed.has(each)))
+    .filter(
+      ({ day, traits }) => daysBetween(day, first.day) <= NEAR_DAYS && [0, total].includes(traits.batchTotal),
+    )
+    .filter((each) => !(listed.has(each) && listed.has(first)));
+  return [...groupBy(others, ({ day, traits }) => `${day} ${traits.batchTotal}`).values()].some((group) => {
+    const alike = groupBy(group, keyOf);
+    return parts.every((part) => alike.get(keyOf(part))?.pop() !== undefined);
+  });
 }

@@ -7,40 +7,44 @@
 import { hash } from "node:crypto";
 import { TRAITS_BYTES_MAX } from "@lockstep/domain/bank/journal-fields";
 import type { StatementFormat } from "../bank-entry.ts";
-import type { Row } from "./rows.ts";
+import type { Row, RowList } from "./rows.ts";
 
 export const Trait = {
-  EntryReference: "e",
-  TransactionReference: "t",
-  OtherReference: "u",
+  EntryId: "e",
+  TransactionId: "t",
+  OtherId: "u",
   EndToEnd: "n",
-  /** A customer, invoice or payout that it names. */
-  Subject: "s",
+  /** Our reference: a customer, invoice or payout that it names. */
+  Reference: "s",
+  /** A payment file of which it may be the sum; 0 for any. */
+  File: "g",
   Account: "a",
-  /** The beginning of the other party's name, which banks shorten. */
-  Party: "p",
+  /** The other party's name. */
+  Name: "f",
+  /** The beginning of that name, on which formats agree although they shorten it. */
+  Initials: "p",
   /** All of name and purpose. Every row has it. */
   Words: "w",
-  /** `total:booking` of the collective booking that it is a part of. */
+  /** The header of a CSV file, and the roles of its columns. */
+  Layout: "l",
+  /** `total:booking` of the batch that it is a part of. */
   Batch: "b",
-  /** All transfers of that booking. */
-  BatchContent: "k",
+  /** The amounts and references of all transfers of that batch. */
+  BatchContent: "m",
   /** The bank marks it as a sum of transfers. */
   Collective: "c",
-  /** `before:after`: the balances around its day's entries, in a statement that has a balance. */
+  /** `before:after:tag`: the balances around its day's entries in a statement, and a fingerprint of those rows. */
   Span: "d",
-  /** Its day in a format that does not give the one on which it counts. */
+  /** A statement that closes its day has listed it. */
+  Final: "z",
+  /** A day that a file has given it, other than the one on which it counts. */
   OtherDay: "o",
-  /** `MM-DD` of its value date, on which files agree even if their booking dates differ. */
+  /** `MM-DD` of its value date. */
   ValueDay: "v",
 } as const;
 export type Trait = (typeof Trait)[keyof typeof Trait];
 
-export const BANK_REFERENCES: readonly Trait[] = [
-  Trait.TransactionReference,
-  Trait.OtherReference,
-  Trait.EntryReference,
-];
+export const BANK_IDS: readonly Trait[] = [Trait.TransactionId, Trait.OtherId, Trait.EntryId];
 
 const SOURCES: Readonly<Record<StatementFormat, string>> = {
   MT940: "0",
@@ -50,12 +54,16 @@ const SOURCES: Readonly<Record<StatementFormat, string>> = {
   "camt.054": "4",
   CSV: "5",
 };
-const CAMT_SOURCES = new Set([SOURCES["camt.052"], SOURCES["camt.053"], SOURCES["camt.054"]]);
 const OF_KIND_MAX = 3;
-const PARTY_LETTERS = 4;
+/** Each statement of its day gives another span. The latest ones are kept. */
+const SPANS_MAX = 6;
+const INITIALS = 4;
+const NONE: readonly string[] = [];
 
 /** Values of the traits that depend on a row's neighbours. */
-export type Place = Readonly<Partial<Record<"span" | "batch" | "batchContent", string | undefined>>>;
+export type Place = Readonly<
+  Partial<Record<"span" | "final" | "batch" | "batchContent", string | undefined>>
+>;
 
 export class Traits {
   constructor(private readonly words: readonly string[]) {}
@@ -64,32 +72,35 @@ export class Traits {
     return new Traits(text === "" ? [] : text.split(" "));
   }
 
-  static of({ line, named }: Row, format: StatementFormat, place: Place): Traits {
-    const { references, payer, iban, text, purpose, valuedOn } = line;
-    const word = (kind: Trait, value: string | undefined): string[] =>
-      value === undefined ? [] : [kind + SOURCES[format] + value];
-    const hashed = (kind: Trait, value: string | undefined, length: number): string[] =>
-      value ? word(kind, hash("sha1", lettersOf(value), "base64url").slice(0, length)) : [];
-    const subjects = named.filter(({ target }) => target !== "file").slice(0, OF_KIND_MAX);
-    return new Traits([
-      ...hashed(Trait.Words, `${payer} ${purpose || text}`, 4),
-      ...hashed(Trait.EntryReference, references.entry, 8),
-      ...hashed(Trait.TransactionReference, references.transaction, 8),
-      ...(references.others ?? [])
-        .slice(0, OF_KIND_MAX)
-        .flatMap((each) => hashed(Trait.OtherReference, each, 8)),
-      ...hashed(Trait.EndToEnd, references.endToEnd, 6),
-      ...subjects.flatMap(({ target, targetId }) =>
-        word(Trait.Subject, `${target === "payout" ? "-" : ""}${targetId}`),
-      ),
-      ...hashed(Trait.Account, iban, 3),
-      ...hashed(Trait.Party, lettersOf(payer).slice(0, PARTY_LETTERS), 3),
-      ...word(Trait.Batch, place.batch),
-      ...hashed(Trait.BatchContent, place.batchContent, 4),
-      ...word(Trait.Collective, line.kind === "collective" ? "" : undefined),
-      ...word(Trait.Span, place.span),
-      ...word(Trait.ValueDay, valuedOn?.match(/\d\d-\d\d$/)?.[0]),
-    ]);
+  static of({ line, named }: Row, { format, layout }: RowList, place: Place): Traits {
+    const { references, payer, iban = "", text, purpose, valuedOn } = line;
+    const words: string[] = [];
+    const add = (kind: Trait, value: string | undefined): unknown =>
+      value === undefined || words.push(kind + SOURCES[format] + value);
+    const addHash = (kind: Trait, letters: string, length: number): unknown =>
+      letters === "" || add(kind, shortHash(letters, length));
+    const addId = (kind: Trait, id: string = ""): void => {
+      for (const spelling of spellingsOf(id)) addHash(kind, spelling, 8);
+    };
+    add(Trait.Words, shortHash(lettersOf(`${payer} ${purpose || text}`), 4));
+    add(Trait.Layout, layout);
+    addId(Trait.EntryId, references.entry);
+    addId(Trait.TransactionId, references.transaction);
+    for (const id of references.others?.slice(0, OF_KIND_MAX) ?? []) addId(Trait.OtherId, id);
+    addHash(Trait.EndToEnd, lettersOf(references.endToEnd ?? ""), 6);
+    for (const { target, targetId } of named.slice(0, OF_KIND_MAX)) {
+      add(target === "file" ? Trait.File : Trait.Reference, target === "payout" ? `-${targetId}` : targetId);
+    }
+    addHash(Trait.Account, lettersOf(iban), 3);
+    addHash(Trait.Name, nameOf(payer), 3);
+    addHash(Trait.Initials, lettersOf(payer).slice(0, INITIALS), 3);
+    add(Trait.Batch, place.batch);
+    add(Trait.BatchContent, place.batchContent);
+    add(Trait.Collective, line.kind === "collective" ? "" : undefined);
+    add(Trait.Span, place.span);
+    add(Trait.Final, place.final);
+    add(Trait.ValueDay, valuedOn?.match(/\d\d-\d\d$/)?.[0]);
+    return new Traits(words);
   }
 
   /** True for an entry that no upload has shown yet. */
@@ -97,67 +108,67 @@ export class Traits {
     return this.words.length === 0;
   }
 
-  /** True if a statement with a balance has listed it. */
-  get isProved(): boolean {
+  /** True if a statement with balances has listed it. */
+  get isStated(): boolean {
     return this.has(Trait.Span);
   }
 
-  /** True if only CSV files have proved it, whose balances may go by value dates. */
-  get isProvedByExport(): boolean {
-    return this.isProved && this.words.every((word) => word[0] !== Trait.Span || word[1] === SOURCES.CSV);
+  /** The same without CSV files, whose balances may go by value dates. */
+  get isStatedByBank(): boolean {
+    return this.words.some((word) => word[0] === Trait.Span && word[1] !== SOURCES.CSV);
   }
 
-  get spans(): (readonly [before: number, after: number])[] {
-    return this.values(Trait.Span).map((span) => span.split(":").map(Number) as [number, number]);
+  /** Our first reference in it, which may be the id of a payment file; empty without one. */
+  get reference(): string {
+    const file = this.values(Trait.File).find((id) => id !== "0");
+    return this.values(Trait.Reference)[0] ?? (file === undefined ? "" : `file ${file}`);
   }
 
-  /** Total of its collective booking, or 0. */
+  /** True if it has another party, and so is no sum. */
+  get isSingle(): boolean {
+    return !this.has(Trait.Collective) && (this.has(Trait.Initials) || this.has(Trait.Account));
+  }
+
+  /** Total of its batch, or 0. */
   get batchTotal(): number {
     return Number.parseInt(this.values(Trait.Batch)[0] ?? "0", 10);
   }
 
-  get bankReferences(): string[] {
-    return this.words
-      .filter((word) => BANK_REFERENCES.includes(word[0] as Trait))
-      .map((word) => word.slice(2));
+  /** Formats disagree on which id is the booking's, so all kinds are compared. */
+  get bankIds(): readonly string[] {
+    return this.words.filter((word) => BANK_IDS.includes(word[0] as Trait)).map((word) => word.slice(2));
   }
 
-  namesPayout(payoutId: string): boolean {
-    return this.values(Trait.Subject).includes(`-${payoutId}`);
+  /** The layouts that have listed it. Each format but CSV is one layout. */
+  get layouts(): readonly string[] {
+    return [...this.sources.filter((source) => source !== SOURCES.CSV), ...this.values(Trait.Layout)];
+  }
+
+  get isFromCsv(): boolean {
+    return this.sources.includes(SOURCES.CSV);
   }
 
   has(kind: Trait): boolean {
     return this.words.some((word) => word[0] === kind);
   }
 
-  values(kind: Trait): string[] {
-    return this.words.filter((word) => word[0] === kind).map((word) => word.slice(2));
+  values(kind: Trait): readonly string[] {
+    let values: string[] | undefined;
+    for (const word of this.words) if (word[0] === kind) (values ??= []).push(word.slice(2));
+    return values ?? NONE;
   }
 
   shares(other: Traits, kind: Trait): boolean {
-    const own = this.values(kind);
-    return own.length > 0 && other.values(kind).some((value) => own.includes(value));
-  }
-
-  sharesOnlyAcrossFormats(other: Traits, kind: Trait): boolean {
-    return (
-      this.shares(other, kind) && !this.words.some((word) => word[0] === kind && other.words.includes(word))
-    );
-  }
-
-  /** Formats disagree on which reference is the booking's, so any two count. */
-  sharesBankReference(other: Traits): boolean {
-    const own = this.bankReferences;
-    return own.length > 0 && other.bankReferences.some((value) => own.includes(value));
+    return intersect(this.values(kind), other.values(kind));
   }
 
   sharesFormat(other: Traits): boolean {
-    return this.words.some((word) => other.words.some((each) => each[1] === word[1]));
+    return intersect(this.sources, other.sources);
   }
 
   /** True if both have the trait, with no value in common. */
   differs(other: Traits, kind: Trait): boolean {
-    return this.has(kind) && other.has(kind) && !this.shares(other, kind);
+    return areDisjoint(this.values(kind), other.values(kind));
   }
 
   /** The same within one format, in which a bank writes a value the same way each time. */
@@ -171,45 +182,70 @@ export class Traits {
     return isComparable;
   }
 
-  /** The same within the camt formats, whose references should agree. */
-  differsInCamt(other: Traits, kind: Trait): boolean {
-    const inCamt = ({ words }: Traits): Traits =>
-      new Traits(words.filter((word) => CAMT_SOURCES.has(word[1]!)));
-    return inCamt(this).differs(inCamt(other), kind);
-  }
-
   /** Adds what another file says. @returns the same object if nothing is new */
   with(other: Traits): Traits {
-    let room = TRAITS_BYTES_MAX - this.toString().length;
-    // Each export of a running day has another span.
-    const isFull = (kind: string): boolean => kind === Trait.Span && this.values(kind).length >= OF_KIND_MAX;
-    const added = other.words.filter(
-      (word) => !this.words.includes(word) && !isFull(word[0]!) && (room -= word.length + 1) >= 0,
-    );
-    return added.length === 0 ? this : new Traits([...this.words, ...added]);
+    const added = other.words.filter((word) => !this.words.includes(word));
+    if (added.length === 0) return this;
+    const all = [...this.words, ...added];
+    const outdated = all.filter((word) => word[0] === Trait.Span).slice(0, -SPANS_MAX);
+    let room = TRAITS_BYTES_MAX + 1;
+    return new Traits(all.filter((word) => !outdated.includes(word) && (room -= word.length + 1) >= 0));
   }
 
-  /** Notes the day that all of its formats have given. */
+  /** Replaces its spans, which hold only for the day that its files have given, with a note of that day. */
   datedOn(day: string): Traits {
-    const sources = new Set(this.words.map((word) => word[1]!));
-    return this.with(new Traits(Array.from(sources, (source) => Trait.OtherDay + source + day)));
+    const notes = this.sources.map((source) => Trait.OtherDay + source + day);
+    return new Traits([...this.words.filter((word) => word[0] !== Trait.Span), ...notes]);
   }
 
   /** True if that was noted for this day and the row's format. */
   isDatedOn(day: string, row: Traits): boolean {
-    return this.words.includes(Trait.OtherDay + row.words[0]![1]! + day);
+    return this.words.includes(Trait.OtherDay + row.sources[0]! + day);
+  }
+
+  only(kind: Trait): Traits {
+    return new Traits(this.words.filter((word) => word[0] === kind));
   }
 
   toString(): string {
     return this.words.join(" ");
   }
+
+  private get sources(): string[] {
+    return this.words.filter((word) => word[0] === Trait.Words).map((word) => word[1]!);
+  }
 }
+
+export const intersect = (one: readonly string[], other: readonly string[]): boolean =>
+  one.some((value) => other.includes(value));
+
+/** True if both have values, and none in common. */
+export const areDisjoint = (one: readonly string[], other: readonly string[]): boolean =>
+  one.length > 0 && other.length > 0 && !intersect(one, other);
+
+export const shortHash = (text: string, length: number): string =>
+  hash("sha1", text, "base64url").slice(0, length);
 
 const lettersOf = (text: string): string =>
   text
     .normalize("NFKD")
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]/gu, "");
+
+/** A spreadsheet drops the leading zeros of an id, and turns a long one into `2.02701E+15`, which identifies nothing. */
+function spellingsOf(id: string): Set<string> {
+  const letters = /^\d(?:[.,]\d+)?E\+\d+$/i.test(id) ? "" : lettersOf(id);
+  return new Set([letters, letters.replace(/^0+/, "")]);
+}
+
+/** Ignores the order of the words, and the letters that a wrong encoding garbles if there are others. */
+const nameOf = (payer: string): string =>
+  payer
+    .toLowerCase()
+    .split(/[ ,]/)
+    .map((word) => word.replaceAll(/[^a-z\d]/g, ""))
+    .sort()
+    .join("") || lettersOf(payer);
 
 /** Makes a number of 52 bits that is not 0. */
 export const fingerprint = (...parts: readonly unknown[]): number =>

@@ -3,18 +3,23 @@
  * what booking will do.
  *
  * Invariants:
- * - A row is a known entry, a part of a posted sum, a new entry, or a held one. None is skipped.
- * - A row is held if it may repeat a known entry, or if a closing balance leaves no room for it. It counts once staff say
- *   so, or a statement shows that it is a transfer of its own.
+ * - A row is a known entry, a part of a posted sum, or a new entry. None is skipped.
+ * - A new entry is held. It counts once a witness proves it (proof.ts) and the balances have room for it, or staff say so.
+ * - A balance is recorded as the bank states it.
  */
 import { sumOf } from "@lockstep/domain/bank/journal-state";
-import { Draft, type DraftEntry, isCounted, NO_ID, type Sighting } from "./draft.ts";
+import { byDay, type Described, Draft, type DraftEntry, including, isCounted, NO_ID } from "./draft.ts";
 import type { KnownEntries, RecordedBalance } from "./journal-port.ts";
-import { mayRepeatBatch, withOriginal } from "./originals.ts";
-import { Pairing } from "./pairing.ts";
+import { knownRows } from "./known-rows.ts";
 import { addDays, groupBy, type Row, type RowList } from "./rows.ts";
-import { type Itemisation, itemisationsOf } from "./sums.ts";
-import { fingerprint, type Place, Trait, Traits } from "./traits.ts";
+import { entriesOf, Runs, type Span } from "./runs.ts";
+import { type Split, splitsOf } from "./sums.ts";
+import { fingerprint, type Place, shortHash, Trait, Traits } from "./traits.ts";
+import { Witness } from "./witness.ts";
+
+interface DescribedRow extends Described {
+  readonly row: Row;
+}
 
 export class UploadPlan {
   /** The entry of each row. That of a part of a posted sum is the sum. */
@@ -35,62 +40,52 @@ export class UploadPlan {
 
   /** Entries to record, by day. */
   get changes(): DraftEntry[] {
-    return [...this.draft.entries]
-      .filter(({ change }) => change !== undefined)
-      .sort((one, other) => Number(one.day > other.day) - Number(one.day < other.day));
+    return [...this.draft.entries.values()].filter(({ change }) => change !== undefined).sort(byDay);
   }
 
   private add(list: RowList): void {
-    const sightings = sightingsOf(list);
-    const days = [...new Set(sightings.map(({ day }) => day))].sort();
-    const closesFrom = firstClosedDay(list, days[0]);
-    const isNotice = list.format === "camt.054";
-    const covers = (day: string): boolean =>
-      closesFrom === ""
-        ? !isNotice && days[0]! < day && day < days.at(-1)!
-        : closesFrom <= day && day <= list.closing!.day;
-    const { paired, twins } = new Pairing(
-      this.draft,
-      sightings,
-      (day) => covers(day) || isBetweenBalances(list, day),
+    const { draft } = this;
+    const spans = spansIn(list);
+    const rows = describe(list, spans);
+    const before = new Runs(draft);
+    const run = before.around(spans, rows[0]?.traits.layouts ?? []);
+    this.addBalance(list, spans.at(-1), before);
+
+    const isInRun = including(entriesOf(run), rows);
+    const known = knownRows(
+      rows,
+      draft.like(rows).filter((each) => !isInRun(each)),
     );
-    const unproved = [...paired].filter(({ traits }) => !traits.isProved);
-    const pairedIds = new Set(Array.from(paired, ({ entryId }) => entryId));
-    for (const sighting of sightings) {
-      const { entry, traits } = sighting;
-      if (entry === undefined) this.addEntry(sighting, twins.get(sighting));
-      else {
-        this.learn(entry, sighting);
-        const isShown = pairedIds.has(entry.twinId) || (entry.state === "held" && traits.isProved);
-        if (!isCounted(entry) && isShown && !twins.has(sighting)) this.release(entry);
-      }
-      this.entryOf.set(sighting.row, sighting.entry!);
+    const listed = new Set<DraftEntry>();
+    for (const each of rows) {
+      const entry = known.has(each) ? this.learn(known.get(each)!, each) : this.addEntry(each);
+      this.entryOf.set(each.row, entry);
+      listed.add(entry);
     }
-    if (list.closing !== undefined) this.releaseTwinsOf(unproved, days);
-    const listed = new Set(sightings.map(({ entry }) => entry!));
-    for (const day of days) {
-      for (const each of itemisationsOf(
-        this.draft.allOn(day),
-        listed,
-        covers(day) || this.draft.isClosed(day),
-      )) {
-        this.itemise(each);
-      }
+
+    const runs = new Runs(draft);
+    const splits = splitsOf(draft, runs, listed);
+    const posted = splits.filter(({ sum }) => sum.isPosted);
+    for (const split of posted) this.keepOut(split, listed);
+    const witness = new Witness(draft, runs, { entries: listed, spans, run }, splits);
+    for (const split of splits) if (!split.sum.isPosted && witness.provesSplit(split)) this.split(split);
+    // An earlier upload may have left some of those transfers held.
+    const keptOut = new Set(posted.flatMap(({ parts }) => parts));
+    for (const entry of [...witness.entries].filter((each) => !isCounted(each) && !keptOut.has(each))) {
+      const original = witness.originalOf(entry);
+      if (original === undefined && witness.proves(entry) && witness.hasRoomFor(entry)) this.release(entry);
+      else if (original !== undefined && entry.change === "added") entry.twinId = original.entryId;
     }
-    this.addBalance(list, sightings, closesFrom);
   }
 
-  private addEntry(sighting: Sighting, twin: DraftEntry | undefined): void {
-    const { row, day, traits } = sighting;
-    const { amount, contentId, bankId } = row;
-    const isHeld = twin !== undefined || (!traits.isProved && this.draft.isClosed(day));
-    sighting.entry = {
+  private addEntry({ row, day, amount, traits, contentId, bankId }: DescribedRow): DraftEntry {
+    const entry: DraftEntry = {
       entryId: String(fingerprint(this.uploadId, this.entryOf.size)),
-      state: isHeld ? "held" : "open",
+      state: "held",
       day,
       amount,
       openAmount: amount,
-      twinId: twin?.entryId ?? NO_ID,
+      twinId: NO_ID,
       sumId: NO_ID,
       contentId,
       bankId,
@@ -101,36 +96,40 @@ export class UploadPlan {
       row,
       change: "added",
     };
-    this.draft.add(sighting.entry);
+    this.draft.add(entry);
     this.news.add(row);
+    return entry;
   }
 
-  private learn(entry: DraftEntry, { row, day, traits }: Sighting): void {
+  private learn(entry: DraftEntry, { row, day, amount, traits }: DescribedRow): DraftEntry {
     const before = entry.traits;
-    const isOtherDay = !before.isEmpty && entry.day !== day;
-    // The first statement with a balance says on which day it counts.
-    const isMoved = isOtherDay && !before.isProved && traits.isProved;
-    entry.traits = before.with(traits);
-    if (isOtherDay) {
-      entry.traits = entry.traits.with(isMoved ? before.datedOn(entry.day) : traits.datedOn(day));
-    }
-    if (isMoved) this.draft.remove(entry);
-    if (before.isEmpty || isMoved) this.draft.add(Object.assign(entry, { day, amount: row.amount }));
+    // The first statement with balances says on which day it counts.
+    if (before.isEmpty || (entry.day !== day && !before.isStated && traits.isStated)) {
+      this.draft.remove(entry);
+      this.draft.add(Object.assign(entry, { traits: before.datedOn(entry.day).with(traits), day, amount }));
+    } else entry.traits = before.with(entry.day === day ? traits : traits.datedOn(day));
     if (entry.row === undefined || entry.row.named.length < row.named.length) entry.row = row;
     const lacksText = entry.state === "open" && !entry.isDescribed;
     if (entry.traits !== before || lacksText) entry.change ??= "changed";
+    return entry;
   }
 
-  /** Two entries that balances prove on different days are two transfers. On its own days, a statement's rows decide. */
-  private releaseTwinsOf(proved: readonly DraftEntry[], ownDays: readonly string[]): void {
-    const twins = new Map(Array.from(proved, (each) => [each.entryId, each]));
-    const apart = [...this.draft.entries].filter(({ state, twinId, day, traits }) => {
-      const twin = twins.get(twinId);
-      if (twin === undefined || state !== "held" || !traits.isProved) return false;
-      return twin.day !== day && !ownDays.includes(day) && !traits.shares(twin.traits, Trait.ValueDay);
-    });
-    const doubtful = new Set(withOriginal(this.draft, apart));
-    for (const entry of apart) if (!doubtful.has(entry)) this.release(entry);
+  /**
+   * The transfers of a sum that is already booked add nothing. Those of a payment file are dropped. Those of a credit wait,
+   * because their payers would otherwise go unnoticed.
+   */
+  private keepOut({ sum, parts }: Split, listed: Set<DraftEntry>): void {
+    for (const part of parts.filter((each) => each.change === "added" && !isCounted(each))) {
+      part.twinId = sum.entryId;
+      if (sum.amount > 0) continue;
+      this.draft.remove(part);
+      listed.delete(part);
+      listed.add(sum);
+      this.entryOf.set(part.row!, sum);
+      this.news.delete(part.row!);
+      const traits = part.day === sum.day ? sum.traits.with(part.traits.only(Trait.Span)) : sum.traits;
+      if (traits !== sum.traits) Object.assign(sum, { traits, change: sum.change ?? "changed" });
+    }
   }
 
   private release(entry: DraftEntry): void {
@@ -139,77 +138,69 @@ export class UploadPlan {
     if (entry.row !== undefined) this.news.add(entry.row);
   }
 
-  private itemise({ sum, parts }: Itemisation): void {
-    if (sum.isPosted) return sum.amount < 0 ? this.absorb(sum, parts) : this.holdBeside(sum, parts);
-    if (mayRepeatBatch(this.draft, sum, parts)) return;
+  /** Moves the money of a sum to its transfers, all or none. */
+  private split({ sum, parts }: Split): void {
     for (const each of [sum, ...parts]) if (!isCounted(each)) this.release(each);
-    for (const part of parts) Object.assign(part, { sumId: sum.entryId, change: part.change ?? "changed" });
+    for (const part of parts.filter(({ sumId }) => sumId === NO_ID)) {
+      Object.assign(part, { sumId: sum.entryId, change: part.change ?? "changed" });
+    }
     Object.assign(sum, { openAmount: 0, state: "settled" });
     this.news.delete(sum.row!);
   }
 
-  /** The transfers of a payment file add nothing to its sum. */
-  private absorb(sum: DraftEntry, parts: readonly DraftEntry[]): void {
-    const added = new Set(parts.filter(({ change }) => change === "added"));
-    for (const part of added) this.draft.remove(part);
-    for (const [row, entry] of this.entryOf) {
-      if (!added.has(entry)) continue;
-      this.entryOf.set(row, sum);
-      this.news.delete(row);
-    }
-  }
-
-  /** Staff have booked a collective credit as a whole, so its payers would go unnoticed. */
-  private holdBeside(sum: DraftEntry, parts: readonly DraftEntry[]): void {
-    for (const part of parts) {
-      if (this.news.has(part.row!)) Object.assign(part, { state: "held", twinId: sum.entryId });
-    }
-  }
-
   /** A day keeps its latest balance, in whatever order its statements come. */
-  private addBalance({ closing }: RowList, sightings: readonly Sighting[], closesFrom: string): void {
-    if (closing === undefined) return;
-    const { day, isInterim } = closing;
-    const own = sightings.filter((each) => each.day === day);
-    const listedIds = new Set(
-      own.flatMap(({ row }) => [this.entryOf.get(row)!.entryId, this.entryOf.get(row)!.sumId]),
-    );
-    listedIds.delete(NO_ID);
-    const others = this.draft
-      .allOn(day)
-      .filter((each) => isCounted(each) && !listedIds.has(each.entryId) && !listedIds.has(each.sumId));
-    const later = new Map(others.flatMap(({ traits }) => traits.spans));
-    if (later.has(closing.amount - sumOf(own.map(({ row }) => row)))) return; // A longer statement of the day is known.
-    let balance = closing.amount;
-    for (let next = later.get(balance); next !== undefined; next = later.get(balance)) {
-      later.delete(balance);
-      balance = next;
-    }
-    if (isInterim) {
-      balance += sumOf(others.filter(({ traits, sumId }) => !traits.isProved && sumId === NO_ID));
-    }
-    this.balances.push({ day, balance, closesFrom, isInterim });
+  private addBalance(list: RowList, last: Span | undefined, runs: Runs): void {
+    if (list.closing === undefined) return;
+    const { day, amount } = list.closing;
+    const own = last?.day === day ? last : { day, before: amount, after: amount };
+    const count = list.rows.filter((row) => row.day >= day).length;
+    const isOutdated = runs
+      .on(day)
+      .some(
+        ({ before, after, entries }) =>
+          after !== amount && (before === own.before ? entries.length > count : before === amount),
+      );
+    const closesFrom = firstClosedDay(list);
+    if (isOutdated || (closesFrom === "" && this.draft.isClosed(day))) return;
+    // The journal would add later entries to a balance that is marked as interim.
+    this.balances.push({ day, balance: amount, closesFrom, isInterim: false });
     if (closesFrom !== "") this.draft.closed.push({ fromDay: closesFrom, toDay: day });
   }
 }
 
-function sightingsOf({ format, rows, closing }: RowList): Sighting[] {
-  // A value date may lie after the balance that includes it.
-  const dayOf = ({ day }: Row): string => (closing !== undefined && closing.day < day ? closing.day : day);
-  const spans = new Map<string, string>();
-  if (closing !== undefined) {
-    const byDay = groupBy(rows, dayOf);
-    let after = closing.amount;
-    for (const day of [...byDay.keys()].sort().reverse()) {
-      const before = after - sumOf(byDay.get(day)!);
-      spans.set(day, `${before}:${after}`);
-      after = before;
-    }
-  }
-  const batches = batchesOf(rows);
-  return rows.map((row) => {
-    const place = { span: spans.get(dayOf(row)), ...batches.get(row.line.batch?.booking) };
-    return { row, day: dayOf(row), traits: Traits.of(row, format, place) };
+/** A value date may lie after the balance that includes it. */
+const dayIn = ({ closing }: RowList, { day }: Row): string =>
+  closing !== undefined && closing.day < day ? closing.day : day;
+
+/** Lists the balances around each day's rows, the oldest first. */
+function spansIn(list: RowList): Span[] {
+  if (list.closing === undefined) return [];
+  const ofDay = groupBy(list.rows, (row) => dayIn(list, row));
+  let balance = list.closing.amount - sumOf(list.rows);
+  return [...ofDay.keys()]
+    .sort()
+    .map((day) => ({ day, before: balance, after: (balance += sumOf(ofDay.get(day)!)) }));
+}
+
+function describe(list: RowList, spans: readonly Span[]): DescribedRow[] {
+  const ofDay = groupBy(spans.length === 0 ? [] : list.rows, (row) => dayIn(list, row));
+  const tagOf = (day: string): string =>
+    shortHash(
+      ofDay
+        .get(day)!
+        .map(
+          ({ amount, line }) =>
+            `${amount} ${line.id} ${line.payer} ${line.purpose} ${line.iban} ${line.references.entry}`,
+        )
+        .join(),
+      4,
+    );
+  const texts = new Map(spans.map(({ day, before, after }) => [day, `${before}:${after}:${tagOf(day)}`]));
+  const [batches, final] = [batchesOf(list.rows), firstClosedDay(list) === "" ? undefined : ""];
+  return list.rows.map((row) => {
+    const [{ amount, contentId, bankId, line }, day] = [row, dayIn(list, row)];
+    const traits = Traits.of(row, list, { span: texts.get(day), final, ...batches.get(line.batch?.booking) });
+    return { row, day, amount, contentId, bankId, traits };
   });
 }
 
@@ -223,20 +214,16 @@ function batchesOf(rows: readonly Row[]): Map<number | undefined, Place> {
     const id = fingerprint(content, parts[0]!.day, parts[0]!.line.references);
     counts.set(id, (counts.get(id) ?? 0) + 1);
     const batch = `${sumOf(parts)}:${(id + counts.get(id)!).toString(36).slice(-6)}`;
+    const members = parts.map(({ amount, named }) => `${amount} ${named[0]?.targetId}`).sort();
     const isWhole = parts.every(({ line }) => line.kind !== "collective");
-    batches.set(booking, { batch, batchContent: isWhole ? `${content}` : undefined });
+    batches.set(booking, { batch, batchContent: isWhole ? shortHash(members.join(), 4) : undefined });
   }
   return batches;
 }
 
-/** Even a statement of a running day has all entries of the days before. */
-const isBetweenBalances = ({ opening, closing }: RowList, day: string): boolean =>
-  opening !== undefined && closing !== undefined && opening.day < day && day < closing.day;
-
 /** Banks date an opening balance on the statement's first day, or on the day before. @returns "" if it closes no day */
-function firstClosedDay({ opening, closing }: RowList, firstRowDay: string | undefined): string {
+function firstClosedDay({ opening, closing, rows }: RowList): string {
   if (opening === undefined || closing === undefined || opening.isInterim || closing.isInterim) return "";
-  const hasOpeningDay =
-    opening.day >= closing.day || (firstRowDay !== undefined && firstRowDay <= opening.day);
+  const hasOpeningDay = opening.day >= closing.day || rows.some(({ day }) => day <= opening.day);
   return hasOpeningDay ? opening.day : addDays(opening.day, 1);
 }

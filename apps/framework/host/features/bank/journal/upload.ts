@@ -1,11 +1,12 @@
 // Reads the journal, plans an upload, and writes the plan. One that is interrupted is completed by uploading the file again.
 import { setTimeout as delay } from "node:timers/promises";
-import { OPENING_DAY } from "@lockstep/domain/bank/days";
+import { isDay, OPENING_DAY } from "@lockstep/domain/bank/days";
 import { BankFileError } from "../bank-entry.ts";
-import { type DraftEntry, isCounted, NEAR_DAYS, NO_ID } from "./draft.ts";
+import { type DraftEntry, isCounted, NO_ID } from "./draft.ts";
 import type { EntryStatus, JournalPort, KnownEntries, KnownEntry, Period, Turn } from "./journal-port.ts";
-import { addDays, marksOf, type Row, type RowList } from "./rows.ts";
-import { fingerprint } from "./traits.ts";
+import { REPEAT_DAYS } from "./proof.ts";
+import { addDays, marksOf, type Named, type Row, type RowList, withDayAndMonthSwapped } from "./rows.ts";
+import { fingerprint, Trait } from "./traits.ts";
 import { UploadPlan } from "./upload-plan.ts";
 
 const IN_FLIGHT_MAX = 100;
@@ -50,8 +51,11 @@ async function tryUpload<Status extends EntryStatus>(
     ),
   ].sort();
   if (days.length === 0) return true;
-  const period = { fromDay: addDays(days[0]!, -NEAR_DAYS), toDay: addDays(days.at(-1)!, NEAR_DAYS) };
-  const known = await readJournal(port, assetId, [{ fromDay: OPENING_DAY, toDay: OPENING_DAY }, period]);
+  let known = await readJournal(port, assetId, periodsAround(days, REPEAT_DAYS));
+  // A statement may join the run of a held entry nearby, whose original may be as far from that.
+  if (known?.entries.some(({ state }) => state === "held") && lists.some(({ closing }) => closing)) {
+    known = await readJournal(port, assetId, periodsAround(days, 2 * REPEAT_DAYS));
+  }
   if (known === undefined) return false;
   if (days[0]! <= known.forgottenDay) {
     throw new BankFileError(
@@ -68,6 +72,15 @@ async function tryUpload<Status extends EntryStatus>(
     outcomes.set(row, { entryId, state, openAmount, ...status, isNew: plan.news.has(row) });
   }
   return true;
+}
+
+/** Lists where entries of these days may be: near them, on a day that was read in the other date order, or on none. */
+function periodsAround(days: readonly string[], margin: number): Period[] {
+  const [fromDay, toDay] = [addDays(days[0]!, -margin), addDays(days.at(-1)!, margin)];
+  const swapped = days
+    .map(withDayAndMonthSwapped)
+    .filter((day) => isDay(day) && (day < fromDay || day > toDay));
+  return [{ fromDay, toDay }, ...[OPENING_DAY, ...swapped].map((day) => ({ fromDay: day, toDay: day }))];
 }
 
 async function readJournal(
@@ -97,13 +110,22 @@ async function write<Status extends EntryStatus>(
   { changes, balances }: UploadPlan,
 ): Promise<Map<DraftEntry, Status>> {
   const statuses = new Map<DraftEntry, Status>();
-  // A sum must exist before its parts.
-  for (const isPart of [false, true]) {
-    const entries = changes.filter(({ sumId }) => (sumId !== NO_ID) === isPart);
+  for (const entries of stagesOf(changes)) {
     await inBatches(entries, async (entry) => statuses.set(entry, await record(port, turn, entry)));
   }
   for (const balance of balances) await port.recordBalance({ ...turn, ...balance });
   return statuses;
+}
+
+/**
+ * A sum must exist before its parts. Split debits come first: a posted credit matches the open debits of its amount again,
+ * and a sum that still lacks its parts would then pay its file beside them.
+ */
+function stagesOf(changes: readonly DraftEntry[]): DraftEntry[][] {
+  const sumIds = new Set(changes.map(({ sumId }) => sumId));
+  const stageOf = ({ entryId, sumId, amount }: DraftEntry): number =>
+    (amount < 0 && (sumId !== NO_ID || sumIds.has(entryId)) ? 0 : 2) + Number(sumId !== NO_ID);
+  return [0, 1, 2, 3].map((stage) => changes.filter((entry) => stageOf(entry) === stage));
 }
 
 /** The log gets no name or purpose of an entry that no one will look at. */
@@ -113,7 +135,12 @@ async function record<Status extends EntryStatus>(
   entry: DraftEntry,
 ): Promise<Status> {
   const { entryId, day, amount, twinId, sumId, contentId, bankId, row } = entry;
-  const named = isWaiting(entry) ? (row?.named ?? []) : [];
+  const files = [...new Set(entry.traits.values(Trait.File))].map((targetId): Named => ({
+    target: "file",
+    targetId,
+  }));
+  // The journal keeps the other references of an entry that this upload does not list.
+  const named = isWaiting(entry) ? (row?.named ?? files) : [];
   const command = {
     entryId,
     day,
@@ -129,7 +156,7 @@ async function record<Status extends EntryStatus>(
     ...turn,
     ...(isWaiting(entry) && row?.account),
   };
-  if (!isWaiting(entry) || named.length > 0) {
+  if (!isWaiting(entry) || (entry.state === "open" && named.length > 0)) {
     const status = await port.recordEntry(command);
     if (!isWaiting(entry) || !isWaiting(status)) return status;
   }

@@ -1,0 +1,69 @@
+/*
+ * Finds the rows of a file that nothing tells from an entry of the journal. This only saves staff a click, and never moves
+ * money: a row that is not found here is new only if proof.ts says so. A row that is wrongly taken for an entry counts as soon
+ * as one witness lists both.
+ */
+import { type Described, type DraftEntry, isCounted } from "./draft.ts";
+import { pairUp, type Pass } from "./pair-up.ts";
+import { overlaps, spansOf } from "./runs.ts";
+import { BANK_IDS, intersect, Trait, type Traits } from "./traits.ts";
+
+const SAME_IN_FORMAT = [...BANK_IDS, Trait.EndToEnd, Trait.Words, Trait.Account];
+const SAME_EVERYWHERE = [Trait.EndToEnd, Trait.Account, Trait.Initials, Trait.BatchContent];
+
+const daysOf = ({ day, traits }: Described): string[] => [day, ...traits.values(Trait.OtherDay)];
+const by = (valuesOf: (each: Described) => readonly string[]): Pass => ({
+  keysOf: (each) => valuesOf(each).map((value) => `${each.amount} ${value}`),
+  test: isSame,
+});
+const onDay = (valuesOf: (traits: Traits) => readonly string[]): Pass =>
+  by((each) => daysOf(each).flatMap((day) => valuesOf(each.traits).map((value) => `${day} ${value}`)));
+/** Of an entry that no upload has shown, only the fingerprints are known. */
+const byContent = (test: (rowId: number, entryId: number) => boolean): Pass => ({
+  keysOf: ({ contentId }) => (contentId === 0 ? [] : [`${contentId}`]),
+  test: (row, entry) => entry.traits.isEmpty && test(row.bankId, entry.bankId),
+});
+
+/** Stronger evidence comes first, so that the order of the rows decides nothing. */
+const PASSES: readonly Pass[] = [
+  by(({ day, traits }) => traits.values(Trait.TransactionId).map((id) => `${day} ${id}`)),
+  by(({ day, traits }) => traits.bankIds.map((id) => `${day} ${id}`)),
+  by(({ day, traits }) => (traits.isStated ? [`${day} ${traits.reference}`] : [])),
+  by(({ traits }) => traits.bankIds),
+  onDay((traits) => traits.values(Trait.EndToEnd)),
+  onDay((traits) => traits.values(Trait.Words)),
+  onDay((traits) => [traits.reference]),
+  by((each) =>
+    [...daysOf(each), ...each.traits.values(Trait.ValueDay)].map(
+      (day) => `${day.slice(-5)} ${each.traits.reference}`,
+    ),
+  ),
+  by((each) => spansOf(each).map(({ day, after }) => `${day} ${after}`)),
+  byContent((rowId, entryId) => rowId === entryId),
+  byContent((rowId, entryId) => rowId === 0 || entryId === 0),
+];
+
+/** Gives each entry to one row at most, because the rows of a file are different transfers. */
+export const knownRows = <Row extends Described>(
+  rows: readonly Row[],
+  candidates: readonly DraftEntry[],
+): Map<Row, DraftEntry> => pairUp(rows, [...candidates.filter(isCounted), ...candidates], PASSES);
+
+function isSame(row: Described, entry: Described): boolean {
+  const [a, b] = [row.traits, entry.traits];
+  if (entry.day === row.day && b.with(a) === b) return true;
+  if (b.isEmpty || SAME_IN_FORMAT.some((kind) => a.differsInFormat(b, kind))) return false;
+  if (SAME_EVERYWHERE.some((kind) => a.differs(b, kind))) return false;
+  if (a.reference !== b.reference && a.reference !== "" && b.reference !== "") return false;
+  const hasId = intersect(a.bankIds, b.bankIds);
+  const isInSpan = spansOf(row).some((span) => spansOf(entry).some((each) => overlaps(span, each)));
+  const areStated = a.isStated && b.isStated;
+  // One format dates a transfer one way, and some banks count their ids from 1 each day.
+  const isOnDay = entry.day === row.day || b.isDatedOn(row.day, a);
+  if (!isOnDay && (a.sharesFormat(b) || (areStated && !hasId))) return false;
+  if (hasId) return isOnDay || !(a.isStatedByBank && b.isStatedByBank);
+  if (areStated && entry.day === row.day && !isInSpan) return false;
+  if (a.batchTotal !== b.batchTotal && !a.shares(b, Trait.EndToEnd)) return false;
+  if ((a.has(Trait.Collective) && b.isSingle) || (b.has(Trait.Collective) && a.isSingle)) return false;
+  return isInSpan || a.reference === b.reference;
+}
