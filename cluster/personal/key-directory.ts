@@ -39,7 +39,11 @@ export class KeyDirectory {
     return this.readCount < this.table.count;
   }
 
-  forgetErased(): void {
-    for (const [text, number] of this.numbers) if (this.table.isDestroyed(number)) this.numbers.delete(text);
+  /** @returns the texts that have identified the erased people */
+  forgetErased(): string[] {
+    const erased: string[] = [];
+    for (const [text, number] of this.numbers) if (this.table.isDestroyed(number)) erased.push(text);
+    for (const text of erased) this.numbers.delete(text);
+    return erased;
   }
 }

@@ -39,9 +39,9 @@ export type KeyTableCopy = Pick<
 
 const TOKEN_NUMBERS = new RegExp(`${TOKEN_PREFIX}(\\d{1,9}):`, "g");
 
-/** Names a key's owner by an id of a service. */
+/** Names a key's owner by an id of a service, or by one that all services share. */
 export function ownerName(schemaId: number, field: string, id: number): string {
-  return `${schemaId}/${field}/${id}`;
+  return `${field.includes(".") ? 0 : schemaId}/${field}/${id}`;
 }
 
 /**
@@ -104,6 +104,14 @@ export class KeyTable {
     const holder = owner === "" ? (this.uses.get(number)?.principalId ?? 0) : principalId;
     if (owner === "" && !this.uses.has(number)) this.holdings.add(holder, 1);
     this.uses.set(number, { principalId: holder, usedUs: nowUs });
+  }
+
+  /** True if a command has encrypted fields. */
+  hasTokens(view: DataView, offset: number, length: number): boolean {
+    return (
+      this.schemaIds.has(view.getUint16(offset + 4, true)) &&
+      Buffer.from(view.buffer, view.byteOffset + offset, length).includes(TOKEN_PREFIX)
+    );
   }
 
   /** Makes the keys of an accepted command permanent: its service may have stored the tokens. */

@@ -42,8 +42,8 @@ const READ_PER_TURN = 200;
  * serves no personal data: it could not find their owners, so it would give them second keys, and an erasure would miss the first.
  */
 export class KeyringKeeper {
-  /** Called after keys were destroyed, and once after the start. */
-  readonly onErased: Set<() => void> = new Set();
+  /** Called after keys were destroyed, with the texts that have identified their owners, and once after the start. */
+  readonly onErased: Set<(owners: readonly string[]) => void> = new Set();
   /** As of the last turn; undefined while the log has no keys. */
   status: KeyringStatus | undefined;
   /** Keyring that the log names, with its index. It may have holes. */
@@ -56,6 +56,7 @@ export class KeyringKeeper {
   /** Keys that the log has destroyed, and the keyring has not. */
   private erased: number[] = [];
   private hasErased = false;
+  private erasedOwners: string[] = [];
   /** Index from which other keyrings in the folder are deleted. Until then, the log may name one of them. */
   private tidyIndex = Infinity;
   private lost = { count: 0, atTableCount: -1 };
@@ -201,7 +202,7 @@ export class KeyringKeeper {
     const { directory, log, logger, nowMs } = this.parts;
     if (this.erased.length > 0) {
       keyring.destroy(table, this.erased.splice(0));
-      opened.forgetErased();
+      this.erasedOwners = this.erasedOwners.concat(opened.forgetErased());
       this.lost.atTableCount = -1;
       this.hasErased = true;
     }
@@ -213,7 +214,8 @@ export class KeyringKeeper {
       if (keyring.save(pages?.[round % pages.length] ?? round % Math.max(1, keyring.pageCount))) {
         this.noteRepair("the keyring's file was damaged, deleted or replaced, and is written again");
       }
-      if (this.hasErased) for (const listener of this.onErased) listener();
+      if (this.hasErased) for (const listener of this.onErased) listener(this.erasedOwners);
+      this.erasedOwners = [];
       this.hasErased = false;
       if (log.appliedIndex < this.tidyIndex) return;
       for (const id of Keyring.idsIn(directory)) if (id !== keyring.id) rmSync(keyringPath(directory, id));

@@ -1,8 +1,10 @@
 import { bytesAt, viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { EffectPostponed } from "@lockstep/domain/contract/services/effects/effect-errors";
 import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
-import { keyNumberOf } from "@lockstep/domain/contract/values/personal";
+import type { Service } from "@lockstep/domain/contract/context";
+import { keyNumberOf, type TextHandling } from "@lockstep/domain/contract/values/personal";
 import type { StateMachine } from "../state-machine/state-machine.ts";
+import { completed, type QueryProgress } from "../state-machine/state-machine-queries.ts";
 import { RECORD_HEADER_BYTES, recordLength } from "../state-machine/tables/outputs.ts";
 import type { KeyringKeeper } from "./keyring-keeper.ts";
 import type { PersonalMessages } from "./personal-messages.ts";
@@ -14,13 +16,17 @@ import { MESSAGE_HEADER_BYTES } from "../log/batches/batch.ts";
 const NO_KEY = new Uint8Array(28);
 
 const RETRY_MS = 5_000;
+const SEARCHED_TEXTS_MAX = 500_000;
 
 /** Reads personal data on a node: decrypts what leaves it, and turns the personal fields of queries into tokens. */
 export class PersonalData {
+  /** Plain texts by token. Decrypting is most of a search's work, so one that has missed its deadline gets further when it is retried. */
+  private readonly searched = new Map<string, string>();
+
   constructor(
     readonly messages: PersonalMessages,
     readonly keeper: KeyringKeeper,
-    private readonly machine: () => StateMachine,
+    readonly machine: () => StateMachine,
   ) {}
 
   /** True if the log has personal data. Until then, nothing has to be decrypted. */
@@ -30,8 +36,7 @@ export class PersonalData {
 
   /** True if a request or its reply has personal fields, and this node lacks the keyring. */
   lacksKeysFor(view: DataView, offset: number): boolean {
-    const { messages } = this;
-    return this.keeper.isLacking && (messages.isMarked(view, offset) || messages.isRevealing(view, offset));
+    return this.keeper.isLacking && this.messages.needsKeys(view, offset);
   }
 
   /** Decrypts a token. @returns "" if its key is destroyed; any other text unchanged */
@@ -44,6 +49,21 @@ export class PersonalData {
     if (keyring === undefined) return value;
     const key = keyring.key(number);
     return key === undefined ? "" : (decryptText(value, key) ?? value);
+  };
+
+  /** Decrypts a token for a search. The key's state is checked each time, so an erased text is never found. */
+  private readonly revealSearched = (value: string): string => {
+    const known = this.searched.get(value);
+    if (known === undefined) {
+      const text = this.reveal(value);
+      if (text !== value && text !== "" && this.searched.size < SEARCHED_TEXTS_MAX) {
+        this.searched.set(value, text);
+      }
+      return text;
+    }
+    if (!this.isErased(keyNumberOf(value)!)) return known;
+    this.searched.delete(value);
+    return "";
   };
 
   revealMessage(message: Uint8Array): Uint8Array {
@@ -73,13 +93,25 @@ export class PersonalData {
 
   /** Answers a query of the present state, which may be malformed, in plain text. */
   query(view: DataView, length: number, principalId: number, roles: number): Uint8Array {
+    return completed(this.beginQuery(view, length, principalId, roles));
+  }
+
+  /** Does the first slice of `query`. */
+  beginQuery(view: DataView, length: number, principalId: number, roles: number): QueryProgress {
     const machine = this.machine();
+    machine.queries.reveal = this.revealSearched;
     const isMarked = length >= MESSAGE_HEADER_BYTES && this.messages.isMarked(view, 0);
     if (!isMarked || machine.validate(view, 0, length) !== undefined) {
-      return this.revealMessage(machine.query(view, 0, length, principalId, roles));
+      return this.revealAnswer(machine.queries.begin(view, 0, length, principalId, roles));
     }
     const query = this.encryptQuery(bytesAt(view, 0, length));
-    return this.revealMessage(machine.query(viewOf(query), 0, query.length, principalId, roles));
+    return this.revealAnswer(machine.queries.begin(viewOf(query), 0, query.length, principalId, roles));
+  }
+
+  private revealAnswer(progress: QueryProgress): QueryProgress {
+    return typeof progress === "function"
+      ? () => this.revealAnswer(progress())
+      : this.revealMessage(progress);
   }
 
   /** Gives a well-formed query the tokens that a command with the same texts would have. It assigns no key. */
@@ -92,16 +124,40 @@ export class PersonalData {
     };
     // A reply may repeat the query's text, so a typed token must not pass.
     const onToken = (text: string): string => encryptText(text, 0, NO_KEY);
+    const hasKey = (owner: Owner): boolean => this.numberOf(owner) !== undefined;
+    const beforeEncryption = this.beforeEncryptionOf(schemaId, () => ({ text: "" })); // It then finds nothing.
     return this.messages.rewrite(message, (found) =>
-      encrypted(found, schemaId, this.versionOf, { encrypt, onToken }),
+      encrypted(found, schemaId, this.versionOf, { encrypt, onToken, beforeEncryption, hasKey }),
     );
+  }
+
+  /** Returns a service's `beforeEncryption`. An exception in it must fail only the request, and not the node. */
+  beforeEncryptionOf(
+    schemaId: number,
+    onError: (error: unknown) => TextHandling,
+  ): Service["beforeEncryption"] {
+    return (entered) => {
+      try {
+        const { services } = this.machine();
+        const handling = services.find(schemaId)?.service.beforeEncryption?.(entered);
+        const name = handling?.inHooksAs;
+        const isNeeded =
+          name !== undefined && services.inOrder.some((each) => each.plainTexts?.includes(name));
+        return isNeeded ? { ...handling, isPlain: true } : handling;
+      } catch (error) {
+        return onError(error);
+      }
+    };
   }
 
   /** Finds the live key of a person. */
   numberOf(owner: Owner): number | undefined {
     const { keys } = this.keeper;
     if (keys === undefined) return undefined;
-    const number = "name" in owner ? keys.table.numberOf(owner.name) : keys.numberOf(identifying(owner.text));
+    const number =
+      "name" in owner
+        ? keys.table.numberOf(owner.name)
+        : keys.numberOf(owner.isExact ? owner.text : identifying(owner.text));
     // After a restore to an earlier position, the table has keys that the keyring no longer has.
     return number === undefined || keys.keyring.key(number) === undefined ? undefined : number;
   }

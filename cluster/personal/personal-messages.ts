@@ -43,8 +43,9 @@ export class PersonalMessages {
   private readonly marked = new Map<number, { readonly fields: Fields; readonly shape: () => Shape }>();
   /** Fields of the services' marked messages, by a name such as `ticketing.order-changed`. */
   private readonly byName = new Map<string, Fields>();
-  /** Requests whose reply has personal fields. */
+  /** Requests whose reply has personal fields, and those that have some themselves, unless these are dispensable. */
   private readonly revealing = new Set<number>();
+  private readonly sealing = new Set<number>();
   /** Roles of which a command needs one; 0 for a command that is open to all. */
   private readonly roles = new Map<number, number>();
   private readonly services = new Map<number, number>();
@@ -71,7 +72,8 @@ export class PersonalMessages {
         this.roles.set(schemaId * TEMPLATES + id, roles);
       }
       for (const request of Object.values({ ...commands, ...queries })) {
-        const reveals = replyNames(request).some((name) => hasPersonalFields(replies[name].fields));
+        const reveals = replyNames(request).some((name) => needsKeys(replies[name].fields));
+        if (needsKeys(request.fields)) this.sealing.add(schemaId * TEMPLATES + request.id);
         if (reveals) this.revealing.add(schemaId * TEMPLATES + request.id);
       }
     }
@@ -97,6 +99,11 @@ export class PersonalMessages {
   /** True if the reply to this request may have personal fields. */
   isRevealing(view: DataView, offset: number): boolean {
     return this.revealing.has(idOf(view, offset));
+  }
+
+  /** True if a node that lacks keys cannot answer this request. */
+  needsKeys(view: DataView, offset: number): boolean {
+    return this.sealing.has(idOf(view, offset)) || this.isRevealing(view, offset);
   }
 
   /** Decrypts the personal fields in the JSON form of a service's message. @param name in either spelling */
@@ -146,6 +153,9 @@ export class PersonalMessages {
         if (fields[name] === undefined) return outer?.(name);
         const fixed = shape.fields.find((field) => field.name === name);
         if (fixed === undefined) return own.get(name);
+        if (fields[name].kind === "enum" || fields[name].kind === "set") {
+          return view.getUint8(at + fixed.offset) || undefined;
+        }
         const isShort = fields[name].kind === "u32";
         if (fixed.offset + (isShort ? 4 : 8) > size) return undefined;
         const id = isShort ? view.getUint32(at + fixed.offset, true) : readU53(view, at + fixed.offset);
@@ -166,12 +176,12 @@ export class PersonalMessages {
           continue;
         }
         next += DATA_HEADER_BYTES + view.getUint32(from, true);
-        if (field.kind !== "utf8" || field.personal === undefined || next === from + DATA_HEADER_BYTES) {
-          continue;
-        }
+        if (field.kind !== "utf8" || next === from + DATA_HEADER_BYTES) continue;
         const text = bytes.toString("utf8", from + DATA_HEADER_BYTES, next);
         if (text.trim() !== "") own.set(name, text);
-        texts.push({ path: part.path, field, text, sibling, from, to: next });
+        if (field.personal !== undefined) {
+          texts.push({ path: part.path, field, text, sibling, from, to: next });
+        }
       }
       return next;
     };
@@ -187,6 +197,14 @@ function declaredIn({ commands }: Contract): readonly CustomField[] {
       return "format" in field ? [field as CustomFieldsField] : [];
     });
   return Object.values(commands).flatMap(({ fields }) => within(fields))[0]?.declared ?? [];
+}
+
+function needsKeys(fields: Fields): boolean {
+  return Object.values(fields).some((field) =>
+    field.kind === "group"
+      ? needsKeys(field.fields)
+      : "personal" in field && field.personal?.isDispensable !== true,
+  );
 }
 
 function idOf(view: DataView, offset: number): number {

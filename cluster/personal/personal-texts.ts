@@ -1,12 +1,13 @@
 import type { CustomField, CustomFieldsField, Fields } from "@lockstep/domain/contract/contract";
 import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
+import type { Service } from "@lockstep/domain/contract/context";
 import { comparable, TOKEN_PATTERN, TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
 import { isUtf8Text } from "@lockstep/domain/contract/values/text";
 import { ownerName } from "./key-table.ts";
 import type { PersonalText } from "./personal-messages.ts";
 
-/** Person whose key encrypts a text: known by an identifying text, or by `ownerName`. */
-export type Owner = { readonly text: string } | { readonly name: string };
+/** Person whose key encrypts a text: known by an identifying text, which is exact if it is from `identifyingAs`, or by `ownerName`. */
+export type Owner = { readonly text: string; readonly isExact?: true } | { readonly name: string };
 
 /** Decrypts a token. @returns "" if its key is destroyed; any other text unchanged */
 export type Reveal = (value: string) => string;
@@ -15,6 +16,8 @@ export interface Encryption {
   readonly encrypt: (text: string, owner: Owner) => string;
   /** Refuses or replaces a text with a token, if its mark is not active yet: it would stay as typed, and be decrypted. */
   readonly onToken: (text: string) => string;
+  readonly beforeEncryption?: Service["beforeEncryption"];
+  readonly hasKey?: (owner: Owner) => boolean;
 }
 
 /**
@@ -22,10 +25,10 @@ export interface Encryption {
  * has typed is encrypted like any other text, so it comes back as typed.
  */
 export function encrypted(
-  { field, text, sibling }: PersonalText,
+  { path, field, text, sibling }: PersonalText,
   schemaId: number,
   versionOf: (schemaId: number) => number,
-  { encrypt, onToken }: Encryption,
+  { encrypt, onToken, beforeEncryption, hasKey }: Encryption,
 ): string {
   const { since, of, byFirstLine } = field.personal!;
   const plain = (value: string): string => (new RegExp(TOKEN_PATTERN).test(value) ? onToken(value) : value);
@@ -44,7 +47,22 @@ export function encrypted(
     const rest = others.length === 0 ? "" : `\n${encrypt(others.join("\n"), ownerOf(first))}`;
     return text.slice(0, -text.trimStart().length) + encrypt(first, ownerOf(first)) + rest;
   }
-  if (!("format" in field)) return encrypt(text, ownerOf(text));
+  if (!("format" in field)) {
+    const {
+      text: stored = text,
+      isPlain,
+      getsKey,
+      of: chosen,
+    } = beforeEncryption?.({ path, text, sibling }) ?? {};
+    if (isPlain === true || stored.trim() === "") return plain(stored);
+    if (chosen === undefined) return encrypt(stored, ownerOf(stored));
+    const [name, id] = chosen;
+    const owner: Owner =
+      typeof id === "number"
+        ? { name: ownerName(schemaId, name, id) }
+        : { text: identifyingAs(name, id), isExact: true };
+    return getsKey === false && hasKey?.(owner) !== true ? plain(stored) : encrypt(stored, owner);
+  }
   return withPersonalMembers(field, text, (value, { personal, max }) => {
     if (versionOf(personal!.schemaId!) < personal!.since) return plain(value);
     // The service cannot measure a token. It rejects `false` as it would reject the long text.
@@ -85,6 +103,9 @@ export function revealedJson(fields: Fields, json: object, reveal: Reveal): obje
 export function identifying(text: string): string {
   return comparable(text.normalize("NFC"));
 }
+
+/** Returns the form of a text that identifies a person under a name. No result of `identifying` has a line break. */
+export const identifyingAs = (name: string, text: string): string => `${name}\n${text}`;
 
 /** Replaces the texts of custom fields that an extension marks as personal, unless they are empty. */
 function withPersonalMembers(

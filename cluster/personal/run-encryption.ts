@@ -13,6 +13,7 @@ import { encodeNoKey } from "../state-machine/system-messages.ts";
 import type { KeyAssignment, KeyUser } from "./key-assignment.ts";
 import type { PersonalData } from "./personal-data.ts";
 import { encrypted, type Owner } from "./personal-texts.ts";
+import { CONTENT_HASH_BYTES, CONTENT_HASH_OFFSET, contentHashOf, isRetry } from "./retries.ts";
 import { encryptText } from "./tokens.ts";
 
 /** Reason why a run is not sequenced. */
@@ -26,12 +27,10 @@ interface CommandFacts {
   readonly user: KeyUser;
   /** True if the service will reject the command for its sender's roles. */
   readonly isForbidden: boolean;
-  /** Gets the key of each text. */
-  readonly keys: Uint8Array[];
+  /** Gets the key of each text, with its number. */
+  readonly keys: [number: number, key: Uint8Array][];
   readonly invalid: (reason: string) => Error;
 }
-
-const CONTENT_HASH_OFFSET = COMMAND_HEADER_BYTES + 16;
 
 /** Ends the encryption of a run early. */
 class Interruption extends Error {
@@ -93,10 +92,10 @@ export class RunEncryption {
     const user = { principalId: viewOf(command).getUint32(4, true), roles: command[3], schemaId };
     const isForbidden = !messages.allows(viewOf(plain), user.roles);
     /** Keys in the order of the texts. Without them, nothing that stays of the command may depend on its texts. */
-    let keys: Uint8Array[] | undefined = [];
+    let keys: CommandFacts["keys"] | undefined = this.isAnswered(command, header) ? undefined : [];
     let message: Uint8Array;
     try {
-      message = this.encryptMessage(plain, { user, isForbidden, keys, invalid });
+      message = keys ? this.encryptMessage(plain, { user, isForbidden, keys, invalid }) : encodeNoKey();
     } catch (error) {
       if (!(error instanceof NoKey)) throw error;
       if (!isForbidden && !this.assignment.notesUses) {
@@ -118,13 +117,36 @@ export class RunEncryption {
     viewOf(made).setUint16(0, made.length / 8, true);
     if (header > COMMAND_HEADER_BYTES && (made[2] & CommandFlag.Sequence) === 0) {
       // A hash of the plain command would confirm a guessed name after the erasure.
-      const contentHash = made.subarray(CONTENT_HASH_OFFSET, CONTENT_HASH_OFFSET + 16);
-      const keyed = createHmac("sha256", Buffer.concat(keys ?? []))
-        .update(keys ? contentHash : message)
-        .digest();
-      contentHash.set(keyed.subarray(0, contentHash.length));
+      made.set(this.contentHash(command, header, message, keys), CONTENT_HASH_OFFSET);
     }
     return made;
+  }
+
+  /** @throws Interruption */
+  private isAnswered(command: Uint8Array, header: number): boolean {
+    const { data, assignment } = this;
+    const { once, knowsRetries } = data.machine();
+    if (!knowsRetries || !data.isUsed || header === COMMAND_HEADER_BYTES) return false;
+    if (data.messages.textsOf(command.subarray(header)).length === 0) return false;
+    if (!assignment.isReady()) throw new Interruption();
+    return !data.keeper.isLacking && isRetry(data, once, command, header);
+  }
+
+  private contentHash(
+    command: Uint8Array,
+    header: number,
+    message: Uint8Array,
+    keys: CommandFacts["keys"] | undefined,
+  ): Uint8Array {
+    if (keys !== undefined && this.data.machine().knowsRetries) {
+      const byNumber = new Map(keys);
+      return contentHashOf(this.data, command, header, [...byNumber.keys()], (each) => byNumber.get(each)!);
+    }
+    const given = command.subarray(CONTENT_HASH_OFFSET, CONTENT_HASH_OFFSET + CONTENT_HASH_BYTES);
+    return createHmac("sha256", Buffer.concat(keys?.map(([, key]) => key) ?? []))
+      .update(keys ? given : message)
+      .digest()
+      .subarray(0, CONTENT_HASH_BYTES);
   }
 
   /**
@@ -146,9 +168,17 @@ export class RunEncryption {
       if (number === undefined) throw new NoKey();
       if (known !== undefined && !isForbidden && !announced.has(number)) assignment.noteUse(number, user);
       announced.add(number);
-      keys.push(keyring.key(number)!);
-      return encryptText(value, number, keys.at(-1)!);
+      const key = keyring.key(number)!;
+      keys.push([number, key]);
+      return encryptText(value, number, key);
     };
+    const hasKey = (owner: Owner): boolean => {
+      if (data.keeper.isLacking) throw this.withoutKeyring();
+      return assignment.find(owner) !== undefined;
+    };
+    const beforeEncryption = data.beforeEncryptionOf(user.schemaId, (error) => {
+      throw invalid(`beforeEncryption has failed: ${String(error)}`);
+    });
     return data.messages.rewrite(plain, (found) => {
       const { path, field, text } = found;
       // The codec allows for the longer token.
@@ -158,7 +188,12 @@ export class RunEncryption {
       const onToken = (): never => {
         throw invalid(`${path} must not contain a token of personal data`);
       };
-      const stored = encrypted(found, user.schemaId, data.versionOf, { encrypt, onToken });
+      const stored = encrypted(found, user.schemaId, data.versionOf, {
+        encrypt,
+        onToken,
+        beforeEncryption,
+        hasKey,
+      });
       if (Buffer.byteLength(stored) <= storedBytesMax(field)) return stored;
       throw invalid(`${path} has too many personal members`);
     });

@@ -1,28 +1,18 @@
 import { Role } from "../contract/context.ts";
 import { defineContract } from "../contract/define-contract.ts";
-import {
-  ascii,
-  bool,
-  data,
-  flags,
-  group,
-  optional,
-  setOf,
-  u32,
-  utf8,
-  whenAbsent,
-} from "../contract/fields.ts";
+import { ascii, bool, data, flags, group, optional, setOf, u32, whenAbsent } from "../contract/fields.ts";
 import { fixSessionPart } from "./fix-session-part.ts";
 import { keyLimitsPart, laterKeyFields } from "./key-limits-part.ts";
 import { noticePart } from "./notice-part.ts";
+import { signInText } from "./personal-texts.ts";
 import { signInPart } from "./sign-in-part.ts";
 import { ADDED_USERS, NOTICE_ADDRESSES } from "./access-versions.ts";
 
 const principalId = u32("the principal");
 const roles = setOf("Roles", "the actions that the principal may take");
 const isEnabled = bool("true if the principal may send requests");
-const name = utf8(100, "display name");
-const subject = utf8(200, "subject of the principal's JSON Web Tokens; empty if it has none");
+const name = signInText(100, "display name");
+const subject = signInText(200, "subject of the principal's JSON Web Tokens; empty if it has none");
 const keyId = ascii(40, "public name of the key");
 const isRevoked = bool("true if the key was revoked; it is never accepted again");
 
@@ -30,7 +20,7 @@ const isRevoked = bool("true if the key was revoked; it is never accepted again"
 export const accessContract = defineContract({
   name: "access",
   schemaId: 4,
-  version: 6,
+  version: 7,
   firstVersion: 0,
   doc: "Principals, their API keys, their sign-in identities, and the sessions of FIX clients.",
 
@@ -69,7 +59,7 @@ export const accessContract = defineContract({
         roles,
         isFirst: whenAbsent(false, bool("true to add principal 1, and only if there is no principal yet")),
         name,
-        mail: utf8(254, "the email address"),
+        mail: signInText(254, "the email address"),
       },
     },
     ChangePrincipal: {
@@ -83,7 +73,7 @@ export const accessContract = defineContract({
     ErasePrincipal: {
       id: 15,
       since: NOTICE_ADDRESSES,
-      doc: "Disables a trader, revokes its keys, and erases its name, addresses and sign-in methods from the state.",
+      doc: "Disables a trader, revokes its keys, and erases its name, addresses and sign-in methods.",
       roles: Role.Operator,
       grantsAccess: true,
       reply: "PrincipalStored",

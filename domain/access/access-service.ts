@@ -25,10 +25,13 @@ import {
 import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
 import { type FixSessionLimits, FixSessions, type FixSessionsCopy } from "./fix-sessions.ts";
 import { copiedRows, GradualRows } from "../contract/services/state/gradual-rows.ts";
+import type { EnteredText, TextHandling } from "../contract/values/personal.ts";
 import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
+import { FormerTexts } from "./former-texts.ts";
 import { NoticeAddresses } from "./notice-addresses.ts";
+import { IDENTITY_KEY, isStaff } from "./personal-texts.ts";
 import { FIRST_SIGNED_UP_ID } from "./sign-in-part.ts";
-import { type SignInLimits, SignIns } from "./sign-ins.ts";
+import { canonicalIdentity, type SignInLimits, SignIns } from "./sign-ins.ts";
 import { publicPartOf, sizeIn, tableSizes } from "./table-sizes.ts";
 
 /** Limits that bound memory and the size of replies. */
@@ -78,6 +81,7 @@ export class Access implements Omit<
   private readonly limits: AccessLimits;
   private readonly principals = new Map<number, Principal>();
   private readonly principalIdBySubject = new Map<string, number>();
+  private readonly former = new FormerTexts();
   /** Ascending. */
   private readonly principalIds: number[] = [];
   /** The active version, for `bounds`, once an activation or a snapshot has named it. */
@@ -93,10 +97,17 @@ export class Access implements Omit<
 
   constructor(limits: AccessLimits = accessLimits) {
     this.limits = limits;
-    const notices = new NoticeAddresses((principalId) => this.handledBy[1].mailOf(principalId));
+    const notices = new NoticeAddresses(
+      (principalId) => this.handledBy[1].mailOf(principalId),
+      (context, principalId, mail) => this.former.add(context, principalId, mail),
+      (identity) => this.handledBy[1].ownerOf({ kind: IdentityKind.Mail, identity }),
+    );
     this.handledBy = [
       new ApiKeys(this.principals, limits),
-      new SignIns(this.principals, limits, (principalId, identity) => notices.forget(principalId, identity)),
+      new SignIns(this.principals, limits, (principalId, identity, context) => {
+        this.former.add(context, principalId, identity);
+        this.former.add(context, principalId, notices.forget(principalId, identity));
+      }),
       new FixSessions(limits.fix),
       notices,
     ];
@@ -106,6 +117,33 @@ export class Access implements Omit<
   rolesOf(principalId: number): number | undefined {
     const principal = this.principals.get(principalId);
     return principal?.isEnabled === false ? 0 : principal?.roles;
+  }
+
+  /** Follows the rules in personal-texts.ts. An identity or subject that the state has in plain text is looked up as such. */
+  beforeEncryption({ path, text, sibling }: EnteredText): TextHandling {
+    const principalId = sibling("principalId") as number | undefined;
+    const roles = (sibling("roles") as number | undefined) ?? this.principals.get(principalId ?? 0)?.roles;
+    const getsKey = !isStaff(roles);
+    const kind = (sibling("kind") as IdentityKind | undefined) ?? IdentityKind.Mail;
+    const canonical = (identity: string): string =>
+      kind === IdentityKind.Passkey ? identity : canonicalIdentity({ kind, identity });
+    const field = path.slice(path.lastIndexOf(".") + 1);
+    if (field === "name" || field === "label") {
+      const identity = canonical(String(sibling("identity") ?? sibling("mail") ?? ""));
+      const of =
+        principalId === undefined
+          ? ([IDENTITY_KEY, identity] as const)
+          : (["principalId", principalId] as const);
+      return { isPlain: !getsKey, of };
+    }
+    if (field === "subject") {
+      return { isPlain: this.principalIdBySubject.has(text), getsKey, of: [IDENTITY_KEY, text] };
+    }
+    const identity =
+      canonical(text) || (/^(SetNoticeAddress|NoticeRecipients)\.mail$/.test(path) ? text.trim() : "");
+    const [, signIns] = this.handledBy;
+    const isPlain = kind === IdentityKind.Passkey || signIns.ownerOf({ kind, identity }) !== 0;
+    return { text: identity, isPlain, getsKey, of: [IDENTITY_KEY, identity] };
   }
 
   onCreatePrincipal(command: Decoder<"CreatePrincipal">, context: Context): void {
@@ -176,14 +214,23 @@ export class Access implements Omit<
   onErasePrincipal({ principalId }: Decoder<"ErasePrincipal">, context: Context): void {
     const [apiKeys, signIns, , notices] = this.handledBy;
     const principal = this.principals.get(principalId);
-    if (((principal?.roles ?? 0) & ~(Role.Trader | Role.MarketMaker)) !== 0) {
-      return context.reject(RejectionCode.StaffNotErased);
+    if (isStaff(principal?.roles)) return context.reject(RejectionCode.StaffNotErased);
+    this.former.add(context, principalId, notices.forget(principalId));
+    if (principal === undefined) this.principalStored.reply(context).set({ principalId });
+    else {
+      for (const identity of signIns.identitiesOf(principalId)) {
+        this.former.add(context, principalId, identity);
+      }
+      apiKeys.erase(principalId, context);
+      signIns.erase(principalId, context);
+      this.storePrincipal({ ...principal, name: "Erased", subject: "", isEnabled: false }, context);
     }
-    notices.forget(principalId);
-    if (principal === undefined) return void this.principalStored.reply(context).set({ principalId });
-    apiKeys.erase(principalId, context);
-    signIns.erase(principalId, context);
-    this.storePrincipal({ ...principal, name: "Erased", subject: "", isEnabled: false }, context);
+    // A former address may be another principal's by now, who must still be able to sign in.
+    const isInUse = (identity: string): boolean =>
+      this.principalIdBySubject.has(identity) ||
+      Object.values(IdentityKind).some((kind) => signIns.ownerOf({ kind, identity }) !== 0);
+    for (const value of this.former.take(principalId, isInUse)) context.erase?.(value);
+    context.erase?.({ principalId });
   }
 
   onPrincipal(query: Decoder<"Principal">, context: Context): void {
@@ -224,12 +271,14 @@ export class Access implements Omit<
 
   takeSnapshot(writer: StateWriter, version: number): void {
     const [apiKeys, signIns, fix, notices] = this.handledBy;
-    const [own, ofKeys, ofNotices, ...ofSignIns] = this.adopted?.tables.map(copiedRows) ?? this.tables();
+    const [own, ofKeys, ofNotices, former, ...ofSignIns] =
+      this.adopted?.tables.map(copiedRows) ?? this.tables();
     principals.write(writer, version, own as Iterable<Principal>);
     apiKeys.write(writer, version, ofKeys);
     signIns.write(writer, version, ofSignIns);
     fix.write(writer, version, this.adopted?.fix);
     notices.write(writer, version, ofNotices);
+    this.former.write(writer, version, former);
   }
 
   /** Writing a million customers between two commands would stop the node for many seconds. */
@@ -251,11 +300,12 @@ export class Access implements Omit<
     this.version = version;
     for (const principal of principals.read(reader, version)) this.setPrincipal(principal);
     for (const part of this.handledBy) part.read(reader, version);
+    this.former.read(reader, version);
   }
 
   private tables(): Iterable<object>[] {
     const [apiKeys, signIns, , notices] = this.handledBy;
-    return [this.principals.values(), apiKeys.rows(), notices.rows(), ...signIns.rows()];
+    return [this.principals.values(), apiKeys.rows(), notices.rows(), this.former.rows(), ...signIns.rows()];
   }
 
   private storePrincipal(principal: Principal, context: Context): void {
@@ -265,6 +315,9 @@ export class Access implements Omit<
     if (subjectOf !== undefined && subjectOf !== principalId) {
       return context.reject(RejectionCode.SubjectTaken, subjectOf);
     }
+    const before = this.principals.get(principalId);
+    if (before?.name !== name) this.former.add(context, principalId, before?.name);
+    if (before?.subject !== subject) this.former.add(context, principalId, before?.subject);
     this.setPrincipal(principal);
     this.principalStored.reply(context).principalId = principalId;
     const changed = this.principalChanged.publish(context);

@@ -25,3 +25,5 @@ export const SIGN_UPS = 5;
 export const MILLION_CUSTOMERS = 6;
 /** The service knows where a principal's notices go, and erases principals. */
 export const NOTICE_ADDRESSES = 6;
+/** The names and addresses of traders are encrypted, and their erasure destroys the keys. A retry outlasts an erasure. */
+export const PERSONAL_DATA = 7;

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="access" id="4" version="6" description="Principals, their API keys, their sign-in identities, and the sessions of FIX clients." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="access" id="4" version="7" description="Principals, their API keys, their sign-in identities, and the sessions of FIX clients." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -8,20 +8,20 @@
       <type name="version" primitiveType="uint16"/>
     </composite>
     <type name="u32" primitiveType="uint32" maxValue="4294967295"/>
-    <composite name="utf8Max100">
-      <type name="length" primitiveType="uint32" maxValue="100"/>
+    <composite name="utf8Max188">
+      <type name="length" primitiveType="uint32" maxValue="188"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
-    <composite name="utf8Max200">
-      <type name="length" primitiveType="uint32" maxValue="200"/>
+    <composite name="utf8Max322">
+      <type name="length" primitiveType="uint32" maxValue="322"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <enum name="bool" encodingType="uint8" semanticType="Boolean">
       <validValue name="False">0</validValue>
       <validValue name="True">1</validValue>
     </enum>
-    <composite name="utf8Max254">
-      <type name="length" primitiveType="uint32" maxValue="254"/>
+    <composite name="utf8Max394">
+      <type name="length" primitiveType="uint32" maxValue="394"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="ascii40" primitiveType="char" length="40" characterEncoding="US-ASCII"/>
@@ -29,8 +29,8 @@
       <type name="length" primitiveType="uint32" maxValue="512"/>
       <type name="varData" primitiveType="uint8" length="0"/>
     </composite>
-    <composite name="utf8Max500">
-      <type name="length" primitiveType="uint32" maxValue="500"/>
+    <composite name="utf8Max722">
+      <type name="length" primitiveType="uint32" maxValue="722"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <composite name="dataMax1024">
@@ -135,23 +135,23 @@
   <sbe:message name="CreatePrincipal" id="1" description="Adds a principal: a user or a bot that may send requests." blockLength="5">
     <field name="principalId" id="1" description="chosen by the operator, from 1" type="u32"/>
     <field name="roles" id="2" description="the actions that the principal may take" type="Roles"/>
-    <data name="name" id="3" description="display name" type="utf8Max100"/>
-    <data name="subject" id="4" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max200"/>
+    <data name="name" id="3" description="display name" type="utf8Max188"/>
+    <data name="subject" id="4" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max322"/>
   </sbe:message>
   <sbe:message name="AddUser" id="12" description="Adds a principal who signs in with an email address, under the next free id. If the address is taken, nothing is added." sinceVersion="5" blockLength="2">
     <field name="roles" id="1" description="the actions that the principal may take" type="Roles"/>
     <field name="isFirst" id="2" description="true to add principal 1, and only if there is no principal yet" type="bool"/>
-    <data name="name" id="3" description="display name" type="utf8Max100"/>
-    <data name="mail" id="4" description="the email address" type="utf8Max254"/>
+    <data name="name" id="3" description="display name" type="utf8Max188"/>
+    <data name="mail" id="4" description="the email address" type="utf8Max394"/>
   </sbe:message>
   <sbe:message name="ChangePrincipal" id="2" description="Replaces the roles, state, name and subject of a principal." blockLength="6">
     <field name="principalId" id="1" description="the principal" type="u32"/>
     <field name="roles" id="2" description="the actions that the principal may take" type="Roles"/>
     <field name="isEnabled" id="3" description="true if the principal may send requests" type="bool"/>
-    <data name="name" id="4" description="display name" type="utf8Max100"/>
-    <data name="subject" id="5" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max200"/>
+    <data name="name" id="4" description="display name" type="utf8Max188"/>
+    <data name="subject" id="5" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max322"/>
   </sbe:message>
-  <sbe:message name="ErasePrincipal" id="15" description="Disables a trader, revokes its keys, and erases its name, addresses and sign-in methods from the state." sinceVersion="6" blockLength="4">
+  <sbe:message name="ErasePrincipal" id="15" description="Disables a trader, revokes its keys, and erases its name, addresses and sign-in methods." sinceVersion="6" blockLength="4">
     <field name="principalId" id="1" description="the principal" type="u32"/>
   </sbe:message>
   <sbe:message name="CreateApiKey" id="3" description="Adds an API key for a principal. The gateway encrypts the secret before it sends the command." blockLength="44">
@@ -168,26 +168,26 @@
   <sbe:message name="LinkIdentity" id="6" description="Lets the owner of an email address, a passkey or a provider's account sign in as a principal." sinceVersion="3" blockLength="5">
     <field name="principalId" id="1" description="the principal" type="u32"/>
     <field name="kind" id="2" description="kind of the identity" type="IdentityKind"/>
-    <data name="identity" id="3" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
-    <data name="label" id="4" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max100"/>
+    <data name="identity" id="3" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max722"/>
+    <data name="label" id="4" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max188"/>
     <data name="publicKey" id="5" description="public key of a passkey, in COSE format; empty for other kinds" type="dataMax1024"/>
   </sbe:message>
   <sbe:message name="SignUp" id="13" description="Adds a trader for a visitor whose identity a gateway has verified. A tenth of the principals is kept for operators to add." sinceVersion="5" blockLength="1">
     <field name="kind" id="1" description="kind of the identity" type="IdentityKind"/>
-    <data name="name" id="2" description="display name" type="utf8Max100"/>
-    <data name="identity" id="3" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
-    <data name="label" id="4" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max100"/>
+    <data name="name" id="2" description="display name" type="utf8Max188"/>
+    <data name="identity" id="3" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max722"/>
+    <data name="label" id="4" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max188"/>
     <data name="publicKey" id="5" description="public key of a passkey, in COSE format; empty for other kinds" type="dataMax1024"/>
   </sbe:message>
   <sbe:message name="UnlinkIdentity" id="7" description="Removes an identity. Sessions that began with it lose the principal's roles at once. Operators may remove any, others their own." sinceVersion="3" blockLength="1">
     <field name="kind" id="1" description="kind of the identity" type="IdentityKind"/>
-    <data name="identity" id="2" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
+    <data name="identity" id="2" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max722"/>
   </sbe:message>
   <sbe:message name="BeginBrowserSession" id="8" description="Starts a browser session for a user whose identity a gateway has verified." sinceVersion="3" blockLength="69">
     <field name="kind" id="1" description="kind of the identity" type="IdentityKind"/>
     <field name="lifetimeS" id="2" description="time until the session ends (seconds)" type="u32"/>
     <field name="sessionId" id="3" description="name of the session; the sign-in proof contains it, so each proof starts only one session" type="ascii64"/>
-    <data name="identity" id="4" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
+    <data name="identity" id="4" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max722"/>
   </sbe:message>
   <sbe:message name="EndBrowserSession" id="9" description="Ends a session when its user signs out." sinceVersion="3" blockLength="65">
     <field name="isEverywhere" id="1" description="true to end all sessions of the same person" type="bool"/>
@@ -198,7 +198,7 @@
   </sbe:message>
   <sbe:message name="SetNoticeAddress" id="14" description="Sends a principal's notices to this address, until it is unlinked. It does not let anybody sign in." sinceVersion="6" blockLength="4">
     <field name="principalId" id="1" description="the principal" type="u32"/>
-    <data name="mail" id="2" description="the email address; empty for the oldest one with which the principal signs in" type="utf8Max254"/>
+    <data name="mail" id="2" description="the email address; empty for the oldest one with which the principal signs in" type="utf8Max394"/>
   </sbe:message>
   <sbe:message name="LimitApiKey" id="11" description="Sets the limits of a key, replacing the previous ones." sinceVersion="3" blockLength="49">
     <field name="rights" id="1" description="requests that the key may send; empty for all that its principal may send" type="KeyRights"/>
@@ -238,7 +238,7 @@
     <field name="principalId" id="1" description="the principal" type="u32"/>
   </sbe:message>
   <sbe:message name="PrincipalBySubject" id="21" description="Returns the principal with a subject of JSON Web Tokens." blockLength="0">
-    <data name="subject" id="1" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max200"/>
+    <data name="subject" id="1" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max322"/>
   </sbe:message>
   <sbe:message name="ApiKey" id="22" description="Returns a key with its encrypted secret and its principal." blockLength="40">
     <field name="keyId" id="1" description="public name of the key" type="ascii40"/>
@@ -251,7 +251,7 @@
   </sbe:message>
   <sbe:message name="Identity" id="25" description="Returns an identity and its principal." sinceVersion="3" blockLength="1">
     <field name="kind" id="1" description="kind of the identity" type="IdentityKind"/>
-    <data name="identity" id="2" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
+    <data name="identity" id="2" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max722"/>
   </sbe:message>
   <sbe:message name="Identities" id="26" description="Lists the identities of a principal, oldest first. Operators may ask for any principal, others for themselves." sinceVersion="3" blockLength="4">
     <field name="principalId" id="1" description="the principal" type="u32"/>
@@ -263,7 +263,10 @@
     <group name="principals" id="1" description="the principals" dimensionType="groupSizeMax200" blockLength="4">
       <field name="principalId" id="1" description="the principal" type="u32"/>
     </group>
-    <data name="words" id="2" description="lists only addresses that contain one of these words; empty for all" type="utf8Max1000"/>
+    <data name="words" id="2" description="leaves out the unencrypted addresses that contain none of these words; empty for all" type="utf8Max1000"/>
+  </sbe:message>
+  <sbe:message name="NoticeRecipients" id="29" description="Lists the principals whose notices go to exactly this address." sinceVersion="7" blockLength="0">
+    <data name="mail" id="1" description="the email address" type="utf8Max394"/>
   </sbe:message>
   <sbe:message name="FixReports" id="210" description="Lists recorded messages by number: the recent ones, and the last one of each open order." sinceVersion="3" blockLength="108">
     <field name="accountId" id="1" description="account whose orders the session reports; of a group, the first one" type="u32"/>
@@ -286,8 +289,8 @@
     <field name="principalId" id="1" description="the principal" type="u32"/>
     <field name="roles" id="2" description="the actions that the principal may take" type="Roles"/>
     <field name="isEnabled" id="3" description="true if the principal may send requests" type="bool"/>
-    <data name="name" id="4" description="display name" type="utf8Max100"/>
-    <data name="subject" id="5" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max200"/>
+    <data name="name" id="4" description="display name" type="utf8Max188"/>
+    <data name="subject" id="5" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max322"/>
   </sbe:message>
   <sbe:message name="ApiKeyDetails" id="61" description="A key, with the data that a gateway needs to check requests signed with it." blockLength="56">
     <field name="principalId" id="1" description="the principal" type="u32"/>
@@ -307,8 +310,8 @@
       <field name="principalId" id="1" description="the principal" type="u32"/>
       <field name="roles" id="2" description="the actions that the principal may take" type="Roles"/>
       <field name="isEnabled" id="3" description="true if the principal may send requests" type="bool"/>
-      <data name="name" id="4" description="display name" type="utf8Max100"/>
-      <data name="subject" id="5" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max200"/>
+      <data name="name" id="4" description="display name" type="utf8Max188"/>
+      <data name="subject" id="5" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max322"/>
     </group>
   </sbe:message>
   <sbe:message name="ApiKeyList" id="63" description="Keys of a principal, oldest first." blockLength="4">
@@ -331,16 +334,16 @@
   <sbe:message name="IdentityDetails" id="64" description="An identity." sinceVersion="3" blockLength="5">
     <field name="principalId" id="1" description="the principal; 0 if the identity is linked to none" type="u32"/>
     <field name="kind" id="2" description="kind of the identity" type="IdentityKind"/>
-    <data name="identity" id="3" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
-    <data name="label" id="4" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max100"/>
+    <data name="identity" id="3" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max722"/>
+    <data name="label" id="4" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max188"/>
     <data name="publicKey" id="5" description="public key of a passkey, in COSE format; empty for other kinds" type="dataMax1024"/>
   </sbe:message>
   <sbe:message name="IdentityList" id="65" description="Identities of a principal, oldest first." sinceVersion="3" blockLength="4">
     <field name="principalId" id="1" description="the principal; 0 if the identity is linked to none" type="u32"/>
     <group name="identities" id="2" description="the identities" dimensionType="groupSizeMax50" blockLength="1">
       <field name="kind" id="1" description="kind of the identity" type="IdentityKind"/>
-      <data name="identity" id="2" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
-      <data name="label" id="3" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max100"/>
+      <data name="identity" id="2" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max722"/>
+      <data name="label" id="3" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max188"/>
     </group>
   </sbe:message>
   <sbe:message name="BrowserSessionDetails" id="66" description="A browser session." sinceVersion="3" blockLength="22">
@@ -349,13 +352,13 @@
     <field name="kind" id="3" description="kind of the identity" type="IdentityKind"/>
     <field name="endsAt" id="4" description="time at which the session ends (microseconds since 1970)" type="u53"/>
     <field name="beganAtUs" id="5" description="time of the sign-in (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="5"/>
-    <data name="identity" id="6" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
-    <data name="name" id="7" description="name of the principal; empty without one" type="utf8Max100"/>
+    <data name="identity" id="6" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max722"/>
+    <data name="name" id="7" description="name of the principal; empty without one" type="utf8Max188"/>
   </sbe:message>
   <sbe:message name="NoticeAddressList" id="67" description="Email addresses for notices." sinceVersion="6" blockLength="0">
     <group name="addresses" id="1" description="in the order of the query" dimensionType="groupSizeMax200" blockLength="4">
       <field name="principalId" id="1" description="the principal" type="u32"/>
-      <data name="mail" id="2" description="the email address" type="utf8Max254"/>
+      <data name="mail" id="2" description="the email address" type="utf8Max394"/>
     </group>
   </sbe:message>
   <sbe:message name="FixSessionState" id="220" description="The session is open." sinceVersion="3" blockLength="52">

@@ -1,6 +1,7 @@
 import { Role } from "../contract/context.ts";
 import { group, u32, utf8 } from "../contract/fields.ts";
-import { NOTICE_ADDRESSES as since } from "./access-versions.ts";
+import { NOTICE_ADDRESSES as since, PERSONAL_DATA } from "./access-versions.ts";
+import { personalText } from "./personal-texts.ts";
 
 /** Most principals in a query of addresses: a reply has 64 KiB. */
 export const ADDRESSES_MAX = 200;
@@ -19,7 +20,10 @@ export const noticePart = {
       reply: "PrincipalStored",
       fields: {
         principalId,
-        mail: utf8(254, "the email address; empty for the oldest one with which the principal signs in"),
+        mail: personalText(
+          254,
+          "the email address; empty for the oldest one with which the principal signs in",
+        ),
       },
     },
   },
@@ -32,8 +36,19 @@ export const noticePart = {
       reply: "NoticeAddressList",
       fields: {
         principals: group(ADDRESSES_MAX, "the principals", { principalId }),
-        words: utf8(1_000, "lists only addresses that contain one of these words; empty for all"),
+        words: utf8(
+          1_000,
+          "leaves out the unencrypted addresses that contain none of these words; empty for all",
+        ),
       },
+    },
+    NoticeRecipients: {
+      id: 29,
+      since: PERSONAL_DATA,
+      doc: "Lists the principals whose notices go to exactly this address.",
+      roles: Role.Operator,
+      reply: "NoticeAddressList",
+      fields: { mail: personalText(254, "the email address") },
     },
   },
   replies: {
@@ -44,7 +59,7 @@ export const noticePart = {
       fields: {
         addresses: group(ADDRESSES_MAX, "in the order of the query", {
           principalId,
-          mail: utf8(254, "the email address"),
+          mail: personalText(254, "the email address"),
         }),
       },
     },

@@ -10,17 +10,17 @@ import {
   setOf,
   u32,
   u53,
-  utf8,
 } from "../contract/fields.ts";
 import { SIGN_INS as since, SIGN_UPS } from "./access-versions.ts";
+import { signInText } from "./personal-texts.ts";
 
 const principalId = u32("the principal; 0 if the identity is linked to none");
 const kind = enumOf("IdentityKind", "kind of the identity");
-const identity = utf8(
+const identity = signInText(
   500,
   "the email address; the id of the passkey; or the provider's issuer, a space and its subject",
 );
-const label = utf8(100, "label for the identity, such as the name of a phone; may be empty");
+const label = signInText(100, "label for the identity, such as the name of a phone; may be empty");
 const publicKey = data(1_024, "public key of a passkey, in COSE format; empty for other kinds");
 const sessionId = ascii(
   64,
@@ -63,7 +63,7 @@ export const signInPart = {
       doc: "Adds a trader for a visitor whose identity a gateway has verified. A tenth of the principals is kept for operators to add.",
       roles: Role.Gateway,
       reply: "PrincipalStored",
-      fields: { kind, name: utf8(100, "display name"), identity, label, publicKey },
+      fields: { kind, name: signInText(100, "display name"), identity, label, publicKey },
     },
     UnlinkIdentity: {
       id: 7,
@@ -157,7 +157,7 @@ export const signInPart = {
         kind,
         endsAt: u53("time at which the session ends", "microseconds since 1970"),
         identity,
-        name: utf8(100, "name of the principal; empty without one"),
+        name: signInText(100, "name of the principal; empty without one"),
         ...laterFields(SIGN_UPS, { beganAtUs: u53("time of the sign-in", "microseconds since 1970") }),
       },
     },

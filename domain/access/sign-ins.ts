@@ -9,9 +9,10 @@ import {
   type StoredIn,
   text,
 } from "../contract/services/state/stored-entity.ts";
+import { isEncrypted } from "../contract/values/personal.ts";
 import { Holdings, isWithinShare } from "../contract/values/shares.ts";
 import { type Decoder, encoders, IdentityKind, RejectionCode } from "./access-messages.ts";
-import { SHARES, SIGN_INS, SIGN_UPS } from "./access-versions.ts";
+import { PERSONAL_DATA, SHARES, SIGN_INS, SIGN_UPS } from "./access-versions.ts";
 import { hexText } from "../contract/values/hex.ts";
 import { isOfPublic, publicPartOf, sizeIn } from "./table-sizes.ts";
 
@@ -78,7 +79,7 @@ export class SignIns {
   constructor(
     owners: ReadonlyMap<number, Owner>,
     limits: SignInLimits,
-    private readonly onUnlinked?: (principalId: number, identity: string) => void,
+    private readonly onUnlinked?: (principalId: number, identity: string, context: Context) => void,
   ) {
     this.owners = owners;
     this.limits = limits;
@@ -96,8 +97,9 @@ export class SignIns {
     const size = sizeIn(context.version, this.limits, "identitiesMax");
     const identitiesMax = isOfPublic(given.principalId, context.version) ? publicPartOf(size) : size;
     const one: Identity = { ...given, identity: sameForm(given) };
+    const isChecked = context.version >= PERSONAL_DATA && isEncrypted(one.identity); // See `canonicalIdentity`.
     const before = this.identities.get(nameOf(one));
-    if (!isValid(one)) context.reject(RejectionCode.IdentityInvalid);
+    if (!isChecked && !isValid(one)) context.reject(RejectionCode.IdentityInvalid);
     else if (before !== undefined && before.principalId !== one.principalId) {
       context.reject(RejectionCode.IdentityTaken, before.principalId);
     } else if (before === undefined && this.identities.size >= identitiesMax) {
@@ -122,7 +124,7 @@ export class SignIns {
       principalId,
       this.ownedBy(principalId).filter((each) => each !== name),
     );
-    this.onUnlinked?.(principalId, one.identity);
+    this.onUnlinked?.(principalId, one.identity, context);
     this.answerChange(principalId, context);
   }
 
@@ -132,6 +134,15 @@ export class SignIns {
     return this.ownedBy(principalId)
       .find((name) => name.startsWith(prefix))
       ?.slice(prefix.length);
+  }
+
+  /** Returns the principal of an identity, as it is stored; 0 if it is linked to none. */
+  ownerOf(named: Named): number {
+    return this.identities.get(nameOf(named))?.principalId ?? 0;
+  }
+
+  identitiesOf(principalId: number): string[] {
+    return this.ownedBy(principalId).map((name) => this.identities.get(name)!.identity);
   }
 
   /** Removes a principal's identities, also from its sessions, which end. */
@@ -274,11 +285,6 @@ export class SignIns {
     return this.identitiesByOwner.get(principalId) ?? [];
   }
 
-  /** Returns the principal of a session's identity; 0 if it is linked to none. */
-  private ownerOf(session: Named): number {
-    return this.identities.get(nameOf(session))?.principalId ?? 0;
-  }
-
   private answerSession(session: BrowserSession, context: Context): void {
     const { kind, identity, endsAt, beganAtUs } = session;
     const principalId = this.ownerOf(session);
@@ -309,11 +315,17 @@ const nameOf = (one: Named): string => `${one.kind} ${sameForm(one)}`;
 
 /** Writes a mail address in lower case, as mail services compare them. Letters beyond ASCII stay as they are. */
 function sameForm({ kind, identity }: Named): string {
-  if (kind !== IdentityKind.Mail) return identity;
+  if (kind !== IdentityKind.Mail || isEncrypted(identity)) return identity;
   return identity.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 }
 
-function isValid({ kind, identity, publicKey }: Identity): boolean {
+/** Returns the form in which an email address or a provider's account is encrypted; "" if it is not valid. */
+export function canonicalIdentity(named: Named): string {
+  const identity = sameForm(named);
+  return isValid({ ...named, identity, publicKey: NO_KEY }) ? identity : "";
+}
+
+function isValid({ kind, identity, publicKey }: Named & Pick<Identity, "publicKey">): boolean {
   if (kind === IdentityKind.Mail) return /^[^\s@]+@[^\s@]+$/.test(identity);
   if (kind === IdentityKind.Provider) return /^https?:\/\/\S+ \S/.test(identity);
   return identity !== "" && publicKey.length > 0;

@@ -50,7 +50,7 @@ export const assetFields = {
 export const accountsContract = defineContract({
   name: "accounts",
   schemaId: 1,
-  version: 6,
+  version: 7,
   doc: "Accounts with free and held balances of assets, kept by double-entry bookkeeping.",
   enums: {
     BalanceReason: enumeration(

@@ -31,6 +31,8 @@ import {
   HOLDERS_PAGE_MAX,
 } from "./accounts-limits.ts";
 import { ACCOUNT_IDS_END, ASSET_IDS_END } from "./balances/balance-key.ts";
+import type { EnteredText, TextHandling } from "../contract/values/personal.ts";
+import { DESTINATION, OWNER_KEY } from "./personal-texts.ts";
 import { Funding, type FundingCopy } from "./funding/funding.ts";
 import type { Ledger, LedgerCopy } from "./ledger.ts";
 import { Movements } from "./movements.ts";
@@ -98,6 +100,17 @@ export class AccountsOffice implements Omit<
       this.debts,
       new Blocks(ledger, this.movements, extensions),
     ];
+  }
+
+  /** A request that names no known account gets the key of principal 0, and is then rejected. */
+  beforeEncryption({ text, sibling, path }: EnteredText): TextHandling {
+    const idOf = (name: string): number => Number(sibling(name) ?? 0);
+    const [, funding] = this.handledBy;
+    const accountId = funding.accountOf(idOf("withdrawalId")) ?? this.debts.accountOf(idOf("debtId"));
+    return {
+      ...(path === "RequestWithdrawal.destination" && { text: text.trim(), inHooksAs: DESTINATION }),
+      of: [OWNER_KEY, this.ledger.ownerOf(accountId ?? idOf("accountId"))],
+    };
   }
 
   onCreateAsset(command: Decoder<"CreateAsset">, context: Context): void {

@@ -26,3 +26,5 @@ export const OWNED_BLOCKS = 6;
 export const DEBTS = 6;
 /** Extensions ask whether an open withdrawal may be paid, and erase the destinations of ended ones. */
 export const PAYOUT_CHECKS = 6;
+/** Destinations, notes and labels are encrypted with a key of the account's owner. */
+export const PERSONAL_DATA = 7;

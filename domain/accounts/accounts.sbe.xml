@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="accounts" id="1" version="6" description="Accounts with free and held balances of assets, kept by double-entry bookkeeping." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="accounts" id="1" version="7" description="Accounts with free and held balances of assets, kept by double-entry bookkeeping." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -18,19 +18,19 @@
     <type name="u53Optional" primitiveType="uint64" presence="optional" maxValue="9007199254740991"/>
     <type name="ascii128" primitiveType="char" length="128" characterEncoding="US-ASCII"/>
     <type name="u32Optional" primitiveType="uint32" presence="optional"/>
-    <composite name="utf8Max200">
-      <type name="length" primitiveType="uint32" maxValue="200"/>
+    <composite name="utf8Max322">
+      <type name="length" primitiveType="uint32" maxValue="322"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="id" primitiveType="uint64" maxValue="9007199254740991" semanticType="id"/>
-    <composite name="utf8Max300">
-      <type name="length" primitiveType="uint32" maxValue="300"/>
+    <composite name="utf8Max455">
+      <type name="length" primitiveType="uint32" maxValue="455"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="ascii32Optional" primitiveType="char" length="32" presence="optional" characterEncoding="US-ASCII"/>
     <type name="ascii32" primitiveType="char" length="32" characterEncoding="US-ASCII"/>
-    <composite name="utf8Max80">
-      <type name="length" primitiveType="uint32" maxValue="80"/>
+    <composite name="utf8Max162">
+      <type name="length" primitiveType="uint32" maxValue="162"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
@@ -156,7 +156,7 @@
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
     <field name="isManual" id="4" description="true if staff pay it and then resolve it, without the provider; only for extensions" type="bool" presence="optional" sinceVersion="5"/>
     <field name="requestedBy" id="5" description="the principal that asked for it, and so cannot approve it; only for extensions" type="u32Optional" presence="optional" sinceVersion="5"/>
-    <data name="destination" id="6" description="destination bank account or address, in the provider's format" type="utf8Max200"/>
+    <data name="destination" id="6" description="destination bank account or address, in the provider's format" type="utf8Max322"/>
   </sbe:message>
   <sbe:message name="ApproveWithdrawalRequest" id="11" description="Lets the provider pay a withdrawal that awaits an approval. The principal that requested it may not approve it." sinceVersion="4" blockLength="8">
     <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
@@ -164,12 +164,12 @@
   <sbe:message name="CancelWithdrawal" id="12" description="Cancels a withdrawal that awaits approval, and releases its money." sinceVersion="4" blockLength="12">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="withdrawalId" id="2" description="the withdrawal" type="id"/>
-    <data name="note" id="3" description="reason, for the owner of the account" type="utf8Max300"/>
+    <data name="note" id="3" description="reason, for the owner of the account" type="utf8Max455"/>
   </sbe:message>
   <sbe:message name="ResolveWithdrawal" id="13" description="Records what the provider reports: an unknown or manual withdrawal has completed or failed, or a completed one was returned." sinceVersion="4" blockLength="9">
     <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
     <field name="status" id="2" description="completed, failed or returned" type="WithdrawalStatus"/>
-    <data name="note" id="3" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
+    <data name="note" id="3" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max455"/>
   </sbe:message>
   <sbe:message name="EraseDestinations" id="16" description="Erases the destinations and notes of an account's ended withdrawals from the state." sinceVersion="6" blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -209,14 +209,14 @@
     <field name="paidAmount" id="5" description="part that was paid before, of a debt that is carried over (minor units of the asset)" type="u53Optional" presence="optional"/>
     <field name="dueAtUs" id="6" description="time since which it is owed (microseconds since 1970)" type="u53Optional" presence="optional"/>
     <field name="reference" id="7" description="its cause, such as the reference of the deposit" type="ascii128"/>
-    <data name="label" id="8" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
+    <data name="label" id="8" description="the creditor's own name for it; may be empty" type="utf8Max162"/>
   </sbe:message>
   <sbe:message name="PayDebts" id="121" description="Pays an account's debts from its free money, the oldest first. Deposits do so by themselves." sinceVersion="6" blockLength="4">
     <field name="accountId" id="1" description="the account that owes" type="u32"/>
   </sbe:message>
   <sbe:message name="WriteOffDebt" id="122" description="Ends a debt without its payment. An extension can write off only those that it has charged." sinceVersion="6" blockLength="8">
     <field name="debtId" id="1" description="the debt" type="id"/>
-    <data name="note" id="2" description="reason for the write-off" type="utf8Max300"/>
+    <data name="note" id="2" description="reason for the write-off" type="utf8Max455"/>
   </sbe:message>
   <sbe:message name="RetireAsset" id="14" description="Removes an asset that no account holds and no market or show uses. Its code is free again; its id is never reused." sinceVersion="5" blockLength="4">
     <field name="assetId" id="1" description="the asset" type="u32"/>
@@ -355,8 +355,8 @@
     <field name="status" id="5" description="state of the withdrawal" type="WithdrawalStatus"/>
     <field name="requestedBy" id="6" description="the principal that requested it" type="u32"/>
     <field name="requestedAtUs" id="7" description="time of the request, in microseconds since 1970" type="u53"/>
-    <data name="destination" id="8" description="destination bank account or address, in the provider's format" type="utf8Max200"/>
-    <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
+    <data name="destination" id="8" description="destination bank account or address, in the provider's format" type="utf8Max322"/>
+    <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max455"/>
   </sbe:message>
   <sbe:message name="WithdrawalList" id="54" description="Withdrawals." sinceVersion="4" blockLength="0">
     <group name="withdrawals" id="1" description="at most 100 withdrawals" dimensionType="groupSizeMax100" blockLength="37">
@@ -367,8 +367,8 @@
       <field name="status" id="5" description="state of the withdrawal" type="WithdrawalStatus"/>
       <field name="requestedBy" id="6" description="the principal that requested it" type="u32"/>
       <field name="requestedAtUs" id="7" description="time of the request, in microseconds since 1970" type="u53"/>
-      <data name="destination" id="8" description="destination bank account or address, in the provider's format" type="utf8Max200"/>
-      <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
+      <data name="destination" id="8" description="destination bank account or address, in the provider's format" type="utf8Max322"/>
+      <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max455"/>
     </group>
   </sbe:message>
   <sbe:message name="BalanceState" id="106" description="Balance of one asset." sinceVersion="5" blockLength="24">
@@ -402,7 +402,7 @@
     <field name="dueAtUs" id="7" description="time since which it is owed (microseconds since 1970)" type="u53"/>
     <field name="reference" id="8" description="its cause, such as the reference of the deposit" type="ascii128"/>
     <field name="extension" id="9" description="the extension that has charged it; absent for operators" type="ascii32Optional" presence="optional"/>
-    <data name="label" id="10" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
+    <data name="label" id="10" description="the creditor's own name for it; may be empty" type="utf8Max162"/>
   </sbe:message>
   <sbe:message name="DebtList" id="126" description="Open debts." sinceVersion="6" blockLength="0">
     <group name="debts" id="1" description="at most 100 debts, oldest first" dimensionType="groupSizeMax100" blockLength="204">
@@ -415,7 +415,7 @@
       <field name="dueAtUs" id="7" description="time since which it is owed (microseconds since 1970)" type="u53"/>
       <field name="reference" id="8" description="its cause, such as the reference of the deposit" type="ascii128"/>
       <field name="extension" id="9" description="the extension that has charged it; absent for operators" type="ascii32Optional" presence="optional"/>
-      <data name="label" id="10" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
+      <data name="label" id="10" description="the creditor's own name for it; may be empty" type="utf8Max162"/>
     </group>
   </sbe:message>
   <sbe:message name="AssetRetired" id="55" description="The asset no longer exists." sinceVersion="5" blockLength="4">
@@ -439,7 +439,7 @@
     <field name="held" id="6" description="the held balance, reserved for orders and holds (minor units of the asset)" type="u53"/>
     <field name="extension" id="7" description="the extension that has caused it" type="ascii32Optional" presence="optional" sinceVersion="5"/>
     <field name="withdrawalId" id="8" description="the withdrawal that was paid, or that came back" type="idOptional" presence="optional" sinceVersion="5"/>
-    <data name="reference" id="9" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max300" sinceVersion="5"/>
+    <data name="reference" id="9" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max455" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="PaidOut" id="61" description="The box office has paid out a customer's ticket refund in cash." sinceVersion="3" blockLength="20">
     <field name="principalId" id="1" description="the clerk" type="u32"/>
@@ -455,8 +455,8 @@
     <field name="status" id="5" description="state of the withdrawal" type="WithdrawalStatus"/>
     <field name="requestedBy" id="6" description="the principal that requested it" type="u32"/>
     <field name="requestedAtUs" id="7" description="time of the request, in microseconds since 1970" type="u53"/>
-    <data name="destination" id="8" description="destination bank account or address, in the provider's format" type="utf8Max200"/>
-    <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
+    <data name="destination" id="8" description="destination bank account or address, in the provider's format" type="utf8Max322"/>
+    <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max455"/>
   </sbe:message>
   <sbe:message name="DebtChanged" id="127" description="An account was charged, or has paid some or all of a debt." sinceVersion="6" blockLength="204">
     <field name="debtId" id="1" description="the debt" type="id"/>
@@ -468,7 +468,7 @@
     <field name="dueAtUs" id="7" description="time since which it is owed (microseconds since 1970)" type="u53"/>
     <field name="reference" id="8" description="its cause, such as the reference of the deposit" type="ascii128"/>
     <field name="extension" id="9" description="the extension that has charged it; absent for operators" type="ascii32Optional" presence="optional"/>
-    <data name="label" id="10" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
+    <data name="label" id="10" description="the creditor's own name for it; may be empty" type="utf8Max162"/>
   </sbe:message>
   <sbe:message name="DebtWrittenOff" id="128" description="The unpaid part of a debt was given up." sinceVersion="6" blockLength="208">
     <field name="principalId" id="1" description="who has written it off" type="u32"/>
@@ -481,8 +481,8 @@
     <field name="dueAtUs" id="8" description="time since which it is owed (microseconds since 1970)" type="u53"/>
     <field name="reference" id="9" description="its cause, such as the reference of the deposit" type="ascii128"/>
     <field name="extension" id="10" description="the extension that has charged it; absent for operators" type="ascii32Optional" presence="optional"/>
-    <data name="label" id="11" description="the creditor's own name for it; may be empty" type="utf8Max80"/>
-    <data name="note" id="12" description="reason for the write-off" type="utf8Max300"/>
+    <data name="label" id="11" description="the creditor's own name for it; may be empty" type="utf8Max162"/>
+    <data name="note" id="12" description="reason for the write-off" type="utf8Max455"/>
   </sbe:message>
   <sbe:message name="AssetRemoved" id="63" description="An operator has retired an asset." sinceVersion="5" blockLength="17">
     <field name="assetId" id="1" description="the asset" type="u32"/>

@@ -1,7 +1,8 @@
 import { Role } from "../../contract/context.ts";
 import type { ContractDefinition } from "../../contract/contract.ts";
-import { ascii, group, id, optional, u32, u53, utf8 } from "../../contract/fields.ts";
+import { ascii, group, id, optional, u32, u53 } from "../../contract/fields.ts";
 import { DEBTS as since } from "../accounts-versions.ts";
+import { ownersText } from "../personal-texts.ts";
 import { extensionName } from "../custody/custody-definitions.ts";
 import { NOTE_BYTES, REFERENCE_BYTES } from "../funding/funding-definitions.ts";
 
@@ -23,14 +24,14 @@ const terms = {
   dueAtUs: u53("time since which it is owed", "microseconds since 1970"),
   reference: ascii(REFERENCE_BYTES, "its cause, such as the reference of the deposit"),
 };
-const label = utf8(80, "the creditor's own name for it; may be empty");
+const label = ownersText(80, "the creditor's own name for it; may be empty");
 const debt = {
   debtId,
   ...terms,
   extension: extensionName("the extension that has charged it; absent for operators"),
   label,
 };
-const note = utf8(NOTE_BYTES, "reason for the write-off");
+const note = ownersText(NOTE_BYTES, "reason for the write-off");
 
 /** Part of the accounts contract: what accounts owe. */
 export const debts = {

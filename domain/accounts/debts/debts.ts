@@ -107,6 +107,10 @@ export class Debts {
     this.list(this.byId.values(), query.toObject().afterDebtId ?? 0, context);
   }
 
+  accountOf(debtId: number): number | undefined {
+    return this.byId.get(debtId)?.accountId;
+  }
+
   /** Pays debts from money that has become free, unless an extension may still undo the command. */
   collect(accountId: number, context: Context): void {
     if (!this.idsByAccount.has(accountId) || this.extensions.actor?.undos !== undefined) return;

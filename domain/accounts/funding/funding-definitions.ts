@@ -14,6 +14,7 @@ import {
   utf8,
 } from "../../contract/fields.ts";
 import { FUNDING, PAYOUT_CHECKS, STAFF_FUNDING } from "../accounts-versions.ts";
+import { ownersText } from "../personal-texts.ts";
 
 export const REFERENCE_BYTES = 128;
 export const NOTE_BYTES = 300;
@@ -24,7 +25,7 @@ const accountId = u32("the account");
 const assetId = u32("the asset");
 const amount = u53("more than zero", "minor units of the asset");
 const withdrawalId = id("the withdrawal");
-const destination = utf8(200, "destination bank account or address, in the provider's format");
+const destination = ownersText(200, "destination bank account or address, in the provider's format");
 const withdrawal = {
   withdrawalId,
   accountId,
@@ -34,14 +35,14 @@ const withdrawal = {
   requestedBy: u32("the principal that requested it"),
   requestedAtUs: u53("time of the request, in microseconds since 1970"),
   destination,
-  note: utf8(NOTE_BYTES, "the provider's reference of the payment, or the reason why it was not made"),
+  note: ownersText(NOTE_BYTES, "the provider's reference of the payment, or the reason why it was not made"),
 };
 const since = FUNDING;
 
 /** Fields by which a movement is found in the provider's books. */
 export const origin = {
   withdrawalId: optional(id("the withdrawal that was paid, or that came back")),
-  reference: utf8(NOTE_BYTES, "the provider's reference of the deposit or payout; empty without one"),
+  reference: ownersText(NOTE_BYTES, "the provider's reference of the deposit or payout; empty without one"),
 };
 
 /** Parts of the accounts contract for deposits and withdrawals through a bank or another provider. */
@@ -121,7 +122,11 @@ export const funding = {
       roles: Role.Trader | Role.MarketMaker | Role.Operator,
       movesMoney: true,
       reply: "WithdrawalState",
-      fields: { accountId, withdrawalId, note: utf8(NOTE_BYTES, "reason, for the owner of the account") },
+      fields: {
+        accountId,
+        withdrawalId,
+        note: ownersText(NOTE_BYTES, "reason, for the owner of the account"),
+      },
     },
     ResolveWithdrawal: {
       id: 13,

@@ -1,7 +1,7 @@
 import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../../contract/context.ts";
 import type { Extensions } from "../../contract/services/extensions/extensions.ts";
 import type { Hook } from "../../contract/services/extensions/hook.ts";
-import { cutToBytes } from "../../contract/values/text.ts";
+import { cutToBytes, utf8Length } from "../../contract/values/text.ts";
 import { camel } from "../../contract/wire/schema/names.ts";
 import type { ChangedWithdrawal, Payout, Withdrawal as HookedWithdrawal } from "../accounts-hooks.ts";
 import { type FundingLimits, fundingLimits } from "../accounts-limits.ts";
@@ -32,6 +32,9 @@ const STATUS_NAMES = new Map(
     camel(name) as ChangedWithdrawal["status"],
   ]),
 );
+
+/** Part of a reply's 64 KiB that the other fields of a full list leave. */
+const LISTED_TEXT_BYTES = 58_000;
 
 export interface FundingCopy {
   readonly references: ReferencesCopy;
@@ -217,7 +220,7 @@ export class Funding {
 
   onWithdrawals({ accountId }: Decoder<"Withdrawals">, context: Context): void {
     if (!this.movements.mayAct(accountId, context)) return;
-    const withdrawals = this.book.ofAccount(accountId).toReversed();
+    const withdrawals = fitting(this.book.ofAccount(accountId).toReversed());
     new encoders.WithdrawalList().reply(context).set({ withdrawals });
   }
 
@@ -228,6 +231,10 @@ export class Funding {
       .filter((each) => each.withdrawalId > afterWithdrawalId && isOpen(each) && each.status !== Paying)
       .slice(0, WITHDRAWALS_OF_ACCOUNT_MAX);
     new encoders.WithdrawalList().reply(context).set({ withdrawals });
+  }
+
+  accountOf(withdrawalId: number): number | undefined {
+    return this.book.get(withdrawalId)?.accountId;
   }
 
   dateReferences({ now }: Context): void {
@@ -352,6 +359,12 @@ export class Funding {
     this.store(withdrawal, context);
     new encoders.WithdrawalState().reply(context).set(withdrawal);
   }
+}
+
+/** Leaves out the last notes if a reply has no room for them. Only tokens can be that long. */
+function fitting(withdrawals: readonly Withdrawal[]): Withdrawal[] {
+  let room = LISTED_TEXT_BYTES - withdrawals.reduce((sum, each) => sum + utf8Length(each.destination), 0);
+  return withdrawals.map((each) => ((room -= utf8Length(each.note)) < 0 ? { ...each, note: "" } : each));
 }
 
 const isReference = (text: string): boolean => text !== "" && text === text.trim();

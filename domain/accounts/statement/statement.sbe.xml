@@ -18,8 +18,8 @@
     <type name="u53" primitiveType="uint64" maxValue="9007199254740991"/>
     <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
-    <composite name="utf8Max300">
-      <type name="length" primitiveType="uint32" maxValue="300"/>
+    <composite name="utf8Max455">
+      <type name="length" primitiveType="uint32" maxValue="455"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <enum name="bool" encodingType="uint8" semanticType="Boolean">
@@ -81,7 +81,7 @@
       <field name="balance" id="5" description="balance after the change, free and held; absent if earlier changes are unknown (minor units of the asset)" type="u53Optional" presence="optional"/>
       <field name="extension" id="6" description="the extension that has caused the change" type="ascii32Optional" presence="optional" sinceVersion="2"/>
       <field name="withdrawalId" id="7" description="the withdrawal that was paid, or that came back" type="idOptional" presence="optional" sinceVersion="2"/>
-      <data name="reference" id="8" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max300" sinceVersion="2"/>
+      <data name="reference" id="8" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max455" sinceVersion="2"/>
     </group>
   </sbe:message>
   <sbe:message name="StatementLine" id="41" description="A change, as the history stores it." blockLength="69">
@@ -92,7 +92,7 @@
     <field name="balance" id="5" description="balance after the change, free and held; absent if earlier changes are unknown (minor units of the asset)" type="u53Optional" presence="optional"/>
     <field name="extension" id="6" description="the extension that has caused the change" type="ascii32Optional" presence="optional" sinceVersion="2"/>
     <field name="withdrawalId" id="7" description="the withdrawal that was paid, or that came back" type="idOptional" presence="optional" sinceVersion="2"/>
-    <data name="reference" id="8" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max300" sinceVersion="2"/>
+    <data name="reference" id="8" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max455" sinceVersion="2"/>
   </sbe:message>
   <sbe:message name="ClosingBalances" id="42" description="Balances of an account from before its first change in an hour, as the history stores them." blockLength="1">
     <field name="isWhole" id="1" description="false if the balances of other assets are unknown" type="bool"/>

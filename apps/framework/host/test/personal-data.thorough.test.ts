@@ -14,7 +14,7 @@ import { filesWith } from "@lockstep/test-kit/files-with";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { application } from "@lockstep/test-kit/club";
-import type { NodeParts } from "../application-node.ts";
+import type { ApplicationNode, NodeParts } from "../application-node.ts";
 import { takeSecrets } from "../node/files/key-file.ts";
 import { serviceVersionsOf } from "../node/versions/service-versions.ts";
 import { openWebSocket, startNodeInProcess } from "./node-in-process.ts";
@@ -89,6 +89,15 @@ async function restored(backup: string, reach: RecoveryReach = {}) {
   await recovery.close();
   takeSecrets(dirname(backup), data);
   return club(data, clusterId);
+}
+
+/** A new node serves before it has applied the activation of its versions. */
+async function activated({ node }: ApplicationNode): Promise<void> {
+  await expect
+    .poll(() => node.node.applier.machine.knowsRetries && node.status().hasClientSessions, {
+      timeout: 30_000,
+    })
+    .toBe(true);
 }
 
 const keyIn = (directory: string, number: number): Buffer | undefined =>
@@ -168,6 +177,37 @@ it("a repeated command gets its first reply in plain text, and other content is 
   expect(await http("club/join", quirina, key)).toEqual(first);
   expect(await http("club/join", { ...quirina, name: "Q" }, key)).toMatchObject({ status: 422 });
   expect(await members()).toHaveLength(1);
+});
+
+it("a command that is repeated after its person's erasure gets its first reply and no key, and other content is a conflict", async () => {
+  const { node, http, members, keys } = await club();
+  await activated(node);
+  const [hers, his] = [{ "idempotency-key": "hers" }, { "idempotency-key": "his" }];
+  await http("club/join", quirina, hers);
+  await http("club/join", ben, his);
+  await http("club/leave", { memberId: 1 });
+  expect(await http("club/join", quirina, hers)).toEqual({ memberId: 1, name: "" });
+  expect(keys().count).toBe(2);
+  const conflict = { code: "IDEMPOTENCY_CONFLICT" };
+  expect(await http("club/join", { ...quirina, fees: 1 }, hers)).toMatchObject(conflict);
+  expect(await http("club/join", { ...ben, email: "new@example.org" }, his)).toMatchObject(conflict);
+  expect(await members()).toHaveLength(2);
+});
+
+it("a numbered command of a session that is repeated after its person's erasure gets its first reply and no key", async () => {
+  const { node, http, keys } = await club();
+  await activated(node);
+  const join = async (fields: object): Promise<unknown> => {
+    const client = await openWebSocket(node);
+    onTestFinished(() => client.webSocket.terminate());
+    await client.ask({ id: 0, session: { name: "0123456789abcdef", acknowledged: 0 } });
+    return client.ask({ id: 1, sequence: 1, command: "club.join", body: fields });
+  };
+  expect(await join(quirina)).toMatchObject({ reply: { memberId: 1, name: quirina.name } });
+  await http("club/leave", { memberId: 1 });
+  expect(await join(quirina)).toMatchObject({ reply: { memberId: 1, name: "" } });
+  expect(keys().count).toBe(1);
+  expect(JSON.stringify(await join({ ...quirina, fees: 1 }))).toContain("IDEMPOTENCY_CONFLICT");
 });
 
 it("a text that looks like a token stays text, and a native client cannot exceed the field's length", async () => {
@@ -261,6 +301,24 @@ const person = (nth: number, fees = 1) => ({
   email: `${nth}@example.org`,
   name: `Member ${nth}`,
   url: "",
+});
+
+it("staff sign in to a node that has lost its keyring", async () => {
+  const before = await club();
+  await before.http("access/add-user", { roles: ["operator"], name: "Olga", mail: "olga@example.org" });
+  await before.http("club/join", ben);
+  await before.stop();
+  rmSync(join(before.directory, "keyring"), { recursive: true });
+  const { node } = await club(before.data);
+  const { cluster } = node.gateway.app;
+  const [gateway, olga] = [
+    { principalId: 0, roles: Role.Gateway },
+    { kind: "mail", identity: "olga@example.org" },
+  ];
+  expect((await cluster.query(gateway, "access.identity", olga)).body).toMatchObject(olga);
+  await cluster.send(gateway, "access.begin-browser-session", { ...olga, sessionId: "one", lifetimeS: 600 });
+  const { body } = await cluster.query(gateway, "access.browser-session", { sessionId: "one" });
+  expect(body).toMatchObject({ name: "Olga", roles: ["operator"] });
 });
 
 it("a forbidden command gets no key, and leaves its texts out of the log", async () => {

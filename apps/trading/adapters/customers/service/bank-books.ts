@@ -1,17 +1,18 @@
 // What the exchange expects from the bank, and what a match means.
 import type { Books, JournalProblem, Part } from "@lockstep/domain/bank/books";
 import { Journal } from "@lockstep/domain/bank/journal";
-import { Target } from "@lockstep/domain/bank/journal-fields";
-import type { Entry, Posting } from "@lockstep/domain/bank/journal-state";
+import { EntryState, Target } from "@lockstep/domain/bank/journal-fields";
+import { type Entry, type Posting, postingsInForce } from "@lockstep/domain/bank/journal-state";
 import type { Refusal } from "@lockstep/host/index";
 import { addToTotals, book, differenceIdOf } from "./books.ts";
 import { dayOf, keptSince } from "./days.ts";
 import { addDeposit, charge, receive, release, reverse } from "./deposits.ts";
-import { record, type Row, type Writing } from "./handlers.ts";
+import { type Reading, record, type Row, type Writing } from "./handlers.ts";
 import { Cause, DepositStatus, DIFFERENCES_MAX, PayoutStatus, ROWS_MAX } from "./model.ts";
 import { withdrawalsOfFile } from "./payment-files.ts";
 import { creditReference, payoutReference } from "./references.ts";
 import { isClosed } from "./standing.ts";
+import { PERSONAL_DATA } from "./versions.ts";
 
 export type Transfer = Pick<Entry, "assetId" | "day" | "amount">;
 
@@ -30,11 +31,47 @@ const REJECTIONS = {
 export const journalOf = (context: Writing): Journal<Refusal> =>
   new Journal(context.state, new CustomerBooks(context));
 
-/** Erases the texts of the entries that staff have assigned to a customer. */
+/** Erases the texts of the entries that staff have assigned to a customer, and of the waiting ones that name her. */
 export function forgetEntriesOf(context: Writing, accountId: number): void {
   const accountOf = ({ target, targetId }: Posting): number | undefined =>
     target === Target.Payout ? context.state.withdrawals.get(targetId)?.accountId : targetId;
   journalOf(context).forget((posting) => accountOf(posting) === accountId);
+  if (context.version < PERSONAL_DATA) return;
+  // They keep their tokens, so that another upload of their file does not bring the texts back.
+  for (const [, entry] of context.state.journal.find("byState", { state: { lte: EntryState.Held } })) {
+    if (accountsOfEntry(context.state, entry).includes(accountId)) context.erase(entry.purpose);
+  }
+}
+
+/** A statement of her time must not bring an erased customer's name back as a possible duplicate. */
+export function forgetRepeatOfErased({ state, version, erase }: Writing, entryId: number): void {
+  const entry = state.journal.get(entryId)!;
+  if (version < PERSONAL_DATA || entry.state !== EntryState.Held) return;
+  if (accountsOfEntry(state, entry).some((accountId) => state.customers.get(accountId)!.name === "")) {
+    erase(entry.purpose);
+  }
+}
+
+/** Lists the customers to whom an entry is booked, or else those whom it names. */
+export function accountsOfEntry({ customers, withdrawals }: Reading["state"], entry: Entry): number[] {
+  const posted = postingsInForce(entry);
+  return (posted.length > 0 ? posted : entry.named)
+    .flatMap(({ target, targetId }) =>
+      target === Target.Payout
+        ? (withdrawals.get(targetId)?.accountId ?? [])
+        : target === Target.Payment
+          ? targetId
+          : [],
+    )
+    .filter((accountId) => customers.has(accountId));
+}
+
+/** Destroys the key of a singly booked entry's text, unless an entry with this content still has the text. */
+export function eraseUnusedText({ state, version, erase }: Writing, contentId: number = 0): void {
+  if (version < PERSONAL_DATA || contentId === 0) return;
+  if (state.journal.find("byContent", { contentId }).every(([, { purpose }]) => purpose === "")) {
+    erase({ contentId });
+  }
 }
 
 class CustomerBooks implements Books<Refusal> {
@@ -120,7 +157,9 @@ class CustomerBooks implements Books<Refusal> {
   }
 
   erase(entryId: number, { payer, purpose }: Pick<Entry, "payer" | "purpose">): void {
-    if (payer !== "" || purpose !== "") this.context.erase({ entryId });
+    if (payer === "" && purpose === "") return;
+    this.context.erase({ entryId });
+    eraseUnusedText(this.context, this.context.state.journal.get(entryId)?.contentId);
   }
 
   dropTextsAt(entryId: number, timeUs: number): void {

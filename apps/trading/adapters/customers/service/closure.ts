@@ -1,10 +1,12 @@
 // The end of a customer's life. Amounts, times and references stay, because the books need them.
+import { OWNER_KEY } from "@lockstep/domain/accounts/personal-texts";
 import { bool, whenAbsent } from "@lockstep/host/index";
 import { forgetEntriesOf } from "./bank-books.ts";
 import { BY_STAFF, command, type Looking, record, type Writing } from "./handlers.ts";
 import { accountId, DepositStatus, note } from "./model.ts";
 import * as version1 from "./legacy/own-standing.ts";
 import { blocksOf, isClosed, setBlock } from "./standing.ts";
+import { PERSONAL_DATA } from "./versions.ts";
 
 export const closureCommands = {
   CloseCustomer: command({
@@ -23,7 +25,7 @@ export const closureCommands = {
 
   EraseCustomer: command({
     ...BY_STAFF,
-    doc: "Erases the name, addresses, destinations and sign-in methods of a closed account's owner from the state. It can be repeated.",
+    doc: "Erases the name, addresses, destinations and sign-in methods of a closed account's owner, and the notes about them. It can be repeated.",
     fields: { accountId },
     handle({ accountId }, context) {
       const { state, ask, commit, reject } = context;
@@ -36,6 +38,9 @@ export const closureCommands = {
       record(context, accountId, "Erased the customer");
       commit("access.erase-principal", { principalId });
       for (const each of accounts) commit("accounts.erase-destinations", { accountId: each.accountId });
+      if (context.version < PERSONAL_DATA) return;
+      context.erase({ [OWNER_KEY]: principalId });
+      for (const each of accounts) context.erase({ accountId: each.accountId });
     },
   }),
 };

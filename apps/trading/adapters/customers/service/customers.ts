@@ -1,8 +1,6 @@
 // Who is a customer, and what staff and the verification provider decide about them.
 import { FIRST_SIGNED_UP_ID } from "@lockstep/domain/access/sign-in-part";
-import { ADDRESSES_MAX } from "@lockstep/domain/access/notice-part";
-import { searchForm } from "@lockstep/domain/contract/values/text";
-import { bool, id, group, optional, type Refusal, u32, utf8, whenAbsent } from "@lockstep/host/index";
+import { bool, id, group, optional, type Refusal, utf8, whenAbsent } from "@lockstep/host/index";
 import { creditHeldDeposits } from "./deposits.ts";
 import {
   BY_GATEWAY,
@@ -29,10 +27,9 @@ import {
   PAGE_ROWS,
   time,
 } from "./model.ts";
-import { accountIn } from "./references.ts";
 import { debtsOf } from "./debts.ts";
 import { levelAt, levelOf } from "./levels.ts";
-import { mailOf, mailsOf } from "./notices.ts";
+import { mailOf } from "./notices.ts";
 import { blocksOf, isClosed as isClosedAccount, setBlock, settle } from "./standing.ts";
 import { SHARED_FACTS } from "./versions.ts";
 
@@ -165,44 +162,6 @@ export const customerQueries = {
       };
     },
   }),
-
-  FindCustomers: query({
-    doc: "Finds customers by part of their name or email address, or by their account or deposit reference.",
-    fields: {
-      text: utf8(254, "search text; empty for all"),
-      beforeId: optional(u32("last account of the previous page")),
-    },
-    reply: { customers: group(PAGE_ROWS, "customers, newest first", { accountId, ...customerFields }) },
-    handle({ text, beforeId }, context) {
-      const words = searchForm(text).split(/\s+/).filter(Boolean);
-      const namedId = accountIn(text) ?? Number(text);
-      const found = [];
-      // In slices, so that a full page ends the search: commands wait for it.
-      for (let lt = beforeId; found.length < PAGE_ROWS;) {
-        const slice = context.state.customers.range({ lt }, { reverse: true, limit: ADDRESSES_MAX });
-        const mails = mailsOf(
-          context,
-          slice.map(([, row]) => row),
-          text,
-        );
-        for (const [accountId, row] of slice) {
-          const known = searchForm(`${row.name} ${mails.get(row.principalId) ?? ""}`);
-          if (accountId === namedId || words.every((word) => known.includes(word))) {
-            found.push({ accountId, ...row });
-          }
-        }
-        if (slice.length < ADDRESSES_MAX) break;
-        lt = slice.at(-1)![0];
-      }
-      return {
-        customers: found.slice(0, PAGE_ROWS).map((row) => ({
-          ...row,
-          mail: mailOf(context, row),
-          isSuspended: isSuspendedNow(context, row.accountId, row),
-        })),
-      };
-    },
-  }),
 };
 
 function setLevel(
@@ -223,7 +182,7 @@ function setLevel(
 }
 
 /** True if a person or another extension has blocked the account. */
-function isSuspendedNow(
+export function isSuspendedNow(
   context: Looking,
   accountId: number,
   { isSuspended, isLocked }: Readonly<Row<"customers">>,

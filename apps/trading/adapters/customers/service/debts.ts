@@ -7,7 +7,7 @@ import { type Changing, type Looking, record } from "./handlers.ts";
 import * as version1 from "./legacy/own-standing.ts";
 import { NAME } from "./model.ts";
 import { stopUnpaid } from "./payout-check.ts";
-import { SHARED_FACTS } from "./versions.ts";
+import { PERSONAL_DATA, SHARED_FACTS } from "./versions.ts";
 
 export interface Debt {
   readonly debtId?: number;
@@ -49,6 +49,10 @@ export function afterDebt(debt: ChangedDebt, context: Changing): void {
   const { debtId, accountId, assetId, change, isOpen } = debt;
   if (debt.extension === NAME && !isOpen) addToTotals(context, differenceOf(debt));
   if (debt.extension === NAME && change === "writtenOff") noteWriteOff(context, debt);
+  if (debt.extension === NAME && context.version >= PERSONAL_DATA) {
+    if (isOpen) state.debtors.set(debt.label, { accountId });
+    else state.debtors.delete(debt.label);
+  }
   if (!state.customers.has(accountId)) return;
   if (debt.changedBy !== self && change !== "paid") {
     record(

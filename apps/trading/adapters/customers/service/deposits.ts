@@ -138,12 +138,14 @@ export const depositQueries = {
       deposits: group(PAGE_ROWS, "deposits, newest first", { depositId, ...depositFields }),
     },
     handle({ accountId, beforeId = Infinity }, { state }) {
-      const rows = state.deposits
-        .find("byAccount", { accountId }, { reverse: true })
-        .filter(([key]) => key < beforeId);
+      const rows = state.deposits.find(
+        "byAccount",
+        { accountId },
+        { reverse: true, keys: { lt: beforeId }, limit: PAGE_ROWS },
+      );
       return {
         accountId,
-        deposits: rows.slice(0, PAGE_ROWS).map(([depositId, row]) => ({ depositId, ...row })),
+        deposits: rows.map(([depositId, row]) => ({ depositId, ...row })),
       };
     },
   }),

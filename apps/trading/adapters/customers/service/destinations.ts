@@ -1,5 +1,6 @@
 // Saved destinations. The wait for a new one begins when its email is sent, so that a mail outage does not help a thief.
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
+import { isEncrypted } from "@lockstep/domain/contract/values/personal";
 import { group } from "@lockstep/host/index";
 import {
   assetOf,
@@ -11,12 +12,12 @@ import {
   record,
   type Row,
 } from "./handlers.ts";
-import { accountId, address, assetId, destinationFields, destinationId, holder } from "./model.ts";
+import { accountId, assetId, destinationFields, destinationId, payeeFields } from "./model.ts";
 import { levelOf } from "./levels.ts";
 import { mailOf } from "./notices.ts";
 import { findDestination, stopUnpaid } from "./payout-check.ts";
 import { isClosed } from "./standing.ts";
-import { NOTICES, PAYOUT_CHECKS, SHARED_FACTS } from "./versions.ts";
+import { NOTICES, PAYOUT_CHECKS, PERSONAL_DATA, SHARED_FACTS } from "./versions.ts";
 
 const DESTINATIONS_MAX = 20;
 
@@ -24,7 +25,7 @@ export const destinationCommands = {
   StoreDestination: command({
     ...BY_GATEWAY,
     doc: "Saves a destination for a customer who has just signed in, and emails them.",
-    fields: { accountId, assetId, address, holder },
+    fields: { accountId, assetId, ...payeeFields },
     reply: { destinationId, ...destinationFields },
     handle({ accountId, assetId, ...given }, context) {
       const { state, nextId, start, reject } = context;
@@ -33,10 +34,10 @@ export const destinationCommands = {
       if (method === undefined) return reject("NoFundingMethod");
       if (isClosed(context, accountId)) return reject("CustomerBlocked");
       if (!levelOf(context, accountId).mayWithdraw) return reject("LevelTooLow");
-      const [address, holder] = [addressIn(given.address, method), given.holder.trim()];
+      const [address, holder] = [storedAddress(context, given.address, method), given.holder.trim()];
       if (address === undefined) return reject(method.iban === "" ? "BadPayoutAddress" : "BadPayoutIban");
       if (method.iban !== "" && holder === "") return reject("NoAccountHolder");
-      if (method.iban !== "" && !/[A-Za-z]/.test(holder)) return reject("HolderNotInLatin");
+      if (method.iban !== "" && !isInLatin(holder)) return reject("HolderNotInLatin");
       if (mailOf(context, customer) === "") return reject("NoEmailForNotices");
       const known = findDestination(context, { accountId, assetId, address });
       if (known !== undefined && known[1].holder === holder) return { destinationId: known[0], ...known[1] };
@@ -103,9 +104,19 @@ export function addressIn(text: string, { iban }: Readonly<Row<"methods">>): str
   return iban === "" ? /^[!-~]+$/.exec(text.trim())?.[0] : ibanIn(text);
 }
 
-/** The record of actions is kept for ever, so it gets only the end of an address. */
+/** Reads the address of a request. The node has done so before it encrypted it. */
+export const storedAddress = (
+  { version }: Looking,
+  text: string,
+  method: Readonly<Row<"methods">>,
+): string | undefined => (version >= PERSONAL_DATA && isEncrypted(text) ? text : addressIn(text, method));
+
+/** A token has such letters, too. */
+export const isInLatin = (holder: string): boolean => /[A-Za-z]/.test(holder);
+
+/** The record of actions is kept for ever, so it gets only the end of an address that no erasure would reach. */
 export const recorded = ({ version }: Looking, address: string): string =>
-  version < NOTICES ? address : `…${address.slice(-4)}`;
+  version < NOTICES || (version >= PERSONAL_DATA && isEncrypted(address)) ? address : `…${address.slice(-4)}`;
 
 function stopPayoutsTo(context: Changing, { accountId, assetId, address }: Row<"destinations">): void {
   if (context.version < PAYOUT_CHECKS) return;

@@ -24,8 +24,10 @@ import { notify } from "./notices.ts";
 import { paymentFileCommands, paymentFileQueries } from "./payment-files.ts";
 import { beforePayout, checkOutflow } from "./payout-check.ts";
 import { expirePending } from "./pending-transfers.ts";
+import { beforeEncryption } from "./personal-texts.ts";
 import { product } from "./product.ts";
 import { afterFunding, reconciliationCommands, reconciliationQueries } from "./reconciliation.ts";
+import { searchQueries } from "./search.ts";
 import { settingCommands, settingQueries } from "./settings.ts";
 import { afterWithdrawalLimit, recordFunding, recordTransfer } from "./staff-actions.ts";
 import { afterBlock, settle } from "./standing.ts";
@@ -36,6 +38,7 @@ export const customersExtension = defineExtension(product, {
   name: NAME,
   doc: "Customers with verification levels, their deposits and withdrawals, and the comparison with the bank.",
   module: import.meta.url,
+  version: 3,
   uses,
   enums,
   state,
@@ -70,6 +73,7 @@ export const customersExtension = defineExtension(product, {
   queries: {
     ...settingQueries,
     ...customerQueries,
+    ...searchQueries,
     ...depositQueries,
     ...destinationQueries,
     ...withdrawalQueries,
@@ -77,6 +81,7 @@ export const customersExtension = defineExtension(product, {
     ...statementQueries,
     ...reconciliationQueries,
   },
+  beforeEncryption,
   migrations: {
     KeepFiles: { table: "batches", handle: ({ key }, context) => keepFile(context, key) },
     HandOverFacts: { table: "customers", handle: ({ key }, context) => settle(context, key) },

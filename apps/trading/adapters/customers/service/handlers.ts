@@ -1,4 +1,5 @@
 // Types with which handlers are written apart from the declaration, and the steps that all of them share.
+import type { Searching } from "@lockstep/domain/contract/services/declaration/text-search";
 import {
   type Acting,
   type Asking,
@@ -38,7 +39,7 @@ export type Looking = Pick<Reading, "state" | "ask" | "version" | "now">;
 /** What after-hooks have, too. */
 export type Changing = Omit<Writing, "nextId" | "random" | "reject">;
 
-export interface Handler<Sent, Replied, Context> {
+export interface Handler<Sent, Replied, Context, Later = never> {
   readonly doc: string;
   readonly roles?: number;
   readonly movesMoney?: boolean;
@@ -47,15 +48,15 @@ export interface Handler<Sent, Replied, Context> {
   handle(
     fields: Values<Sent>,
     context: Context,
-  ): Refusal | (keyof Values<Replied> extends never ? void | undefined : Values<Replied>);
+  ): Refusal | Later | (keyof Values<Replied> extends never ? void | undefined : Values<Replied>);
 }
 
 export const command = <const Sent extends Fields, const Replied extends Fields = {}>(
   handler: Handler<Sent, Replied, Writing>,
 ): Handler<Sent, Replied, Writing> => handler;
 export const query = <const Sent extends Fields, const Replied extends Fields>(
-  handler: Handler<Sent, Replied, Reading>,
-): Handler<Sent, Replied, Reading> => handler;
+  handler: Handler<Sent, Replied, Reading, Searching<Values<Replied>, Reading>>,
+): Handler<Sent, Replied, Reading, Searching<Values<Replied>, Reading>> => handler;
 
 /** Marks a decision of staff. The key of a payment system, which may only move money, cannot make it. */
 export const BY_STAFF = { roles: Role.Operator, movesMoney: false } as const;

@@ -10,6 +10,7 @@ import {
   i53,
   id,
   optional,
+  personal,
   table,
   u32,
   u53,
@@ -17,6 +18,7 @@ import {
   utf8,
   whenAbsent,
 } from "@lockstep/host/index";
+import { PERSONAL_DATA } from "./versions.ts";
 
 export const NAME = "customers";
 export const DAY_US = 86_400_000_000;
@@ -113,11 +115,18 @@ export const batchId = id("the payment file");
 export const differenceId = utf8(80, "the difference");
 export const level = u8("verification level");
 export const day = ascii(10, "booking day, such as 2027-01-31");
-export const note = utf8(300, "reason, for the record");
+/** A text about a customer. personal-texts.ts chooses its key. */
+export const personalText = (bytesMax: number, doc: string) =>
+  personal(utf8(bytesMax, doc), { since: PERSONAL_DATA });
+export const note = personalText(300, "reason, for the record");
 export const address = utf8(200, "IBAN, or address in the provider's format");
 export const holder = utf8(140, "name of the account holder");
-export const name = utf8(100, "name of the customer");
-export const mail = utf8(254, "email address for notices; empty without one");
+export const payeeFields = {
+  address: personalText(address.bytesMax, address.doc),
+  holder: personalText(holder.bytesMax, holder.doc),
+};
+export const name = personalText(100, "name of the customer");
+export const mail = personalText(254, "email address for notices; empty without one");
 
 export const levelFields = {
   name: utf8(40, "name of the level"),
@@ -178,8 +187,7 @@ export const depositFields = {
 export const destinationFields = {
   accountId,
   assetId,
-  address,
-  holder,
+  ...payeeFields,
   usableAtUs: optional(time("end of the wait; absent until the customer was sent the email")),
 };
 
@@ -189,10 +197,9 @@ export const withdrawalFields = {
   amount: money("amount that is paid out, after the fee"),
   feeAmount: money("the fee"),
   status: enumOf("PayoutStatus", "state of the withdrawal"),
-  address,
-  holder,
-  note: utf8(300, "reference of the payment, or the reason why it was not made"),
-  clientId: utf8(64, "the client's own id for it; may be empty"),
+  ...payeeFields,
+  note: personalText(300, "reference of the payment, or the reason why it was not made"),
+  clientId: personalText(64, "the client's own id for it; may be empty"),
   requestedAtUs: time("time of the request"),
   changedAtUs: time("time of the last change"),
 };
@@ -222,7 +229,7 @@ export const state = {
       levelAtUs: time("time of the last decision on the level"),
       isLocked: bool("true if this extension has suspended the account"),
     },
-    { byPrincipal: ["principalId"], byLevel: ["level"] },
+    { byPrincipal: ["principalId"], byLevel: ["level"], byKey: [] },
   ),
   addresses: table(
     utf8(30, "account and asset"),
@@ -248,7 +255,9 @@ export const state = {
     {
       byAccount: ["accountId"],
       byStatus: ["status", "assetId", "isManual", "batchId"],
+      byKey: [],
       byAge: ["status"],
+      byExport: ["status", "isManual", "batchId"],
       byBatch: ["batchId"],
       byClientId: ["accountId", "clientId"],
       byRequest: ["accountId", "assetId", "requestedAtUs"],
@@ -279,6 +288,8 @@ export const state = {
     byAsset: ["assetId", "day"],
     byAccount: ["accountId", "cause", "bankAmount"],
   }),
+  // The open debts from reversals, for the note of a write-off. The accounts service has their amounts.
+  debtors: table(differenceId, { accountId }),
   writeOffs: table(
     differenceId,
     {
@@ -324,7 +335,7 @@ export const events = {
     fields: {
       accountId,
       method: utf8(20, "mail, passkey or provider"),
-      network: utf8(60, "network of the client's address"),
+      network: personalText(60, "network of the client's address"),
     },
   },
 };
@@ -420,6 +431,7 @@ export const uses = [
   "accounts.erase-destinations",
   "access.principal",
   "access.notice-addresses",
+  "access.notice-recipients",
   "access.set-notice-address",
   "access.erase-principal",
 ] as const;
@@ -434,7 +446,7 @@ export const effectFields = {
     destinationId,
     mail,
     assetCode: ascii(12, "code of the asset"),
-    address,
+    address: payeeFields.address,
     delayS: u32("the wait", "seconds"),
     principalId: optional(u32("whose present address gets it, in place of mail")),
   },

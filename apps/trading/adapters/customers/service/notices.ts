@@ -34,15 +34,11 @@ export function notifyOfRecall(
   if (version >= NOTICES) schedule("RecallNoticeDue", now, key, { accountId, assetId, amount });
 }
 
-/** Returns addresses by principal. @param words those that contain none of them may be left out */
-export function mailsOf(
-  { ask, version }: Looking,
-  customers: readonly Addressee[],
-  words: string = "",
-): Map<number, string> {
+/** Returns addresses by principal. */
+export function mailsOf({ ask, version }: Looking, customers: readonly Addressee[]): Map<number, string> {
   const principals = customers.map(({ principalId }) => ({ principalId }));
   const found =
-    version < SHARED_FACTS ? customers : ask("access.notice-addresses", { principals, words }).addresses;
+    version < SHARED_FACTS ? customers : ask("access.notice-addresses", { principals, words: "" }).addresses;
   return new Map(found.map(({ principalId, mail }) => [principalId, mail]));
 }
 

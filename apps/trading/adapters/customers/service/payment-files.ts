@@ -4,16 +4,17 @@
  * - A file keeps its id, by which the bank notices a second upload, and its content, whatever becomes of its withdrawals and of
  *   the funding method.
  */
+import { utf8Length } from "@lockstep/domain/contract/values/text";
 import { group, optional, u32 } from "@lockstep/host/index";
 import { keptSince } from "./days.ts";
 import { type Changing, command, query, type Reading, record, type Row } from "./handlers.ts";
 import {
-  address,
   assetId,
   batchId,
   holder,
   methodFields,
   money,
+  payeeFields,
   PayoutStatus,
   postalFields,
   time,
@@ -25,6 +26,8 @@ import { FIXED_FILES, PAYOUT_CHECKS } from "./versions.ts";
 
 /** A reply has 64 KiB. */
 const TRANSFERS_MAX = 250;
+/** Room for their payees, which only tokens can fill. */
+const PAYEE_BYTES_MAX = 55_000;
 const FILES_MAX = 100;
 const createdAtUs = time("time of the export");
 
@@ -34,7 +37,10 @@ export const paymentFileCommands = {
     fields: { assetId },
     reply: { batchId },
     handle({ assetId }, context) {
-      const rows = exportable(context, assetId, TRANSFERS_MAX);
+      let bytes = 0;
+      const rows = exportable(context, assetId, TRANSFERS_MAX).filter(
+        ([, { address, holder }]) => (bytes += utf8Length(address + holder)) <= PAYEE_BYTES_MAX,
+      );
       if (rows.length === 0) return context.reject("NothingToExport");
       const batchId = context.nextId();
       context.state.batches.set(batchId, { createdAtUs: context.now });
@@ -99,8 +105,7 @@ export const paymentFileQueries = {
         withdrawalId,
         amount: money("amount to pay"),
         status: optional(withdrawalFields.status),
-        address,
-        holder,
+        ...payeeFields,
       }),
     },
     handle({ assetId, batchId }, context) {

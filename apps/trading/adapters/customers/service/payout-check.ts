@@ -97,7 +97,7 @@ export function stopUnpaid(
 }
 
 export function findDestination(
-  { state }: Looking,
+  { state }: Pick<Looking, "state">,
   { accountId, assetId, address }: Pick<Row<"destinations">, "accountId" | "assetId" | "address">,
 ): [number, Readonly<Row<"destinations">>] | undefined {
   return state.destinations

@@ -20,7 +20,7 @@ import {
 import { withoutTokens } from "@lockstep/domain/contract/values/personal";
 import { bool, enumOf, optional, personal, type Refusal, u32, u53, whenAbsent } from "@lockstep/host/index";
 import { assignBeforeJournal, bookBeforeJournal } from "./legacy/before-journal.ts";
-import { chargeFor, journalOf } from "./bank-books.ts";
+import { chargeFor, eraseUnusedText, forgetRepeatOfErased, journalOf } from "./bank-books.ts";
 import { addToTotals, differenceIdOf, entryIdIn } from "./books.ts";
 import { isBookable } from "./days.ts";
 import { makeRoom } from "./deposits.ts";
@@ -50,13 +50,13 @@ import {
 } from "./model.ts";
 import { withdrawalsOfFile } from "./payment-files.ts";
 import { notePending } from "./pending-transfers.ts";
-import { BANK_JOURNAL } from "./versions.ts";
+import { BANK_JOURNAL, PERSONAL_DATA } from "./versions.ts";
 
 const singleEntryFields = {
   assetId,
   day,
   amount: signedMoney("negative for money out"),
-  text: differenceFields.text,
+  text: personal(differenceFields.text, { of: "contentId", since: PERSONAL_DATA }),
   accountId: optional(u32("account whose reference it has")),
   withdrawalId: optional(withdrawalId),
   isPending: whenAbsent(false, bool("true if the bank has not booked it yet")),
@@ -87,8 +87,10 @@ export const statementCommands = {
     handle(entry, context) {
       const refusal = checkEntry(context, entry);
       if (refusal !== undefined) return refusal;
-      if (entry.amount === 0) return { booking: Booking.Known };
-      return context.version >= BANK_JOURNAL ? bookSingle(entry, context) : bookBeforeJournal(entry, context);
+      const book = context.version >= BANK_JOURNAL ? bookSingle : bookBeforeJournal;
+      const answer = entry.amount === 0 ? { booking: Booking.Known } : book(entry, context);
+      eraseUnusedText(context, entry.contentId);
+      return answer;
     },
   }),
 
@@ -119,11 +121,12 @@ export const statementCommands = {
     reply: entryStatusFields,
     handle(entry, context) {
       if (!makeRoom(context)) return context.reject("FundingRecordsFull", ROWS_MAX);
-      return (
+      const refusal =
         checkEntry(context, entry) ??
-        journalOf(context).record({ payer: "", iban: "", holder: "", ...entry }) ??
-        statusOf(context.state, entry.entryId)
-      );
+        journalOf(context).record({ payer: "", iban: "", holder: "", ...entry });
+      if (refusal !== undefined) return refusal;
+      forgetRepeatOfErased(context, entry.entryId);
+      return statusOf(context.state, entry.entryId);
     },
   }),
 
@@ -207,7 +210,8 @@ function bookSingle(entry: SingleEntry, context: Writing): Booked | Refusal {
     { target: Target.Payment, targetId: accountId },
     { target: Target.Payout, targetId: withdrawalId },
   ].filter(({ targetId }) => targetId !== 0);
-  const [entryId, purpose] = [context.nextId(), withoutTokens(entry.text)];
+  const entryId = context.nextId();
+  const purpose = context.version < PERSONAL_DATA ? withoutTokens(entry.text) : entry.text;
   const refusal = journalOf(context).add(entryId, {
     assetId,
     day,

@@ -10,3 +10,5 @@ export const FIXED_FILES = 2;
 export const NOTICES = 2;
 /** Statements go through the bank journal. */
 export const BANK_JOURNAL = 2;
+/** What people enter about a customer is encrypted, and her erasure destroys the keys. */
+export const PERSONAL_DATA = 3;

@@ -9,17 +9,18 @@ import type { ChangedWithdrawal } from "@lockstep/domain/accounts/accounts-hooks
 import { group, id, optional, utf8 } from "@lockstep/host/index";
 import { book } from "./books.ts";
 import { keptSince } from "./days.ts";
-import { addressIn, recorded } from "./destinations.ts";
+import { recorded, storedAddress } from "./destinations.ts";
 import { BY_GATEWAY, BY_STAFF, type Changing, command, query, record, type Row } from "./handlers.ts";
 import {
   accountId,
-  address,
   assetId,
   Cause,
   money,
   name,
   PAGE_ROWS,
+  payeeFields,
   PayoutStatus,
+  personalText,
   ROWS_MAX,
   withdrawalFields,
   withdrawalId,
@@ -53,7 +54,7 @@ export const withdrawalCommands = {
       accountId,
       assetId,
       amount: money("amount that leaves the account, with the fee"),
-      address,
+      address: payeeFields.address,
       clientId: withdrawalFields.clientId,
     },
     reply: { withdrawalId, ...withdrawalFields },
@@ -64,7 +65,7 @@ export const withdrawalCommands = {
       if (method === undefined) return reject("NoFundingMethod");
       const { feeAmount, feeAccountId } = method;
       const isManual = method.iban !== "";
-      const address = addressIn(given.address, method);
+      const address = storedAddress(context, given.address, method);
       if (address === undefined) return reject(isManual ? "BadPayoutIban" : "BadPayoutAddress");
 
       const [knownId, known] =
@@ -113,7 +114,7 @@ export const withdrawalCommands = {
   StopWithdrawal: command({
     ...BY_STAFF,
     doc: "Ends a withdrawal that awaits its approval or its payment file, and frees amount and fee.",
-    fields: { accountId, withdrawalId, note: utf8(300, "reason, for the customer") },
+    fields: { accountId, withdrawalId, note: personalText(300, "reason, for the customer") },
     handle({ accountId, withdrawalId, note }, context) {
       const count = stopUnpaid(
         context,
@@ -146,13 +147,15 @@ export const withdrawalQueries = {
       const { withdrawals, customers } = context.state;
       const open =
         onlyId === undefined
-          ? withdrawals.find("byAge", { status: Paying })
+          ? withdrawals.find(
+              "byExport",
+              { status: Paying, isManual: true, batchId: 0 },
+              { keys: { gt: afterId }, limit: PAGE_ROWS },
+            )
           : withdrawals.range({ gte: onlyId, lte: onlyId });
       return {
         withdrawals: open
           .filter(([key, row]) => key > afterId && isUnsent(row))
-          .toSorted(([one], [other]) => one - other)
-          .slice(0, PAGE_ROWS)
           .map(([withdrawalId, row]) => ({
             withdrawalId,
             ...row,
@@ -171,12 +174,14 @@ export const withdrawalQueries = {
       withdrawals: group(PAGE_ROWS, "withdrawals, newest first", { withdrawalId, ...withdrawalFields }),
     },
     handle({ accountId, beforeId = Infinity }, { state }) {
-      const rows = state.withdrawals
-        .find("byAccount", { accountId }, { reverse: true })
-        .filter(([key]) => key < beforeId);
+      const rows = state.withdrawals.find(
+        "byAccount",
+        { accountId },
+        { reverse: true, keys: { lt: beforeId }, limit: PAGE_ROWS },
+      );
       return {
         accountId,
-        withdrawals: rows.slice(0, PAGE_ROWS).map(([withdrawalId, row]) => ({ withdrawalId, ...row })),
+        withdrawals: rows.map(([withdrawalId, row]) => ({ withdrawalId, ...row })),
       };
     },
   }),

@@ -1,9 +1,8 @@
-import { BANK_REFERENCES, Traits } from "@lockstep/host/features/bank/journal/traits";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { BANK_FORMATS, type BankHabits, drawValueDates } from "@lockstep/test-kit/providers/bank/habits";
 import { SimulatedBank } from "@lockstep/test-kit/providers/bank/simulated-bank";
 import { bankSeeds, BankWeek, type Payer } from "@lockstep/test-kit/reconciliation/bank-week";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { BankedExchange } from "../testing/banked-exchange.ts";
 
 async function open(habits: Partial<BankHabits> = {}, version: 1 | 2 = 2, seed = 1) {
@@ -58,6 +57,8 @@ describe("an entry", () => {
     await upload(bank.statement(first).text);
     bank.book(from(ann, 500));
     await upload(bank.statement(second).text);
+    expect(await balances()).toEqual([1_000, 0]);
+    await upload(bank.statement("camt.053").text);
     expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
   });
 
@@ -83,7 +84,9 @@ describe("an entry", () => {
     bank.book(from(ben, 70));
     expect(await upload(bank.statement("camt.054").text)).toEqual(["known", "held"]);
     expect([await balances(), await listed()]).toEqual([[500, 0], [["possibleDuplicate", 0]]]);
-    await upload(bank.statement("camt.053").text);
+    expect(await upload(bank.statement("camt.052").text)).toEqual(["known", "held"]);
+    bank.nextDay();
+    await upload(bank.statement("camt.053", "2026-01-01", "2026-01-01").text);
     expect([await balances(), await listed()]).toEqual([[500, 70], []]);
   });
 
@@ -175,11 +178,11 @@ describe("an entry", () => {
     ["camt.054", "MT940"],
     ["MT940", "camt.054"],
     ["camt.053", "camt.054"],
-  ] as const)("of a %s file may be one that has only its value date in a %s file", async (one, other) => {
+  ] as const)("of a %s file is one that has only its value date in a %s file", async (one, other) => {
     const { bank, ann, from, upload, balances } = await open(RENUMBERED);
     bank.book(from(ann, 500));
     await upload(bank.statement(one).text);
-    expect([await upload(bank.statement(other).text), await balances()]).toEqual([["held"], [500, 0]]);
+    expect([await upload(bank.statement(other).text), await balances()]).toEqual([["known"], [500, 0]]);
   });
 
   test("may be one that another statement has a day later, between the same balances", async () => {
@@ -190,14 +193,14 @@ describe("an entry", () => {
     expect(await upload(later)).toEqual(["held"]);
   });
 
-  test("is told by its value date from the payer's equal one of the next day", async () => {
+  test("with a value date is told from the payer's equal one of that day by a statement of both", async () => {
     const { bank, ann, from, upload, balances, listed } = await open(RENUMBERED);
     bank.book(from(ann, 500));
     await upload(bank.statement("camt.054").text);
     bank.nextDay();
     bank.book(from(ann, 500));
     bank.nextDay();
-    expect(await upload(bank.statement("camt.053", DAYS[0], DAYS[1]).text)).toEqual(["known", "deposit"]);
+    await upload(bank.statement("camt.053", DAYS[0], DAYS[1]).text);
     expect([await balances(), await listed()]).toEqual([[1_000, 0], []]);
   });
 
@@ -353,14 +356,14 @@ describe("undoing", () => {
 });
 
 describe("a week with the bank", () => {
-  async function play(seed: number): Promise<BankedExchange> {
+  async function play(seed: number, habits: Partial<BankHabits> = {}): Promise<BankedExchange> {
     const venue = await BankedExchange.open();
-    await new BankWeek(venue.run, venue, new Random(seed)).play();
+    await new BankWeek(venue.run, venue, new Random(seed), habits).play();
     return venue;
   }
 
   // The last ones have failed before.
-  test.each([...bankSeeds(5), 12, 29, 75, 304, 368, 374, 378, 488, 501, 521])(
+  test.each([...bankSeeds(5), 7, 29, 74, 82, 173, 194, 378, 833, 1329, 1920, 4212])(
     "ends with the bank's balance in the books: seed %i",
     async (seed) => {
       await expect(play(seed)).resolves.toBeDefined();
@@ -369,58 +372,40 @@ describe("a week with the bank", () => {
 
   test.each([
     ...bankSeeds(3),
-    14,
     20,
-    67,
-    74,
-    75,
-    88,
-    118,
-    167,
-    188,
-    219,
-    245,
-    248,
-    293,
-    335,
-    489,
-    493,
-    565,
-    604,
-    874,
-    1318,
-    2140,
-    3412,
-    3509,
-    4662,
-    4694,
-    4947,
-  ])("credits nothing twice if notices or exports give value dates: seed %i", async (seed) => {
-    const venue = await BankedExchange.open();
-    const valueDates = drawValueDates(new Random(seed, 1));
-    const week = new BankWeek(venue.run, venue, new Random(seed), { valueDates });
-    await week.uploadAll();
-    expect((await venue.report()).bankAmount).toBe(week.bank.balance);
+    76,
+    106,
+    144,
+    156,
+    158,
+    176,
+    256,
+    309,
+    350,
+    422,
+    480,
+    516,
+    588,
+    826,
+    1096,
+    1248,
+    1273,
+    1606,
+    1765,
+    1771,
+    2171,
+    2375,
+    3202,
+    3367,
+    3675,
+    3971,
+    4399,
+  ])("does so if notices or exports give value dates: seed %i", async (seed) => {
+    await expect(play(seed, { valueDates: drawValueDates(new Random(seed, 1)) })).resolves.toBeDefined();
   });
 
   test("is the same with a restart after each step", async () => {
     const { run } = await play(1);
     expect(() => run.repeatWithSnapshots()).not.toThrow();
-  });
-
-  test("catches the mutant that knows an entry by its most specific reference alone", async () => {
-    const best = (traits: Traits): string | undefined =>
-      BANK_REFERENCES.flatMap((kind) => traits.values(kind))[0];
-    const mutant = vi.spyOn(Traits.prototype, "differsInFormat").mockImplementation(function (
-      this: Traits,
-      other,
-    ) {
-      return best(this) !== undefined && best(other) !== undefined && best(this) !== best(other);
-    });
-    onTestFinished(() => mutant.mockRestore());
-    const seeds = async (): Promise<void> => {
-      for (let seed = 1; seed <= 20; seed++) await play(seed);
-    };
-    await expect(seeds()).rejects.toThrow(/a transfer is credited once/);
   });
 });

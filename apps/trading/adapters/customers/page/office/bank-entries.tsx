@@ -15,6 +15,7 @@ import {
   useQuery,
   useText,
 } from "../kit.tsx";
+import { TYPING_PAUSE_MS, useCustomerSearch } from "./customer-search.ts";
 import { AccountLink, PrincipalName } from "./customer.tsx";
 
 type List = Replied<"customers.journal-entries">;
@@ -65,17 +66,30 @@ export function WaitingEntry(entry: Waiting): JSX.Element {
 function Held({ entryId }: { readonly entryId: string }): JSX.Element {
   const [entry] = useQuery("customers.journal-entries", { entryId }).data?.entries ?? [];
   const twin = useQuery("customers.journal-entries", { entryId: entry?.twinId ?? "0" }).data;
+  const [original] = twin?.entries ?? [];
+  const sides: [string, (each: Entry) => JSX.Element | string][] = [
+    ["Date", ({ day }) => day],
+    ["Amount", ({ amount, assetId }) => formatAmount(amount, assetId)],
+    ["Details", ({ purpose }) => <div class="long">{purpose || "Not kept after booking"}</div>],
+    ["Booked as", (each) => <Postings entry={each} postings={twin!.postings} />],
+  ];
   return (
     <>
-      <p>
-        {entry && formatAmount(entry.amount, entry.assetId)}:{" "}
-        {entry?.twinId === "0"
-          ? "the closing balance of its day leaves no room for it."
-          : "an earlier file had an entry like it."}
-      </p>
-      {twin !== undefined && twin.entries.length > 0 && <Entries list={twin} />}
+      {entry?.twinId === "0" && (
+        <p>{formatAmount(entry.amount, entry.assetId)}: the bank's balance leaves no room for it.</p>
+      )}
+      {entry !== undefined && original !== undefined && (
+        <Table
+          rows={sides}
+          empty=""
+          columns={{
+            Detail: ([label]) => label,
+            "This row": ([, cellOf]) => cellOf(entry),
+            "It may repeat": ([, cellOf]) => cellOf(original),
+          }}
+        />
+      )}
       <Form
-        isIrreversible
         actions={{
           "It is a duplicate": decide(entryId, true),
           "It is another transfer": decide(entryId, false),
@@ -88,7 +102,7 @@ function Held({ entryId }: { readonly entryId: string }): JSX.Element {
 function CustomerSearch(entry: Waiting): JSX.Element {
   const search = useText(entry.accountId === 0 ? "" : `${entry.accountId}`);
   const text = search.value.trim();
-  const found = useQuery("customers.find-customers", { text }).data?.customers;
+  const found = useCustomerSearch(text || undefined, undefined, TYPING_PAUSE_MS).customers;
   return (
     <>
       <div class="ui-form">
@@ -176,17 +190,26 @@ function Entries({ list: { entries, postings } }: { readonly list: List }): JSX.
         ),
         Amount: ({ amount, assetId }) => formatAmount(amount, assetId),
         "Booked as": (entry) => (
-          <div key={entry.entryId} class="long">
-            {postings
-              .filter(({ entryId }) => entryId === entry.entryId)
-              .map((each, at) => (
-                <Posting key={at} posting={each} entry={entry} />
-              ))}
-            <Standing {...entry} />
+          <div key={entry.entryId}>
+            <Postings entry={entry} postings={postings} />
+            <Correction {...entry} />
           </div>
         ),
       }}
     />
+  );
+}
+
+function Postings({ entry, postings }: { readonly entry: Entry } & Pick<List, "postings">): JSX.Element {
+  return (
+    <div class="long">
+      {postings
+        .filter(({ entryId }) => entryId === entry.entryId)
+        .map((each, at) => (
+          <Posting key={at} posting={each} entry={entry} />
+        ))}
+      {standingOf(entry)}
+    </div>
   );
 }
 
@@ -218,17 +241,21 @@ function Posting({
   );
 }
 
-function Standing({ entryId, state, amount, openAmount, itemisedAmount, postingCount }: Entry): JSX.Element {
+function standingOf({ state, amount, openAmount, itemisedAmount, postingCount }: Entry): string {
+  if (state === "duplicate") return "Duplicate, not counted";
+  if (openAmount === amount) return "Waits for staff";
+  if (postingCount > 0) return "";
+  return itemisedAmount === 0 ? "Booked before the upgrade" : "Sum of other entries";
+}
+
+function Correction({ entryId, state, amount, openAmount, postingCount }: Entry): JSX.Element | false {
   if (state === "duplicate") {
-    return (
-      <Form isIrreversible actions={{ "It is another transfer": decide(entryId, false) }}>
-        Duplicate, not counted
-      </Form>
-    );
+    return <Form isIrreversible actions={{ "It is another transfer": decide(entryId, false) }} />;
   }
-  if (openAmount === amount) return <>Waits for staff</>;
-  if (postingCount === 0) {
-    return <>{itemisedAmount === 0 ? "Booked before the upgrade" : "Sum of other entries"}</>;
-  }
-  return <Form isIrreversible actions={{ Undo: () => command("customers.undo-entry", { entryId }) }} />;
+  return (
+    openAmount !== amount &&
+    postingCount > 0 && (
+      <Form isIrreversible actions={{ Undo: () => command("customers.undo-entry", { entryId }) }} />
+    )
+  );
 }

@@ -28,7 +28,7 @@ const CAUSES: Readonly<Record<Difference["cause"], readonly [title: string, advi
   ],
   possibleDuplicate: [
     "Possible duplicate, not counted",
-    "If it is another transfer, the statements of its day and its twin's book it. If it still waits then, check it in your online banking, and mark it as a duplicate.",
+    "A file that lists both books it, and so do consecutive statements. Otherwise look it up in your online banking.",
   ],
   heldDeposit: [
     "Held deposit",
@@ -40,7 +40,7 @@ const CAUSES: Readonly<Record<Difference["cause"], readonly [title: string, advi
   direct: ["Booked directly by an operator", "Check it against the bank or provider."],
   bankGap: [
     "Balance without entries",
-    "With the first statement, accept the venue's own opening balance. Later, a statement is missing, or an entry counts twice: undo it under All entries.",
+    "With the first statement, accept the venue's own opening balance. Later, upload the missing statement, or a newer one of this day. If an entry counts twice, undo it under All entries.",
   ],
   ledgerGap: [
     "Other money in the ledger",

@@ -11,7 +11,6 @@ import {
   Form,
   formatAmount,
   formatTime,
-  LAST_ROW,
   Panel,
   query,
   Table,
@@ -22,6 +21,7 @@ import {
   useSession,
   useText,
 } from "../kit.tsx";
+import { useCustomerSearch } from "./customer-search.ts";
 
 const PAGE = { pageSize: 20 };
 const BLOCKS: Readonly<Partial<Record<string, string>>> = {
@@ -39,26 +39,26 @@ export const AccountLink = ({ accountId }: OfAccount): JSX.Element => (
 
 export function CustomerSearch(): JSX.Element {
   const typed = useText();
-  const [text, search] = useState("");
+  const [{ text, count }, search] = useState({ text: "", count: 0 });
   return (
     <Panel title="Customers">
-      <Form actions={{ Find: async () => search(typed.value) }}>
+      <Form actions={{ Find: async () => search({ text: typed.value, count: count + 1 }) }}>
         <TextField label="Search" placeholder="name, email, account or reference" {...typed} />
       </Form>
-      <Found key={text} text={text} />
+      <Found key={count} text={text} />
     </Panel>
   );
 }
 
 function Found({ text }: { readonly text: string }): JSX.Element {
   const [beforeId, pages] = usePages<number>();
-  const { data, error } = useQuery("customers.find-customers", { text, beforeId });
+  const { customers, nextBeforeId, isComplete, error } = useCustomerSearch(text, beforeId);
   const levels = useQuery("customers.verification-levels", {}).data?.levels;
   return (
     <>
       <Failure error={error} />
       <Table
-        rows={data?.customers}
+        rows={customers}
         empty="No customer found."
         columns={{
           Name: ({ accountId, name, mail }) => (
@@ -75,7 +75,8 @@ function Found({ text }: { readonly text: string }): JSX.Element {
           Joined: (row) => formatTime(row.joinedAtUs),
         }}
       />
-      {pages(data?.customers.at(LAST_ROW)?.accountId)}
+      {isComplete === false && <p class="dim">Searching…</p>}
+      {pages(isComplete === true ? nextBeforeId : undefined)}
     </>
   );
 }

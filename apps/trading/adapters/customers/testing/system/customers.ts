@@ -13,6 +13,7 @@ import { customers } from "../../feature.ts";
 import { BankAccount, type Booking, CUSTOMER_IBAN, FORMATS, sumOf, VENUE_IBAN } from "../bank-account.ts";
 import { Mailbox } from "../visitor.ts";
 import { haltForAMoment } from "./halts.ts";
+import { Leavers } from "./leavers.ts";
 
 export const BOOKS = "our books equal the provider's";
 const FEE_CENTS = 100;
@@ -26,13 +27,13 @@ interface Customer {
 
 /**
  * Customers sign up, pay in, trade and withdraw: euros through a bank's files, and gold through a provider. Both reverse
- * deposits, the bank returns payouts, and staff upload overlapping statements in any format and order.
+ * deposits, the bank returns payouts, and staff upload overlapping statements in any format and order. Others leave, and are erased.
  */
 export const customersScenario: Actor = defineActor({
   name: "customers",
   features: [accounts, email, trading, access, customers, bankProvider],
   builtIn: ["mail", "sign-in"],
-  mustSee: ["payouts by bank file"],
+  mustSee: ["payouts by bank file", "customers erased"],
   async act(stage) {
     const [mailbox, custodian] = [new Mailbox(), stage.shared(Bank.open)];
     const { mail, args } = await stage.shared(openMail);
@@ -48,6 +49,7 @@ export const customersScenario: Actor = defineActor({
     const users = business.customers.map((customer) =>
       business.act.bind(business, customer, world.newRandom()),
     );
+    const [leavers, ofLeavers] = [new Leavers(cluster), world.newRandom()];
     await stage.trouble({
       seconds: 10,
       users: [
@@ -55,12 +57,15 @@ export const customersScenario: Actor = defineActor({
         () => business.work(ofStaff),
         () => business.disturb(ofBank),
         () => business.visit(ofVisitor),
+        () => leavers.turnOver(ofLeavers),
         haltForAMoment.bind(undefined, cluster, business.customers, world.newRandom()),
       ],
     });
+    await leavers.turnOver(ofLeavers); // An upgrade may have taken until now.
     await business.finish();
     await business.checkCustomers();
     await business.checkReports();
+    for (const node of cluster.nodes) await leavers.check(node);
   },
 });
 
@@ -268,7 +273,7 @@ class Business {
   async checkCustomers(): Promise<void> {
     const world = this.#world;
     const found = (await this.#operator.query("customers.find-customers", {})).customers.filter(
-      ({ name }: { name: string }) => name !== "Developer",
+      ({ name }: { name: string }) => name !== "Developer" && name !== "",
     );
     world.check(
       "a sign-up makes one customer",

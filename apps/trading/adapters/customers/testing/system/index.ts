@@ -1,5 +1,6 @@
 import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
 import { BOOKS, customersScenario } from "./customers.ts";
+import { UNREADABLE } from "./leavers.ts";
 import { SHARED_ACCOUNTS_MUTANTS, sharedAccountsScenario } from "./shared-accounts.ts";
 
 export const system: SystemSimulation = {
@@ -7,10 +8,18 @@ export const system: SystemSimulation = {
   mutants: [
     ...SHARED_ACCOUNTS_MUTANTS,
     {
+      name: "an erasure that leaves a customer's key",
+      scenario: "customers",
+      invariant: UNREADABLE,
+      edits: [
+        { module: "/service/closure.js", from: "context.erase({ [OWNER_KEY]: principalId });", to: "" },
+      ],
+    },
+    {
       name: "a statement whose second equal transfer of a day passes as known",
       scenario: "customers",
       invariant: BOOKS,
-      edits: [{ module: "/journal/pairing.js", from: "this.paired.add(entry);", to: "" }],
+      edits: [{ module: "/journal/pair-up.js", from: "free.delete(partner);", to: "" }],
     },
   ],
 };
