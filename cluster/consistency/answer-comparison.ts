@@ -56,7 +56,7 @@ export class AnswerComparison {
   private comparedFrom = 0;
 
   constructor(
-    private readonly stored: StoredAnswers,
+    private readonly stored: Pick<StoredAnswers, "at">,
     private readonly log: ReplayLog,
   ) {}
 
@@ -80,7 +80,7 @@ export class AnswerComparison {
     const found = ofOutputs ?? (writes.length > 0 ? { first: 0, last: count - 1 } : undefined);
     if (found === undefined) return undefined;
 
-    const copy = new Batch(Uint8Array.from(batch.bytes)); // Reading further in the log may overwrite the batch.
+    const copy = batch.wrap(Uint8Array.from(batch.bytes)); // Reading further in the log may overwrite the caller's bytes.
     this.comparedFrom = this.lastSkipOf(copy);
     if (this.comparedFrom > 0) return undefined;
     const command = new CommandCursor(copy);

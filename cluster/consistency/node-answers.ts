@@ -9,11 +9,11 @@ import type { LoadableSnapshots, SnapshotInfo } from "../snapshots/snapshot-stor
 import type { Outputs } from "../state-machine/tables/outputs.ts";
 import type { HandlerFailure } from "../state-machine/services/service-context.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
-import { AnswerComparison, AnswersDifferError } from "./answer-comparison.ts";
+import { AnswersDifferError } from "./answer-comparison.ts";
 import { ANSWERS_NAME, StoredAnswers } from "./answer-files.ts";
 import type { AnswerKeeper } from "./answer-notes.ts";
 import { AnswerWriter } from "./answer-writer.ts";
-import { compareWithSnapshot } from "./snapshot-comparison.ts";
+import { ReplayComparison } from "./replay-comparison.ts";
 
 interface NodeAnswersOptions {
   /** Directory of the node. */
@@ -31,10 +31,8 @@ interface NodeAnswersOptions {
  * later it notes new answers.
  */
 export class NodeAnswers implements AnswerKeeper {
-  private readonly comparison: AnswerComparison;
+  private readonly comparison: ReplayComparison;
   private readonly writer: AnswerWriter;
-  /** Position of the last snapshot whose state the replay has reproduced; 0 before one. */
-  private agreedPosition = 0;
   /** Index of the last batch that this node is known to have applied. After a crash, it may lie beyond the high-water mark. */
   readonly notedIndex: number;
   /** Last exception of a handler. */
@@ -42,10 +40,10 @@ export class NodeAnswers implements AnswerKeeper {
   private isNoting = false;
 
   constructor(private readonly options: NodeAnswersOptions) {
-    const { directory, log, logger } = options;
+    const { directory, log, logger, makeMachine, snapshots } = options;
     const answers = join(directory, ANSWERS_NAME);
     const stored = new StoredAnswers(answers);
-    this.comparison = new AnswerComparison(stored, log);
+    this.comparison = new ReplayComparison({ log, snapshots, notes: stored }, makeMachine);
     const last = Math.min(stored.lastIndex, log.lastIndex);
     this.notedIndex = last >= log.firstIndex && stored.at(last, log.hashAt(last)) !== undefined ? last : 0;
     this.writer = new AnswerWriter({
@@ -69,15 +67,18 @@ export class NodeAnswers implements AnswerKeeper {
 
   /** Checks a replayed batch. @throws AnswersDifferError, StateDiffersError */
   check(machine: StateMachine, outputs: Outputs, batch: Batch): void {
-    const difference = this.comparison.compare(batch, outputs);
-    if (difference !== undefined) {
+    const [difference] = this.comparison.compare(machine, outputs, batch);
+    if (difference?.kind === "note") {
       const failure = (this.failure?.position ?? 0) >= difference.position ? this.failure : undefined;
-      throw new AnswersDifferError({ ...difference, failure });
+      throw new AnswersDifferError({ ...difference.answer, failure });
+    }
+    if (difference?.kind === "snapshot") {
+      const { name, snapshot, position, verdict } = difference;
+      throw new StateDiffersError(name, snapshot, position - 1, verdict!.hasSameOutputs);
     }
     // A crash or an earlier release has left no complete note. A new file voids all later notes, so it has those, too.
     this.isNoting ||= outputs.runCount > 0 && this.comparison.completeIndex !== batch.index;
     if (this.isNoting) this.writer.add(batch, outputs);
-    this.checkState(machine);
   }
 
   /** Ends the replay: the build is not refused, so its notes count. */
@@ -91,21 +92,6 @@ export class NodeAnswers implements AnswerKeeper {
 
   close(): Promise<void> {
     return this.writer.close();
-  }
-
-  /**
-   * Compares the state with a snapshot at the same index. A changed state shows in answers later, when no notes are
-   * left to compare them with.
-   */
-  private checkState(machine: StateMachine): void {
-    const { snapshots, makeMachine } = this.options;
-    const snapshot = snapshots?.list.find(({ index }) => index === machine.appliedIndex);
-    if (snapshot === undefined) return;
-    const { hasSameOutputs, hasSameState } = compareWithSnapshot(machine, snapshot, snapshots!, makeMachine);
-    if (!hasSameOutputs || hasSameState === false) {
-      throw new StateDiffersError(snapshots!.nameOf(snapshot), snapshot, this.agreedPosition, hasSameOutputs);
-    }
-    this.agreedPosition = snapshot.position;
   }
 
   /** Removes notes whose batches are neither in the log nor in the archive. */

@@ -4,6 +4,7 @@ import type { StateMachine } from "../state-machine/state-machine.ts";
 /** Result of comparing a replay with a snapshot at the same position. */
 export interface SnapshotVerdict {
   readonly stateHash: string;
+  readonly outputDigest: string;
   readonly hasSameOutputs: boolean;
   /** `undefined` if this build cannot read the state in the snapshot. */
   readonly hasSameState: boolean | undefined;
@@ -27,8 +28,9 @@ export function compareWithSnapshot(
   makeMachine: () => StateMachine,
 ): SnapshotVerdict {
   const stateHash = machine.stateHash();
-  const hasSameOutputs = machine.outputs.digest === snapshot.outputDigest;
-  const verdict = { stateHash, hasSameOutputs, taken: undefined, unreadable: undefined };
+  const outputDigest = machine.outputs.digest;
+  const hasSameOutputs = outputDigest === snapshot.outputDigest;
+  const verdict = { stateHash, outputDigest, hasSameOutputs, taken: undefined, unreadable: undefined };
   if (stateHash === snapshot.stateHash) return { ...verdict, hasSameState: true };
   const taken = makeMachine();
   try {

@@ -233,7 +233,7 @@ export class History implements ProjectionRows, EventTaker {
    * @param pause called between two slices
    */
   digest(range: PositionRange, pause: () => Promise<void>): Promise<EventsDigest> {
-    const channels = new Set(this.definition.kept.map(({ channel }) => channel));
+    const channels = new Set(this.definition.kept.map(({ channel, storedAs = channel }) => storedAs));
     return digestEvents(this.store.events, [...channels].sort(), range, pause);
   }
 
@@ -360,7 +360,8 @@ export class History implements ProjectionRows, EventTaker {
   private listOf(channel: string): EventLists {
     let list = this.lists.get(channel);
     if (list === undefined) {
-      list = new EventLists(channel, this.store.events);
+      const { storedAs = channel } = this.definition.kept.find((kind) => kind.channel === channel) ?? {};
+      list = new EventLists(storedAs, this.store.events);
       this.lists.set(channel, list);
     }
     return list;

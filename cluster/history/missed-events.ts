@@ -1,9 +1,17 @@
-import { LogReader } from "../log/log-reader.ts";
+import { join } from "node:path";
+import { ANSWERS_NAME, StoredAnswers } from "../consistency/answer-files.ts";
+import {
+  differenceReason,
+  type Recording,
+  ReplayComparison,
+  type ReplayDifference,
+} from "../consistency/replay-comparison.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
-import { findSkips, replay } from "../state-machine/replay.ts";
+import { findSkips } from "../state-machine/replay.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { machineBefore, type Past, type Replayable } from "../time-travel/past.ts";
+import { StoredPast } from "../time-travel/stored-past.ts";
 import type { EventTaker } from "./event-taker.ts";
 import { LAST_STEP, wholePosition } from "./history.ts";
 
@@ -11,8 +19,10 @@ import { LAST_STEP, wholePosition } from "./history.ts";
 const SLICE_BATCHES = 16;
 
 export interface MissedEventsOptions {
-  /** Directory of the node. */
+  /** Directory of the node, or of a copy of its log. */
   readonly directory: string;
+  /** Directory of the node, if the log is a copy: the replay is compared with its records too. */
+  readonly nodeDirectory?: string;
   readonly application: Replayable;
   readonly taker: EventTaker;
   /** Last position to take events of; committed, and in the log. */
@@ -24,61 +34,166 @@ export interface MissedEventsOptions {
    */
   readonly onProgress: (replayed?: number) => Promise<void>;
   readonly notice: (message: string) => void;
+  /** Called with the reason if this build cannot reproduce the next events. */
+  readonly onUnreproduced?: (reason: string) => void;
   /** State machine of the call before, which continues where it stopped. */
   readonly machine?: StateMachine | undefined;
-  /** Positions up to here are left out when not even the archive has them. When more is missing, nothing is taken. */
+  /**
+   * Positions up to here are left out when not even the archive has them, or this build cannot reproduce their events. When more is
+   * missing, the taker gets no further.
+   */
   readonly leaveOutThrough: number;
+  /** True if the taker cannot get events later, and so waits for another build, unless this one has given up their versions. */
+  readonly isLossless?: boolean;
+}
+
+/** Place where a replay has stopped to agree with what was recorded. */
+interface Unreproduced {
+  readonly reason: string;
+  /** A replay can continue only from a snapshot at this position or later. */
+  readonly lastPosition: number;
+  readonly isHalt: boolean;
 }
 
 /**
- * Makes missed events anew: the services run on the log again, from the nearest snapshot.
+ * Makes missed events anew: the services run on the log again, from the nearest snapshot. The taker gets only events that agree
+ * with what was recorded.
  *
  * @returns the machine, for the next call; `undefined` when something is missing that may not be left out
  */
 export async function takeMissedEvents(options: MissedEventsOptions): Promise<StateMachine | undefined> {
-  const { taker, throughPosition } = options;
+  const { application, taker, onUnreproduced } = options;
   const past = await openPast(options);
   try {
     await options.onProgress();
-    const machine = usableMachine(past, options) ?? makeMachine(past, options);
-    while (machine !== undefined && machine.appliedPosition < throughPosition && machine.halt === undefined) {
-      let after = { position: machine.appliedPosition, step: LAST_STEP };
-      replay({
-        log: past.log,
-        machine,
-        toIndex: machine.appliedIndex + SLICE_BATCHES,
-        toPosition: throughPosition,
-        onOutputs: ({ events, position: last, clusterTimeUs }) => {
-          const through = { position: last, step: LAST_STEP };
-          const records = events.bytes.subarray(0, events.end);
-          taker.take({ after, records, times: [last, clusterTimeUs], through });
-          after = through;
-        },
-      });
-      await options.onProgress(machine.appliedPosition);
+    const recording = recordingOf(past, options);
+    const nearest = (): StateMachine => machineBefore(past, application, wholePosition(taker.cursor));
+    let machine =
+      usableMachine(past, options) ??
+      (leadsOn(past, options) ? nearest() : leaveOut(past, options, 0, "this log begins there"));
+    let verifiedIndex = 0;
+    while (machine !== undefined) {
+      const { unverified, found: early } = await takeFrom(machine, recording, verifiedIndex, options);
+      const found =
+        unverified === undefined ? early : await verify(nearest(), recording, unverified, options);
+      if (found === undefined) {
+        if (unverified === undefined) return machine;
+        verifiedIndex = unverified.index;
+        machine = nearest();
+      } else if (found.isHalt && !past.snapshots.list.some(isAtLeast(found.lastPosition))) {
+        return machine; // The node has halted at the same command.
+      } else {
+        onUnreproduced?.(found.reason);
+        const waits = options.isLossless === true && !found.isHalt;
+        machine = waits ? undefined : leaveOut(past, options, found.lastPosition, found.reason);
+      }
     }
-    return machine;
+    return undefined;
   } finally {
     await past.close();
   }
 }
 
-/** Opens the log, with the archive only if that has a missed event: everything that is read is verified first. */
+/**
+ * Gives the taker each batch that agrees with its note. One without a note must wait for the next snapshot, unless there is none:
+ * then the running node has just applied it.
+ *
+ * @param verifiedIndex a snapshot has vouched for the batches up to here
+ * @returns why it has stopped early: a difference, or the snapshot that must be reached first
+ */
+async function takeFrom(
+  machine: StateMachine,
+  recording: Recording,
+  verifiedIndex: number,
+  { taker, throughPosition, onProgress }: MissedEventsOptions,
+): Promise<{ found?: Unreproduced | undefined; unverified?: SnapshotInfo | undefined }> {
+  const comparison = new ReplayComparison(recording);
+  let found: Unreproduced | undefined;
+  let unverified: SnapshotInfo | undefined;
+  while ((found ?? unverified) === undefined && machine.appliedPosition < throughPosition) {
+    let after = { position: machine.appliedPosition, step: LAST_STEP };
+    comparison.replay({
+      machine,
+      toIndex: machine.appliedIndex + SLICE_BATCHES,
+      toPosition: throughPosition,
+      onDifference: (difference) => void (found ??= unreproducedAt(difference)),
+      onOutputs({ events, index, position: last, clusterTimeUs }) {
+        if (found === undefined && index > verifiedIndex) unverified ??= comparison.verifyingSnapshot;
+        if ((found ?? unverified) !== undefined) return;
+        const through = { position: last, step: LAST_STEP };
+        const records = events.bytes.subarray(0, events.end);
+        taker.take({ after, records, times: [last, clusterTimeUs], through });
+        after = through;
+      },
+    });
+    found ??= haltOf(machine);
+    await onProgress(machine.appliedPosition);
+  }
+  return { found, unverified };
+}
+
+/** Replays up to a snapshot, only to compare. */
+async function verify(
+  machine: StateMachine,
+  recording: Recording,
+  { index }: SnapshotInfo,
+  { onProgress }: MissedEventsOptions,
+): Promise<Unreproduced | undefined> {
+  const comparison = new ReplayComparison(recording);
+  let found: Unreproduced | undefined;
+  while (found === undefined && machine.appliedIndex < index) {
+    comparison.replay({
+      machine,
+      toIndex: Math.min(machine.appliedIndex + SLICE_BATCHES, index),
+      onDifference: (difference) => void (found ??= unreproducedAt(difference)),
+    });
+    found ??= haltOf(machine);
+    await onProgress(machine.appliedPosition);
+  }
+  return found;
+}
+
+function unreproducedAt(difference: ReplayDifference): Unreproduced {
+  return { reason: differenceReason(difference), lastPosition: difference.lastPosition, isHalt: false };
+}
+
+function haltOf({ halt }: StateMachine): Unreproduced | undefined {
+  return (
+    halt && {
+      reason: `this build cannot replay the log (${halt.text})`,
+      lastPosition: halt.position,
+      isHalt: true,
+    }
+  );
+}
+
+/** Opens the log, with the archive only if that has a missed event. */
 async function openPast(options: MissedEventsOptions): Promise<Past> {
   const { directory, notice } = options;
-  const snapshots = new StoredSnapshots(directory, notice);
-  const pastOf = (log: LogReader): Past => ({
-    name: directory,
-    clusterId: log.state.clusterId,
-    log,
-    snapshots,
-    skips: [],
-    close: () => log.close(),
-  });
-  const recent = pastOf(await LogReader.open(directory, { archive: false }));
+  const recent = await StoredPast.open(directory, notice, false);
   if (usableMachine(recent, options) !== undefined || leadsOn(recent, options)) return recent;
   await recent.close();
-  return pastOf(await LogReader.open(directory));
+  return StoredPast.open(directory, () => {});
+}
+
+/** Adds the node's records to those of a copy of its log. */
+function recordingOf(past: Past, { directory, nodeDirectory = directory }: MissedEventsOptions): Recording {
+  if (nodeDirectory === directory) return past;
+  const { log } = past;
+  const [notes, snapshots] = [
+    new StoredAnswers(join(nodeDirectory, ANSWERS_NAME)),
+    new StoredSnapshots(nodeDirectory, () => {}),
+  ];
+  const isOfLog = ({ index, hash }: SnapshotInfo): boolean =>
+    index >= log.firstIndex && index <= log.lastIndex && log.hashAt(index) === hash;
+  snapshots.list = [...snapshots.list.filter(isOfLog), ...past.snapshots.list].sort(
+    (one, other) => other.index - one.index,
+  );
+  return {
+    log,
+    snapshots,
+    notes: { at: (index, hash) => past.notes?.at(index, hash) ?? notes.at(index, hash) },
+  };
 }
 
 /**
@@ -94,28 +209,35 @@ function usableMachine({ log }: Past, { machine, taker }: MissedEventsOptions): 
 }
 
 /** True if the log has everything behind the last event taken, or behind a snapshot before that. */
-function leadsOn({ log, snapshots }: Past, { taker }: MissedEventsOptions): boolean {
-  const position = wholePosition(taker.cursor);
-  return (
-    log.firstIndex === 1 ||
-    snapshots.list.some((each) => isContinuedByLog(each, log) && each.position <= position)
-  );
+function leadsOn(past: Past, { taker }: MissedEventsOptions): boolean {
+  const taken = wholePosition(taker.cursor);
+  return past.log.firstIndex === 1 || continuedSnapshots(past).some(({ position }) => position <= taken);
 }
 
-function isContinuedByLog({ index }: SnapshotInfo, log: LogReader | Past["log"]): boolean {
-  return index + 1 >= log.firstIndex;
+function continuedSnapshots({ log, snapshots }: Past): SnapshotInfo[] {
+  return snapshots.list.filter(({ index }) => index + 1 >= log.firstIndex);
 }
 
-function makeMachine(past: Past, options: MissedEventsOptions): StateMachine | undefined {
+const isAtLeast =
+  (position: number) =>
+  (snapshot: SnapshotInfo): boolean =>
+    snapshot.position >= position;
+
+/** Lets the taker begin at the oldest snapshot from a position on, if it may lack the events before that. */
+function leaveOut(
+  past: Past,
+  options: MissedEventsOptions,
+  from: number,
+  cause: string,
+): StateMachine | undefined {
   const { application, taker, notice, leaveOutThrough } = options;
-  if (leadsOn(past, options)) return machineBefore(past, application, wholePosition(taker.cursor));
-  const usable = past.snapshots.list.filter((each) => isContinuedByLog(each, past.log));
-  const oldest = Math.min(...usable.map(({ position }) => position));
-  if (oldest > leaveOutThrough) return undefined;
-  const machine = machineBefore(past, application, oldest);
+  const oldest = continuedSnapshots(past).findLast(isAtLeast(from));
+  if (oldest === undefined || oldest.position > leaveOutThrough) return undefined;
+  const machine = machineBefore(past, application, oldest.position);
   const { appliedPosition, clusterTimeUs } = machine;
+  if (appliedPosition < from) return undefined; // The snapshot does not load.
   notice(
-    `the history is rebuilt from the snapshot at position ${appliedPosition}, because this log begins there: ` +
+    `the history is rebuilt from the snapshot at position ${appliedPosition}, because ${cause}: ` +
       "statements and other queries for the past will lack the events up to that position",
   );
   taker.beginAfter(appliedPosition, clusterTimeUs);

@@ -5,14 +5,18 @@ import {
   CommandFlag,
   commandHeaderBytes,
   IDEMPOTENCY_BYTES,
+  MESSAGE_HEADER_BYTES,
   ORDERED_PLACE_BYTES,
 } from "../log/batches/batch.ts";
+import { isNoKey } from "./system-messages.ts";
 import { type ClientSessionLimits, ClientSessionTable } from "./tables/client-session-table.ts";
 import { type IdempotencyLimits, IdempotencyTable } from "./tables/idempotency.ts";
 import { type OutputBuffer, RecordFlag } from "./tables/outputs.ts";
 
 /** Version of the service `access` from which commands may name their predecessor. */
 export const IN_ORDER = 5;
+/** Version of that service from which a retry gets the first reply although its personal fields were erased (personal/retries.ts). */
+export const ERASED_RETRIES = 7;
 
 export interface ExactlyOnceLimits extends IdempotencyLimits, ClientSessionLimits {
   shortKeyKeptUs: number;
@@ -24,6 +28,9 @@ interface Machine {
   readonly context: { readonly now: number; readonly position: number; readonly principalId: number };
   readonly replies: OutputBuffer;
   hasShares(): boolean;
+  /** True from `ERASED_RETRIES` on. */
+  knowsRetries(): boolean;
+  hasTokens(view: DataView, messageOffset: number, length: number): boolean;
   /** Passes the command to its service. @returns false when it was not applied and may be sent again */
   dispatch(view: DataView, messageOffset: number, length: number, commandOffset: number): boolean;
   /** True for a message that full tables must not keep out. */
@@ -79,6 +86,34 @@ export class ExactlyOnce {
     this.applyByKey(view, offset, message, end - message, table);
   }
 
+  /**
+   * Looks for an earlier attempt of a command with personal fields, which has the flag IdempotencyKey. Changes nothing.
+   *
+   * @returns true if its session has the reply; the content hash that is stored under its key; or false
+   */
+  firstAttemptOf(command: DataView): Uint8Array | boolean {
+    const flags = command.getUint8(2);
+    const message = commandHeaderBytes(flags);
+    if ((flags & (CommandFlag.Sequence | CommandFlag.InOrder)) !== 0) {
+      const place =
+        (flags & CommandFlag.InOrder) !== 0 ? message - ORDERED_PLACE_BYTES : COMMAND_HEADER_BYTES;
+      const session = this.sessions.find(command.getUint32(4, true), command, place);
+      const kept = session?.find(readU53(command, place + 16));
+      const isAnswered = kept?.fingerprint === fingerprintOfBlock(command, message);
+      if (isAnswered || (flags & CommandFlag.Sequence) !== 0) return isAnswered;
+    }
+    for (const each of this.tables) {
+      const slot = each.count === 0 ? -1 : each.find(command, COMMAND_HEADER_BYTES);
+      if (slot >= 0) return each.contentOf(slot);
+    }
+    return false;
+  }
+
+  /** True for the message that the leader logs in place of a retry with personal fields. */
+  private standsForRetry(view: DataView, message: number): boolean {
+    return isNoKey(view, message) && this.machine.knowsRetries();
+  }
+
   /** @returns false when the command was not applied and may be sent again */
   private applyByKey(
     view: DataView,
@@ -94,7 +129,8 @@ export class ExactlyOnce {
     for (const each of this.tables) {
       const slot = each.count === 0 ? -1 : each.find(view, hashes);
       if (slot < 0) continue;
-      if (each.isFor(slot, view, hashes + IDEMPOTENCY_BYTES / 2)) each.repeat(slot, replies);
+      const isSame = each.isFor(slot, view, hashes + IDEMPOTENCY_BYTES / 2);
+      if (isSame || this.standsForRetry(view, message)) each.repeat(slot, replies);
       else machine.reject(SystemRejection.IDEMPOTENCY_CONFLICT, each.positionOf(slot));
       return true;
     }
@@ -123,14 +159,20 @@ export class ExactlyOnce {
     const place = isInOrder ? message - ORDERED_PLACE_BYTES : command + COMMAND_HEADER_BYTES;
     const sequence = readU53(view, place + 16);
     const acknowledged = readU53(view, place + 24);
-    const fingerprint = fingerprintOf(view, message, length);
+    // Tokens change with their keys, so only the fixed fields of a command that has some are compared.
+    const isSealed = machine.hasTokens(view, message, length) && machine.knowsRetries();
+    const fingerprint = isSealed ? fingerprintOfBlock(view, message) : fingerprintOf(view, message, length);
     let session = sessions.find(context.principalId, view, place);
     if (session !== undefined) {
       sessions.acknowledge(session, acknowledged);
       if (sequence <= session.floor) return machine.reject(SystemRejection.SEQUENCE_FORGOTTEN, session.floor);
       const kept = session.find(sequence);
-      if (kept?.fingerprint === fingerprint) return replies.copyRecord(kept.record, RecordFlag.Duplicate);
       if (kept !== undefined) {
+        const isSame =
+          kept.fingerprint === fingerprint ||
+          kept.fingerprint === fingerprintOf(view, message, length) || // It was answered before the activation.
+          this.standsForRetry(view, message);
+        if (isSame) return replies.copyRecord(kept.record, RecordFlag.Duplicate);
         return machine.reject(SystemRejection.IDEMPOTENCY_CONFLICT, positionIn(kept.record));
       }
     }
@@ -166,6 +208,11 @@ function fingerprintOf(view: DataView, offset: number, length: number): number {
     hash ^= hash >>> 15;
   }
   return hash >>> 0;
+}
+
+/** Hashes the header and the whole words of the fixed fields. */
+function fingerprintOfBlock(view: DataView, message: number): number {
+  return fingerprintOf(view, message, MESSAGE_HEADER_BYTES + (view.getUint16(message, true) & ~3));
 }
 
 function positionIn(record: Uint8Array): number {

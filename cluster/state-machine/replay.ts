@@ -112,7 +112,8 @@ export function versionsActivatedFrom(log: ReplayLog, fromIndex: number): Map<nu
   return versions;
 }
 
-function* versionStepsIn(batch: Batch): Iterable<VersionStep> {
+/** Lists the steps of single services in one batch. */
+export function* versionStepsIn(batch: Batch): Iterable<VersionStep> {
   for (const { messageOffset } of ownCommands(batch, SystemTemplate.ActivateVersion)) {
     const step = decodeActivateVersion(batch.view, messageOffset);
     if (step.schemaId !== SYSTEM_SCHEMA_ID) yield step;

@@ -216,6 +216,7 @@ function readVersions(machine: StateMachine, reader: StateBytesReader): void {
     }
     services.setVersion(id, version);
   }
+  services.refuseRetired(appliedPosition);
 }
 
 function readCluster(machine: StateMachine, reader: StateBytesReader): void {

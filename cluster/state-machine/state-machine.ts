@@ -1,4 +1,5 @@
 import type { Service } from "@lockstep/domain/contract/context";
+import { builtInRejections } from "@lockstep/domain/contract/contract";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { assert } from "../assert.ts";
@@ -14,7 +15,7 @@ import {
 import { type EffectLimits, EffectTable } from "../effects/effect-table.ts";
 import { LinkCommands } from "../remote-services/link-commands.ts";
 import { LinkTable } from "../remote-services/link-table.ts";
-import { ExactlyOnce, type ExactlyOnceLimits, IN_ORDER } from "./exactly-once.ts";
+import { ERASED_RETRIES, ExactlyOnce, type ExactlyOnceLimits, IN_ORDER } from "./exactly-once.ts";
 import type { IdempotencyTable } from "./tables/idempotency.ts";
 import { limits as defaultLimits } from "../limits.ts";
 import { Outputs, RECORD_HEADER_BYTES, RecordStamp } from "./tables/outputs.ts";
@@ -32,6 +33,8 @@ import { loadState, saveState, type StateSection, stateHashOf } from "./state-ma
 import { silentConsole } from "./silent-console.ts";
 import { SystemCommands } from "./system-commands.ts";
 import {
+  decodeRejected,
+  isActivation,
   isNoKey,
   isRestored,
   REJECTED_BLOCK_BYTES,
@@ -105,7 +108,7 @@ export class StateMachine {
   private readonly sharing: ServedService | undefined;
   private readonly skips: Skips;
   private readonly systemCommands: SystemCommands;
-  private readonly queries: QueryRunner;
+  readonly queries: QueryRunner;
   /** True if the skips concern the current batch. */
   private skipping = false;
   private firing = false;
@@ -148,6 +151,8 @@ export class StateMachine {
       context,
       replies: this.outputs.replies,
       hasShares: () => this.hasShares,
+      knowsRetries: () => this.knowsRetries,
+      hasTokens: (view, offset, length) => this.keys.hasTokens(view, offset, length),
       dispatch: (view, offset, length, commandOffset) => this.dispatch(view, offset, length, commandOffset),
       reducesRisk: (view, offset) => this.reducesRisk(view, offset),
       reject: (code, value) => this.reject(code, value),
@@ -190,6 +195,11 @@ export class StateMachine {
   /** Version of the cluster's own tables: that of the service which switches on the shares; 0 without one. */
   get ownVersion(): number {
     return this.sharing?.version ?? 0;
+  }
+
+  /** True if a retry gets the first reply although its personal fields were erased. */
+  get knowsRetries(): boolean {
+    return this.ownVersion >= ERASED_RETRIES;
   }
 
   /** True if `hasShares` will be when the log is applied to its end. */
@@ -285,6 +295,8 @@ export class StateMachine {
       served.version = versionUnder(number, supported, stated, service.name, position);
     }
     this.version = number;
+    this.services.findRetired();
+    this.services.refuseRetired(position);
   }
 
   /**
@@ -348,6 +360,7 @@ export class StateMachine {
     this.compiled?.service.compiled!.begin(batch.bytes);
     let offset = BATCH_HEADER_BYTES;
     while (offset < length && context.position < toPosition) {
+      if (this.services.retired !== undefined) this.admitOnlyActivations(view, offset);
       this.applyRun(view, offset);
       offset += view.getUint32(offset, true);
     }
@@ -356,6 +369,20 @@ export class StateMachine {
     this.stoppedWithinBatch = context.position < batch.firstPosition + batch.count - 1;
     assert(this.stoppedWithinBatch || offset === length);
     assert(this.stoppedWithinBatch || context.position === batch.firstPosition + batch.count - 1);
+  }
+
+  /** Halts before a run that could reach a handler in a retired version. Cold path. @throws VersionUnsupportedError */
+  private admitOnlyActivations(view: DataView, runOffset: number): void {
+    const isOwn = readU53(view, runOffset + 8) === 0;
+    const end = runOffset + view.getUint32(runOffset, true);
+    let offset = runOffset + RUN_HEADER_BYTES;
+    while (isOwn && offset < end && isActivation(view, offset + COMMAND_HEADER_BYTES)) {
+      offset += view.getUint16(offset, true) * 8;
+    }
+    // An activation may have set a timer, which would fire before the next command.
+    if (offset === end && this.timers.nextDeadline > this.context.now) return;
+    this.beginPosition();
+    this.services.refuseRetired(this.context.position);
   }
 
   /** Applies the commands that one session sent in one frame, and makes the frame of their replies. */
@@ -525,9 +552,13 @@ export class StateMachine {
       const isRejected = templateIdOf(replies.view, from + RECORD_HEADER_BYTES) === SystemTemplate.Rejected;
       if (!isRejected) this.keys.accept(view, offset, length);
     }
+    // A product may go on although a hook has asked to wait, as when it rejects one order of several.
+    const isPostponed =
+      context.postponedPosition === context.position &&
+      decodeRejected(replies.view, from + RECORD_HEADER_BYTES)?.code === builtInRejections.Overloaded.code;
     if (this.calls.count > 0) this.calls.run();
     if (this.local.hasWork) this.local.finish();
-    return true;
+    return !isPostponed;
   }
 
   /** True if the message is a command, such as a cancel, that full tables must not keep out. */

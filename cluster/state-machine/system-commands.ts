@@ -228,6 +228,8 @@ export class SystemCommands {
     if (version > supported.version) {
       throw new VersionUnsupportedError(version, supported.version, context.position, service.name);
     }
+    // A step may pass through retired versions, as in a new cluster: no command meets them.
+    served.refuseRetired(version, context.position);
     machine.version = EACH_ITS_OWN;
     while (served.version < version) {
       machine.services.setVersion(schemaId, served.version + 1);

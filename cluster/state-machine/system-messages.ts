@@ -152,7 +152,7 @@ export const systemBlocks = {
   ExpireKeys: block({ beforeUs: u53("of their last use"), isProvisionalOnly: u8("1 or 0") }, 16),
   /** Behind these fields are the numbers of lost keys, each a u32. With the id of a new keyring, all keys are lost. */
   GiveUpKeys: block({ keyringId: u53("of the keyring from now on"), length: u32("of the numbers") }, 16),
-  /** The leader puts it into a client's session, in place of a command for whose personal fields there is no key. */
+  /** The leader puts it into a client's session, in place of a command for whose personal fields there is no key, or of the retry of one that has personal fields. */
   NoKey: nothing,
   SessionOpened: block({
     sessionId: u53("new"),
@@ -401,6 +401,13 @@ export function schemaIdOf(view: DataView, offset: number): number {
 export function isOpenSession(view: DataView, offset: number): boolean {
   return (
     schemaIdOf(view, offset) === SYSTEM_SCHEMA_ID && templateIdOf(view, offset) === SystemTemplate.OpenSession
+  );
+}
+
+export function isActivation(view: DataView, offset: number): boolean {
+  return (
+    schemaIdOf(view, offset) === SYSTEM_SCHEMA_ID &&
+    templateIdOf(view, offset) === SystemTemplate.ActivateVersion
   );
 }
 

@@ -22,7 +22,8 @@ export class VersionUnsupportedError extends CodedError {
     const error = new VersionUnsupportedError(1, 0, position);
     error.message =
       `the extension with schema id ${schemaId} is active at position ${position}, and this build lacks it: list it in the ` +
-      "application's features. To get rid of it, run lockstep upgrade remove, take a snapshot, and only then delete it. " +
+      "application's features. If you renamed it, declare renamedFrom with its former name, which keeps its state. " +
+      "To get rid of it and drop its state, run lockstep upgrade remove, take a snapshot, and only then delete it. " +
       "If you have done that, begin a replay or backtest after that snapshot, with --from";
     return error;
   }
@@ -38,5 +39,17 @@ export class VersionUnsupportedError extends CodedError {
       `which version of ${service} ran then. If version ${versionMax} is new, run lockstep upgrade earlier ${service} ` +
       `${versionMax - 1}; if it ran then, lockstep upgrade earlier ${service} ${versionMax}. Then start again`;
     return error;
+  }
+}
+
+/** Thrown when the log, or a snapshot, needs a version of a service whose behaviour this build no longer has. */
+export class VersionRetiredError extends VersionUnsupportedError {
+  /** @param position position at which the version is, or becomes, active */
+  constructor(service: string, version: number, oldestVersion: number, position: number) {
+    super(version, oldestVersion, position, service);
+    this.message =
+      `version ${version} of ${service} is active at position ${position}, and this build has retired it ` +
+      `(oldestVersion: ${oldestVersion}). Replay that part of the log with a build that still has version ${version}. ` +
+      `If a node stops with this, first run lockstep upgrade retire ${service} ${oldestVersion - 1} while all nodes have that build`;
   }
 }

@@ -22,8 +22,13 @@ import { HaltedError, machineAt, type Past, PositionError, type Replayable } fro
 import { entitiesWithId } from "../time-travel/subject.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { encodeSkipCommand, encodeTimePassed } from "../state-machine/system-messages.ts";
+import { AnswerNotes, noteAt } from "../consistency/answer-notes.ts";
+import { DifferenceError } from "../consistency/replay-comparison.ts";
+import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
+import { loadSnapshot, readHead } from "../snapshots/snapshot-format.ts";
+import { SnapshotImage } from "../snapshots/snapshot-image.ts";
 import { BatchMaker, CLUSTER_ID } from "./state-machine-batches.ts";
-import { Note, note, Notes, openSession } from "./state-machine-notes.ts";
+import { Note, note, Notes, openSession, REFUSED } from "./state-machine-notes.ts";
 
 const directories: string[] = [];
 afterEach(() => {
@@ -270,4 +275,60 @@ test("a node notes a build when it is another than before, and a line that was c
   ]);
   const other = { ...BUILD, version: 2, contracts: [{ schemaId: 3, fingerprint: "1" }] };
   expect(buildDifferences(other, BUILD)).toEqual(["version 2, not 1", "the additional service 3"]);
+});
+
+describe("a build that refuses the command at position 4", () => {
+  class Stricter extends Notes {
+    override onCommand(view: DataView, offset: number, length: number, context: Context): void {
+      if (context.position === 4) context.reject(REFUSED, 4);
+      else super.onCommand(view, offset, length, context);
+    }
+  }
+  const stricter: Replayable = { services: () => [new Stricter()], version: 1 };
+  const bare = pastOf(someBatches());
+  const recorded: CommandOutputs[] = [];
+  const noted = new Map<number, Uint8Array>();
+  const end = machineAt(bare, notes, 8, (outputs, batch) => {
+    recorded.push(...commandOutputs(outputs, batch));
+    const written = new AnswerNotes();
+    written.add(batch, outputs);
+    noted.set(batch.index, written.bytes);
+  });
+  const membership = { index: 0, configuration: EMPTY_CONFIGURATION, members: [] };
+  const image = SnapshotImage.of(end, { term: 1, hash: bare.log.hashAt(end.appliedIndex), membership });
+  const records: Record<string, Partial<Past>> = {
+    notes: { notes: { at: (index) => noteAt(noted.get(index)!, 0) } },
+    "a capture's outputs": { outputsAt: (position) => recorded[position - 1] },
+    "only a later snapshot": {
+      snapshots: {
+        ...bare.snapshots,
+        list: [readHead(image).info],
+        load: (_, machine) => void loadSnapshot(image, machine),
+      },
+    },
+  };
+  const readers: Record<string, (past: Past, application: Replayable, position: number) => unknown> = {
+    state: machineAt,
+    capture: (past, application, around) =>
+      capture({ past, application, around, before: 0, after: 0, facts: FACTS }),
+    touches: (past, application, toPosition) =>
+      findTouches({
+        past,
+        application,
+        subject: entitiesWithId("notes", "note", "7"),
+        fromPosition: 1,
+        toPosition,
+        onTouch() {},
+      }),
+  };
+
+  test.for(
+    Object.keys(records).flatMap((record) => Object.keys(readers).map((reader) => ({ record, reader }))),
+  )("shows no $reader from there on, within a batch too, if the past has $record", ({ record, reader }) => {
+    const past = { ...bare, ...records[record] };
+    for (const position of [4, 5, 6, 7]) {
+      expect(() => readers[reader]!(past, notes, position)).not.toThrow();
+      expect(() => readers[reader]!(past, stricter, position)).toThrow(DifferenceError);
+    }
+  });
 });

@@ -129,6 +129,9 @@ export class Capture implements Past {
     this.outputs = outputsIn(part(outputsBytes), positionsOf(this.log).first);
   }
 
+  readonly outputsAt = (position: number): CommandOutputs | undefined =>
+    this.outputs[position - (this.outputs[0]?.position ?? 0)];
+
   /** @throws CaptureFileError, SnapshotCorruptError; ENOENT */
   static open(path: string): Capture {
     return new Capture(path, readFileSync(path));

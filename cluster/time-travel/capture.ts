@@ -1,5 +1,5 @@
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
-import { findSkips, replay, skipsIn } from "../state-machine/replay.ts";
+import { findSkips, skipsIn } from "../state-machine/replay.ts";
 import { SnapshotImage } from "../snapshots/snapshot-image.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import type { SkipCommand } from "../state-machine/system-messages.ts";
@@ -8,6 +8,7 @@ import type { CaptureManifest, CaptureParts } from "./capture-file.ts";
 import { type CommandOutputs, commandOutputs } from "./command-outputs.ts";
 import {
   batchAt,
+  comparisonFor,
   HaltedError,
   indexOf,
   machineBefore,
@@ -24,14 +25,16 @@ export interface CaptureOptions {
   /** Fewest commands to capture on each side, where the log has them. Batches are captured whole. */
   readonly before: number;
   readonly after: number;
+  /** Called with the state after the last command. */
+  readonly onEnd?: (machine: StateMachine) => void;
   readonly facts: Pick<CaptureManifest, "application" | "nodeId" | "capturedAt" | "build" | "builds">;
 }
 
 /**
  * Captures the commands around a position, with all that a replay of them needs: the state before them, made by a
- * replay from the nearest snapshot, so that no earlier log is included; and the answers of this build.
+ * replay from the nearest snapshot, so that no earlier log is included; and their answers.
  *
- * @throws PositionError, NoSnapshotError; HaltedError when a handler fails before the first of them
+ * @throws PositionError, NoSnapshotError; HaltedError when a handler fails before the first of them; DifferenceError
  */
 export function capture(options: CaptureOptions): CaptureParts {
   const { past, application, around } = options;
@@ -43,19 +46,23 @@ export function capture(options: CaptureOptions): CaptureParts {
   const firstIndex = first === 1 && log.firstIndex === 1 ? 1 : indexOf(log, first);
   const lastIndex = indexOf(log, Math.min(there.last, around + options.after));
   const machine = machineBefore(past, application, batchAt(log, firstIndex).firstPosition - 1);
-  if (firstIndex > log.firstIndex) replay({ log, machine, toIndex: firstIndex - 1 });
+  const comparison = comparisonFor(past, application);
+  if (firstIndex > log.firstIndex) comparison.replay({ machine, toIndex: firstIndex - 1 });
   if (machine.halt !== undefined) throw new HaltedError(machine);
   const snapshot = machine.appliedIndex === 0 ? undefined : imageOf(past, machine);
 
   const batches: Uint8Array[] = [];
   for (let index = firstIndex; index <= lastIndex; index++) batches.push(batchAt(log, index).bytes);
   const outputs: CommandOutputs[] = [];
-  replay({
-    log,
+  comparison.replay({
     machine,
     toIndex: lastIndex,
     onOutputs: (each, batch) => outputs.push(...commandOutputs(each, batch)),
   });
+  options.onEnd?.(machine);
+  const halt = haltOf(machine);
+  const { verifyingSnapshot } = comparison;
+  if (verifyingSnapshot !== undefined) comparison.replay({ machine, toIndex: verifyingSnapshot.index });
   const { statedVersions } = findSkips(log, log.lastIndex, firstIndex);
   const manifest = {
     ...options.facts,
@@ -66,7 +73,7 @@ export function capture(options: CaptureOptions): CaptureParts {
       schemaId,
       version: statedVersions.get(schemaId) ?? jointVersion,
     })),
-    halt: haltOf(machine),
+    halt,
   };
   return { manifest, snapshot, batches, outputs };
 }

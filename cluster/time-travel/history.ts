@@ -1,11 +1,10 @@
 import type { Service, Context } from "@lockstep/domain/contract/context";
 import { RECORD_HEADER_BYTES } from "../state-machine/tables/outputs.ts";
-import { replay } from "../state-machine/replay.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { type Difference, differences } from "./entity-differences.ts";
 import { type Entity, nameOf, visitEntities } from "./entity.ts";
 import { withHandlers } from "./handlers.ts";
-import { HaltedError, machineBefore, type Past, type Replayable } from "./past.ts";
+import { machineBefore, type Past, type Replayable, replayTo } from "./past.ts";
 import type { SubjectEntities } from "./subject.ts";
 
 /** Handler that changed the subject. */
@@ -43,18 +42,18 @@ export function findTouches(options: HistoryOptions): void {
   const services = (): Service[] => application.services().map((service) => watched(service, watch));
   const machine = machineBefore(past, { ...application, services }, Math.max(0, fromPosition - 1));
   watch.machine = machine;
-  if (machine.appliedPosition >= toPosition) return;
-  replay({
-    log: past.log,
-    machine,
-    toPosition,
-    onOutputs() {
-      watch.tell();
-      onProgress?.(machine.appliedPosition);
-    },
-  });
-  watch.tell();
-  if (machine.halt !== undefined) throw new HaltedError(machine);
+  try {
+    replayTo(past, application, {
+      machine,
+      toPosition,
+      onOutputs() {
+        watch.tell();
+        onProgress?.(machine.appliedPosition);
+      },
+    });
+  } finally {
+    if (machine.halt !== undefined) watch.tell();
+  }
 }
 
 /** Watches the subject between two handlers. */

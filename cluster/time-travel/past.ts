@@ -1,20 +1,21 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { Service } from "@lockstep/domain/contract/context";
+import { type Recording, ReplayComparison } from "../consistency/replay-comparison.ts";
 import { Batch } from "../log/batches/batch.ts";
 import { seedOf } from "../members/cluster-id.ts";
 import { CommandCursor } from "../log/batches/command-cursor.ts";
 import type { LogReader } from "../log/log-reader.ts";
 import { restore } from "../node/node-recovery.ts";
-import { replay, type ReplayOptions } from "../state-machine/replay.ts";
+import type { ReplayOptions } from "../state-machine/replay.ts";
 import type { HandlerFailure } from "../state-machine/services/service-context.ts";
 import type { SupportedVersion } from "../state-machine/services/service-versions.ts";
-import type { Skips } from "../state-machine/tables/skips.ts";
+import { Skips } from "../state-machine/tables/skips.ts";
 import type { LoadableSnapshots } from "../snapshots/snapshot-store.ts";
 import { StateMachine } from "../state-machine/state-machine.ts";
 import type { SkipCommand } from "../state-machine/system-messages.ts";
 
 /** Past of a cluster, in a node's directory or in a captured file. */
-export interface Past {
+export interface Past extends Recording {
   /** Location, for messages. */
   readonly name: string;
   readonly clusterId: number;
@@ -74,10 +75,15 @@ export function machineBefore(past: Past, application: Replayable, position: num
   return restore({ log, snapshots: earlier, makeMachine }, log.lastIndex);
 }
 
+/** Makes the comparison for one replay of a past, which includes the state at each snapshot. */
+export function comparisonFor(past: Past, application: Replayable): ReplayComparison {
+  return new ReplayComparison(past, () => newMachine(past, application, new Skips()));
+}
+
 /**
  * Makes the state exactly after a position.
  *
- * @throws PositionError when the log does not have it; HaltedError; NoSnapshotError
+ * @throws PositionError when the log does not have it; HaltedError; NoSnapshotError; DifferenceError
  */
 export function machineAt(
   past: Past,
@@ -86,17 +92,34 @@ export function machineAt(
   onOutputs?: ReplayOptions["onOutputs"],
 ): StateMachine {
   const machine = machineBefore(past, application, position);
-  if (machine.appliedPosition < position) {
-    replay({
-      log: past.log,
-      machine,
-      toPosition: position,
-      ...(onOutputs === undefined ? {} : { onOutputs }),
-    });
-  }
-  if (machine.halt !== undefined) throw new HaltedError(machine);
+  replayTo(past, application, { machine, toPosition: position, ...(onOutputs && { onOutputs }) });
   if (machine.appliedPosition < position) throw new PositionError(past, position);
   return machine;
+}
+
+/**
+ * Brings a machine to a position, or to the end of the log, for a reader who takes it for what has happened.
+ *
+ * @throws HaltedError; DifferenceError; VersionUnsupportedError
+ */
+export function replayTo(
+  past: Past,
+  application: Replayable,
+  options: Pick<ReplayOptions, "machine" | "toIndex" | "toPosition" | "onOutputs">,
+): void {
+  const { machine, toPosition = Infinity } = options;
+  if (machine.appliedPosition >= toPosition) return;
+  const comparison = comparisonFor(past, application);
+  comparison.replay(options);
+  if (machine.halt?.kind === "version") throw machine.halt.error;
+  if (machine.halt !== undefined) throw new HaltedError(machine);
+  if (!machine.stoppedWithinBatch && comparison.verifyingSnapshot === undefined) return;
+  // Records cover whole batches, or all since the last snapshot. So a second machine goes on to the next one.
+  const ahead = machineBefore(past, application, machine.appliedPosition - 1);
+  const further = comparisonFor(past, application);
+  further.replay({ machine: ahead, toIndex: machine.appliedIndex });
+  const snapshot = further.verifyingSnapshot;
+  if (snapshot !== undefined) further.replay({ machine: ahead, toIndex: snapshot.index });
 }
 
 /** Returns the positions of the first and the last command; without one, `last` is `first` - 1. */

@@ -1,4 +1,4 @@
-import type { AdminRequest, MovedMember, NewMember } from "../../client/admin-messages.ts";
+import type { AdminRequest, MovedMember, NewMember, RetirementRequest } from "../../client/admin-messages.ts";
 import type { EffectFilter } from "../../effects/effect-listing.ts";
 import { MEMBER_NUMBER_MAX } from "../../members/member-id.ts";
 import { isAddress } from "../../transport/tcp.ts";
@@ -64,6 +64,12 @@ export function parseAdminRequest(json: string): AdminRequest | undefined {
   }
   if (ask === "removeService" && "service" in value && typeof value.service === "string") {
     return { ask, service: value.service };
+  }
+  if (ask === "retireVersion") {
+    const { service, version, cut } = value as Partial<RetirementRequest>;
+    if (typeof service !== "string" || !(version === 0 || isCount(version))) return undefined;
+    if (cut === undefined) return { ask, service, version };
+    return isCount(cut?.index) && isCount(cut.position) ? { ask, service, version, cut } : undefined;
   }
   if (ask === "activateVersion" && "version" in value && isCount(value.version)) {
     if (value.version >= 2 ** 32) return undefined;

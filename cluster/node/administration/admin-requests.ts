@@ -1,7 +1,7 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { VersionStep } from "../../state-machine/services/service-versions.ts";
 import type { NodeCore, NodeParts } from "../node-parts.ts";
-import type { AdminReply, AdminRequest } from "../../client/admin-messages.ts";
+import type { AdminReply, AdminRequest, RetirementRequest } from "../../client/admin-messages.ts";
 import { frames } from "../../client-protocol/frame-codec.ts";
 import type { ServedClient } from "../../client-protocol/served-client.ts";
 import {
@@ -25,6 +25,7 @@ import {
   Verdict,
 } from "../../state-machine/system-messages.ts";
 import { parseAdminRequest } from "./admin-request.ts";
+import { prepareRetirement } from "./retirement.ts";
 import { versionReport } from "./version-report.ts";
 import type { KeyringAnswer, KeyringRequests } from "../../personal/keyring-requests.ts";
 
@@ -101,6 +102,10 @@ export class AdminRequests {
         if ("code" in removal) caller.refuse(removal.code, removal.message);
         else this.propose([removal], caller);
       },
+    },
+    retireVersion: {
+      leaderOnly: false,
+      handle: (request, caller) => void this.prepareRetirement(request, caller),
     },
     skip: {
       leaderOnly: true,
@@ -294,12 +299,16 @@ export class AdminRequests {
     const { activation } = this.parts;
     const asked = activation.counted.find(({ name }) => name === service);
     if (service !== undefined && asked === undefined) {
-      const names = activation.counted.map(({ name }) => name).join(", ");
-      return caller.refuse("NO_SERVICE", `no service is called ${service}; there are ${names}`);
+      return caller.refuse("NO_SERVICE", activation.whyUnknown(service));
     }
     const refusal = activation.refusal(version, asked?.schemaId);
     if (refusal !== undefined) return caller.refuse(refusal.code, refusal.message);
     this.propose(activation.steps(version, asked?.schemaId), caller);
+  }
+
+  private async prepareRetirement(request: RetirementRequest, caller: Caller): Promise<void> {
+    const reply = await prepareRetirement(this.parts, request);
+    if (!caller.hasLeft) caller.reply(reply);
   }
 
   private propose(steps: readonly VersionStep[], caller: Caller): void {

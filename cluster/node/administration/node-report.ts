@@ -6,6 +6,7 @@ import { effectFigures } from "../../effects/effect-listing.ts";
 import { limits } from "../../limits.ts";
 import type { NodeOptions } from "../node-options.ts";
 import { TaskHealth } from "../watches/task-health.ts";
+import type { RetirementCheck } from "./retirement.ts";
 
 const roleNames = {
   [MemberRole.None]: "none",
@@ -31,6 +32,8 @@ export class NodeReport {
   /** Set by the process that keeps a continuous backup. */
   backup: () => BackupFigures | undefined = () => undefined;
   readonly tasks: TaskHealth = new TaskHealth();
+  /** Added by the parts of the process that replay the log, or keep a copy of it. */
+  readonly retirementChecks: RetirementCheck[] = [];
   private appliedTerm = 0;
 
   constructor(private readonly parts: NodeReportParts) {

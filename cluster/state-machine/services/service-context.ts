@@ -45,15 +45,18 @@ export class MachineContext implements Context {
   readonly events: OutputBuffer;
   /** `undefined` in queries, which call no other service. */
   calls: ServiceCalls | undefined;
-  /** `undefined` in queries and backtests, which start no effects. */
+  /** `undefined` in queries, which start no effects. */
   effects: Context["effects"] = undefined;
-  /** `undefined` in queries and backtests, which erase nothing. */
+  /** `undefined` in queries, which erase nothing. */
   keys: KeyTable | undefined;
+  continueQuery: Context["continueQuery"] = undefined;
   local: Context["local"] = undefined;
   writes: Context["writes"] = undefined;
   private servedSchemaId = 0;
   /** Number of calls of `random` at this position. */
   randomCalls = 0;
+  /** Last position at which a handler has called `postpone`. */
+  postponedPosition = 0;
   private readonly stamp: RecordStamp;
   readonly timers: Timers;
   private readonly ids: IdCounter;
@@ -159,7 +162,7 @@ export class MachineContext implements Context {
   asService(schemaId: number, act: (context: Context) => void): void {
     const { schemaId: ownId, version } = this;
     this.schemaId = schemaId;
-    this.version = this.versionOf(schemaId);
+    this.version = this.local?.versionOf(schemaId) || this.versionOf(schemaId); // A query has no `calls` to ask.
     act(this);
     this.schemaId = ownId;
     this.version = version;
@@ -183,6 +186,10 @@ export class MachineContext implements Context {
     if (this.replies !== this.clientReplies) return this.reject(builtInRejections.Skipped.code);
     const offset = this.replies.claim(MESSAGE_HEADER_BYTES + REJECTED_BLOCK_BYTES);
     writeRejected(this.replies.view, offset, SYSTEM_SCHEMA_ID, SystemRejection.COMMAND_FAILED, this.position);
+  }
+
+  postpone(): void {
+    this.postponedPosition = this.position;
   }
 
   checkRoom(events: number, timers: number, replyBytes: number, eventBytes: number): void {

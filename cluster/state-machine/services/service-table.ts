@@ -4,6 +4,7 @@ import { assert } from "../../assert.ts";
 import { MESSAGE_HEADER_BYTES } from "../../log/batches/batch.ts";
 import { NOT_ADDED, REMOVED, type SupportedVersion } from "./service-versions.ts";
 import { schemaIdOf } from "../system-messages.ts";
+import { VersionRetiredError } from "../version-unsupported-error.ts";
 
 /** Service with its active version. */
 export class ServedService {
@@ -19,6 +20,21 @@ export class ServedService {
 
   get isRunning(): boolean {
     return this.version !== NOT_ADDED && this.version !== REMOVED;
+  }
+
+  /**
+   * True if the build no longer has the behaviour of this version. An extension that is not added has none, but a fork does:
+   * its rules stand in the product's code.
+   */
+  hasRetired(version: number): boolean {
+    const isAbsent = version === NOT_ADDED && this.service.optional?.isPermanent !== true;
+    return !isAbsent && version < (this.supported.oldestVersion ?? 0);
+  }
+
+  /** @throws VersionUnsupportedError if the build has retired this version */
+  refuseRetired(version: number, position: number): void {
+    if (!this.hasRetired(version)) return;
+    throw new VersionRetiredError(this.service.name, version, this.supported.oldestVersion!, position);
   }
 }
 
@@ -39,6 +55,11 @@ export class ServiceTable {
   activeVersions: Readonly<Record<number, number>>;
   /** See `ClusterStatus.olderVersions`. */
   olderVersions: Readonly<Record<number, number>> | undefined;
+  /**
+   * A service whose present version the build has retired. That is so only at the beginning of a log, where nothing but
+   * activations may be applied until they have raised it.
+   */
+  retired: ServedService | undefined;
   /** Schema ids of removed services that the build no longer has. */
   private readonly gone = new Set<number>();
 
@@ -67,6 +88,7 @@ export class ServiceTable {
     }
     this.served = this.all.filter(({ isRunning }) => isRunning);
     this.activeVersions = versionsOf(this.served);
+    this.findRetired();
   }
 
   /** Running services in the order of their schema ids. */
@@ -106,6 +128,24 @@ export class ServiceTable {
       (each) => each.service.optional !== undefined && each.version < each.supported.version,
     );
     this.olderVersions = older.length === 0 ? undefined : versionsOf(older);
+    this.findRetired();
+  }
+
+  /** Updates `retired` after a change of versions. */
+  findRetired(): void {
+    this.retired = this.all.find((served) => served.hasRetired(served.version));
+  }
+
+  /** @throws VersionUnsupportedError while a service is in a version that the build has retired */
+  refuseRetired(position: number): void {
+    this.retired?.refuseRetired(this.retired.version, position);
+  }
+
+  /** Names the command or query of a message, such as `exchange.PlaceOrder`. It shows no field, so it may be logged. */
+  nameOf(view: DataView, offset: number): string {
+    const [templateId, schemaId] = [view.getUint16(offset + 2, true), view.getUint16(offset + 4, true)];
+    const service = this.bySchemaId[schemaId]?.service;
+    return `${service?.name ?? "cluster"}.${service?.nameOf?.(templateId) ?? templateId}`;
   }
 
   /**

@@ -16,6 +16,8 @@ export interface SupportedVersion {
   readonly schemaId: number;
   /** Highest version, from 1. */
   readonly version: number;
+  /** Lowest version that the build can run; those below are retired. Default: none is. */
+  readonly oldestVersion?: number | undefined;
   /**
    * Highest version of this service in builds whose logs count all services with one number: a higher number there was
    * another service's. Default: `version`; 0 when it is unknown.

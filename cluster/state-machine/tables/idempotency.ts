@@ -104,6 +104,15 @@ export class IdempotencyTable {
     return equals(this.contents, slot, view, offset);
   }
 
+  /** Returns the hash of the content for which the entry was made. */
+  contentOf(slot: number): Uint8Array {
+    const view = new DataView(new ArrayBuffer(WORDS * 4));
+    for (let word = 0; word < WORDS; word++) {
+      view.setUint32(word * 4, this.contents[slot * WORDS + word], true);
+    }
+    return new Uint8Array(view.buffer);
+  }
+
   /** Returns the position of the command that the entry's reply answered. */
   positionOf(slot: number): number {
     return this.positions[slot];

@@ -19,9 +19,14 @@ export interface EventIntakeOptions {
    * @param replayed position of the replay, if the stretch is from one
    */
   readonly onTaken: (replayed?: number) => Promise<void> | void;
-  /** Called when neither log nor archive has the next events. @returns true if the taker got them elsewhere */
+  /** Called when no replay gives the next events. @returns true if the taker got them elsewhere */
   readonly onGap?: (throughPosition: number) => Promise<boolean>;
+  /** True if the taker can get events later that this build cannot reproduce, and so goes on without them. */
+  readonly isRepairable?: boolean;
 }
+
+/** Time after which a taker that waits for such events tries again: a member may have them by then. */
+const RETRY_MS = 60_000;
 
 /**
  * Takes events from the node, on the thread's side. Events that the node has dropped from memory are read from its log.
@@ -33,6 +38,9 @@ export class EventIntake {
   /** Replays the log while the node no longer has the next events in memory. */
   private machine: StateMachine | undefined;
   private isStopping = false;
+  /** Why the last replay did not give the next events. */
+  private unreproduced: string | undefined;
+  private retry: NodeJS.Timeout | undefined;
   /** Settled when all steps so far have ended. A failure ends the thread. */
   private steps: Promise<void> = Promise.resolve();
 
@@ -40,6 +48,9 @@ export class EventIntake {
 
   /** Requests events from the taker's place. */
   begin(): void {
+    if (this.retry !== undefined) this.options.tell({ kind: "problem", text: undefined });
+    clearTimeout(this.retry);
+    this.retry = undefined;
     if (!this.isStopping) this.options.tell({ kind: "begin", cursor: this.options.taker.cursor });
   }
 
@@ -59,6 +70,7 @@ export class EventIntake {
 
   stop(): void {
     this.isStopping = true;
+    clearTimeout(this.retry);
   }
 
   private inTurn(step: () => Promise<void>): Promise<void> {
@@ -84,21 +96,31 @@ export class EventIntake {
     this.machine = await this.readLog(throughPosition, 0);
     if (this.machine === undefined && !(await onGap(throughPosition))) {
       this.machine = await this.readLog(throughPosition, Infinity);
+      if (this.machine === undefined) return this.waitForEvents();
     }
     const halt = this.machine?.halt;
     if (halt !== undefined) tell({ kind: "notice", text: `event delivery stopped: ${halt.text}` });
     else this.begin();
   }
 
+  private waitForEvents(): void {
+    const { taker, tell } = this.options;
+    const text = `it lacks the events after position ${taker.cursor.position}, because ${this.unreproduced}`;
+    tell({ kind: "problem", text });
+    this.retry = setTimeout(() => this.begin(), RETRY_MS).unref();
+  }
+
   private readLog(throughPosition: number, leaveOutThrough: number): Promise<StateMachine | undefined> {
-    const { directory, application, taker, tell, onTaken } = this.options;
+    const { directory, application, taker, tell, onTaken, isRepairable = false } = this.options;
     return takeMissedEvents({
       directory,
       application: replayableOf(compiled(application), directory),
       taker,
       throughPosition,
       leaveOutThrough,
+      isLossless: !isRepairable,
       machine: this.machine,
+      onUnreproduced: (reason) => (this.unreproduced = reason),
       notice: (text) => tell({ kind: "notice", text }),
       onProgress: async (replayed) => {
         await new Promise((resolve) => setImmediate(resolve));

@@ -20,7 +20,7 @@ export interface EventThreadOptions {
   /** Time for which events that nothing waits for are collected: each delivery wakes both threads. */
   readonly gatherMs: number;
   readonly logger: Logger;
-  /** Called when the thread has ended: it will not answer what it was asked. */
+  /** Called when the thread has ended, and again before its restart: nothing that it was asked until then is answered. */
   readonly onExit?: () => void;
 }
 
@@ -113,6 +113,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
       this.hasResumed = false;
       this.reportedProblem = undefined;
       setTimeout(() => {
+        this.options.onExit?.();
         if (!this.isStopping) this.thread = this.launch();
       }, RESTART_MS).unref();
     });

@@ -92,6 +92,7 @@ export class HistoryKeeper {
       tell: (word, memory) => (rows.isUsable || word.kind === "notice" ? tell(word, memory) : undefined),
       onTaken: (replayed) => this.onTaken(replayed),
       onGap: () => this.renewal.bridgeGap(),
+      isRepairable: true,
     });
     this.renewal = new RowsRenewal({
       ...options,

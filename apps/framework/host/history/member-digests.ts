@@ -17,7 +17,7 @@ export interface HistoryContents {
 }
 
 export function contentsOf(application: Application): Required<HistoryContents> {
-  const channels = new Set(historyOf(application).kept.map(({ channel }) => channel));
+  const channels = new Set(historyOf(application).kept.map(({ channel, storedAs = channel }) => storedAs));
   return { projections: projectionsNote(application), channels: [...channels].sort().join(",") };
 }
 

@@ -167,6 +167,11 @@ export class NodeHistory {
     return this.state.completeSince;
   }
 
+  /** Position up to which the disk has the rows; during a rebuild, the new ones. */
+  get savedPosition(): number {
+    return Math.min(this.state.storedPosition, this.state.remadePosition ?? Infinity);
+  }
+
   /** Position after which a crash would make the history replay the log; `Infinity` if it is too far behind. */
   get replayAfter(): number {
     const { storedPosition } = this.state;

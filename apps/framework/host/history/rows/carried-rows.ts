@@ -58,7 +58,7 @@ export class CarriedRows implements CarriedData {
         making,
         application: this.application,
         position: () => position,
-        leaveOutThrough: Infinity,
+        leaveOutThrough: position,
         copy: () => Promise.resolve(false),
         onProgress: () => Promise.resolve(),
         notice: this.notice,

@@ -27,23 +27,24 @@ export interface RemakeOptions {
   readonly position: () => number;
   /** Position up to which the rebuild may skip events that the log no longer has: the answering rows lack them, too. */
   readonly leaveOutThrough: number;
-  /** Copies rows from a member if the log no longer has their events. @returns false if no member has them */
+  /** Copies rows from a member if the log no longer gives their events. @returns false if no member has them */
   readonly copy: () => Promise<boolean>;
   readonly onProgress: (position: number) => Promise<void>;
   readonly notice: (text: string) => void;
 }
 
 /**
- * Result of a rebuild. `trimmed`: the log no longer goes back far enough. `halted`: a command of the log cannot be
- * applied.
+ * Result of a rebuild. `trimmed`: the log no longer goes back far enough. `differs`: this build does not reproduce its events.
+ * `halted`: a command of the log cannot be applied.
  */
-export type Remade = "made" | "trimmed" | "halted";
+export type Remade = "made" | "trimmed" | "differs" | "halted";
 
 /** Rebuilds a node's rows from its log, beside those that answer queries. */
 export async function remakeRows(options: RemakeOptions): Promise<Remade> {
   const { directory, logDirectory = directory, making, application, notice } = options;
   const services = replayableOf(compiled(application), directory);
   let machine: StateMachine | undefined;
+  let unreproduced: string | undefined;
   for (let leaveOutThrough: number | undefined; ;) {
     const history = new History(
       threadPort.openStore(making, options.format ?? historyFormatOf(application)),
@@ -58,12 +59,14 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
       do {
         machine = await takeMissedEvents({
           directory: logDirectory,
+          nodeDirectory: directory,
           application: services,
           taker: history,
           throughPosition: options.position(),
           machine,
           leaveOutThrough: leaveOutThrough ?? 0,
           notice,
+          onUnreproduced: (reason) => (unreproduced = reason),
           onProgress: () => {
             schedule.changed();
             return options.onProgress(history.taken.position);
@@ -76,7 +79,11 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
       await history.close();
     }
     if (machine !== undefined) break;
-    if (leaveOutThrough !== undefined) return "trimmed";
+    if (leaveOutThrough !== undefined) {
+      if (unreproduced === undefined) return "trimmed";
+      notice(`the history cannot be rebuilt from the log: ${unreproduced}`);
+      return "differs";
+    }
     await options.copy();
     if (!existsSync(making)) emptyHistoryDirectory(making, application); // A failed copy removes the directory.
     leaveOutThrough = options.leaveOutThrough;

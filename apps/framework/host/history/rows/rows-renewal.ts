@@ -73,16 +73,16 @@ export class RowsRenewal {
           accepts: this.losesNothing,
         }),
     });
-    if (remade === "trimmed") {
+    if (remade === "trimmed" || remade === "differs") {
       keepRows(directory, application);
-      notice(
-        "the log no longer reaches back to the first rows of the history: they remain as an earlier version wrote them",
-      );
+      const cause =
+        remade === "trimmed" ? "the log no longer reaches back to" : "this build does not reproduce";
+      notice(`${cause} the first rows of the history: they remain as an earlier version wrote them`);
     }
     return remade;
   }
 
-  /** Takes a member's rows or the backup's, when the log lacks the next events. Call it while the rows take no events. */
+  /** Takes a member's rows or the backup's, when no replay gives the next events. Call it while the rows take no events. */
   async bridgeGap(): Promise<boolean> {
     const { directory, rows, members, pause } = this.options;
     const copy = join(directory, "history-copy");

@@ -97,11 +97,14 @@ function positionOf(text: string): number {
   throw new Problem("INVALID_PARAMETER", "A position is a whole number from 1.", { field: "position" });
 }
 
+/** Causes for which this node has no state at a position, or none that this build reproduces. */
+const UNAVAILABLE: ReadonlySet<string> = new Set(["POSITION", "ANSWERS_DIFFER", "VERSION_UNSUPPORTED"]);
+
 function expect<Kind extends PastAnswer["kind"]>(
   answer: PastAnswer,
   kind: Kind,
 ): PastAnswer & { kind: Kind } {
   if (answer.kind === kind) return answer as PastAnswer & { kind: Kind };
   const { code, text } = answer as PastAnswer & { kind: "failed" };
-  throw new Problem(code === "POSITION" ? "NOT_FOUND" : "INTERNAL", text);
+  throw new Problem(UNAVAILABLE.has(code) ? "NOT_FOUND" : "INTERNAL", text);
 }

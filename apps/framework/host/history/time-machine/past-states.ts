@@ -8,16 +8,17 @@ import { type Entity, visitEntities, idOf } from "@lockstep/cluster/time-travel/
 import {
   batchAt,
   commandAt,
-  HaltedError,
   indexOf,
   machineBefore,
   type Past,
   PositionError,
   positionsOf,
   type Replayable,
+  replayTo,
 } from "@lockstep/cluster/time-travel/past";
 import { StoredPast } from "@lockstep/cluster/time-travel/stored-past";
-import { replay } from "@lockstep/cluster/state-machine/replay";
+import type { ReplayOptions } from "@lockstep/cluster/state-machine/replay";
+import { hasRetiredVersions, retiredVersionNeeded } from "@lockstep/cluster/state-machine/retired-past";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { Application } from "../../application.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
@@ -35,6 +36,8 @@ export class PastStates {
   private past: StoredPast | undefined;
   /** End of `past`. Kept, so that files which may have been damaged since are verified before they are read again. */
   private lastPosition = 0;
+  /** True if this build can replay the log from its first command. */
+  private isWhole: boolean | undefined;
   private machine: StateMachine | undefined;
   /** Entities of the kept state; undefined before the first look. */
   private entities: readonly Entity[] | undefined;
@@ -53,7 +56,12 @@ export class PastStates {
     const { first, last } = positionsOf(past.log);
     const oldest = Math.min(...past.snapshots.list.map(({ position }) => position + 1), Infinity);
     // Commands before the oldest snapshot can be read but not applied, unless the log is complete from index 1.
-    const firstPosition = past.log.firstIndex === 1 ? first : Math.max(first, oldest);
+    const fromFirst = (): StateMachine => machineBefore(past, this.replayable, 0);
+    const hasRetired = hasRetiredVersions(this.replayable.versions);
+    if (past.log.firstIndex === 1) {
+      this.isWhole ??= !hasRetired || retiredVersionNeeded(past.log, fromFirst) === undefined;
+    }
+    const firstPosition = past.log.firstIndex === 1 && this.isWhole ? first : Math.max(first, oldest);
     return { firstPosition: Math.min(firstPosition, last), lastPosition: last };
   }
 
@@ -124,13 +132,12 @@ export class PastStates {
       this.machine = machineBefore(past, this.replayable, position);
     }
     const machine = this.machine!;
-    const onOutputs: Parameters<typeof replay>[0]["onOutputs"] = (outputs, batch) => {
+    const onOutputs: ReplayOptions["onOutputs"] = (outputs, batch) => {
       if (machine.appliedPosition === position) found.push(...commandOutputs(outputs, batch));
     };
-    if (machine.appliedPosition < position) {
-      replay({ log: past.log, machine, toPosition: position, onOutputs });
-    }
-    if (machine.halt !== undefined) throw new HaltedError(machine);
+    this.machine = undefined; // A state that differs from what happened must not be kept.
+    replayTo(past, this.replayable, { machine, toPosition: position, onOutputs });
+    this.machine = machine;
     if (machine.appliedPosition < position) throw new PositionError(past, position);
     return found;
   }
