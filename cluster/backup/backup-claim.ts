@@ -26,10 +26,10 @@ import {
 import type { ObjectStore } from "./object-store.ts";
 
 export class BackupTakenError extends CodedError {
-  constructor(reason: string) {
+  constructor(reason: string, advice = "") {
     super(
       "BACKUP_TAKEN",
-      `the backup belongs to another cluster (${reason}): give --backup a new prefix or directory`,
+      `the backup belongs to another cluster (${reason}): give --backup a new prefix or directory${advice}`,
     );
   }
 }
@@ -37,7 +37,10 @@ export class BackupTakenError extends CodedError {
 /** @throws BackupTakenError */
 export function checkClusterId(owner: BackupOwner, clusterId: number): void {
   if (owner.clusterId !== clusterId) {
-    throw new BackupTakenError(`its id is ${owner.clusterId}, not ${clusterId}`);
+    throw new BackupTakenError(
+      `its id is ${owner.clusterId}, not ${clusterId}`,
+      `. If this node has lost its disk and is a member of that cluster, start it with --cluster ${owner.clusterId} instead`,
+    );
   }
 }
 

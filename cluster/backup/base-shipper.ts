@@ -31,6 +31,8 @@ export interface BaseDemand {
   /** True if only a new base makes the backup whole. */
   readonly isUrgent: boolean;
   readonly brokenMs: number;
+  /** Index that the newest base should reach at least, however recent it is. */
+  readonly wantedIndex?: number;
 }
 
 /**
@@ -61,7 +63,8 @@ export class BaseShipper {
 
   private async sendIfDue(demand: BaseDemand): Promise<KnownBase | undefined> {
     const { history, snapshots } = this.options.source;
-    const { newest, chainStart, isUrgent, brokenMs } = demand;
+    const { newest, chainStart, isUrgent, brokenMs, wantedIndex = 0 } = demand;
+    const isWanted = (newest?.index ?? 0) < wantedIndex;
     const due = snapshots.list().filter((each) => this.isDue(each, demand));
     if (due.length === 0) {
       if (isUrgent) snapshots.take();
@@ -73,7 +76,7 @@ export class BaseShipper {
     const snapshot = due.find(({ position }) => isStateOnly || position <= history.position());
     if (
       snapshot === undefined ||
-      performance.now() - this.pausedMs < (isUrgent ? URGENT_PAUSE_MS : PAUSE_MS)
+      performance.now() - this.pausedMs < (isUrgent || isWanted ? URGENT_PAUSE_MS : PAUSE_MS)
     ) {
       if (this.failure !== undefined) throw this.failure;
       return undefined;
@@ -90,10 +93,14 @@ export class BaseShipper {
     }
   }
 
-  private isDue({ index, logBytes }: SnapshotInfo, { newest, chainStart, isUrgent }: BaseDemand): boolean {
+  private isDue(
+    { index, logBytes }: SnapshotInfo,
+    { newest, chainStart, isUrgent, wantedIndex = 0 }: BaseDemand,
+  ): boolean {
     const { source } = this.options;
     if (index < Math.max(chainStart, newest?.index ?? 0)) return false;
     if (isUrgent || newest === undefined || (source.history !== undefined && !newest.hasHistory)) return true;
+    if (newest.index < wantedIndex) return index >= wantedIndex;
     const baseBytes = newest.manifest.files.reduce((sum, { bytes }) => sum + bytes, 0);
     const isOld = source.clusterTimeMs() - newest.timeMs >= DAY_MS;
     return index > newest.index && (isOld || logBytes - newest.manifest.logBytes >= baseBytes);

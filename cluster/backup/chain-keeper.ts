@@ -2,7 +2,7 @@ import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { encodeRecord, getIntact, SETUP, type VerificationFailure } from "./backup-records.ts";
 import { BackupSurvey, type Gap, type SurveyedBases } from "./backup-survey.ts";
 import { BaseShipper, type BaseShipperOptions } from "./base-shipper.ts";
-import { expire, FIRST_BASE, manifestName } from "./bases.ts";
+import { type Base, expire, FIRST_BASE, manifestName } from "./bases.ts";
 import { KEYS_FOLDER } from "./keyring-copy.ts";
 import { ChunkBuilder, type ChunkEnd, chunkName, type ReadableLog } from "./log-chunks.ts";
 import type { LogShipper } from "./log-shipper.ts";
@@ -25,6 +25,8 @@ export interface ChainKeeperOptions extends BaseShipperOptions {
 export class ChainKeeper {
   /** Why the last expiry has failed. That must not hold up a repair. */
   expiryFailure: Error | undefined;
+  /** See `BaseDemand.wantedIndex`. */
+  wantedIndex = 0;
   private readonly survey: BackupSurvey;
   private readonly shipper: BaseShipper;
   private bases: SurveyedBases | undefined;
@@ -49,6 +51,11 @@ export class ChainKeeper {
   /** Time for which the log in the backup could not be restored to its end. */
   get lagMs(): number {
     return this.brokenSinceMs === undefined ? 0 : performance.now() - this.brokenSinceMs;
+  }
+
+  /** The base at which a restore to the end begins; undefined without one, or if that is unknown. */
+  get base(): Base | undefined {
+    return this.isRefuted ? undefined : this.bases?.sufficient;
   }
 
   /** Damage that is not repaired yet. */
@@ -246,6 +253,12 @@ export class ChainKeeper {
     if (source.role() !== "leader" && newest === sufficient) return false;
     const chainStart = Math.max(bases.chainStart, this.lostIndex, newest ? 0 : log.end.chainStart);
     const isBroken = sufficient === undefined || this.isRefuted || chainStart > bases.chainStart;
-    return this.shipper.work({ newest, chainStart, isUrgent: isBroken, brokenMs: this.lagMs });
+    return this.shipper.work({
+      newest,
+      chainStart,
+      isUrgent: isBroken,
+      brokenMs: this.lagMs,
+      wantedIndex: this.wantedIndex,
+    });
   }
 }

@@ -1,4 +1,5 @@
-import type { BackupFigures } from "../client/admin-messages.ts";
+import type { BackupFigures, RetirementRequest } from "../client/admin-messages.ts";
+import { behind, readerFindings, type RetirementFindings } from "../node/administration/retirement.ts";
 import { type BackupVerification, readRecord, unlessDamage, VERIFIED } from "./backup-records.ts";
 import { ChainKeeper, type ChainKeeperOptions } from "./chain-keeper.ts";
 import { LogShipper, type LogShipperOptions } from "./log-shipper.ts";
@@ -55,6 +56,24 @@ export class ContinuousBackup {
   get problem(): string | undefined {
     const { problem, lagSeconds } = this.figures;
     return problem ?? (lagSeconds > LAG_SECONDS_MAX ? `it is ${Math.round(lagSeconds)} s behind` : undefined);
+  }
+
+  /** Has the leader send a base from after the cut, so that a restore replays no log before it. */
+  checkRetirement({ cut }: RetirementRequest): RetirementFindings {
+    const { chain } = this;
+    if (cut === undefined || this.options.source.role() !== "leader") {
+      // A follower keeps its log until it has seen that the backup has it.
+      return readerFindings("the backup, as last seen,", this.sentPosition, this.problem, cut);
+    }
+    chain.wantedIndex = cut.index;
+    const { base } = chain;
+    if (base !== undefined && base.index >= cut.index) {
+      return {
+        ...readerFindings("the backup", this.sentPosition, this.problem, cut),
+        restorePosition: base.position,
+      };
+    }
+    return behind(`the backup has no snapshot from position ${cut.position} or later`, this.problem);
   }
 
   /** True if the backup is proven to be this cluster's, so that the node may repair its files from there. */

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
-import type { Stats } from "node:fs";
+import { existsSync, readFileSync, renameSync, type Stats, writeFileSync } from "node:fs";
 import { lchown, link, mkdir, readdir, readFile, rename, rm, rmdir, stat, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { syncDirectoryLater } from "../log/disk/directory.ts";
+import { syncDirectoryLater, syncFile } from "../log/disk/directory.ts";
 import { OWNER } from "./backup-records.ts";
 import type { ListRange, ObjectStore } from "./object-store.ts";
 
@@ -16,10 +16,17 @@ const ABANDONED_MS = 60_000;
 export class DirectoryStore implements ObjectStore {
   private readonly root: string;
   /** Device and inode of the directory and of its parent, when it last held the backup. */
-  private mounted: readonly (string | undefined)[] | undefined;
+  private mounted: readonly string[] | undefined;
 
-  constructor(directory: string) {
+  /** @param notePath file in which a node keeps `mounted` for its next start, when the volume may not be there yet */
+  constructor(
+    directory: string,
+    private readonly notePath?: string,
+  ) {
     this.root = resolve(directory);
+    if (notePath === undefined || !existsSync(notePath)) return;
+    const [root, ...places] = readFileSync(notePath, "utf8").split("\n");
+    if (root === this.root) this.mounted = places;
   }
 
   async get(name: string): Promise<Uint8Array | undefined> {
@@ -82,16 +89,27 @@ export class DirectoryStore implements ObjectStore {
   private async checkMounted(): Promise<Stats | undefined> {
     const { root, mounted } = this;
     const [owner, ...folders] = await Promise.all([join(root, OWNER), root, dirname(root)].map(statOf));
-    const places = folders.map((folder) => folder && `${folder.dev} ${folder.ino}`);
-    const nearest = places[0] === undefined ? 1 : 0;
+    const places = folders.map((folder) => (folder === undefined ? "" : `${folder.dev} ${folder.ino}`));
+    const nearest = places[0] === "" ? 1 : 0;
     if (owner === undefined && mounted !== undefined && places[nearest] !== mounted[nearest]) {
+      const forget = this.notePath === undefined ? "" : `delete ${this.notePath} and `;
       throw new CodedError(
         "BACKUP_UNMOUNTED",
-        `${root} is no longer the backup's directory: mount its volume, or restart the node to begin a new backup there`,
+        `${root} is no longer the backup's directory: mount its volume. To begin a new backup there, ${forget}restart the node`,
       );
     }
+    if (owner !== undefined && places.join() !== this.mounted?.join()) this.note(places);
     this.mounted = owner && places;
     return owner;
+  }
+
+  private note(places: readonly string[]): void {
+    const { notePath, root } = this;
+    if (notePath === undefined) return;
+    const unfinished = `${notePath}.new`;
+    writeFileSync(unfinished, [root, ...places].join("\n"));
+    syncFile(unfinished);
+    renameSync(unfinished, notePath);
   }
 
   private async write<Result>(

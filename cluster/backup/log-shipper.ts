@@ -22,6 +22,7 @@ const HELP_MS = 5_000;
 const GAP_MS = 15_000;
 /** Interval at which a node checks what it believes of the store, and the leader deletes late copies of erased keys. */
 const RECHECK_MS = 60_000;
+const NO_GLANCE = { atMs: -Infinity, index: 0, position: 0 };
 
 /** Codes of the errors which say that the store is not this log's backup. */
 const REFUSALS = ["BACKUP_TAKEN", "BACKUP_AHEAD", "BACKUP_KEY", "BACKUP_UNMOUNTED"];
@@ -50,8 +51,8 @@ export class LogShipper {
   private readonly chunks: ChunkBuilder;
   /** When the store last confirmed `end`; -Infinity after anything unexpected. */
   private provenMs = -Infinity;
-  /** When a follower last saw, by a name alone, that the leader keeps up, and up to which position. */
-  private glance = { atMs: -Infinity, position: 0 };
+  /** When a follower last saw, by a name alone, that the leader keeps up, and how far. */
+  private glance = NO_GLANCE;
   /** When the backup last had all that this node had applied. */
   private completeMs = performance.now();
   private gapSinceMs: number | undefined;
@@ -64,7 +65,7 @@ export class LogShipper {
     this.chunks = new ChunkBuilder(options.source.log);
   }
 
-  /** Age of the oldest change that may be missing. A follower counts from when its next look is due. */
+  /** Age of the oldest change that may be missing. On a follower, that includes what the leader has sent since its last look. */
   get lagMs(): number {
     return Math.max(0, performance.now() - this.completeMs);
   }
@@ -89,7 +90,7 @@ export class LogShipper {
     this.doubts++;
     this.end = this.restorable = undefined;
     this.provenMs = -Infinity;
-    this.glance = { atMs: -Infinity, position: 0 };
+    this.glance = NO_GLANCE;
   }
 
   /** Checks that the store is still the same backup. */
@@ -154,7 +155,10 @@ export class LogShipper {
       if (!(await this.prove())) this.provenMs = performance.now();
       else if (this.end !== undefined && this.unsentMs() > HELP_MS) return this.send();
     }
-    this.completeMs = performance.now();
+    const unsentMs = this.unsentMs(Math.max(this.end?.index ?? 0, this.glance.index));
+    // With a trimmed batch, or no end to count from, the lag goes on from the last round that could tell.
+    const isKnown = unsentMs === 0 || (this.end !== undefined && unsentMs < Infinity);
+    if (isKnown) this.completeMs = performance.now() - unsentMs;
   }
 
   /**
@@ -170,7 +174,7 @@ export class LogShipper {
     if (index <= (this.end?.index ?? Infinity) || !isInLog) return false;
     const { ageMs, firstPosition } = this.batchAt(index);
     if (ageMs > HELP_MS) return false;
-    this.glance = { atMs: performance.now(), position: firstPosition - 1 };
+    this.glance = { atMs: performance.now(), index: index - 1, position: firstPosition - 1 };
     return true;
   }
 
@@ -186,7 +190,7 @@ export class LogShipper {
     this.owner = proof.owner;
     this.end = proof.end;
     this.confirmedMs = performance.now();
-    this.glance = { atMs: -Infinity, position: 0 };
+    this.glance = NO_GLANCE;
     this.sentKeys = undefined;
     this.provenMs = performance.now();
     return true;
@@ -241,10 +245,10 @@ export class LogShipper {
     return true;
   }
 
-  /** Returns the age of the first applied batch after `end`: 0 without one, Infinity if it is trimmed. */
-  private unsentMs(): number {
+  /** Returns the age of the first applied batch after an index: 0 without one, Infinity if it is trimmed. */
+  private unsentMs(afterIndex: number = this.end?.index ?? 0): number {
     const { source } = this.options;
-    const next = (this.end?.index ?? 0) + 1;
+    const next = afterIndex + 1;
     if (next > source.applied().index) return 0;
     if (next < source.log.firstIndex) return Infinity;
     return Math.max(1, this.batchAt(next).ageMs);

@@ -6,6 +6,7 @@ import type { NodeState } from "../node/node-state.ts";
 import type { ServedClient } from "./served-client.ts";
 import { MESSAGE_HEADER_BYTES } from "../log/batches/batch.ts";
 import type { PersonalData } from "../personal/personal-data.ts";
+import type { QueryProgress } from "../state-machine/state-machine-queries.ts";
 
 interface PendingQuery extends PendingRead {
   readonly client: ServedClient;
@@ -13,6 +14,8 @@ interface PendingQuery extends PendingRead {
   /** Copy of the message. */
   readonly message: Uint8Array;
   readonly view: DataView;
+  /** Next slice of a query that has begun. */
+  rest?: () => QueryProgress;
 }
 
 /** Read that waits until everything is applied that was committed when it arrived. */
@@ -32,7 +35,9 @@ interface PendingRead {
 export interface QueryHost {
   /** Asks the leader for the index up to which a linearizable read must see the log. */
   readIndex(request: number): void;
-  runQuery(view: DataView, length: number, principalId: number, roles: number): Uint8Array;
+  runQuery(view: DataView, length: number, principalId: number, roles: number): QueryProgress;
+  /** True while a new log has not yet raised a service beyond the versions that the build has retired. */
+  awaitsActivation?(): boolean;
   /** Undefined if no service has personal fields. */
   readonly personal?: Pick<PersonalData, "lacksKeysFor" | "keeper"> | undefined;
 }
@@ -152,8 +157,10 @@ export class PendingQueries {
     if (this.waitingForPresent.length > 0) this.tellPresent();
     if (this.waiting.length === 0) return;
     const { appliedIndex, appliedPosition, nowMs, haltedReason } = this.nodeState;
+    const isEarly = this.host.awaitsActivation?.() === true;
     const served = new Set<number>();
     let bytes = 0;
+    let sliced: PendingQuery | undefined;
     this.waiting = this.waiting.filter((query) => {
       const { client, header } = query;
       if (client.closed) return false;
@@ -165,7 +172,7 @@ export class PendingQueries {
         this.giveUp(query, appliedPosition);
         return false;
       }
-      if (query.index > appliedIndex || header.minPosition > appliedPosition) return true;
+      if (isEarly || query.index > appliedIndex || header.minPosition > appliedPosition) return true;
       if (
         query.message.length >= MESSAGE_HEADER_BYTES &&
         this.host.personal?.lacksKeysFor(query.view, 0) === true
@@ -174,14 +181,20 @@ export class PendingQueries {
         if (failure !== undefined) this.finish(client, header, Outcome.Overloaded, failure);
         return failure === undefined;
       }
-      if (bytes >= limits.answeringBytesMax) {
+      if (bytes >= limits.answeringBytesMax || (query.rest !== undefined && sliced !== undefined)) {
         this.isBehind = true;
         return true;
       }
-      bytes += this.run(query, appliedPosition);
+      if (query.rest !== undefined) sliced = query;
       served.add(header.principalId);
-      return false;
+      const sentBytes = this.run(query, appliedPosition);
+      bytes += sentBytes ?? 0;
+      if (sentBytes === undefined) this.isBehind = true;
+      return sentBytes === undefined;
     });
+    // However many searches run, a turn has one slice, and they take turns.
+    const at = sliced === undefined ? -1 : this.waiting.indexOf(sliced);
+    if (at >= 0) this.waiting.push(...this.waiting.splice(at, 1));
     this.countOf.clear();
     for (const { header } of this.waiting) {
       this.countOf.set(header.principalId, (this.countOf.get(header.principalId) ?? 0) + 1);
@@ -198,22 +211,29 @@ export class PendingQueries {
     for (const { onPresent } of reached) onPresent();
   }
 
-  /** @returns the size of the answer in bytes */
-  private run(query: PendingQuery, appliedPosition: number): number {
+  /** @returns the size of the answer in bytes; undefined if the query needs another slice */
+  private run(query: PendingQuery, appliedPosition: number): number | undefined {
     const { header, client, view, message } = query;
-    const reply = this.host.runQuery(view, message.byteLength, header.principalId, header.roles);
+    const reply =
+      query.rest?.() ?? this.host.runQuery(view, message.byteLength, header.principalId, header.roles);
+    if (typeof reply === "function") {
+      query.rest = reply;
+      return undefined;
+    }
     client.send(encodeQueryReply(header.queryId, appliedPosition, Outcome.Replied, reply));
     return reply.byteLength;
   }
 
   /** Answers a query whose deadline has passed. */
-  private giveUp({ client, header, index }: PendingQuery, appliedPosition: number): void {
+  private giveUp({ client, header, index, rest }: PendingQuery, appliedPosition: number): void {
     const { minPosition } = header;
     if (index === Infinity) {
       this.finish(client, header, Outcome.NoLeader, "no leader confirmed the read in time");
     } else if (minPosition > appliedPosition) {
       const reason = `position ${appliedPosition} is applied here, ${minPosition} is not yet`;
       this.finish(client, header, Outcome.Overloaded, reason);
+    } else if (rest !== undefined) {
+      this.finish(client, header, Outcome.Overloaded, "the search did not end in time: ask for it in pages");
     } else this.finish(client, header, Outcome.Overloaded, "it timed out in the queue");
   }
 

@@ -34,6 +34,7 @@ export type AdminRequest =
   | { readonly ask: "activateVersion"; readonly version: number; readonly service?: string }
   /** Removes an extension with its state and timers, for good; answered when it is gone. */
   | { readonly ask: "removeService"; readonly service: string }
+  | RetirementRequest
   /**
    * Makes all members take a snapshot. The leader answers when its own is verified; with `position`, any member answers
    * about the snapshot there.
@@ -77,6 +78,7 @@ export type AdminReply =
   | { readonly members: readonly MemberStatus[]; readonly lastIndex: number }
   | { readonly snapshot: SnapshotFacts }
   | { readonly versions: VersionReport }
+  | { readonly retirement: RetirementReport }
   | { readonly effects: EffectList }
   /** With `lastId`, more effects may be selected behind it. */
   | { readonly changed: { readonly count: number; readonly lastId?: number } }
@@ -189,6 +191,38 @@ export interface ServiceVersions extends ServiceVersionStatus {
   readonly possible: number;
   /** Highest version that the build of each connected member supports, by the member's number. */
   readonly supported: Readonly<Record<string, number>>;
+}
+
+/** Asks a member what still needs the versions of a service up to this one. Without `cut`, it changes nothing. */
+export interface RetirementRequest {
+  readonly ask: "retireVersion";
+  readonly service: string;
+  readonly version: number;
+  /** Makes the member do what it can to do without the log before the cut. */
+  readonly cut?: LogCut;
+}
+
+/** The end of the log that a build with a retired version cannot replay. */
+export interface LogCut {
+  /** A batch after which no command needs the version. Snapshots must be later, and the log must begin after it. */
+  readonly index: number;
+  /** Position of a later snapshot. A reader of events that has not reached it would need an earlier one. */
+  readonly position: number;
+}
+
+export interface RetirementReport {
+  /** Only the leader knows about the backup and the log's servers. */
+  readonly isLeader: boolean;
+  readonly obstacles: readonly RetirementObstacle[];
+  /** Position from which the continuous backup restores without the log before the cut. */
+  readonly restorePosition?: number | undefined;
+}
+
+export interface RetirementObstacle {
+  /** What needs the version, and what to do about it. */
+  readonly text: string;
+  /** What ends it: the node's work in the background, two more snapshots, or the operator. */
+  readonly endedBy: "node" | "snapshots" | "operator";
 }
 
 export interface MemberVersion {

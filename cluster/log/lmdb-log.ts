@@ -63,6 +63,9 @@ export class LmdbLog extends StoredLog implements LogStore {
   /** First index whose hash is in memory. */
   private hashesFrom: number;
 
+  /** Segment that takes no more batches, although it is not full. */
+  private endedSegment: LiveSegment | undefined;
+
   /** Batches appended, and not yet in a transaction. */
   private queue: Pending[] = [];
   private inFlight: Pending[] = [];
@@ -212,6 +215,11 @@ export class LmdbLog extends StoredLog implements LogStore {
     return this.firstIndex;
   }
 
+  endSegment(index: number): void {
+    const { current } = this.segments;
+    if (current !== undefined && current.previous.index < index) this.endedSegment = current;
+  }
+
   restartBehind(point: LogPoint): void {
     this.assertAhead(point);
     this.mark.beginBehind({ ...point }, this.segments.upcomingNumber);
@@ -300,6 +308,7 @@ export class LmdbLog extends StoredLog implements LogStore {
     let live = segments.current;
     if (
       live === undefined ||
+      live === this.endedSegment ||
       live.bytes + bytes > limits.segmentBytesMax ||
       live.lastIndex - live.previous.index >= limits.segmentBatchesMax
     ) {

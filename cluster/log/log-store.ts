@@ -87,6 +87,12 @@ export interface LogStore {
   trimBefore(index: number): number;
 
   /**
+   * Makes the next batch begin a new segment, if the present one holds batches up to `index`: they can then be trimmed
+   * before it is full. Absent in a log without segments.
+   */
+  endSegment?(index: number): void;
+
+  /**
    * Drops every batch: the log continues behind `point`, which is that of a verified, durable snapshot and the new
    * high-water mark. Durable when it returns; a crash before leaves the log as it was. Appended batches that were not
    * yet reported durable never will be.

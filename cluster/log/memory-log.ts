@@ -209,7 +209,7 @@ export class MemoryLog extends StoredLog implements LogStore {
 
   private enqueue(index: number, batches: readonly Uint8Array[]): void {
     assert(!this.stopped);
-    const copies = batches.map((bytes) => Uint8Array.from(bytes));
+    const copies = batches.map((bytes) => new Uint8Array(bytes));
     for (const copy of copies) {
       const batch = this.batch.wrap(copy);
       this.assertNext(batch);

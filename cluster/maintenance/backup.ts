@@ -2,14 +2,13 @@ import { join } from "node:path";
 import { CarriedAnswers } from "./carried-answers.ts";
 import type { CarriedData } from "./carried-data.ts";
 import { NewDataDirectory } from "./data-directory.ts";
-import { AnswerComparison } from "../consistency/answer-comparison.ts";
+import { ReplayComparison } from "../consistency/replay-comparison.ts";
 import { ANSWERS_NAME, StoredAnswers } from "../consistency/answer-files.ts";
 import { copyConfirmedSettings } from "../consistency/confirmed-settings.ts";
 import { LogReader } from "../log/log-reader.ts";
 import { NO_IDENTITY } from "../log/log-store.ts";
 import { type StoredNodeState, StateFile } from "../log/disk/state-file.ts";
 import { restore } from "../node/node-recovery.ts";
-import { replay } from "../state-machine/replay.ts";
 import type { Skips } from "../state-machine/tables/skips.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
@@ -147,18 +146,16 @@ export async function readBack(
       log.lastIndex,
     );
     const batches = log.lastIndex - machine.appliedIndex;
-    const answers = new AnswerComparison(new StoredAnswers(join(directory, ANSWERS_NAME)), log);
+    const notes = new StoredAnswers(join(directory, ANSWERS_NAME));
     let differs = false;
-    replay({
-      log,
+    new ReplayComparison({ log, notes }).replay({
       machine,
-      onOutputs(outputs, batch) {
-        onBatch?.(machine);
-        const difference = differs ? undefined : answers.compare(batch, outputs);
-        if (difference === undefined) return;
+      onOutputs: () => onBatch?.(machine),
+      onDifference({ position }) {
+        if (differs) return;
         differs = true;
         notice(
-          `this build answers position ${difference.position} differently: restore with the build that the node ran`,
+          `this build answers position ${position} differently: restore with the build that the node ran`,
         );
       },
     });

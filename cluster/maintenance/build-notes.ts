@@ -22,6 +22,8 @@ export interface Build {
 export interface BuildNote extends Build {
   /** Index behind which this build applied the batches, until the next note. */
   readonly afterIndex: number;
+  /** True if an operator has restored with this build although it answers the earlier log otherwise. */
+  readonly isAccepted?: boolean;
   /** Wall clock, for display. */
   readonly startedAt: string;
 }
@@ -63,7 +65,12 @@ export function isSameBuild(one: Build, other: Build): boolean {
  * Describes the differences; empty when there are none. A newer runtime makes no other build: models are the same on
  * all.
  */
-export function buildDifferences(one: Build, other: Build): string[] {
+export function buildDifferences(
+  one: Build,
+  other: Build,
+  nameOf?: (schemaId: number) => string | undefined,
+): string[] {
+  const named = (id: number): string => nameOf?.(id) ?? `${id}`;
   const found: string[] = [];
   if (one.commit !== other.commit) found.push(`commit ${one.commit}, not ${other.commit}`);
   else if (one.code !== undefined && other.code !== undefined && one.code !== other.code) {
@@ -74,9 +81,9 @@ export function buildDifferences(one: Build, other: Build): string[] {
   const isIn = ({ contracts }: Build, id: number): boolean =>
     contracts.some(({ schemaId }) => schemaId === id);
   const edited = differing.filter((id) => isIn(one, id) && isIn(other, id));
-  if (edited.length > 0) found.push(`another edition of contract ${edited.join(", ")}`);
+  if (edited.length > 0) found.push(`another edition of contract ${edited.map(named).join(", ")}`);
   for (const id of differing.filter((each) => !edited.includes(each))) {
-    found.push(isIn(one, id) ? `the additional service ${id}` : `no service ${id}`);
+    found.push(isIn(one, id) ? `the additional service ${named(id)}` : `no service ${id}`);
   }
   return found;
 }

@@ -78,6 +78,14 @@ export class NewDataDirectory {
     this.log.restartBehind(point);
   }
 
+  /** Moves all batches so far to the archive. @throws LogWriteError */
+  async archiveAll(): Promise<void> {
+    const { log } = this;
+    if (log.lastIndex < log.firstIndex) return;
+    await this.writes.until(() => log.durableIndex === log.lastIndex);
+    log.restartBehind({ index: log.lastIndex, term: log.lastTerm, hash: log.lastHash });
+  }
+
   /** Waits until the disk has taken most of the appended batches. @throws LogWriteError */
   room(): Promise<void> {
     return this.writes.until(() => this.log.pendingBytes < PENDING_BYTES_MAX);

@@ -3,6 +3,7 @@ import { batchPrefix } from "../log/batches/batch-prefix.ts";
 import { recoveredClusterId } from "../members/cluster-id.ts";
 import { CarriedAnswers } from "./carried-answers.ts";
 import type { CarriedData } from "./carried-data.ts";
+import { StoppedLog } from "./compared-logs.ts";
 import { ContinuedLog } from "./continued-log.ts";
 import { NewDataDirectory } from "./data-directory.ts";
 import { noteRestore } from "./restore-note.ts";
@@ -15,13 +16,13 @@ import {
   type RestoreTarget,
 } from "./restore-point.ts";
 import { copyConfirmedSettings } from "../consistency/confirmed-settings.ts";
-import { DirectoryLock } from "../log/disk/directory-lock.ts";
-import { LogReader } from "../log/log-reader.ts";
+import type { LogReader } from "../log/log-reader.ts";
 import type { LogStore } from "../log/log-store.ts";
 import type { KnownConfiguration } from "../members/membership.ts";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
 import { SnapshotCorruptError } from "../snapshots/snapshot-errors.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
+import { retiredVersionNeeded } from "../state-machine/retired-past.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
 import { StateFormatError } from "../state-machine/state-bytes.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
@@ -29,7 +30,7 @@ import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { carryKeyrings } from "../personal/stored-keys.ts";
 
 const READ_BYTES = 1_048_576;
-/** Configuration of the new cluster: its founder alone, whatever the old one had become. */
+/** Configuration of the new cluster: its founders alone, whatever the old one had become. */
 const AS_BOOTSTRAPPED: KnownConfiguration = { index: 0, configuration: EMPTY_CONFIGURATION, members: [] };
 
 /** Point-in-time recovery: more log than the directory has, or less. */
@@ -38,6 +39,16 @@ export interface RecoveryReach {
   readonly archives?: readonly string[] | undefined;
   /** Default: the end of the log. */
   readonly target?: RestoreTarget | undefined;
+}
+
+/** The cluster that a recovery makes, and one of its nodes. */
+export interface NewMember {
+  readonly clusterId: number;
+  readonly nodeId: number;
+  /** Numbers of all its voters. */
+  readonly founders: readonly number[];
+  /** True if the old cluster has provably acknowledged nothing more, and never will: then no ids jump, and no effects pause. */
+  readonly isLossless: boolean;
 }
 
 /** Content of a disk, for the operator's decision whether to make a cluster of it. */
@@ -78,7 +89,8 @@ export class ForcedRecovery {
 
   private constructor(
     private readonly directory: string,
-    private readonly lock: DirectoryLock,
+    /** Set if this recovery has opened the directory, and so closes it. */
+    private owned: StoppedLog | undefined,
     private readonly reader: LogReader,
     private readonly snapshots: StoredSnapshots,
     private readonly archives: readonly string[],
@@ -110,15 +122,25 @@ export class ForcedRecovery {
    * @throws DirectoryInUseError, LogCorruptError, CodedError FORCED_RECOVERY, RESTORE_SOURCE or RESTORE_TARGET,
    *   ENOENT when there is no node's data
    */
-  static async open(
-    directory: string,
+  static async open(directory: string, reach: RecoveryReach = {}): Promise<ForcedRecovery> {
+    const stopped = await StoppedLog.open(directory);
+    try {
+      const recovery = await ForcedRecovery.of(stopped, reach);
+      recovery.owned = stopped;
+      return recovery;
+    } catch (error) {
+      await stopped.close();
+      throw error;
+    }
+  }
+
+  /** As `open`, for a log that the caller has opened, and closes. */
+  static async of(
+    { directory, reader }: StoppedLog,
     { archives = [], target }: RecoveryReach = {},
   ): Promise<ForcedRecovery> {
-    const lock = await DirectoryLock.acquire(directory, "read");
-    let reader: LogReader | undefined;
     let log: ContinuedLog | undefined;
     try {
-      reader = await LogReader.open(directory);
       const reasons: string[] = [];
       const snapshots = new StoredSnapshots(directory, (reason) => reasons.push(reason));
       const usable = reader.firstIndex === 1 ? [] : snapshotsFor(reader, snapshots);
@@ -135,11 +157,9 @@ export class ForcedRecovery {
       }
       log = await ContinuedLog.open(reader, archives);
       const range = restoreRangeOf(log, usable, target);
-      return new ForcedRecovery(directory, lock, reader, snapshots, archives, log, range);
+      return new ForcedRecovery(directory, undefined, reader, snapshots, archives, log, range);
     } catch (error) {
       log?.close();
-      await reader?.close();
-      await lock.release();
       throw error;
     }
   }
@@ -148,6 +168,7 @@ export class ForcedRecovery {
    * @param into directory to create; it appears when everything in it is durable
    * @param random returns an integer in [0, bound)
    * @param makeMachine makes a machine of the same services, for a snapshot of the new cluster
+   * @param hasRetired true if the services have retired versions, so that the log's beginning may be of no use to them
    * @returns the id of the new cluster
    * @throws DirectoryTakenError, LogWriteError, SnapshotCorruptError
    */
@@ -156,30 +177,43 @@ export class ForcedRecovery {
     random: (bound: number) => number,
     makeMachine: (clusterId: number) => StateMachine,
     carried?: CarriedData,
+    hasRetired: boolean = false,
   ): Promise<number> {
+    const { nodeId } = this.plan;
+    const clusterId = recoveredClusterId(this.plan.clusterId, random);
+    const member = { clusterId, nodeId, founders: [nodeId], isLossless: false };
+    await this.makeMember(into, member, makeMachine, carried, hasRetired);
+    return clusterId;
+  }
+
+  /** Makes the directory of one member of a new cluster, as `run` does for its only one. All members get the same log. */
+  async makeMember(
+    into: string,
+    { clusterId, nodeId, founders, isLossless }: NewMember,
+    makeMachine: (clusterId: number) => StateMachine,
+    carried: CarriedData | undefined,
+    hasRetired: boolean,
+  ): Promise<void> {
     const { reader, directory, plan } = this;
-    const { nodeId, hardState } = reader.state;
-    const clusterId = recoveredClusterId(reader.state.clusterId, random);
+    const { hardState } = reader.state;
     const target = await NewDataDirectory.make(into, { clusterId, nodeId });
     try {
-      await this.copyLog(target, clusterId, makeMachine);
+      await this.copyLog(target, clusterId, makeMachine, hasRetired);
       copyConfirmedSettings(directory, target.unfinished);
       carryKeyrings([directory, ...this.archives], target.unfinished);
-      noteRestore(target.unfinished, plan.lastPosition);
-      await target.finish(hardState.term, { incarnation: 1, founders: [nodeId] }, async () => {
+      if (!isLossless) noteRestore(target.unfinished, plan.lastPosition);
+      await target.finish(hardState.term, { incarnation: 1, founders }, async () => {
         if (carried !== undefined) await this.carry(carried, target.unfinished);
       });
     } catch (error) {
       await target.abandon();
       throw error;
     }
-    return clusterId;
   }
 
   async close(): Promise<void> {
     this.log.close();
-    await this.reader.close();
-    await this.lock.release();
+    await this.owned?.close();
   }
 
   /** Oldest first. */
@@ -194,6 +228,7 @@ export class ForcedRecovery {
     target: NewDataDirectory,
     clusterId: number,
     makeMachine: (clusterId: number) => StateMachine,
+    hasRetired: boolean,
   ): Promise<void> {
     const { log } = target;
     const { reader, range } = this;
@@ -216,22 +251,37 @@ export class ForcedRecovery {
     };
     if (reader.firstIndex > 1) target.beginBehind({ ...reader.base });
     let canStart = reader.firstIndex === 1;
+    let retired =
+      canStart && hasRetired ? this.retiredAfter(() => makeMachine(reader.state.clusterId)) : undefined;
+    if (retired !== undefined) canStart = false;
     for (const snapshot of carried) {
       await copyThrough(snapshot.index);
       const machine = makeMachine(clusterId);
       try {
-        this.snapshots.load(snapshot, machine);
+        const needed = this.retiredAfter(() => (this.snapshots.load(snapshot, machine), machine));
+        retired = needed ?? retired;
+        if (needed !== undefined) continue;
       } catch (error) {
         const isUnusable = error instanceof SnapshotCorruptError || error instanceof StateFormatError;
         if (isUnusable && (canStart || snapshot !== carried.at(-1))) continue;
         throw error;
       }
+      // Neither this node's start nor a member that joins it may apply the log that needs a retired version.
+      if (retired !== undefined && !canStart) await target.archiveAll();
       machine.logBytes -= droppedBytes; // As on a member that replays the new log.
       target.addSnapshot(machine, { term: log.lastTerm, hash: log.lastHash, membership: AS_BOOTSTRAPPED });
       canStart = true;
     }
+    if (retired !== undefined && !canStart) throw retired;
     await copyThrough(range.end.index);
     answers.finish();
+  }
+
+  /** Returns the error with which a replay from this state to the restore's end would stop at a retired version. */
+  private retiredAfter(makeMachine: () => StateMachine): Error | undefined {
+    const { log, reader, range } = this;
+    const restored = { firstIndex: reader.firstIndex, lastIndex: range.end.index, read: log.read.bind(log) };
+    return retiredVersionNeeded(restored, makeMachine);
   }
 
   /** Brings the data as far as the directory's own log tells the same story as the new one, and then to the end. */

@@ -1,4 +1,5 @@
 import { renameSync, rmSync } from "node:fs";
+import { ReplayComparison } from "../consistency/replay-comparison.ts";
 import { syncDirectory } from "../log/disk/directory.ts";
 import { LogReader } from "../log/log-reader.ts";
 import {
@@ -9,7 +10,8 @@ import {
 } from "../snapshots/snapshot-file.ts";
 import { readHead, writeSnapshot } from "../snapshots/snapshot-format.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
-import { findSkips, replay } from "../state-machine/replay.ts";
+import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
+import { findSkips } from "../state-machine/replay.ts";
 import type { Skips } from "../state-machine/tables/skips.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { OtherBuildError } from "./other-build-error.ts";
@@ -30,7 +32,7 @@ export async function rewriteSnapshot(
   snapshot: SnapshotInfo,
   makeMachine: (skips: Skips) => StateMachine,
 ): Promise<SnapshotInfo> {
-  const { index, outputDigest } = snapshot;
+  const { index } = snapshot;
   const path = snapshotPath(snapshotDirectory(directory), index);
   const log = await LogReader.open(directory);
   try {
@@ -42,8 +44,10 @@ export async function rewriteSnapshot(
       );
     }
     const machine = makeMachine(findSkips(log, index));
-    replay({ log, machine, toIndex: index });
-    if (machine.appliedIndex !== index || machine.outputs.digest !== outputDigest) {
+    const snapshots = Object.assign(new StoredSnapshots(directory, () => {}), { list: [snapshot] });
+    const comparison = new ReplayComparison({ log, snapshots });
+    comparison.replay({ machine, toIndex: index, onDifference() {} });
+    if (comparison.agreed.length === 0) {
       throw new OtherBuildError(
         path,
         `${UNREADABLE}, and it does not answer all commands as that one did`,

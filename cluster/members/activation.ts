@@ -44,6 +44,8 @@ interface ActivationParts {
   readonly activeVersion: () => number;
   /** Services and their versions at the applied index. */
   readonly services: () => readonly ServedService[];
+  /** True if this node's build has retired that version of a service. Default: it has retired none. */
+  readonly hasRetired?: (schemaId: number, version: number) => boolean;
 }
 
 /** Schema id of all services together. */
@@ -159,6 +161,11 @@ export class Activation {
     return this.stepsTo(({ schemaId }) => Math.min(...builds.map((build) => supportedBy(build, schemaId))));
   }
 
+  /** Steps to the highest versions of this node's build, whatever the other voters support. */
+  get ownSteps(): readonly VersionStep[] {
+    return this.stepsTo(({ schemaId }) => supportedBy(this.parts.build, schemaId), this.each);
+  }
+
   /**
    * Returns the steps that activate a version that is not refused.
    *
@@ -191,6 +198,13 @@ export class Activation {
       return {
         code: "VERSION_NOT_HIGHER",
         message: `version ${active}${ofName} is active, and no version can be lowered: version ${version} is not activated`,
+      };
+    }
+    const retired = raised.find((one) => this.hasRetired(one, this.goalOf(one, version, schemaId)));
+    if (retired !== undefined) {
+      return {
+        code: "VERSION_UNSUPPORTED",
+        message: `the leader's build has retired version ${version} of ${retired.name}: lockstep upgrade lists the version to activate`,
       };
     }
     const unmet = raised
@@ -229,11 +243,29 @@ export class Activation {
     return undefined;
   }
 
+  /** Explains why this node's build has no service of this name. Members announce their services by schema id alone. */
+  whyUnknown(name: string): string {
+    const known = `there are ${this.counted.map((one) => one.name).join(", ")}`;
+    const isOwn = ({ schemaId }: { readonly schemaId: number }): boolean =>
+      this.parts.build.fingerprints.some((own) => own.schemaId === schemaId);
+    const others = [...this.announced].flatMap(([nodeId, build]) =>
+      build.fingerprints.every(isOwn) ? [] : nodeId,
+    );
+    if (others.length === 0) return `the leader's build has no service called ${name}; ${known}`;
+    const builds =
+      others.length === 1
+        ? `build of node ${others[0]} has`
+        : `builds of nodes ${others.sort((a, b) => a - b).join(", ")} have`;
+    return (
+      `the build of the leader, node ${this.parts.nodeId}, lacks ${name}, and the ${builds} more services: ` +
+      "install the new build on all nodes first"
+    );
+  }
+
   /** Returns the step that removes an extension. Every build that runs an extension can remove it. */
   removal(name: string): VersionStep | ActivationRefusal {
-    const isOptional = this.parts
-      .services()
-      .some(({ service }) => service.name === name && service.optional !== undefined);
+    const optional = this.parts.services().find(({ service }) => service.name === name)?.service.optional;
+    const isOptional = optional !== undefined && optional.isPermanent !== true;
     const one = this.each.find((each) => each.name === name);
     const from = one === undefined ? NOT_ADDED : this.atLogEnd(one);
     if (isOptional && from !== NOT_ADDED && from !== REMOVED) {
@@ -312,13 +344,24 @@ export class Activation {
     let goal = Math.min(version, supportedBy(this.parts.build, one.schemaId));
     if (askedId !== ALL) return goal;
     while (goal > one.active && this.unmetNeed(one, goal, version, ALL) !== undefined) goal--;
-    return goal;
+    return this.hasRetired(one, goal) ? one.active : goal;
   }
 
-  private stepsTo(goalOf: (one: CountedService) => number): readonly VersionStep[] {
-    const steps = this.counted.map((one): VersionStep => {
-      const from = this.atLogEnd(one);
-      return { schemaId: one.schemaId, from, version: Math.max(from, goalOf(one)) };
+  private hasRetired({ schemaId }: CountedService, version: number): boolean {
+    return this.parts.hasRetired?.(schemaId, version) === true;
+  }
+
+  private stepsTo(
+    goalOf: (one: CountedService) => number,
+    counted: readonly CountedService[] = this.counted,
+  ): readonly VersionStep[] {
+    const steps = counted.map((one): VersionStep => {
+      const [from, goal] = [this.atLogEnd(one), goalOf(one)];
+      return {
+        schemaId: one.schemaId,
+        from,
+        version: this.hasRetired(one, goal) ? from : Math.max(from, goal),
+      };
     });
     const raised = steps.filter(({ from, version }) => version > from);
     // Where one number counted all services, the log states which version each had: a replay cannot know it otherwise.

@@ -45,7 +45,7 @@ export class LeaderTasks {
       logger.info({ position: restoredPosition }, "the cluster was restored: ids jump beyond the lost ones");
       builder.addOwn(encodeRestored(1 + this.parts.random(2 ** 30)));
     }
-    this.activateWhatMayBe();
+    this.activateWhatMayBe(nowMs);
   }
 
   /**
@@ -80,7 +80,7 @@ export class LeaderTasks {
     }
     if (this.isNewLog || nowMs - this.activationCheckedMs >= ACTIVATION_CHECK_MS) {
       this.activationCheckedMs = nowMs;
-      this.activateWhatMayBe();
+      this.activateWhatMayBe(nowMs);
     }
     if (this.isTimerDue(machine, timeUs)) builder.addOwn(encodeTimePassed());
   }
@@ -94,15 +94,23 @@ export class LeaderTasks {
    * Activates versions that all voters support. A log without commands begins with the highest versions, because no
    * older build needs to continue it.
    */
-  private activateWhatMayBe(): void {
+  private activateWhatMayBe(nowMs: number): void {
     const { isNewLog } = this;
-    const { activate, activation, builder, logger } = this.parts;
+    const { activate, activation, applier, builder, logger } = this.parts;
     if (activate !== "auto" && !isNewLog) return;
-    const steps = isNewLog ? activation.initialSteps : activation.possibleSteps;
+    // A build that has retired a service's first version can apply no other command before these.
+    const isForced = isNewLog && applier.machine.services.retired !== undefined;
+    if (isForced && this.isMeetingVoters(nowMs)) return;
+    const steps = isForced
+      ? activation.ownSteps
+      : isNewLog
+        ? activation.initialSteps
+        : activation.possibleSteps;
     if (steps.length === 0) return;
     activation.onProposed(steps);
     logger.info({ steps }, "the voters support higher versions of services: they are activated");
-    for (const step of steps) builder.addOwn(encodeVersionStep(step));
+    if (isForced) builder.addOwnFirst(steps.map(encodeVersionStep));
+    else for (const step of steps) builder.addOwn(encodeVersionStep(step));
   }
 
   /** True if a timer is due and no command that would fire it is under way. */

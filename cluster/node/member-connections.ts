@@ -1,5 +1,6 @@
 import type { LogStore } from "../log/log-store.ts";
 import { SharedLogPeers, withoutPromises } from "../shared-log/shared-log-peers.ts";
+import { logFingerprintOf } from "../transport/peers/peer-greeting.ts";
 import { TcpPeers } from "../transport/peers/peer-tcp.ts";
 import type { Node } from "./node.ts";
 import type { Logger } from "./ports.ts";
@@ -55,6 +56,7 @@ function peersOf(
     members,
     versionMax: options.version ?? 1,
     fingerprints: options.contracts ?? [],
+    log: logFingerprintOf(sharedLog && (sharedLog.name ?? "")),
     onMessage: isShared
       ? (message, wallUs): void => agreement().receive(message, wallUs)
       : (message, wallUs): void => node().inbox.onMessage(message, wallUs),

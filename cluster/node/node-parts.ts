@@ -38,6 +38,8 @@ import { NodeReport } from "./administration/node-report.ts";
 import { NodeState } from "./node-state.ts";
 import { PastStates } from "./administration/past-states.ts";
 import { SteadyLoad } from "./steady-load.ts";
+import { stateQueries } from "./state-queries.ts";
+import { SlowTurns } from "./watches/slow-turns.ts";
 import { StageWatch } from "./watches/stage-watch.ts";
 import { KeyAssignment } from "../personal/key-assignment.ts";
 import { KeyringKeeper } from "../personal/keyring-keeper.ts";
@@ -87,6 +89,7 @@ export interface NodeParts extends NodeCore {
   /** Measures where the time of commands goes while this node leads. */
   readonly stages: StageWatch;
   readonly steady: SteadyLoad;
+  readonly slowTurns: SlowTurns;
 }
 
 /** Functions of the loop that the parts call. */
@@ -166,6 +169,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     isChanging: () => raft.isChangePending,
     activeVersion: () => applier.machine.version,
     services: () => applier.machine.services.all,
+    hasRetired: (schemaId, version) => applier.machine.services.find(schemaId)?.hasRetired(version) === true,
   });
   const isConnected = (other: number): boolean => activation.buildOf(other) !== undefined;
   const majority = new MajorityWatch({
@@ -225,13 +229,17 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
       nowMs,
     });
   const egress = new Egress(events, personal);
+  const slowTurns = new SlowTurns(
+    () => clock.monotonicUs(),
+    options.logger,
+    () => applier.machine.services,
+  );
   const queries = new PendingQueries(
     nodeState,
     {
       readIndex: (request) => raft.readIndex(request),
-      runQuery: (view, length, principalId, roles) =>
-        personal?.query(view, length, principalId, roles) ??
-        applier.machine.query(view, 0, length, principalId, roles),
+      runQuery: stateQueries(applier, personal, slowTurns),
+      awaitsActivation: () => applier.machine.services.retired !== undefined,
       personal,
     },
     clock.wallUs(),
@@ -362,6 +370,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     consistency,
     leaderTasks,
     snapshotTransfer,
+    slowTurns,
     steady: new SteadyLoad({ ...core, ingress, queries }, options.steadyBatches),
   };
 

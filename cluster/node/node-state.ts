@@ -77,6 +77,11 @@ export class NodeState {
     return (this.required = undefined);
   }
 
+  /** Reason why this node cannot follow a shared log. It then names no leader, and so is not ready. */
+  get logProblem(): string | undefined {
+    return this.parts.peers.problem;
+  }
+
   /** Reason why the disk has no room for commands; `undefined` if it has. */
   get shortage(): string | undefined {
     return this.parts.space?.shortage;
@@ -119,7 +124,7 @@ export class NodeState {
   /** Number 0 and an empty address stand for no leader. */
   leader(): Leader {
     const { raft, members } = this.parts;
-    const isNone = this.isStopping || (raft.isLeader && !this.isLeader);
+    const isNone = this.isStopping || (raft.isLeader ? !this.isLeader : this.logProblem !== undefined);
     const leaderId = isNone ? 0 : memberOf(raft.leader);
     return { leaderId, leaderAddress: members.membership.addressOf(leaderId)?.clientAddress ?? "" };
   }

@@ -104,7 +104,9 @@ export class Node {
     this.isPollDue = false;
     this.isInTurn = true;
     try {
+      this.slowTurns.begin();
       this.turn();
+      this.slowTurns.end();
     } catch (error) {
       this.fail(error);
     }
@@ -426,7 +428,9 @@ export class Node {
       this.options.observe?.("2 agree", { commitIndex: this.raft.commitIndex });
       for (const entry of task.entries) {
         this.options.observe?.("4 apply", { index: entry.index });
+        const beganUs = this.slowTurns.nowUs();
         this.applier.apply(entry.data);
+        this.slowTurns.noteBatch(entry.data, beganUs);
         bytes += entry.data.byteLength;
         if (entry.kind === EntryKind.Configuration) this.members.apply(entry);
         if (this.applier.isUpToDate) this.snapshots?.afterBatch(this.applier.machine, entry.data);

@@ -20,6 +20,8 @@ export interface Scheduler {
 
 /** Sends messages to the other members; they may be lost, doubled and reordered, but not changed. */
 export interface PeerTransport {
+  /** Why this node gets no batches, although it may hear from a leader. Only a shared log has such faults. */
+  readonly problem?: string | undefined;
   /**
    * @param message message whose entries' bytes are reused later: the transport copies those that it keeps beyond the
    *   call

@@ -231,6 +231,7 @@ async function startOn(
   tasks.watch("scrub", () => scrub.problem);
   tasks.watch("disk", () => space.problem);
   tasks.watch("certificates", () => peers?.certificateProblem);
+  tasks.watch("peers", () => peers?.otherLogProblem);
   tasks.watch("reply-digests", () => answers.problem);
   if (log instanceof LmdbLog) tasks.watch("archive", () => log.archive.trouble);
 

@@ -76,6 +76,8 @@ export interface StartNodeOptions {
   readonly settings?: readonly SharedSetting[];
   /** Build to note in the data directory, so that a replay can show whether it runs another one. */
   readonly build?: Build | undefined;
+  /** True if its rules may read settings, which `build` does not identify. Every start then compares as a new build's does. */
+  readonly hasOwnRules?: boolean;
   /**
    * Seed of the services' randomness: the same on all members for ever. Default: the number that the cluster was given
    * (cluster-id.ts).

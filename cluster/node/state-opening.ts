@@ -1,3 +1,4 @@
+import { QUERY_ROWS_MAX, tooManyRows } from "@lockstep/domain/contract/services/declaration/row-reads";
 import { EventRing } from "../client-protocol/event-ring.ts";
 import { NodeAnswers } from "../consistency/node-answers.ts";
 import { type RunningCode, UNKNOWN_CODE } from "../consistency/seniority.ts";
@@ -49,6 +50,7 @@ export async function openState(
   const notice = (message: string): void => logger.warn({}, message);
   const seed = options.seed ?? seedOf(clusterId);
   const failures = new HandlerFailures(logger);
+  const warnedOf = new Set<string>();
   const makeMachine = (skips: Skips): StateMachine => {
     const made: StateMachine = new StateMachine({
       services: options.services,
@@ -65,6 +67,10 @@ export async function openState(
         if (!made.isReplaying) failures.add(failure, Date.now());
       },
     });
+    made.queries.onLargeQuery = (query, rowCount) => {
+      if (!warnedOf.has(query)) logger.warn({ query, rowCount }, tooManyRows(query, QUERY_ROWS_MAX));
+      warnedOf.add(query);
+    };
     return made;
   };
   const events = new EventRing(options.eventRingBytes ?? limits.eventRingBytes);
@@ -83,7 +89,7 @@ export async function openState(
           listener: completions,
           notice,
         }));
-  const isOther = isOtherBuild(options);
+  const isDoubted = mayAnswerOtherwise(options);
   const answers: NodeAnswers = new NodeAnswers({
     directory: options.dataDirectory,
     log,
@@ -97,8 +103,8 @@ export async function openState(
     events,
     snapshots: store,
     notice,
-    fromAfar: isOther,
-    committedIndex: isOther ? answers.notedIndex : undefined,
+    fromAfar: isDoubted,
+    committedIndex: isDoubted ? answers.notedIndex : undefined,
     onBatch: (...applied: Parameters<NodeAnswers["check"]>) => answers.check(...applied),
   };
   const recoverNow = (): Promise<StateMachine> => recoverInSlices(recovery, options.onRecovery, logger);
@@ -175,10 +181,14 @@ async function recoverInSlices(
   }
 }
 
-/** True if another build ran last on this directory, and may have answered otherwise. */
-function isOtherBuild({ build, dataDirectory }: StartNodeOptions): boolean {
+/**
+ * True if another build ran last on this directory, or the same one may have read other settings. Such a start compares all that a
+ * later one will. Otherwise the log could come to have the results of two settings, which no build reproduces.
+ */
+function mayAnswerOtherwise({ build, dataDirectory, hasOwnRules = false }: StartNodeOptions): boolean {
+  if (build === undefined) return false;
   const last = readBuildNotes(dataDirectory).at(-1);
-  return build !== undefined && (last === undefined || !isSameBuild(last, build));
+  return last === undefined || !isSameBuild(last, build) || (hasOwnRules && last.isAccepted !== true);
 }
 
 /** Notes the build. If that fails, the node starts all the same. */

@@ -13,6 +13,8 @@ const TRY_AGAIN_MS = 200;
 const LOOK_AGAIN_MS = 5;
 /** Most attempts: a server that has just become the stream's leader may not know its end yet. */
 const SHORT_TRIES_MAX = 25;
+/** Time without a batch, although the writer has committed more, after which this node counts as stuck. */
+const STUCK_MS = 3_000;
 /** Last batch that both logs have. */
 interface SamePlace {
   readonly index: number;
@@ -59,8 +61,23 @@ export class BatchFollower {
   private shortTries = 0;
   /** Last batch that did not follow the one before it, and how often in a row. */
   private broken = { index: 0, times: 0 };
+  /** This node's commit index when it was first seen to stand still behind the writer's, and the time. */
+  private stall: { readonly index: number; readonly sinceMs: number } | undefined;
 
   constructor(private readonly parts: FollowerParts) {}
+
+  /**
+   * Why this node cannot follow; `undefined` if it can. The writer's heartbeats reach it whatever the cause is, so the test is
+   * whether its log keeps up with them.
+   */
+  get problem(): string | undefined {
+    const { stall, parts } = this;
+    const { commitIndex, isLeader } = parts.raft();
+    if (isLeader || stall?.index !== commitIndex || parts.world.nowMs() - stall.sinceMs < STUCK_MS) {
+      return undefined;
+    }
+    return this.lastTrouble || `this node gets no batches of the shared log after index ${commitIndex}`;
+  }
 
   /**
    * Begins to follow, unless it does already or this node writes. A node that is no member yet stays empty: with
@@ -117,8 +134,16 @@ export class BatchFollower {
       this.commitIndex = index;
       this.commitTerm = term;
     }
+    this.watchProgress();
     if (this.end === undefined || this.last.index === 0) return;
     if (this.ownCommitIndex > this.deliveredCommit) this.deliver(this.last, []);
+  }
+
+  private watchProgress(): void {
+    const { raft, world } = this.parts;
+    const { commitIndex: index } = raft();
+    if (index >= this.commitIndex && this.lastTrouble === "") this.stall = undefined;
+    else if (this.stall?.index !== index) this.stall = { index, sinceMs: world.nowMs() };
   }
 
   /** Index up to which the delivered batches are known to be the committed ones. */
@@ -225,7 +250,7 @@ export class BatchFollower {
     deliver({
       ...createMessage(MessageType.Append, id),
       from: writer?.holder ?? NO_WRITER,
-      term: Math.max(term, writer?.term ?? 0, 1),
+      term: Math.max(term, writer?.term ?? 0, this.last.term, 1),
       index: before.index,
       logTerm: before.term,
       entries,

@@ -1,4 +1,5 @@
 import { memberOf } from "../members/member-id.ts";
+import { awaitedBy } from "./log-move.ts";
 import type { SharedLog, SharedLogWorld, StoredLease, WriterLease } from "./shared-log.ts";
 
 /** Time without a renewal after which a writer counts as dead. */
@@ -49,14 +50,16 @@ export class LeaseKeeper {
     return this.stored!.revision === revision;
   }
 
-  /** Becomes the writer of a term. @returns true if no node had that term or a later one */
+  /** Becomes the writer of a term. @returns false if a node had that term or a later one, or a move is incomplete */
   async claim(wanted: WriterLease): Promise<boolean> {
     for (;;) {
       const stored = await this.log.readLease();
       if (stored !== undefined) this.believe(stored);
       const { term = 0, holder = 0 } = stored?.lease ?? {};
       if (term > wanted.term || (term === wanted.term && holder !== wanted.holder)) return false;
-      if (await this.replace(wanted, stored?.revision ?? 0)) return true;
+      const move = this.lease?.move;
+      if (awaitedBy(move).length > 0) return false;
+      if (await this.replace({ ...wanted, ...(move && { move }) }, stored?.revision ?? 0)) return true;
       await this.world.wait(TRY_AGAIN_MS);
     }
   }

@@ -7,6 +7,7 @@ import type { TransferMessage } from "../snapshots/transfer/transfer-messages.ts
 import { BatchFollower } from "./batch-follower.ts";
 import { BatchPublisher } from "./batch-publisher.ts";
 import { LeaseKeeper } from "./lease-keeper.ts";
+import { awaitedBy } from "./log-move.ts";
 import type { SharedLog, SharedLogWorld, StoredLease, WriterLease } from "./shared-log.ts";
 import { WriterElection } from "./writer-election.ts";
 
@@ -97,6 +98,15 @@ export class SharedLogPeers implements PeerTransport {
       onTrouble: (error) =>
         this.report("the log's servers have not stored a batch: commands wait, and it is sent again", error),
     });
+  }
+
+  /** Why this node cannot follow the log, or nobody may write it; `undefined` if neither is so. */
+  get problem(): string | undefined {
+    const move = this.keeper.lease?.move;
+    // Gateways ask with every request, and a log with a writer has completed its move.
+    const awaited = this.keeper.lease?.holder === 0 ? awaitedBy(move) : undefined;
+    if (awaited === undefined || awaited.length === 0) return this.follower.problem;
+    return `the log was exported, and more members must confirm that it is complete: start node ${awaited.map(memberOf).join(" and node ")} with --log, on the data that they had`;
   }
 
   /** Begins to follow the log. */

@@ -1,3 +1,5 @@
+import type { LogMove } from "./log-move.ts";
+
 /**
  * Replicated, durable log outside of the nodes, with a register for the writer's lease: a port. The batches in it are
  * the same bytes as in the nodes' own logs.
@@ -6,6 +8,8 @@
  * and its renewal proves that no other node has become the writer. No promise depends on a clock.
  */
 export interface SharedLog {
+  /** Tells this log from others on the same servers. Members compare it when they greet. */
+  readonly name?: string;
   bounds(): Promise<LogBounds>;
   /** @returns `undefined` when the log does not hold the batch */
   read(index: number): Promise<Uint8Array | undefined>;
@@ -55,6 +59,8 @@ export interface WriterLease {
   /** Numbers of the cluster's first members, and Raft ids of the present ones: a node whose disk is lost needs them. */
   readonly founders: readonly number[];
   readonly members: readonly number[];
+  /** Present if the log was copied here from another place. Every later lease keeps it. */
+  readonly move?: LogMove | undefined;
 }
 
 export interface StoredLease {

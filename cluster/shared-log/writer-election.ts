@@ -1,6 +1,7 @@
 import type { SharedLogPeersOptions } from "./shared-log-peers.ts";
 import { createMessage, type Message, MessageType } from "../raft/message.ts";
 import type { LeaseKeeper } from "./lease-keeper.ts";
+import { awaitedBy } from "./log-move.ts";
 import type { LogBounds } from "./shared-log.ts";
 
 const CLOCK_TRY_MS = 5;
@@ -68,6 +69,7 @@ export class WriterElection {
       await world.wait(CLOCK_TRY_MS);
     }
     const isFree = await keeper.isAbandoned();
+    if (awaitedBy(keeper.lease?.move).length > 0) return false;
     // A node whose term ran ahead cannot follow the writer: one election brings the two together again.
     const isAhead = term - 1 > (keeper.lease?.term ?? 0);
     if (!isFree && !isAhead) return false;

@@ -139,6 +139,18 @@ test("the lag grows while the store is down, and the log follows afterwards", as
   expect([leader.shipper.lagMs, await restored()]).toEqual([0, [0, 5]]);
 });
 
+test("a follower's lag is the age of the oldest batch that it has not seen in the backup", async () => {
+  const follower = new BackedUpMember(store, leader.batches);
+  follower.role = "follower";
+  await follower.round();
+  leader.commit(1);
+  for (let second = 0; second < 4; second++) await follower.round();
+  expect(follower.shipper.lagMs).toBe(4_000);
+  await leader.round();
+  await follower.round(10_000);
+  expect(follower.shipper.lagMs).toBe(0);
+});
+
 test("a follower sends the log that the leader no longer has", async () => {
   const follower = Object.assign(new BackedUpMember(store, leader.batches), { role: "follower" });
   await leader.commit(5).snapshot().trim().commit(1).round();

@@ -22,6 +22,7 @@ import { SnapshotCompletions } from "../snapshots/snapshot-tasks.ts";
 import type { TransferMessage } from "../snapshots/transfer/transfer-messages.ts";
 import type { SnapshotPolicy } from "../snapshots/snapshot-policy.ts";
 import { SharedLogPeers, withoutPromises } from "../shared-log/shared-log-peers.ts";
+import type { SupportedVersion } from "../state-machine/services/service-versions.ts";
 import { StateMachine } from "../state-machine/state-machine.ts";
 import { decodeRejected } from "../state-machine/system-messages.ts";
 import type { Dialer } from "../transport/connection.ts";
@@ -130,6 +131,8 @@ interface RigOptions {
   services?: (nodeId: number) => readonly Service[];
   /** The highest version of the services that a node's build supports, asked when it starts; default 1. */
   versionMax?: (nodeId: number) => number;
+  /** The versions that every node's build supports, by service. */
+  versions?: readonly SupportedVersion[];
   activate?: NodeOptions["activate"];
   observe?: (nodeId: number) => NodeOptions["observe"];
   /** Writes complete only when a test says so. */
@@ -205,6 +208,7 @@ export class Rig {
       new StateMachine({
         services: () => options.services?.(nodeId) ?? [new Notes()],
         versionMax,
+        versions: options.versions ?? [],
         seed: 1,
         clusterId,
         ...(skips === undefined ? {} : { skips }),
@@ -273,6 +277,11 @@ export class Rig {
       events,
       makeMachine,
       activate: options.activate ?? "asked",
+      contracts: (options.versions ?? []).map(({ schemaId, version }) => ({
+        schemaId,
+        version,
+        fingerprint: "",
+      })),
       space: test.space,
       snapshots: {
         store: snapshots,

@@ -55,6 +55,23 @@ test.each(["", "venue"])(
   },
 );
 
+test.each(["", "venue"])(
+  "a node that starts before its volume is mounted (folder %j) writes nothing there, but may back up elsewhere",
+  async (folder) => {
+    const [mount, note] = [join(makeDirectory(), "mount"), join(makeDirectory(), "note")];
+    const before = new DirectoryStore(join(mount, folder), note);
+    for (const name of [OWNER, "one"]) await before.put(name, Buffer.of(1));
+    renameSync(mount, `${mount}-volume`);
+    mkdirSync(mount);
+    const store = new DirectoryStore(join(mount, folder), note);
+    await expect(store.create(OWNER, Buffer.of(2))).rejects.toMatchObject({ code: "BACKUP_UNMOUNTED" });
+    expect(await new DirectoryStore(makeDirectory(), note).create(OWNER, Buffer.of(2))).toBe(true);
+    renameSync(`${mount}-volume`, mount);
+    expect(await store.has("one")).toBe(true);
+    expect(await store.create("two", Buffer.of(2))).toBe(true);
+  },
+);
+
 test("what is written to a directory belongs to the backup's user, even if root writes it", async () => {
   const root = makeDirectory();
   const store = new DirectoryStore(root);

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test } from "vitest";
 import { until } from "@lockstep/test-kit/until";
 import { type Message, MessageType } from "../raft/message.ts";
+import { logFingerprintOf } from "../transport/peers/peer-greeting.ts";
 import {
   appendOf,
   closePeers,
@@ -228,6 +229,24 @@ describe("introductions", () => {
     const old = await new PeerNode(1, { incarnation: 3, listen: address }).open();
     old.peers.setMembers([{ nodeId: 2, peerAddress: other.address }]);
     await until(() => old.text.includes("PEER_OLD_INCARNATION"));
+  });
+
+  test.for([
+    [undefined, "node 1 was started with --log, and node 2 without it"],
+    ["other", "has another name"],
+  ] as const)("of a member with another log (%s) are refused", async ([name, reason]) => {
+    const one = await new PeerNode(1, { log: logFingerprintOf("venue") }).open();
+    const other = await new PeerNode(2, { log: logFingerprintOf(name) }).open();
+    one.peers.setMembers([{ nodeId: 2, peerAddress: other.address }]);
+    await until(() => one.text.includes("PEER_OTHER_LOG"));
+    await until(() => one.peers.otherLogProblem?.includes(reason) === true);
+    expect(one.text).toContain(reason);
+  });
+
+  test("of an earlier build, which names no log, are heard", async () => {
+    const one = await new PeerNode(1, { log: logFingerprintOf("venue") }).open();
+    await meet(one, await new PeerNode(2).open());
+    expect(one.isConnected).toBe(true);
   });
 });
 

@@ -4,6 +4,7 @@ import { Consistency, FRAME_HEADER_BYTES } from "../client-protocol/frame.ts";
 import { limits } from "../limits.ts";
 import { PendingQueries } from "../client-protocol/pending-queries.ts";
 import type { ServedClient } from "../client-protocol/served-client.ts";
+import type { QueryProgress } from "../state-machine/state-machine-queries.ts";
 
 test("a client that asked for many large answers waits, and the others do not", () => {
   const host = {
@@ -85,4 +86,36 @@ test("the present is reached when all is applied that was committed at the call"
   queries.answer();
   queries.answer();
   expect(reachedCount).toBe(1);
+});
+
+test("a turn has one slice of all searches, which take turns, and other queries pass them", () => {
+  let done: number[] = [];
+  const slices = (principalId: number, left: number): QueryProgress => {
+    done.push(principalId);
+    return left === 1 ? new Uint8Array(8) : () => slices(principalId, left - 1);
+  };
+  const host = {
+    nowMs: 0,
+    appliedIndex: 1,
+    appliedPosition: 1,
+    haltedReason: undefined,
+    readIndex: () => {},
+    runQuery: (_view: DataView, _length: number, principalId: number) =>
+      slices(principalId, principalId === 9 ? 1 : 3),
+  };
+  const queries = new PendingQueries(host, host, 0);
+  const client = { closed: false, send: () => {} } as unknown as ServedClient;
+  const ask = (principalId: number): void => {
+    const header = { queryId: principalId, principalId, minPosition: 0, deadlineMs: 0, roles: 0 };
+    queries.add(client, { ...header, consistency: Consistency.Local }, new Uint8Array(8));
+  };
+  [7, 8].forEach(ask);
+  const turns: number[][] = [];
+  do {
+    done = [];
+    if (turns.length === 1) ask(9);
+    queries.answer();
+    turns.push(done);
+  } while (queries.isBehind);
+  expect(turns).toEqual([[7, 8], [7, 9], [8], [7], [8]]);
 });

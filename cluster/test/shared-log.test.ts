@@ -102,6 +102,23 @@ test("one node of three goes on alone, and the others follow when they are back"
   expect(applied).toEqual([1, 2, 3].map(() => log.batches.length));
 });
 
+test("a follower that hears the writer but does not reach the log names no leader until it has caught up", async () => {
+  const { rig, log, write } = await threeNodes();
+  const writerId = rig.leader!.nodeId;
+  const { nodeState } = rig.node(otherThan(rig, writerId));
+  log.cut.add(nodeState.nodeId);
+  await write();
+  await rig.runAsync(5_000);
+  expect([nodeState.leader().leaderId, nodeState.logProblem]).toEqual([
+    0,
+    expect.stringContaining("shared log"),
+  ]);
+  log.cut.clear();
+  await write();
+  await rig.runAsync(1_000);
+  expect([nodeState.leader().leaderId, nodeState.logProblem]).toEqual([writerId, undefined]);
+});
+
 test("a writer that no longer reaches the log steps down, and does not answer a read", async () => {
   const { rig, log, write } = await threeNodes();
   const first = rig.leader!;

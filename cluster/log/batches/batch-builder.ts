@@ -124,6 +124,16 @@ export class BatchBuilder {
     this.add(this.ownRun, this.ownRunView, 0, length, 0, undefined);
   }
 
+  /** Adds commands of the cluster itself, in a batch before all that wait. Cold path. */
+  addOwnFirst(messages: readonly Uint8Array[]): void {
+    const [waiting, open] = [this.full.splice(0), this.open];
+    this.open = this.pool.pop() ?? new BatchBuffer();
+    for (const message of messages) this.addOwn(message);
+    this.full.push(this.open, ...waiting);
+    this.fullBytes += this.open.length - BATCH_HEADER_BYTES;
+    this.open = open;
+  }
+
   /** Takes the next batch to seal, oldest first; the open one too when `partial`. The caller recycles it. */
   take(partial: boolean): BatchBuffer | undefined {
     const full = this.full.shift();

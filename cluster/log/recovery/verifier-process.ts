@@ -30,6 +30,11 @@ export const verifiers: { run: typeof runVerifier } = {
   run: (request) => (idle.pop() ?? new VerifierProcess()).run(request),
 };
 
+/** Starts a verifier ahead of its request, so that it loads while this process does other work. */
+export function prepareVerifier(): void {
+  if (idle.length === 0) new VerifierProcess().becomeIdle();
+}
+
 /** Makes this process wait for its verifiers' end. In a container, orphans go to PID 1, a node, which never reaps them. */
 export function endIdleVerifiers(): void {
   for (const verifier of idle.splice(0)) verifier.end();
@@ -52,7 +57,10 @@ class VerifierProcess {
     });
     this.child.stderr!.setEncoding("utf8").on("data", (text: string) => (this.errors += text));
     this.child.stdin!.on("error", () => {}); // The process died: `close` follows.
-    this.child.on("error", (error) => this.onEnd(error.message));
+    this.child.on("error", (error) => {
+      this.leaveIdle();
+      this.onEnd(error.message);
+    });
     this.child.on("close", (code, signal) => {
       this.leaveIdle();
       this.onEnd(`${signal ?? `exit code ${code}`}`);
@@ -75,7 +83,7 @@ class VerifierProcess {
   }
 
   /** Keeps the process for the next request. It does not keep this process alive, and ends with it. */
-  private becomeIdle(): void {
+  becomeIdle(): void {
     idle.push(this);
     this.child.unref();
     for (const stream of this.streams) stream.unref();

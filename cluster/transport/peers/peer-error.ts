@@ -16,6 +16,7 @@ export const PeerErrorCode = {
   PEER_BATCH_PAYLOAD: 11,
   PEER_FOREIGN_BATCH: 12,
   PEER_TRANSFER: 13,
+  PEER_OTHER_LOG: 14,
 } as const;
 export type PeerErrorCode = keyof typeof PeerErrorCode;
 

@@ -85,6 +85,8 @@ const contract = block({
 const member = block({ nodeId: u53("of the member"), textBytes: u32("of its address") }, 16);
 /** Setting that all members must share; earlier builds neither send nor read one. */
 const setting = block({ name: bytes(28), isConfirmed: u32("0 or 1"), fingerprint: bytes(8) });
+/** Name of the setting that carries `PeerIdentity.log`: earlier builds ignore settings that they do not have. */
+const LOG_SETTING = "log";
 /** Present if the term is known. Shorter than a setting, so earlier builds, which read settings up to the end, skip it. */
 const ending = block({ givenTerm: u53("of the entry at `given.index`") });
 /** Fields of a Refused, with UTF-8 behind them. */
@@ -95,6 +97,8 @@ export interface PeerIdentity extends Introduction, ServiceBuild {
   readonly clusterId: number;
   readonly nodeId: number;
   readonly settings?: readonly AnnouncedSetting[];
+  /** Where the member's log is (`logFingerprintOf`). Earlier builds do not say, and nor does a node that repairs its log. */
+  readonly log?: string | undefined;
 }
 
 export interface PeerHello extends PeerIdentity {
@@ -182,7 +186,9 @@ function encodeGreeting(type: PeerFrameType, hello: PeerHello): Uint8Array {
   const addresses = hello.members.map(({ peerAddress }) => new TextEncoder().encode(peerAddress));
   let offset = peerGreeting.bytes + contracts.length * contract.bytes;
   const size = addresses.reduce((sum, text) => sum + memberBytes(text.byteLength), offset);
-  const settings = (hello.settings ?? []).map(({ name, isConfirmed, fingerprint }) => ({
+  const log =
+    hello.log === undefined ? [] : [{ name: LOG_SETTING, isConfirmed: false, fingerprint: hello.log }];
+  const settings = [...(hello.settings ?? []), ...log].map(({ name, isConfirmed, fingerprint }) => ({
     name: Buffer.concat([Buffer.from(name)], 28),
     isConfirmed: Number(isConfirmed),
     fingerprint: Buffer.from(fingerprint, "hex"),
@@ -232,17 +238,18 @@ export function decodePeerHello(view: DataView, offset: number, headBytes: numbe
   });
 }
 
-function trailingSettings(head: DataView, from: number): Pick<PeerIdentity, "settings"> {
+function trailingSettings(head: DataView, from: number): Pick<PeerIdentity, "settings" | "log"> {
   const count = Math.floor((head.byteLength - from) / setting.bytes);
   if (count <= 0) return {};
-  const settings = listOf(setting, count).read(head, from);
-  return {
-    settings: settings.map(({ name, isConfirmed, fingerprint }) => ({
+  const all = listOf(setting, count)
+    .read(head, from)
+    .map(({ name, isConfirmed, fingerprint }) => ({
       name: Buffer.from(name).toString().replaceAll("\0", ""),
       fingerprint: Buffer.from(fingerprint).toString("hex"),
       isConfirmed: isConfirmed !== 0,
-    })),
-  };
+    }));
+  const log = all.find(({ name }) => name === LOG_SETTING);
+  return { settings: all.filter((each) => each !== log), ...(log && { log: log.fingerprint }) };
 }
 
 function trailingTerm(head: DataView, from: number): Pick<GivenIncarnation, "term"> {

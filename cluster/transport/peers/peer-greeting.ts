@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { PeerError } from "./peer-error.ts";
 import {
   commonVersion,
@@ -15,7 +16,15 @@ export interface KnownPeer {
 }
 
 /** The part of a node's identity that is the same for every peer. */
-export type OwnIdentity = Pick<PeerIdentity, "clusterId" | "nodeId" | "versionMax" | "fingerprints">;
+export type OwnIdentity = Pick<PeerIdentity, "clusterId" | "nodeId" | "versionMax" | "fingerprints" | "log">;
+
+const ON_DISKS = "0".repeat(16);
+
+/** @param sharedName name of the shared log; `undefined` if the members replicate the log on their own disks */
+export function logFingerprintOf(sharedName: string | undefined): string {
+  if (sharedName === undefined) return ON_DISKS;
+  return createHash("sha256").update(sharedName).digest("hex").slice(0, 16);
+}
 
 /** Facts against which a node checks a greeting. */
 export interface GreetingOptions {
@@ -30,6 +39,7 @@ export interface GreetingOptions {
 export function acceptHello(options: GreetingOptions, hello: PeerHello): number {
   const { own, versions } = options;
   checkCluster(own, hello);
+  checkLog(own, hello);
   if (hello.dialledNodeId !== own.nodeId) {
     throw new PeerError(
       "PEER_WRONG_NODE",
@@ -47,6 +57,7 @@ export function acceptHello(options: GreetingOptions, hello: PeerHello): number 
 export function acceptWelcome(options: GreetingOptions, dialledNodeId: number, welcome: PeerWelcome): void {
   const { own, versions } = options;
   checkCluster(own, welcome);
+  checkLog(own, welcome);
   if (welcome.nodeId !== dialledNodeId) {
     throw new PeerError(
       "PEER_WRONG_NODE",
@@ -68,6 +79,17 @@ function checkCluster(own: OwnIdentity, peer: PeerIdentity): void {
     `node ${peer.nodeId} belongs to cluster ${peer.clusterId}, and node ${own.nodeId} to cluster ${own.clusterId}: ` +
       `correct the addresses, or the --cluster or data directory that one of them was started with`,
   );
+}
+
+/** A member with another log would take this one's heartbeats for its own leader's, and never get a batch. */
+function checkLog(own: OwnIdentity, peer: PeerIdentity): void {
+  if (own.log === undefined || peer.log === undefined || own.log === peer.log) return;
+  const [onDisks, onShared] = own.log === ON_DISKS ? [own, peer] : [peer, own];
+  const difference =
+    onDisks.log === ON_DISKS
+      ? `node ${onShared.nodeId} was started with --log, and node ${onDisks.nodeId} without it`
+      : `the --log of node ${peer.nodeId} has another name than that of node ${own.nodeId}`;
+  throw new PeerError("PEER_OTHER_LOG", `${difference}: give all members the same log`);
 }
 
 function checkMember({ own, peerOf, memberIds }: GreetingOptions, peer: PeerIdentity): void {

@@ -69,6 +69,8 @@ export interface TcpPeersOptions {
    * Fingerprints of the contracts that this node runs, announced to the others. No member is refused for a difference.
    */
   readonly fingerprints?: readonly ContractFingerprint[];
+  /** Where this node's log is (`logFingerprintOf`). A member that announces another log is refused. */
+  readonly log?: string;
   /** Called with a message from another member; its entries' bytes belong to the receiver. */
   readonly onMessage: (message: Message, wallUs: number) => void;
   /** Called with a member's request for a piece of a snapshot, or with the piece. */
@@ -155,6 +157,7 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
       nodeId: options.nodeId,
       versionMax: options.versionMax ?? 1,
       fingerprints: options.fingerprints ?? [],
+      log: options.log,
     };
     this.greeting = {
       own,
@@ -311,6 +314,12 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
 
   get certificateProblem(): string | undefined {
     return this.certificates?.problem;
+  }
+
+  /** Says which member has another log than this node, while that keeps the two apart. */
+  get otherLogProblem(): string | undefined {
+    const troubles = [...this.peers.values()].map(({ lastTrouble }) => lastTrouble);
+    return troubles.find((trouble) => trouble.startsWith("PEER_OTHER_LOG"));
   }
 
   /** Reads the certificate's files again, as when they change. */

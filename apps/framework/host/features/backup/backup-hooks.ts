@@ -1,4 +1,5 @@
 import { rmSync } from "node:fs";
+import { join } from "node:path";
 import { checkClusterId, requiredBatchOf } from "@lockstep/cluster/backup/backup-claim";
 import { download } from "@lockstep/cluster/backup/backup-download";
 import { readBatches } from "@lockstep/cluster/backup/backup-reader";
@@ -12,6 +13,7 @@ import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import { openSecretBox } from "../../node/files/key-file.ts";
 import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import { readSharedFiles } from "../../node/files/shared-files.ts";
+import { checkEmptyStart } from "./empty-start.ts";
 import { readBackupKey } from "./open-store.ts";
 import { ThreadedStore } from "./threaded-store.ts";
 
@@ -24,20 +26,26 @@ const RESERVE_MARGIN = 1.25;
 const STOP_MS_MAX = 1_800;
 const DISK_CHECK_MS = 1_000;
 
-/** Backs the node up under `--backup`. @throws CodedError BACKUP_KEY or BACKUP_TAKEN */
+/** Backs the node up under `--backup`. @throws CodedError BACKUP_KEY, BACKUP_TAKEN or BACKUP_AHEAD */
 export async function backupHooks(
   { application, options, directory, logger }: NodeSetup,
   url: string,
 ): Promise<NodeHooks> {
-  const store = new ThreadedStore({ url, key: readBackupKey(options.backupKeyFile, "write") });
-  const end = await readEndAtStart(store, options.cluster).catch((error: unknown) => {
+  const key = readBackupKey(options.backupKeyFile, "write");
+  const store = new ThreadedStore({ url, key, volumeNote: join(directory, "backup-volume") });
+  let end: ChunkEnd | undefined;
+  try {
+    end = await readEndAtStart(store, options.cluster);
+    if (end !== undefined) checkEmptyStart(options, end.position, logger);
+  } catch (error) {
     store.close();
     throw error;
-  });
+  }
   let backup: ContinuousBackup;
   let diskWatch: NodeJS.Timeout | undefined;
   return {
     requiredBatch: end && requiredBatchOf(end),
+    clusterExists: end !== undefined,
     onStarted(running, _port, history) {
       openSecretBox(options.data); // A new node would create this secret only with its gateway.
       const commit = running.status().build?.commit ?? "unknown";
@@ -57,6 +65,7 @@ export async function backupHooks(
       });
       running.node.report.backup = () => backup.figures;
       running.node.report.tasks.watch("backup", () => backup.problem);
+      running.node.report.retirementChecks.push((request) => backup.checkRetirement(request));
       running.scrub.backup = (afterIndex, lastIndex) => readBatches(store, afterIndex, lastIndex, () => {});
       const { log, report } = running.node;
       if (log instanceof LmdbLog) log.archive.leaveRoom(() => report.history()?.bytes ?? 0); // For the history's copy.

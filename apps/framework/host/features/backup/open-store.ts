@@ -11,6 +11,8 @@ export interface StoreAccess {
   /** Value of `--backup`. */
   readonly url: string;
   readonly key: string;
+  /** File in which a node notes the volume of a directory. Tools have none. */
+  readonly volumeNote?: string;
 }
 
 /**
@@ -19,13 +21,13 @@ export interface StoreAccess {
  * @param onWait makes requests wait for a store that is busy or down, and is told why
  */
 export async function openStore(
-  { url, key }: StoreAccess,
+  { url, key, volumeNote }: StoreAccess,
   onWait?: (reason: string) => void,
 ): Promise<ObjectStore> {
   const address = parseBackupAddress(url);
   const store =
     "directory" in address
-      ? new DirectoryStore(address.directory)
+      ? new DirectoryStore(address.directory, volumeNote)
       : new (await import("./s3-store.ts")).S3Store(address, onWait);
   return new EncryptedStore(store, key);
 }
