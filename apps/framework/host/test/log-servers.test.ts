@@ -8,8 +8,10 @@ interface Stream {
   readonly replicas: number;
   /** Whether each server but the leader is current. */
   readonly followers: readonly boolean[];
+  readonly ageMax?: number;
 }
 
+const SETTINGS = { storage: "file", retention: "limits", allow_rollup_hdrs: true };
 const WHOLE: Stream = { replicas: 3, followers: [true, true] };
 
 /** Watches a log whose other streams are whole. */
@@ -18,10 +20,10 @@ async function watch(name: string, stream: Stream): Promise<{ servers: LogServer
   onTestFinished(() => void vi.useRealTimers());
   const streams = {
     async info(asked: string) {
-      const { replicas, followers } = asked === name ? stream : WHOLE;
+      const { replicas, followers, ageMax = 0 } = asked === name ? stream : WHOLE;
       const peers = followers.map((current, at) => ({ name: `n${at + 1}`, current }));
       return {
-        config: { name: asked, num_replicas: replicas },
+        config: { ...SETTINGS, name: asked, subjects: [asked], num_replicas: replicas, max_age: ageMax },
         cluster: { name: "nats", leader: "n0", ...(peers.length > 0 && { replicas: peers }) },
       };
     },
@@ -48,6 +50,11 @@ describe.each(["venue-log", "KV_venue-lease", "OBJ_venue-snapshots"])("a log who
     servers.isWriter = () => true;
     await vi.advanceTimersByTimeAsync(10_000);
     expect(servers.replicas).toBe(3);
+  });
+
+  test("has been given a limit on age is reported once", async () => {
+    const { lines } = await watch(name, { ...WHOLE, ageMax: 1e9 });
+    expect(lines).toEqual([expect.stringContaining(`${name} would lose or refuse data: max_age`)]);
   });
 
   test.for([

@@ -1,104 +1,97 @@
-import { join } from "node:path";
-import { Batch } from "@lockstep/cluster/log/batches/batch";
+import { setTimeout as delay } from "node:timers/promises";
+import { Batch, verifyBatch } from "@lockstep/cluster/log/batches/batch";
 import { NewDataDirectory } from "@lockstep/cluster/maintenance/data-directory";
-import type { CarriedData } from "@lockstep/cluster/maintenance/carried-data";
-import { incarnationOf, memberOf } from "@lockstep/cluster/members/member-id";
-import type { StoredLease } from "@lockstep/cluster/shared-log/shared-log";
-import type { JetStreamLog } from "./jetstream-log.ts";
-import { type LogAddress } from "./log-address.ts";
-import { OtherLogError } from "./node-directory.ts";
-import { openLog } from "./node-log.ts";
+import { memberOf } from "@lockstep/cluster/members/member-id";
+import { awaitedBy } from "@lockstep/cluster/shared-log/log-move";
+import type { SharedLog, StoredLease } from "@lockstep/cluster/shared-log/shared-log";
+import { checkNotClosed } from "./log-closing.ts";
+import { OtherLogError } from "./log-mark.ts";
 import type { SnapshotCopies } from "./snapshot-copies.ts";
-import { carryKeyrings } from "@lockstep/cluster/personal/stored-keys";
 
-/** Data that a node kept beside the log. */
-export interface KeptBesideLog {
-  /** The node's data directory. */
-  readonly from: string;
-  readonly carried: CarriedData;
+/** Longer than a running cluster leaves its lease alone, even while another node takes over. */
+const QUIET_MS = 2_000;
+
+/** The end of a log on NATS servers, and its lease. */
+export interface LogToImport extends StoredLease {
+  readonly lastIndex: number;
+}
+
+/** @throws OtherLogError unless a cluster has its log there */
+export async function inspectForImport(log: SharedLog): Promise<LogToImport> {
+  await checkNotClosed(log);
+  const stored = await log.readLease();
+  const { lastIndex } = await log.bounds();
+  if (stored === undefined || lastIndex === 0) {
+    throw new OtherLogError(
+      "no cluster has its log there. If the servers have lost it, run lockstep log export first",
+    );
+  }
+  const awaited = awaitedBy(stored.lease.move).map(memberOf);
+  if (awaited.length > 0) {
+    throw new OtherLogError(
+      `the log there may be incomplete, because node ${awaited.join(" and node ")} never started with it: start them with --log first`,
+    );
+  }
+  return { ...stored, lastIndex };
+}
+
+/** Waits long enough for a writer on another machine to renew its lease. @throws OtherLogError if one does */
+export async function checkNoWriter(log: SharedLog, { revision }: StoredLease): Promise<void> {
+  await delay(QUIET_MS);
+  const now = await log.readLease();
+  if (now?.revision === revision) return;
+  throw new OtherLogError(
+    `node ${memberOf(now?.lease.holder ?? 0)} is still writing that log: stop all nodes, and import again`,
+  );
 }
 
 /**
- * Creates a data directory for every member from a log on NATS servers, so that the cluster can continue without them.
- * Its nodes must be stopped.
+ * Copies the stream into a directory like a node's, from which a recovery can read it.
  *
- * @param into gets `node-1` and so on
- * @param keptOf finds the data to copy into a node's directory
- * @returns the directories
- * @throws OtherLogError when no cluster's log is there, DirectoryTakenError
+ * @throws OtherLogError
  */
-export async function importLog(
-  address: LogAddress,
+export async function downloadLog(
+  { log, copies }: { readonly log: SharedLog; readonly copies: SnapshotCopies },
+  { lease, lastIndex }: LogToImport,
   into: string,
-  keptOf: (nodeId: number) => KeptBesideLog,
-): Promise<string[]> {
-  const { log, copies } = await openLog(address);
-  try {
-    const stored = await log.readLease();
-    const { lastIndex } = await log.bounds();
-    if (stored === undefined || lastIndex === 0) throw new OtherLogError("no cluster has its log there");
-    const paths: string[] = [];
-    for (const member of stored.lease.members) {
-      const path = join(into, `node-${memberOf(member)}`);
-      await importInto(path, member, stored, lastIndex, log, copies, keptOf(memberOf(member)));
-      paths.push(path);
-    }
-    return paths;
-  } finally {
-    await log.close();
-  }
-}
-
-async function importInto(
-  path: string,
-  member: number,
-  { lease }: StoredLease,
-  lastIndex: number,
-  log: JetStreamLog,
-  copies: SnapshotCopies,
-  { from, carried }: KeptBesideLog,
 ): Promise<void> {
-  let position = 0;
-  const target = await NewDataDirectory.make(path, {
-    clusterId: lease.clusterId,
-    nodeId: memberOf(member),
-  });
+  const target = await NewDataDirectory.make(into, { clusterId: lease.clusterId, nodeId: 1 });
   try {
-    if ((await log.bounds()).firstIndex > 1) {
-      const snapshot = await copies.loadNewest(target.pathOf("."));
-      if (snapshot === undefined) {
+    const { firstIndex } = await log.bounds();
+    if (firstIndex > 1) {
+      const snapshot = await copies.loadNewest(target.unfinished);
+      if (snapshot === undefined || snapshot.index + 1 < firstIndex) {
         throw new OtherLogError("the beginning of the log was trimmed, and no snapshot replaces it");
       }
       target.beginBehind(snapshot);
-      position = snapshot.position;
     }
-    if (target.log.lastIndex < lastIndex) {
-      await new Promise<void>((resolve, reject) => {
-        const stop = log.follow(target.log.lastIndex + 1, async (bytes) => {
-          const { index, firstPosition, count } = new Batch(bytes);
-          if (index > lastIndex) return;
-          position = firstPosition + count - 1;
-          try {
-            target.log.append(bytes);
-            await target.room();
-          } catch (error) {
-            stop();
-            reject(error as Error);
-          }
-          if (index < lastIndex) return;
-          stop();
-          resolve();
-        });
-      });
-    }
-    const identity = { incarnation: incarnationOf(member), founders: lease.founders };
-    await target.finish(lease.term, identity, async () => {
-      carryKeyrings([from], target.unfinished);
-      await carried.copy(from, target.unfinished);
-      await carried.complete(target.unfinished, target.unfinished, position);
-    });
+    if (target.log.lastIndex < lastIndex) await appendThrough(lastIndex, log, target);
+    await target.finish(lease.term, { incarnation: 0, founders: lease.founders });
   } catch (error) {
     await target.abandon();
     throw error;
   }
+}
+
+function appendThrough(lastIndex: number, log: SharedLog, target: NewDataDirectory): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const stop = log.follow(target.log.lastIndex + 1, async (bytes) => {
+      const index = target.log.lastIndex + 1;
+      if (index > lastIndex) return;
+      try {
+        if (verifyBatch(bytes) !== "valid" || new Batch(bytes).previousHash !== target.log.lastHash) {
+          throw new OtherLogError(
+            `the log there is damaged at index ${index}: export it from the nodes to another name, and import that`,
+          );
+        }
+        target.log.append(bytes);
+        await target.room();
+        if (index < lastIndex) return;
+        resolve();
+      } catch (error) {
+        reject(error as Error);
+      }
+      stop();
+    });
+  });
 }

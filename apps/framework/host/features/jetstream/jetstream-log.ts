@@ -10,7 +10,7 @@ import { codeOf, isWrongSequence } from "./log-stream.ts";
 
 const NO_MESSAGE = 10_037;
 const WRONG_LAST_ID = 10_070;
-const LEASE_KEY = "writer";
+export const LEASE_KEY = "writer";
 /**
  * Longest wait for the acknowledgement of a batch; after it, the log is read to find out whether the batch is there.
  */
@@ -34,6 +34,10 @@ export class JetStreamLog implements SharedLog {
     private readonly log: LogConnection,
     private readonly logger?: Logger,
   ) {}
+
+  get name(): string {
+    return this.log.name;
+  }
 
   async bounds(): Promise<LogBounds> {
     const { manager, stream } = this.log;

@@ -4,7 +4,7 @@ import type {} from "@lockstep/gateway/metrics/metrics"; // app.metrics
 import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import { logNameOf } from "./log-address.ts";
 import type { LogServers } from "./log-servers.ts";
-import { checkNoOtherLog } from "./node-directory.ts";
+import { checkNoOtherLog } from "./log-mark.ts";
 
 /** Keeps the node's log on the NATS servers of `--log`. @throws OtherLogError, and the errors of openNodeLog */
 export async function logHooks({ application, options, directory, logger }: NodeSetup): Promise<NodeHooks> {
@@ -20,7 +20,8 @@ export async function logHooks({ application, options, directory, logger }: Node
     sharedLog: log.shared,
     onStarted({ node }) {
       log.keepSnapshots(() => node.nodeState.isLeader);
-      node.report.tasks.watch("jetstream", () => log.problem());
+      node.report.tasks.watch("jetstream", () => log.refusal() ?? node.nodeState.logProblem ?? log.problem());
+      node.report.retirementChecks.push(log.checkRetirement);
     },
     addRoutes: (app) => app.register(logMetrics(log.servers)),
     close: () => log.close(),

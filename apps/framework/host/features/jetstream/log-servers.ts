@@ -2,6 +2,7 @@ import type { Logger } from "@lockstep/cluster/node/ports";
 import type { StreamInfo } from "@nats-io/jetstream";
 import type { LogConnection } from "./log-connection.ts";
 import { raiseReplicas, REPLICAS, streamsOfLog } from "./log-stream.ts";
+import { LOG_PARTS, settingsProblemOf } from "./stream-settings.ts";
 
 const LOOK_MS = 5_000;
 
@@ -50,7 +51,10 @@ export class LogServers {
       this.replicasWanted = info.cluster?.name === undefined ? 1 : Math.max(REPLICAS, made);
       this.replicas = copiesOf(info);
       this.serversAway = Math.max(0, made - this.replicas);
-      this.report(info);
+      // An administrator can edit a stream at any time.
+      const problem = infos.map(({ config }, at) => settingsProblemOf(LOG_PARTS[at]!, config)).find(Boolean);
+      if (problem === undefined) this.report(info);
+      else this.say("error", {}, `${problem}. Correct it now: no node starts until then`);
       if (made < this.replicasWanted && this.isWriter()) {
         for (const each of streams) await raiseReplicas(manager, each);
       }

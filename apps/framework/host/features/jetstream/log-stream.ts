@@ -1,18 +1,18 @@
-import { limits } from "@lockstep/cluster/limits";
 import { JetStreamApiError, type JetStreamManager, type StreamConfig } from "@nats-io/jetstream";
+import { type LogPart, MESSAGE_BYTES_MAX, settingsProblemOf } from "./stream-settings.ts";
 
 const STREAM_NOT_FOUND = 10_059;
 /** Error code: the server is not part of a NATS cluster. */
 const SERVER_ALONE = 10_074;
 /** Error code: the NATS cluster has too few servers that are up and have room. */
 const TOO_FEW_SERVERS = 10_005;
+/** Error codes: the account or the server has too little storage. */
+const NO_ROOM = new Set([10_002, 10_047]);
 const WRONG_SEQUENCE = new Set([10_071, 10_164]);
 /** Replicas of the log: it survives the loss of one server. */
 export const REPLICAS = 3;
-/** The largest batch, with the headers of its message. */
-const MESSAGE_BYTES_MAX: number = limits.batchBytesMax + 1_040;
 
-/** The settings of the NATS servers, or of a stream that an administrator created, do not allow a log. */
+/** The settings of the login, of the NATS servers, or of a stream that an administrator created, do not allow a log. */
 export class LogSettingsError extends Error {
   override readonly name = "LogSettingsError";
   readonly code = "LOG_SETTINGS";
@@ -54,21 +54,21 @@ export async function hasStreams(manager: JetStreamManager, names: readonly stri
 export async function openLogStream(manager: JetStreamManager, name: string): Promise<number> {
   try {
     const { config } = await manager.streams.info(name);
-    checkSettings(config);
+    checkSettings("log", config);
     return config.num_replicas;
   } catch (error) {
     if (codeOf(error) !== STREAM_NOT_FOUND) throw error;
   }
+  return addStream(manager, { name, subjects: [name], discard: "new", deny_delete: true });
+}
+
+/** Creates a stream in files, with three replicas, or one while fewer servers are up. @returns their number */
+export async function addStream(
+  manager: JetStreamManager,
+  config: Partial<StreamConfig> & Pick<StreamConfig, "name">,
+): Promise<number> {
   const add = async (replicas: number): Promise<number> => {
-    await manager.streams.add({
-      name,
-      subjects: [name],
-      num_replicas: replicas,
-      storage: "file",
-      discard: "new",
-      allow_direct: false,
-      deny_delete: true,
-    });
+    await manager.streams.add({ ...config, num_replicas: replicas, storage: "file", allow_direct: false });
     return replicas;
   };
   try {
@@ -105,22 +105,20 @@ export function isWrongSequence(error: unknown): boolean {
   return WRONG_SEQUENCE.has(codeOf(error));
 }
 
+/** Whether a stream was not created because its limit exceeds the free storage. A NATS cluster then finds no servers. */
+export function isOutOfRoom(error: unknown): boolean {
+  return NO_ROOM.has(codeOf(error)) || codeOf(error) === TOO_FEW_SERVERS;
+}
+
 function isTooFew(error: unknown): boolean {
   return codeOf(error) === SERVER_ALONE || codeOf(error) === TOO_FEW_SERVERS;
 }
 
-/** Refuses a stream with a retention limit: batches that it deletes would be missing from the log. */
-function checkSettings(config: StreamConfig): void {
-  const { name, retention, discard, max_age, max_msgs, max_bytes, max_msg_size } = config;
-  const wrong = [
-    ...(retention === "limits" ? [] : [`retention is ${retention}, and has to be limits`]),
-    ...(max_age === 0 ? [] : ["max_age has to be 0"]),
-    ...(max_msgs <= 0 || discard === "new" ? [] : ["max_msgs has to be -1, or discard new"]),
-    ...(max_bytes <= 0 || discard === "new" ? [] : ["max_bytes has to be -1, or discard new"]),
-    ...((max_msg_size ?? -1) <= 0 || max_msg_size! >= MESSAGE_BYTES_MAX
-      ? []
-      : [`max_msg_size is ${max_msg_size}, and has to be ${MESSAGE_BYTES_MAX} or more`]),
-  ];
-  if (wrong.length === 0) return;
-  throw new LogSettingsError(`the stream ${name} would lose batches of the log: ${wrong.join("; ")}`);
+/** @throws LogSettingsError when a stream that an administrator has prepared would lose or refuse data */
+export function checkSettings(part: LogPart, config: StreamConfig): void {
+  const problem = settingsProblemOf(part, config);
+  if (problem === undefined) return;
+  throw new LogSettingsError(
+    `${problem}. Correct it, or move the log to another name with lockstep log export`,
+  );
 }

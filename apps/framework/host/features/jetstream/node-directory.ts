@@ -1,18 +1,28 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { openLmdbLog } from "@lockstep/cluster/log/recovery/lmdb-log-opening";
 import { LogCompletions } from "@lockstep/cluster/log/log-writer";
 import { type StoredNodeState, StateFile } from "@lockstep/cluster/log/disk/state-file";
+import { DirectoryLock } from "@lockstep/cluster/log/disk/directory-lock";
+import { type StoppedLog, withStoppedLogs } from "@lockstep/cluster/maintenance/compared-logs";
 import { renewNode } from "@lockstep/cluster/maintenance/node-renewal";
 import { incarnationOf, memberOf } from "@lockstep/cluster/members/member-id";
 import type { Logger } from "@lockstep/cluster/node/ports";
-import type { LogBounds } from "@lockstep/cluster/shared-log/shared-log";
+import { awaitedBy } from "@lockstep/cluster/shared-log/log-move";
+import type { LogBounds, WriterLease } from "@lockstep/cluster/shared-log/shared-log";
 import type { JetStreamLog } from "./jetstream-log.ts";
+import { checkNotClosed } from "./log-closing.ts";
+import { joinMove, mayHave } from "./log-joining.ts";
+import {
+  checkNotSuperseded,
+  FIRST_LOG,
+  joinedMoveOf,
+  markDirectory,
+  markedAddressOf,
+  OtherLogError,
+} from "./log-mark.ts";
 import type { SnapshotCopies } from "./snapshot-copies.ts";
 
-/** File in a node's directory with the address of its log, if the log is not on the nodes' own disks. */
-const MARK = "log-address";
 const SHORT_TRIES_MAX = 20;
 const TRY_AGAIN_MS = 250;
 
@@ -22,6 +32,10 @@ interface NodeDirectoryOptions {
   readonly nodeId: number;
   readonly log: JetStreamLog;
   readonly copies: SnapshotCopies;
+  /** Address of the log, without its login. */
+  readonly address?: string;
+  /** Runs before the node leaves its present log for this one. @throws OtherLogError */
+  readonly checkLeaving?: (source: StoppedLog) => Promise<unknown>;
   readonly logger: Logger;
 }
 
@@ -33,19 +47,11 @@ interface NodeDirectoryOptions {
  */
 export async function prepareDirectory(options: NodeDirectoryOptions): Promise<void> {
   const { directory, clusterId, nodeId, log, logger } = options;
+  await admit(options);
   const stored = await log.readLease();
   const state = stateOf(directory);
   const heldIndex = state?.highWater.index ?? 0;
-  const { firstIndex, lastIndex } = await boundsAtLeast(log, heldIndex);
-  if (stored !== undefined && stored.lease.clusterId !== clusterId) {
-    throw new OtherLogError(`the log there is of cluster ${stored.lease.clusterId}, not of ${clusterId}`);
-  }
-  if (heldIndex > lastIndex) {
-    throw new OtherLogError(
-      `the log there ends at index ${lastIndex}, and ${directory} holds committed batches up to ${heldIndex}: ` +
-        "copy them there with lockstep log export, or name another directory with --data",
-    );
-  }
+  const { firstIndex } = await log.bounds();
   if (stored === undefined) return; // The cluster does not exist yet.
   const isEmpty = state === undefined || (state.incarnation === 0 && heldIndex === 0);
   if (!isEmpty && heldIndex + 1 >= firstIndex) {
@@ -73,6 +79,75 @@ export async function prepareDirectory(options: NodeDirectoryOptions): Promise<v
 }
 
 /**
+ * Checks that the directory and the log have one history, and marks the directory as this log's.
+ *
+ * @throws OtherLogError, DirectoryInUseError, LogCorruptError
+ */
+async function admit(options: NodeDirectoryOptions): Promise<void> {
+  const { directory, clusterId, log, copies, address = `nats://localhost/${log.name}` } = options;
+  checkNotSuperseded(directory);
+  await checkNotClosed(log, clusterId);
+  const lease = (await log.readLease())?.lease;
+  const state = stateOf(directory);
+  const { generation } = lease?.move ?? FIRST_LOG;
+  const own = joinedMoveOf(directory);
+  if (lease !== undefined && lease.clusterId !== clusterId) {
+    throw new OtherLogError(`the log there is of cluster ${lease.clusterId}, not of ${clusterId}`);
+  }
+  if (state !== undefined && state.clusterId !== clusterId) {
+    throw new OtherLogError(
+      `${directory} belongs to cluster ${state.clusterId}, not to ${clusterId}: correct --cluster or --data`,
+    );
+  }
+  if (own.generation > generation) {
+    throw new OtherLogError(
+      `${directory} has moved on to the log at ${markedAddressOf(directory)}: start it with that --log. ` +
+        "If the servers have lost that log's lease, run lockstep log export first",
+    );
+  }
+  // An empty disk takes the generation without the id, so that it never counts for the move.
+  const uncounted = own.generation < generation ? { id: "", generation } : undefined;
+  if (state === undefined || state.hardState.term === 0) return markDirectory(directory, address, uncounted);
+  const move = lease?.move;
+  if (move !== undefined && awaitedBy(move).length > 0) {
+    return withStoppedLogs([directory], async ([source]) => {
+      await options.checkLeaving?.(source!);
+      await joinMove(source!, { log, copies, address }, move);
+    });
+  }
+  // The node may be running without --log.
+  const lock = await DirectoryLock.acquire(directory, "read");
+  try {
+    await checkHistory(options, lease, own.generation === 0);
+    markDirectory(directory, address, uncounted);
+  } finally {
+    await lock.release();
+  }
+}
+
+async function checkHistory(
+  { directory, log }: NodeDirectoryOptions,
+  lease: WriterLease | undefined,
+  isFromDisks: boolean,
+): Promise<void> {
+  const { highWater } = stateOf(directory)!;
+  const isExported = lease !== undefined || !isFromDisks;
+  const { lastIndex } = await boundsAtLeast(log, isExported ? highWater.index : 0);
+  if (!isExported || highWater.index > lastIndex) {
+    throw new OtherLogError(
+      `the log there ends at index ${lastIndex}, and ${directory} holds committed batches up to ${highWater.index}: ` +
+        "stop the cluster and copy them there with lockstep log export, or name another directory with --data",
+    );
+  }
+  if (!(await mayHave(log, highWater))) {
+    throw new OtherLogError(
+      `the log there has another batch at index ${highWater.index} than ${directory} has committed: ` +
+        "they have the same cluster id, but different histories",
+    );
+  }
+}
+
+/**
  * Reads the log's bounds again until they reach an index: servers that have just started may not know the end of the
  * log yet.
  */
@@ -95,23 +170,6 @@ async function startLogAfterSnapshot(
   disk.restartBehind({ index, term, hash });
 }
 
-/** Records the address of the node's log. */
-export function markDirectory(directory: string, address: string): void {
-  mkdirSync(directory, { recursive: true });
-  writeFileSync(join(directory, MARK), `${address}\n`);
-}
-
-/** Refuses to start nodes on their own disks if their log is on NATS servers. @throws OtherLogError */
-export function checkNoOtherLog(directory: string): void {
-  const path = join(directory, MARK);
-  if (!existsSync(path)) return;
-  const address = readFileSync(path, "utf8").trim();
-  throw new OtherLogError(
-    `${directory} belongs to a cluster whose log is at ${address}: start it with --log ${address}, or take the log back ` +
-      "into a new directory with lockstep log import",
-  );
-}
-
 async function saveFounders(directory: string, founders: readonly number[]): Promise<void> {
   const file = StateFile.open(statePathOf(directory));
   file.saveIdentity({ ...file.identity, founders });
@@ -125,10 +183,4 @@ function stateOf(directory: string): StoredNodeState | undefined {
 
 function statePathOf(directory: string): string {
   return join(directory, "state");
-}
-
-/** The directory and the log do not belong together. */
-export class OtherLogError extends Error {
-  override readonly name = "OtherLogError";
-  readonly code = "OTHER_LOG";
 }

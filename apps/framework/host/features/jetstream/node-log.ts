@@ -1,15 +1,24 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { DirectoryInUseError, LogCorruptError } from "@lockstep/cluster/log/log-errors";
 import type { Logger } from "@lockstep/cluster/node/ports";
 import type { SharedLog } from "@lockstep/cluster/shared-log/shared-log";
+import {
+  behind,
+  type RetirementCheck,
+  type RetirementFindings,
+} from "@lockstep/cluster/node/administration/retirement";
 import { listSnapshotFiles, snapshotDirectory } from "@lockstep/cluster/snapshots/snapshot-file";
+import { loginRefusalOf } from "../nats-connection.ts";
+import { checkNotImported } from "./imported-check.ts";
 import { JetStreamLog } from "./jetstream-log.ts";
 import { type LogAddress, parseLogAddress } from "./log-address.ts";
 import { type LogConnection, openLogConnection } from "./log-connection.ts";
 import { LogServers } from "./log-servers.ts";
 import { LogSettingsError } from "./log-stream.ts";
-import { markDirectory, OtherLogError, prepareDirectory } from "./node-directory.ts";
+import { addressText, OtherLogError } from "./log-mark.ts";
+import { prepareDirectory } from "./node-directory.ts";
 import { SnapshotCopies } from "./snapshot-copies.ts";
 
 interface NodeLogOptions {
@@ -29,6 +38,10 @@ export interface NodeLog {
   readonly servers: LogServers;
   /** Copies snapshots, and adds missing replicas of the log, while this node is the writer. */
   keepSnapshots(isWriter: () => boolean): void;
+  /** Has the writer trim the servers' log before the cut: a new member would otherwise apply it from the beginning. */
+  readonly checkRetirement: RetirementCheck;
+  /** Why the servers refuse this node's login. Every other problem then follows from that. */
+  refusal(): string | undefined;
   /** Why the last snapshot was not copied, or the log lacks a replica. */
   problem(): string | undefined;
   close(): Promise<void>;
@@ -37,12 +50,12 @@ export interface NodeLog {
 /** Servers that start together with the nodes take some seconds to elect a leader for the stream. */
 const TRIES_MAX = 20;
 const TRY_AGAIN_MS = 1_000;
+const FINAL_ERRORS = [OtherLogError, LogSettingsError, DirectoryInUseError, LogCorruptError];
 
 /** @throws OtherLogError, LogSettingsError, and the client's error when no server answers */
 export async function openNodeLog(options: NodeLogOptions): Promise<NodeLog> {
-  const { directory, address, logger } = options;
+  const { directory, logger } = options;
   const { log, copies, connection } = await openWithRetries(options);
-  markDirectory(directory, address);
   const servers = new LogServers({ log: connection, logger });
   let keeper: SnapshotKeeper | undefined;
   return {
@@ -52,6 +65,8 @@ export async function openNodeLog(options: NodeLogOptions): Promise<NodeLog> {
       servers.isWriter = isWriter;
       keeper = new SnapshotKeeper({ log, copies, directory, isWriter, logger });
     },
+    checkRetirement: ({ cut }) => (cut && keeper?.trimThrough(cut.index)) ?? { obstacles: [] },
+    refusal: () => loginRefusalOf(connection.connection),
     problem: () =>
       keeper?.problem ??
       (servers.serversAway
@@ -71,11 +86,16 @@ async function openWithRetries(options: NodeLogOptions): Promise<OpenLog> {
     let opened: OpenLog | undefined;
     try {
       opened = await openLog(address, options.logger);
-      await prepareDirectory({ ...options, ...opened });
+      await prepareDirectory({
+        ...options,
+        ...opened,
+        address: addressText(address),
+        checkLeaving: (source) => checkNotImported(source, address, options.name),
+      });
       return opened;
     } catch (error) {
       await opened?.log.close();
-      const isFinal = error instanceof OtherLogError || error instanceof LogSettingsError;
+      const isFinal = FINAL_ERRORS.some((kind) => error instanceof kind);
       if (isFinal || tries === TRIES_MAX) throw error;
       options.logger.warn({ error: String(error) }, "the log's servers are not responding yet; retrying");
     }
@@ -115,6 +135,8 @@ export class SnapshotKeeper {
   problem: string | undefined;
   private readonly timer: NodeJS.Timeout;
   private copiedIndex = 0;
+  /** Index after which the log should begin as soon as two snapshots allow it. */
+  private wantedIndex = 0;
   private isBusy = false;
 
   constructor(private readonly options: SnapshotKeeperOptions) {
@@ -126,19 +148,37 @@ export class SnapshotKeeper {
     clearInterval(this.timer);
   }
 
+  /** Trims the log through this index as soon as it can. @returns an obstacle until it has */
+  async trimThrough(index: number): Promise<RetirementFindings> {
+    const { log, isWriter } = this.options;
+    if (!isWriter()) return { obstacles: [] };
+    const { firstIndex } = await log.bounds();
+    this.wantedIndex = firstIndex > index ? 0 : index;
+    if (firstIndex > index) return { obstacles: [] };
+    void this.look();
+    return behind(
+      `the log on the NATS servers begins at index ${firstIndex}, not after ${index}`,
+      this.problem,
+    );
+  }
+
   private async look(): Promise<void> {
     const { log, copies, directory, isWriter, logger } = this.options;
     const folder = snapshotDirectory(directory);
     if (!isWriter()) this.problem = undefined;
     if (this.isBusy || !isWriter() || !existsSync(folder)) return;
-    const [path] = listSnapshotFiles(folder).paths;
-    const index = path === undefined ? 0 : Number.parseInt(basename(path), 10);
-    if (index <= this.copiedIndex) return;
+    const [path, olderPath] = listSnapshotFiles(folder).paths;
+    const [index, olderIndex] = [indexOf(path), indexOf(olderPath)];
+    // Of two snapshots in quick succession, only the second would be copied.
+    const isOlderWanted = this.wantedIndex > 0 && olderIndex > this.wantedIndex;
+    if (index <= this.copiedIndex && !isOlderWanted) return;
     this.isBusy = true;
     try {
-      const there = await copies.list();
+      let there = await copies.list();
+      if (isOlderWanted && !there.includes(olderIndex)) there = await copies.save(olderIndex, olderPath!);
       const kept = there.includes(index) ? there : await copies.save(index, path!);
       if (kept.length > 1) await log.trimBefore(kept.at(-1)!);
+      if (isOlderWanted) this.wantedIndex = 0;
       this.copiedIndex = index;
       this.problem = undefined;
       logger.info({ index }, "copied the snapshot to the log's servers");
@@ -149,4 +189,9 @@ export class SnapshotKeeper {
       this.isBusy = false;
     }
   }
+}
+
+/** Returns the index in the name of a snapshot's file; 0 without one. */
+function indexOf(path: string | undefined): number {
+  return path === undefined ? 0 : Number.parseInt(basename(path), 10);
 }

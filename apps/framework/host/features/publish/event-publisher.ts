@@ -161,10 +161,12 @@ export class EventPublisher implements EventTaker {
       await work();
       this.report(undefined);
     } catch (error) {
-      this.report(error instanceof OtherWriterError ? undefined : (error as Error).message);
+      const problem = error instanceof OtherWriterError ? undefined : (error as Error).message;
+      const isNew = problem !== this.problem;
+      this.report(problem);
       this.sequence = undefined;
-      if (error instanceof OtherWriterError) return wait(OTHER_WRITER_MS);
-      notice(`events cannot be published: ${(error as Error).message}; retrying`);
+      if (problem === undefined) return wait(OTHER_WRITER_MS);
+      if (isNew) notice(`events cannot be published: ${problem}; retrying`);
       await wait(RETRY_MS);
     }
   }

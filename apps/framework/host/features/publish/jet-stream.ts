@@ -1,19 +1,21 @@
+import type { Logger } from "@lockstep/cluster/node/ports";
 import { type JetStreamClient, type JetStreamManager, jetstream, jetstreamManager } from "@nats-io/jetstream";
 import { headers, type NatsConnection } from "@nats-io/transport-node";
-import { codeOf } from "../jetstream/log-stream.ts";
-import { closeNats, connectNats } from "../nats-connection.ts";
+import { codeOf, isWrongSequence, raiseReplicas, REPLICAS } from "../jetstream/log-stream.ts";
+import { closeNats, connectNats, NatsServersError } from "../nats-connection.ts";
 import { type EventStream, OtherWriterError, type StreamEnd, type StreamMessage } from "./event-publisher.ts";
 import type { StreamAddress } from "./stream-address.ts";
+import { lacksReplicas, openEventStream, warningsOf } from "./stream-creation.ts";
 
 const ID_HEADER = "Nats-Msg-Id";
 const PLACE_HEADER = "Lockstep-Place";
-const STREAM_NOT_FOUND = 10_059;
 const NO_MESSAGE = 10_037;
-const WRONG_SEQUENCE = new Set([10_071, 10_164]);
+const RAISE_MS = 5_000;
 
-/** A stream of a NATS server, created if it is missing. */
+/** A stream on NATS servers, created if it is missing. */
 export class JetStream implements EventStream {
   private readonly client: JetStreamClient;
+  private raising: NodeJS.Timeout | undefined;
 
   private constructor(
     private readonly stream: string,
@@ -24,19 +26,26 @@ export class JetStream implements EventStream {
     this.client = jetstream(connection);
   }
 
-  static async open(address: StreamAddress, clusterId: number): Promise<JetStream> {
-    const { stream } = address;
-    const connection = await connectNats({ ...address, servers: [address.server], name: "lockstep" });
+  /** @throws NatsServersError; CodedError NATS_LOGIN */
+  static async open(
+    address: StreamAddress,
+    clusterId: number,
+    logger?: Pick<Logger, "info" | "warn">,
+  ): Promise<JetStream> {
+    const { stream, server, otherServers = [] } = address;
+    const servers = [server, ...otherServers];
+    const connection = await connectNats({ ...address, servers, name: "lockstep", use: "publish", logger });
     try {
+      const isClustered = connection.info?.cluster !== undefined;
       const manager = await jetstreamManager(connection);
-      await manager.streams.info(stream).catch((error: unknown) => {
-        if (codeOf(error) !== STREAM_NOT_FOUND) throw error;
-        return manager.streams.add({ name: stream, subjects: [`${stream}.>`] });
-      });
-      return new JetStream(stream, clusterId, connection, manager);
+      const config = await openEventStream(connection, manager, stream);
+      for (const text of warningsOf(config, isClustered)) logger?.warn({}, text);
+      const opened = new JetStream(stream, clusterId, connection, manager);
+      if (isClustered && lacksReplicas(config)) opened.raiseReplicasSoon(logger);
+      return opened;
     } catch (error) {
       await closeNats(connection);
-      throw error;
+      throw new NatsServersError(servers, error);
     }
   }
 
@@ -71,11 +80,24 @@ export class JetStream implements EventStream {
     });
     const failed = (await Promise.allSettled(sent)).find(({ status }) => status === "rejected");
     if (failed?.status !== "rejected") return;
-    if (WRONG_SEQUENCE.has(codeOf(failed.reason))) throw new OtherWriterError();
+    if (isWrongSequence(failed.reason)) throw new OtherWriterError();
     throw failed.reason;
   }
 
   close(): Promise<void> {
+    clearInterval(this.raising);
     return closeNats(this.connection);
+  }
+
+  /** Adds replicas when the missing servers appear. */
+  private raiseReplicasSoon(logger: Pick<Logger, "warn"> | undefined): void {
+    const raise = async (): Promise<void> => {
+      try {
+        if ((await raiseReplicas(this.manager, this.stream)) >= REPLICAS) clearInterval(this.raising);
+      } catch (error) {
+        logger?.warn({}, `could not add replicas to the stream ${this.stream}: ${String(error)}; retrying`);
+      }
+    };
+    this.raising = setInterval(() => void raise(), RAISE_MS).unref();
   }
 }

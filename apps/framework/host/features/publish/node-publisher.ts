@@ -1,10 +1,13 @@
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
+import { wholePosition } from "@lockstep/cluster/history/history";
+import { readerFindings } from "@lockstep/cluster/node/administration/retirement";
 import type { Logger } from "@lockstep/cluster/node/ports";
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import { type Application, servicesModuleOf } from "../../application.ts";
 import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import { EventThread } from "../../history/event-thread.ts";
 import type { PublishThreadData } from "./publish-worker.ts";
+import { readPublished } from "./published-note.ts";
 
 const PAUSE_CHECK_MS = 200;
 
@@ -22,6 +25,12 @@ export function publishHooks(setup: NodeSetup): NodeHooks {
     onStarted(node) {
       publisher = openPublisher({ ...setup, address, node });
       node.node.report.tasks.watch("publish", () => publisher.problem);
+      node.node.report.retirementChecks.push(({ cut }) => {
+        const problem = node.node.report.isPaused
+          ? "it is paused until lockstep effects resume"
+          : publisher.problem;
+        return readerFindings("publishing", wholePosition(readPublished(setup.directory)), problem, cut);
+      });
     },
     onReady,
     onStopping: () => clearTimeout(pauseWatch),

@@ -1,8 +1,5 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
-import { LAST_STEP } from "@lockstep/cluster/history/history";
 import { Catalog } from "@lockstep/gateway/catalog";
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import type { Application } from "../../application.ts";
@@ -10,6 +7,7 @@ import { EventIntake } from "../../history/event-intake.ts";
 import type { FromTaker, TakerThreadData, ToTaker } from "../../history/thread-messages.ts";
 import { EventPublisher, revealedMessage } from "./event-publisher.ts";
 import { JetStream } from "./jet-stream.ts";
+import { notePublished, readPublished } from "./published-note.ts";
 import { parseStreamAddress } from "./stream-address.ts";
 import { StoredKeys } from "@lockstep/cluster/personal/stored-keys";
 import { PersonalMessages } from "@lockstep/cluster/personal/personal-messages";
@@ -27,25 +25,29 @@ const port = parentPort!;
 const { application } = (await import(data.application)) as { application: Application };
 const tell = (word: FromTaker, memory: ArrayBuffer[] = []): void => port.postMessage(word, memory);
 const notice = (text: string): void => tell({ kind: "notice", text });
-/** File with the place of the last published event, for a stream that drops old messages. */
-const notePath = join(data.directory, "published");
 let notedMs = 0;
+let noteTimer: NodeJS.Timeout | undefined;
 
-const stream = await JetStream.open(parseStreamAddress(data.address), data.clusterId);
+const logger = { info: () => {}, warn: (_facts: object, text: string) => notice(`publishing: ${text}`) };
+/** Opened by the publisher's first request, so that it reports servers that are down, and tries again. */
+let stream: JetStream | undefined;
 const keys = new StoredKeys(data.directory);
 const personal = new PersonalMessages(application.protocols.map(({ contract }) => contract));
 const publisher = new EventPublisher({
   stream: {
-    end: () => stream.end(),
+    async end() {
+      stream ??= await JetStream.open(parseStreamAddress(data.address), data.clusterId, logger);
+      return stream.end();
+    },
     append(messages, afterSequence) {
       keys.refresh();
       const plain = messages.map((each) => revealedMessage(each, personal, keys.reveal));
-      return stream.append(plain, afterSequence);
+      return stream!.append(plain, afterSequence);
     },
   },
   catalog: new Catalog(application.protocols),
   logId: String(data.clusterId),
-  place: readNote(),
+  place: readPublished(data.directory),
   notice,
   onProblem: (text) => tell({ kind: "problem", text }),
   wait: (ms) => wait(ms),
@@ -57,7 +59,7 @@ const intake = new EventIntake({
   tell,
   async onTaken() {
     await publisher.flush();
-    if (performance.now() - notedMs > NOTE_MS) writeNote();
+    noteSoon(publisher.cursor);
   },
   async onGap(throughPosition) {
     await publisher.waitForOthers(throughPosition);
@@ -75,17 +77,18 @@ intake.begin();
 async function stop(): Promise<void> {
   intake.stop();
   port.close();
-  await stream.close();
+  await stream?.close();
   process.exit(); // Ends this thread only, and with it waits for servers that are down.
 }
 
-function readNote(): EventCursor {
-  if (!existsSync(notePath)) return { position: 0, step: LAST_STEP };
-  return JSON.parse(readFileSync(notePath, "utf8")) as EventCursor;
-}
-
-function writeNote(): void {
+/** Writes the note at most once a second, and also after the last events: no later ones may come. */
+function noteSoon(place: EventCursor): void {
+  clearTimeout(noteTimer);
+  const waitMs = notedMs + NOTE_MS - performance.now();
+  if (waitMs > 0) {
+    noteTimer = setTimeout(noteSoon, waitMs, place);
+    return;
+  }
   notedMs = performance.now();
-  writeFileSync(`${notePath}.tmp`, JSON.stringify(publisher.cursor));
-  renameSync(`${notePath}.tmp`, notePath);
+  notePublished(data.directory, place);
 }

@@ -9,6 +9,7 @@ import { refuseMissingValues } from "./missing-values.ts";
 import { commanderOption, memberOf, type NodeOption } from "./node-option.ts";
 import { LOCAL_HOST, optionTableOf } from "./option-table.ts";
 import type { NodeOptions, ParsedOptions } from "./options.ts";
+import { maskLogins } from "./quoted-logins.ts";
 import { RELEASE } from "../release.ts";
 
 interface RawOptions extends Omit<
@@ -33,6 +34,7 @@ export function parseOptions(application: Application, argv: readonly string[]):
       `${application.description} Starts a cluster of three nodes on this machine, or a single node.`,
     )
     .allowExcessArguments(false)
+    .configureOutput({ outputError: (text, write) => write(maskLogins(text, argv)) })
     .showHelpAfterError("--help lists all options"); // The whole help would push the error message off the screen.
   const table = optionTableOf(application);
   for (const row of table) program.addOption(commanderOption(row));
