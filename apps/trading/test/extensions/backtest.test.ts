@@ -1,9 +1,11 @@
-import type { Batch } from "@lockstep/cluster/log/batches/batch";
-import type { ReplayLog } from "@lockstep/cluster/state-machine/replay";
+import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
+import { Skips } from "@lockstep/cluster/state-machine/tables/skips";
+import { newMachine as emptyMachine, type PastLog } from "@lockstep/cluster/time-travel/past";
+import { replayableOf } from "@lockstep/host/node/versions/service-versions";
 import { type Application, versionOf } from "@lockstep/host/application";
 import { backtest, type BacktestReport } from "@lockstep/host/tools/backtest/backtest";
 import { backtestLines } from "@lockstep/host/tools/backtest/report-text";
-import { ascii, defineExtension, table, u32 } from "@lockstep/host/extension";
+import { ascii, defineExtension, table, u32, u53 } from "@lockstep/host/extension";
 import { defineApplication, type Feature } from "@lockstep/host/features";
 import { Vocabulary } from "@lockstep/test-kit/drawing/vocabulary";
 import { type MachineRun, newMachine } from "@lockstep/test-kit/machine/machine-run";
@@ -21,6 +23,7 @@ const applicationWith = (extension: Feature): Application =>
 /** Trades 30,000.00 USD five times, a second apart, and goes on after a rejection. */
 async function pastOf(
   application: Application & { activeVersions?: Record<string, number> },
+  afterTwoTrades?: (run: MachineRun) => void,
 ): Promise<MachineRun> {
   const { gateway, run } = await startExchangeInMemory(versionOf(usual), [], application);
   for (let nth = 0; nth < 10; nth++) {
@@ -31,6 +34,7 @@ async function pastOf(
       quantityLots: 100,
     });
     await Promise.allSettled([sent]);
+    if (nth === 3) afterTwoTrades?.(run);
     if (nth % 2 === 1) run.play({ kind: "time", toUs: run.nowUs + 1_000_000 });
   }
   await gateway.close();
@@ -40,21 +44,42 @@ async function pastOf(
 /** @param version of the extension at the start of the past */
 function tried(extension: Feature, past: MachineRun, version = 0): BacktestReport {
   const application = applicationWith(extension);
-  const machine = newMachine(
-    { ...application, activeVersions: { [extension.name]: version } },
-    new Vocabulary(application.protocols),
-  );
-  const batches: readonly Batch[] = past.batches;
-  const log: ReplayLog = {
+  const { batches } = past;
+  const log: PastLog = {
     firstIndex: 1,
     lastIndex: batches.length,
+    hashAt: (index) => batches[index - 1]!.hash,
     read: (index, _bytes, visit) => (visit(batches[index - 1]!.bytes, index), index + 1),
   };
-  const report = backtest(extension.name, { log, machine });
-  expect([machine.stateHash(), machine.outputs.digest]).toEqual([
-    past.machine.stateHash(),
-    past.machine.outputs.digest,
-  ]);
+  const snapshots = { list: [], nameOf: () => "", load() {}, reject() {} };
+  const opened = {
+    name: "memory",
+    clusterId: past.machine.clusterId,
+    log,
+    snapshots,
+    skips: [],
+    close: async () => {},
+  };
+  const tested = { ...application, activeVersions: { [extension.name]: version } };
+  const start = newMachine(tested, new Vocabulary(application.protocols));
+  const machines: StateMachine[] = [];
+  let recorded: string[] = [];
+  const report = backtest(extension.name, {
+    past: opened,
+    application: replayableOf(application, opened),
+    protocols: application.protocols,
+    begin(replayable) {
+      const machine = emptyMachine(opened, replayable, new Skips());
+      machine.version = start.version;
+      for (const [schemaId, active] of start.services.versions) machine.services.setVersion(schemaId, active);
+      machines.push(machine);
+      return machine;
+    },
+    onBatch(index) {
+      if (index === batches.length) recorded = [machines[0]!.stateHash(), machines[0]!.outputs.digest];
+    },
+  });
+  expect(recorded).toEqual([past.machine.stateHash(), past.machine.outputs.digest]);
   return report;
 }
 
@@ -117,22 +142,135 @@ test("a new version is compared with the one that ran", async () => {
   ]);
 });
 
-test("a backtest counts the commands that an extension would have sent, and leaves the past as it was", async () => {
+const transfer = (accountId: number, toAccountId: number, amount: number) => ({
+  accountId,
+  toAccountId,
+  assetId: 1,
+  amount,
+});
+
+test("a halved share shows in the commands, the state and the balances, in the asset's units", async () => {
   const rule = defineExtension(trading, {
     ...named,
-    uses: ["accounts.transfer", "exchange.halt-market"],
-    afterTrade({ marketId, maker, taker, quoteAssetId: assetId }, { send, commit }) {
-      send("accounts.transfer", {
-        accountId: maker.accountId,
-        toAccountId: taker.accountId,
-        assetId,
-        amount: 1,
-      });
-      commit("exchange.halt-market", { marketId });
+    version: 2,
+    uses: ["accounts.transfer"],
+    state: { referred: table(u32("the account"), { earned: u53("so far") }) },
+    afterTrade({ maker, taker }, { send, state, version }) {
+      const share = taker.feeAmount / (version >= 2 ? 10 : 5);
+      (state.referred.get(taker.accountId) ?? state.referred.set(taker.accountId, {})).earned += share;
+      send("accounts.transfer", transfer(taker.accountId, maker.accountId, share));
     },
   });
-  expect(backtestLines(tried(rule, await pastOf(usual))).slice(1)).toEqual([
-    "  it would have sent accounts.transfer 5 times",
-    "  it would have sent exchange.halt-market 5 times",
+  const underFirst = await pastOf({ ...applicationWith(rule), activeVersions: { rule: 1 } });
+  expect(
+    backtestLines(tried(rule, underFirst, 1))
+      .slice(1)
+      .join("\n"),
+  ).toMatchInlineSnapshot(`
+    "  what                                              where                    was               would be          difference
+      exchange.PlaceOrder: BalanceChanged.amount, free  5 commands, first at 13  3.00 USD          1.50 USD          -1.50 USD
+      rule.referred.earned                              1 row                    1,500             750               -750
+      balance                                           account 2                1,149,985.00 USD  1,149,977.50 USD  -7.50 USD
+      balance                                           account 3                849,910.00 USD    849,917.50 USD    +7.50 USD
+      in total: 7.50 USD more in 1 account, and 7.50 USD less in 1 account
+      it would have sent accounts.transfer 5 times"
+  `);
+});
+
+test("a migration runs on the state at the end, with its payments and its failures", async () => {
+  const first = {
+    ...named,
+    uses: ["accounts.transfer"],
+    state: { traded: table(u32("the account"), { count: u32("trades") }) },
+  } as const;
+  const rule = defineExtension(trading, {
+    ...first,
+    afterTrade({ maker, taker }, { state }) {
+      for (const { accountId } of [maker, taker]) state.traded.set(accountId, { count: accountId });
+    },
+    version: 2,
+    migrations: {
+      PayBonus: {
+        table: "traded",
+        handle: ({ key, row: { count } }, { send }) =>
+          void send("accounts.transfer", transfer(3, key, 1_001 / (count - 1))),
+      },
+    },
+  });
+  const underFirst = await pastOf({ ...applicationWith(rule), activeVersions: { rule: 1 } });
+  const { activation, commands } = tried(rule, underFirst, 1);
+  expect(commands).toEqual([]);
+  expect(activation).toMatchObject({
+    sent: { "accounts.transfer": 1 },
+    failures: [{ handler: expect.stringContaining("PayBonus"), count: 1 }],
+  });
+  expect(activation!.balances.map(({ accountId, was, would }) => [accountId, would - was])).toEqual([
+    [2, 1_001],
+    [3, -1_001],
   ]);
+});
+
+test("a command that a draft commits takes effect, and changes what follows", () => {
+  const rule = defineExtension(trading, {
+    ...named,
+    uses: ["exchange.halt-market"],
+    afterTrade: ({ marketId }, { commit }) => void commit("exchange.halt-market", { marketId }),
+  });
+  const { sent, commands } = tried(rule, past);
+  expect(sent).toEqual({ "exchange.halt-market": 1 });
+  expect(commands).toContainEqual(
+    expect.objectContaining({
+      command: "exchange.PlaceOrder",
+      would: expect.stringContaining("MARKET_HALTED"),
+      count: 8,
+    }),
+  );
+});
+
+test("a draft that only sets another timer is not said to change nothing", () => {
+  const rule = defineExtension(trading, {
+    ...named,
+    timers: { Remind: { handle: () => undefined } },
+    afterTrade: ({ taker }, { now, schedule }) => schedule("Remind", now + 1e9, taker.accountId),
+  });
+  expect(backtestLines(tried(rule, past))[1]).toBe("  other writes to rule.Remind");
+});
+
+test("a draft that changes nothing is said to", () => {
+  const rule = defineExtension(trading, { ...named, afterTrade: () => undefined });
+  expect(backtestLines(tried(rule, past)).slice(1)).toEqual([
+    "  nothing would have changed; it ran afterTrade 5 times",
+  ]);
+});
+
+test("a migration is tried to its end, over many slices", async () => {
+  const rule = defineExtension(trading, {
+    ...named,
+    version: 2,
+    state: { members: table(u32("the member"), { points: u32("so far") }) },
+    afterTrade(_, { state }) {
+      for (let key = 1; key <= 1_000; key++) state.members.set(key, {});
+    },
+    migrations: {
+      Welcome: { table: "members", handle: ({ key, row }) => void (row.points = key === 900 ? -1 : 2) },
+    },
+  });
+  const underFirst = await pastOf({ ...applicationWith(rule), activeVersions: { rule: 1 } });
+  expect(tried(rule, underFirst, 1).activation).toMatchObject({
+    fields: [{ path: "rule.members.points", rows: 999, was: 0, would: 1_998 }],
+    failures: [{ count: 1, error: expect.stringContaining("row 900") }],
+  });
+});
+
+test("a draft is compared with the version that it replaces, and not with earlier ones", async () => {
+  const rule = defineExtension(trading, {
+    ...named,
+    version: 3,
+    state: { earned: u53("so far") },
+    afterTrade: (_, { state, version }) => void (state.earned += [0, 100, 10, 11][version]!),
+  });
+  const activate = (run: MachineRun): void =>
+    void run.play({ kind: "activate", version: 2, service: "rule" });
+  const underBoth = await pastOf({ ...applicationWith(rule), activeVersions: { rule: 1 } }, activate);
+  expect(tried(rule, underBoth, 1).fields).toEqual([{ path: "rule.earned", rows: 1, was: 230, would: 233 }]);
 });

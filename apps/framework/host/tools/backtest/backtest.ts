@@ -1,77 +1,279 @@
-import { replay, type ReplayOptions } from "@lockstep/cluster/state-machine/replay";
+/*
+ * A backtest replays the log twice, batch by batch: as it was, compared with what the node recorded, and with a draft in the place of
+ * the version that it would replace. It then activates the draft on the first replay's state, to see what its migrations would do.
+ */
+import { ReplayComparison } from "@lockstep/cluster/consistency/replay-comparison";
+import type { Batch } from "@lockstep/cluster/log/batches/batch";
+import { CommandCursor } from "@lockstep/cluster/log/batches/command-cursor";
+import type { BatchVisitor } from "@lockstep/cluster/log/log-store";
+import { versionsActivatedFrom } from "@lockstep/cluster/state-machine/replay";
+import type { HandlerFailure } from "@lockstep/cluster/state-machine/services/service-context";
+import type { ServedService } from "@lockstep/cluster/state-machine/services/service-table";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
-import { HaltedError } from "@lockstep/cluster/time-travel/past";
+import type { Outputs } from "@lockstep/cluster/state-machine/tables/outputs";
+import {
+  type CommandOutputs,
+  commandOutputs,
+  messageOf,
+} from "@lockstep/cluster/time-travel/command-outputs";
+import {
+  comparisonFor,
+  HaltedError,
+  indexOf,
+  type Past,
+  type PastLog,
+  type Replayable,
+} from "@lockstep/cluster/time-travel/past";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import type { RunningExtension } from "@lockstep/domain/contract/services/extensions/running-extension";
+import type { Protocol } from "@lockstep/domain/contract/protocol";
+import { MIGRATION_PARTS } from "@lockstep/domain/contract/services/declaration/migrations";
+import { RunningExtension } from "@lockstep/domain/contract/services/extensions/running-extension";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
+import { type DecodedMessage, decodedMessageAt } from "../../node/decoded-message.ts";
+import { type Answer, messageChanges } from "../changes/answer-changes.ts";
+import { type CommandChange, CommandChanges } from "../changes/command-changes.ts";
+import { comparedState, type StateChanges, stateChanges } from "../changes/state-changes.ts";
+import { withDates } from "../changes/with-dates.ts";
+import { activateNow, hasUrgentWork } from "./activation.ts";
 import { type Change, type Failure, Findings } from "./findings.ts";
 import { Shadow } from "./shadow.ts";
-import { Trial } from "./trial.ts";
 
-/** Differences between the past and what the newest version of an extension would have decided. */
-export interface BacktestReport {
+/** What a version would have done. */
+export interface Outcome extends StateChanges {
+  /** Number of commands that it would have sent to the product, by path; absent without any. */
+  readonly sent?: Readonly<Record<string, number>>;
+  readonly failures: readonly Failure[];
+  /** Timers and effects that it would have set otherwise, and other writes that `fields` does not show. */
+  readonly otherWrites: readonly string[];
+}
+
+/** Differences between the past and what the newest version of a service would have made of it. */
+export interface BacktestReport extends Outcome {
   readonly extension: string;
   readonly version: number;
   readonly firstPosition: number;
   readonly lastPosition: number;
+  /** True if its migrations have changed the state before the first position. The differences include that. */
+  readonly hasMigrated: boolean;
   /** Number of calls by hook. */
   readonly calls: Readonly<Record<string, number>>;
-  /** Number of commands that it would have sent to the product, by path; absent without any. */
-  readonly sent?: Readonly<Record<string, number>>;
+  /** Decisions of its hooks. */
   readonly changes: readonly Change[];
-  readonly failures: readonly Failure[];
+  readonly commands: readonly CommandChange[];
+  /** What its activation would do at the last position; absent if it is active there. */
+  readonly activation?: Outcome;
 }
 
-/**
- * Replays a log, and tries an extension on everything that happened in it.
- *
- * @throws CodedError if the machine has no such extension; HaltedError
- */
-export function backtest(name: string, options: ReplayOptions): BacktestReport {
-  const { machine } = options;
-  const firstPosition = machine.appliedPosition + 1;
-  const findings = new Findings();
-  const version = shadow(name, machine, findings);
-  replay(options);
-  if (machine.halt !== undefined) throw new HaltedError(machine);
-  const { calls, sent, changes, failures } = findings;
+export interface BacktestOptions {
+  readonly past: Past;
+  readonly application: Replayable;
+  readonly protocols: readonly Protocol[];
+  /** Makes a machine at the start of the range. It is called twice. */
+  readonly begin: (application: Replayable) => StateMachine;
+  readonly toPosition?: number | undefined;
+  readonly onBatch?: (index: number) => void;
+}
+
+/** @throws CodedError if the application has no such service; HaltedError; DifferenceError */
+export function backtest(name: string, options: BacktestOptions): BacktestReport {
+  const { past, application, protocols, toPosition = Infinity } = options;
+  const [recorded, draft] = [new Run(name, options), new Run(name, options)];
+  const replaced = versionReplacedBy(draft.served, past.log, draft.machine.appliedIndex + 1, toPosition);
+  let trial: Trial | undefined;
+  // Until then both replays are the same, so no earlier version's change counts as the draft's.
+  const beginIfDue = (): void => {
+    const { machine, served } = draft;
+    if (trial === undefined && served.version >= replaced && !hasUrgentWork(machine)) {
+      trial = beginTrial(recorded, draft);
+    }
+  };
+  const commands = new CommandChanges(protocols);
+  beginIfDue();
+  comparisonFor(past, application).replay({
+    machine: recorded.machine,
+    toPosition,
+    onOutputs(was, batch) {
+      const is = draft.machine.apply(batch, toPosition);
+      if (is === undefined) throw new HaltedError(draft.machine);
+      if (is.checksum !== was.checksum) addChanges(commands, batch, was, draft.machine, options);
+      trial?.shadow?.endBatch();
+      beginIfDue();
+      options.onBatch?.(batch.index);
+    },
+  });
+  if (recorded.machine.halt !== undefined) throw new HaltedError(recorded.machine);
+  const lastPosition = recorded.machine.appliedPosition;
+  const { findings, firstPosition, hasMigrated } = trial ?? beginTrial(recorded, draft);
+  const end = recorded.copyState();
+  const outcome = draft.outcomeAgainst(end, findings);
+  const ofActivation = recorded.watch();
+  const activation = recorded.activate() ? recorded.outcomeAgainst(end, ofActivation) : undefined;
+  const { calls, changes } = findings;
+  const { version } = draft.served.supported;
   return {
     extension: name,
     version,
     firstPosition,
-    lastPosition: machine.appliedPosition,
+    lastPosition,
+    hasMigrated,
     calls,
-    ...(Object.keys(sent).length > 0 && { sent }),
     changes,
-    failures,
+    commands: commands.all,
+    ...outcome,
+    ...(activation && { activation }),
   };
 }
 
-/** @returns the version that is tried */
-function shadow(name: string, machine: StateMachine, findings: Findings): number {
-  const extensions = machine.services.all.filter(({ service }) => service.optional !== undefined);
-  const served = extensions.find(({ service }) => service.name === name);
-  if (served === undefined) {
-    const names = extensions.map(({ service }) => service.name).join(", ") || "none";
-    throw new CodedError(
-      "NO_EXTENSION",
-      `the application lists no extension ${name} in its features; it has ${names}`,
+interface Trial extends Pick<BacktestReport, "firstPosition" | "hasMigrated"> {
+  readonly findings: Findings;
+  readonly shadow: Shadow | undefined;
+}
+
+/** @returns the last version that the log activates in a range; 0 if that is the newest, which is then tried from the start */
+function versionReplacedBy(
+  served: ServedService,
+  log: PastLog,
+  fromIndex: number,
+  toPosition: number,
+): number {
+  const range = {
+    firstIndex: log.firstIndex,
+    lastIndex: toPosition === Infinity ? log.lastIndex : indexOf(log, toPosition),
+    read: (from: number, bytesMax: number, visit: BatchVisitor) =>
+      log.read(from, bytesMax, visit, range.lastIndex),
+  };
+  const last = versionsActivatedFrom(range, fromIndex).get(served.service.schemaId) ?? 0;
+  return last < served.supported.version ? last : 0;
+}
+
+function beginTrial(recorded: Run, draft: Run): Trial {
+  const before = draft.copyState();
+  draft.activate();
+  const { fields, balances } = stateChanges(before.entities, draft.copyState().entities);
+  const findings = draft.watch();
+  return {
+    findings,
+    shadow: recorded.extension && new Shadow(recorded.extension, draft.extension!, findings),
+    firstPosition: draft.machine.appliedPosition + 1,
+    hasMigrated: fields.length + balances.length > 0 && before.entities.length > 0,
+  };
+}
+
+function addChanges(
+  changes: CommandChanges,
+  batch: Batch,
+  was: Outputs,
+  draft: StateMachine,
+  { past, protocols }: BacktestOptions,
+): void {
+  const recorded = commandOutputs(was, batch);
+  const comparison = new ReplayComparison({
+    log: past.log,
+    outputsAt: (position) => recorded[position - batch.firstPosition],
+  });
+  const decode = (view: DataView, offset = 0): DecodedMessage =>
+    withDates(decodedMessageAt(view, offset, protocols), protocols);
+  const cursor = new CommandCursor(batch);
+  for (const difference of comparison.compare(draft, draft.outputs, batch)) {
+    if (difference.kind !== "outputs") continue;
+    while (cursor.position < difference.position) cursor.next();
+    const command = decode(batch.view, cursor.messageOffset);
+    const isOwn = command.service === "cluster"; // Its reply differs if it activates a version that the draft has passed.
+    const answerOf = ({ reply, events }: CommandOutputs): Answer => ({
+      reply: isOwn ? command : decode(messageOf(reply)),
+      events: events.map((event) => decode(messageOf(event))),
+    });
+    const subject = isOwn ? "timers and effects" : `${command.service}.${command.name}`;
+    changes.add(
+      subject,
+      difference.position,
+      messageChanges(answerOf(difference.was), answerOf(difference.is)),
     );
   }
-  const { service } = served;
-  const real = service.optional as RunningExtension;
-  const trial = new Trial(
-    machine,
-    served,
-    (...failure) => findings.fail(...failure),
-    (path) => findings.noteSent(path),
-  );
-  real.extensions.add(new Shadow(real, trial, findings));
-  real.extensions.connect();
-  // The trial gets the extension's own commands, too, such as those that set a limit.
-  const onCommand = service.onCommand.bind(service);
-  service.onCommand = (view, offset, length, context) => {
-    trial.extension.service.onCommand(view, offset, length, trial.contextAt(context, true));
-    onCommand(view, offset, length, context);
-  };
-  return served.supported.version;
+}
+
+interface CopiedState {
+  readonly entities: ReturnType<typeof comparedState>;
+  /** Digests of all writes so far, by the path of the part. */
+  readonly writes: ReadonlyMap<string, number>;
+}
+
+/** One of the two replays. */
+class Run {
+  readonly machine: StateMachine;
+  readonly served: ServedService;
+  readonly extension: RunningExtension | undefined;
+  private findings: Findings | undefined;
+
+  constructor(name: string, { application, begin, protocols }: BacktestOptions) {
+    const onHandlerError = ({ error, handler, position }: HandlerFailure): void =>
+      this.findings?.fail(error, handler, position);
+    this.machine = begin({ ...application, onHandlerError });
+    const { all } = this.machine.services;
+    const served = all.find(({ service }) => service.name === name);
+    if (served === undefined) {
+      const names = all.map(({ service }) => service.name).join(", ");
+      throw new CodedError(
+        "NO_EXTENSION",
+        `the application lists no extension or service ${name}; it has ${names}`,
+      );
+    }
+    this.served = served;
+    const { optional } = served.service;
+    this.extension = optional instanceof RunningExtension ? optional : undefined;
+    if (this.extension !== undefined) this.countRequests(this.extension, protocols);
+  }
+
+  /** Collects failures and requests from now on. */
+  watch(): Findings {
+    return (this.findings = new Findings());
+  }
+
+  /** @returns false if there is nothing to activate, or the replay has stopped within a batch */
+  activate(): boolean {
+    const { machine, served } = this;
+    if (served.version >= served.supported.version || machine.stoppedWithinBatch) return false;
+    activateNow(machine, served);
+    if (machine.halt !== undefined) throw new HaltedError(machine);
+    return true;
+  }
+
+  /** Copies the state of the tried service and of all extensions. A product's shows in its replies and events. */
+  copyState(): CopiedState {
+    const { machine, served } = this;
+    const compared = machine.services.all.filter(
+      (each) => each === served || each.service.optional !== undefined,
+    );
+    return {
+      entities: comparedState(
+        machine,
+        compared.map(({ service }) => service.name),
+      ),
+      writes: new Map(Array.from(machine.outputs.writes.known.values(), ({ path, total }) => [path, total])),
+    };
+  }
+
+  outcomeAgainst(other: CopiedState, { sent, failures }: Findings): Outcome {
+    const own = this.copyState();
+    const changes = stateChanges(other.entities, own.entities);
+    const isShown = (path: string): boolean =>
+      MIGRATION_PARTS.has(path.split(".")[1]!) || changes.fields.some((field) => field.path === path);
+    const otherWrites = [...own.writes].flatMap(([path, total]) =>
+      total === other.writes.get(path) || isShown(path) ? [] : [path],
+    );
+    return { ...(Object.keys(sent).length > 0 && { sent }), failures, otherWrites, ...changes };
+  }
+
+  private countRequests({ name, extensions }: RunningExtension, protocols: readonly Protocol[]): void {
+    for (const { service } of this.machine.services.all) {
+      const onCommand = service.onCommand.bind(service);
+      service.onCommand = (view, offset, length, context) => {
+        if (this.findings !== undefined && extensions.actor?.name === name) {
+          const request = decodedMessageAt(view, offset, protocols);
+          this.findings.noteSent(`${request.service}.${kebab(request.name)}`);
+        }
+        onCommand(view, offset, length, context);
+      };
+    }
+  }
 }

@@ -6,117 +6,150 @@ import type { ActiveField } from "@lockstep/domain/contract/services/extensions/
 import type { HookHandler, HookOwner } from "@lockstep/domain/contract/services/extensions/hook";
 import type { RunningExtension } from "@lockstep/domain/contract/services/extensions/running-extension";
 import type { Findings, Verdict } from "./findings.ts";
-import type { Trial } from "./trial.ts";
 
 type Subject = Readonly<Record<string, unknown>>;
+type Call = HookHandler["call"];
 
 /**
- * Takes the place of an extension in a replay. It asks the trial at each hook, notes how that would have decided, and answers
- * as the extension really did: so the replay stays what has happened. A rejection that took effect would change the ids of all
- * later orders, and the recorded cancels would miss theirs.
+ * Notes how the hooks of a draft decide, and keeps their decisions to accept or reject from taking effect: the draft's replay
+ * accepts the requests that were accepted. Another rejection would change the ids of all later orders, and the recorded cancels would
+ * hit other orders than theirs.
  */
-export class Shadow implements HookOwner {
-  readonly name: string;
-  readonly product: string;
-  readonly failure: Refusal;
-  private readonly required: readonly ActiveField[];
+export class Shadow {
+  /** Answers of the recorded hooks in the present batch, by position and hook. */
+  private readonly answers = new Map<string, unknown[]>();
   /** Verdicts about a request that the product may still reject, or only rehearses. */
   private pending: Verdict[] = [];
 
   constructor(
-    private readonly real: RunningExtension,
-    private readonly trial: Trial,
+    private readonly recorded: RunningExtension,
+    private readonly draft: RunningExtension,
     private readonly findings: Findings,
   ) {
-    this.name = real.name;
-    this.product = real.product;
-    this.failure = real.failure;
-    this.required = trial.extension.customFields.filter(({ isRequired }) => isRequired);
+    standIn(recorded, {
+      callOf: (hook, call) => call && ((...given) => this.record(hook, call, ...given)),
+      customFields: () => recorded.customFields,
+    });
+    standIn(draft, {
+      callOf: (hook, call) =>
+        call === undefined &&
+        !(hook.startsWith("before") && draft.customFields.some(({ isRequired }) => isRequired))
+          ? undefined
+          : (...given) => this.decide(hook, call, ...given),
+      customFields: () =>
+        draft.customFields.map((field) =>
+          this.isNewlyRequired(field) ? { ...field, isRequired: false } : field,
+        ),
+      onEnd: (isKept) => {
+        if (isKept) for (const verdict of this.pending) findings.add(verdict);
+        this.pending = [];
+      },
+    });
   }
 
-  get customFields(): readonly ActiveField[] {
-    return this.real.customFields;
+  endBatch(): void {
+    this.answers.clear();
   }
 
-  get pendingCount(): number {
-    return this.real.pendingCount;
+  private record(hook: string, call: Call, ...[subject, context, mayReject]: Parameters<Call>): unknown {
+    const key = `${context.position} ${hook}`;
+    const answers = this.answers.get(key) ?? [];
+    this.answers.set(key, answers);
+    const at = answers.push(mayReject ? this.recorded.failure : undefined) - 1; // It stays if the hook throws.
+    return (answers[at] = call(subject, context, mayReject));
   }
 
-  codeOf(refusal: Refusal): number {
-    return this.real.codeOf(refusal);
-  }
-
-  handlerOf(hook: string): HookHandler | undefined {
-    const real = this.real.handlerOf(hook);
-    const isAsked = hook.startsWith("before") && this.required.length > 0;
-    if (real === undefined && !isAsked && this.trial.extension.handlerOf(hook) === undefined) {
-      return undefined;
-    }
-    return {
-      extension: this,
-      call: (subject, context, mayReject) => this.call(hook, subject as Subject, context, mayReject, real),
-    };
-  }
-
-  keep(context: Context): void {
-    this.real.keep(context);
-    if (this.pending.length === 0) return;
-    this.trial.extensions.keep(this.trial.contextAt(context));
-    for (const verdict of this.pending) this.findings.add(verdict);
-    this.pending = [];
-  }
-
-  drop(): void {
-    this.real.drop();
-    this.trial.extensions.drop();
-    this.pending = [];
-  }
-
-  private call(
+  private decide(
     hook: string,
-    subject: Subject,
-    context: Context,
-    mayReject: boolean,
-    real: HookHandler | undefined,
+    call: Call | undefined,
+    ...[given, context, mayReject]: Parameters<Call>
   ): unknown {
-    const member: string | undefined = this.trial.extensions.hook(hook).result?.member;
-    const given = member === undefined ? undefined : (subject[member] as number);
-    const would = this.tryOut(
-      hook,
-      member === undefined ? subject : { ...subject },
-      member,
-      context,
-      mayReject,
-    );
-    const answer = real?.call(subject, context, mayReject);
+    const subject = given as Subject;
+    const member: string | undefined = this.draft.extensions.hook(hook).result?.member;
+    const unchanged = member === undefined ? undefined : subject[member];
+    const was = this.answers.get(`${context.position} ${hook}`)?.shift();
+    const would = mayReject
+      ? (this.missingField(subject) ?? this.attempt(hook, call, subject, context))
+      : call?.(subject, context, false);
     const verdict = {
       hook,
       position: context.position,
       accountId: (subject["accountId"] ?? context.principalId) as number,
       assetId: (subject["quoteAssetId"] ?? subject["assetId"]) as number | undefined,
-      was: (answer ?? given) as Verdict["was"],
-      would,
+      was: (was ?? unchanged) as Verdict["was"],
+      would: (would ?? unchanged) as Verdict["would"],
     };
-    if (answer instanceof Refusal) this.findings.add(verdict);
-    else this.pending.push(verdict);
-    return answer;
+    if (mayReject && was instanceof Refusal) {
+      this.findings.add(verdict);
+      return was;
+    }
+    this.pending.push(verdict);
+    if (!mayReject || !(would instanceof Refusal)) return would;
+    this.draft.drop();
+    return was;
   }
 
-  /** @returns the trial's rejection, or its result */
-  private tryOut(
-    name: string,
-    subject: Subject,
-    member: string | undefined,
-    real: Context,
-    mayReject: boolean,
-  ): Verdict["would"] {
-    const values = subject["customFields"] as CustomValues | undefined;
-    const missing = mayReject && values && this.required.find((field) => values[field.name] === undefined);
-    if (missing) return new Refusal(rejectionOf(missing), undefined);
-    const hook = this.trial.extensions.hook<Subject>(name);
-    const context = this.trial.contextAt(real);
-    if (!mayReject) hook.rehearse(subject, context);
-    else if (!hook.ask(subject, context)) return hook.refusal;
-    return member === undefined ? undefined : (subject[member] as number);
+  /** Calls a hook that may reject. An exception would reject the request too. */
+  private attempt(hook: string, call: Call | undefined, subject: Subject, context: Context): unknown {
+    try {
+      return call?.(subject, context, true);
+    } catch (error) {
+      context.report?.(error, `${hook} of ${this.draft.name}`);
+      return this.draft.failure;
+    }
   }
+
+  private missingField(subject: Subject): Refusal | undefined {
+    const values = subject["customFields"] as CustomValues | undefined;
+    const missing =
+      values &&
+      this.draft.customFields.find(
+        (field) => this.isNewlyRequired(field) && values[field.name] === undefined,
+      );
+    return missing && new Refusal(rejectionOf(missing), undefined);
+  }
+
+  private isNewlyRequired({ code, isRequired }: ActiveField): boolean {
+    return isRequired && !this.recorded.customFields.some((field) => field.code === code && field.isRequired);
+  }
+}
+
+interface Interception {
+  readonly callOf: (hook: string, call: Call | undefined) => Call | undefined;
+  readonly customFields: () => readonly ActiveField[];
+  /** Called when the product has accepted or dropped what the hooks did. */
+  readonly onEnd?: (isKept: boolean) => void;
+}
+
+/** Takes the place of an extension among its product's hooks. */
+function standIn(extension: RunningExtension, { callOf, customFields, onEnd }: Interception): void {
+  const owner: HookOwner = {
+    name: extension.name,
+    product: extension.product,
+    failure: extension.failure,
+    get isActive() {
+      return extension.isActive;
+    },
+    get customFields() {
+      return customFields();
+    },
+    get pendingCount() {
+      return extension.pendingCount;
+    },
+    codeOf: (refusal) => extension.codeOf(refusal),
+    handlerOf(hook) {
+      const call = callOf(hook, extension.handlerOf(hook)?.call);
+      return call && { extension: owner, call };
+    },
+    keep(context) {
+      extension.keep(context);
+      onEnd?.(true);
+    },
+    drop() {
+      extension.drop();
+      onEnd?.(false);
+    },
+  };
+  extension.extensions.add(owner);
+  extension.extensions.connect();
 }

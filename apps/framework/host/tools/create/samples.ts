@@ -53,10 +53,10 @@ export function sampleFiles(like: string, name: string, given?: readonly Templat
   const withName = (text: string): string =>
     example === TEMPLATE ? renamed(text, name) : renamedFile(text, example, name);
   return files
-    .filter(({ path }) => path !== `${example}.numbers.json`) // The first start numbers the service under its own name.
+    .filter(({ path }) => path !== `${example}.numbers.json`) // The first start numbers the service under its own name, as version 1.
     .map(({ path, text }) => ({
       path: path === "gitignore" ? ".gitignore" : withName(path), // npm packs no .gitignore.
-      text: withName(text),
+      text: withName(path === `${example}.ts` ? text.replace(/^ {2}version: \d+,\n/m, "") : text),
     }));
 }
 

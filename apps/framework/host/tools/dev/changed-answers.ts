@@ -2,12 +2,12 @@ import type { Capture } from "@lockstep/cluster/time-travel/capture-file";
 import {
   type CommandOutputs,
   commandOutputs,
-  isSameOutput,
   messageOf,
 } from "@lockstep/cluster/time-travel/command-outputs";
 import { commandAt, machineBefore, type Past, positionsOf } from "@lockstep/cluster/time-travel/past";
 import type { HandlerFailure } from "@lockstep/cluster/state-machine/services/service-context";
-import { replay } from "@lockstep/cluster/state-machine/replay";
+import { ReplayComparison } from "@lockstep/cluster/consistency/replay-comparison";
+import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { WrittenPart } from "@lockstep/domain/contract/context";
 import { REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
@@ -15,13 +15,16 @@ import { listedParts } from "@lockstep/domain/contract/services/declaration/outl
 import type { Application } from "../../application.ts";
 import { decodedMessageAt, type DecodedMessage } from "../../node/decoded-message.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
+import { type Answer, changeOf, messageText, resultText } from "../changes/answer-changes.ts";
+import { changeTable } from "../changes/change-table.ts";
+import { comparedState, stateChanges } from "../changes/state-changes.ts";
+import { withDates } from "../changes/with-dates.ts";
 import { convertedLog } from "./converted-log.ts";
 import { DraftConversion } from "./draft-conversion.ts";
 import type { DevManifest } from "./record-past.ts";
-import { withDates } from "./with-dates.ts";
 
 /** Number of changes with a description. The rest are only counted, because a description needs a copy of the batch. */
-const DESCRIBED_MAX = 20;
+const DESCRIBED_MAX = 10;
 
 /** Commands of a recorded log that a build answers differently. */
 export interface ChangedAnswers {
@@ -33,6 +36,8 @@ export interface ChangedAnswers {
   readonly changed: readonly string[];
   /** Parts of declared services that end up with other values: `referral.owed`. */
   readonly changedState?: readonly string[];
+  /** Lines of a table with these parts and the balances that differ, and by how much. */
+  readonly table?: readonly string[];
   /** Descriptions of the data that the build has no place for. */
   readonly lost?: readonly string[];
   /** True if all that data belongs to edits since a release, which are being undone. */
@@ -60,54 +65,77 @@ export function changedAnswers(application: Application, capture: Capture): Chan
     reply: read(reply),
     events: events.map(read),
   });
-  const changed: string[] = [];
-  let compared = 0;
   let count = 0;
   let hadStopped = false;
+  /** Commands are looked up after the replay, which is reading the log. */
+  const described: (() => string)[] = [];
   const note = (position: number, change: string | undefined): void => {
     if (change === undefined || ++count > DESCRIBED_MAX) return;
-    const { batch, messageOffset } = commandAt(past, position);
-    const command = withDates(decodedMessageAt(batch.view, messageOffset, protocols), protocols);
-    const isOwn = batch.view.getUint16(messageOffset + 4, true) === SYSTEM_SCHEMA_ID;
-    const subject = isOwn
-      ? `timers or effects at position ${position}`
-      : `command ${position}, ${commandText(command)},`;
     const failure = failures.get(position);
-    changed.push(`${subject} ${change}${failure === undefined ? "" : `: ${failure}`}`);
+    described.push(
+      () => `${subjectAt(past, position, protocols)} ${change}${failure === undefined ? "" : `: ${failure}`}`,
+    );
   };
-  replay({
-    log: past.log,
+  // The cluster's own commands count only if timers or outcomes of effects have published something with them.
+  const isOwn = ({ reply, events }: CommandOutputs): boolean => isOfCluster(reply) && events.length === 0;
+  let compared = capture.outputs.filter((each) => !isOwn(each)).length;
+  /** Position of the command that has stopped the recorded build. Later ones have no answers. */
+  const stoppedAt = first + capture.outputs.length;
+  new ReplayComparison({ log: past.log, outputsAt: capture.outputsAt }).replay({
     machine,
+    onDifference(difference) {
+      if (difference.kind !== "outputs") return;
+      const { position, was, is } = difference;
+      if (isOwn(was) && isOwn(is)) return;
+      if (isOwn(was)) compared++;
+      note(position, changeOf(answerOf(was, decodeEarlier), answerOf(is)));
+    },
     onOutputs(outputs, batch) {
-      for (const now of commandOutputs(outputs, batch)) {
-        const then = capture.outputs[now.position - first];
-        // The cluster's own commands count only if timers or outcomes of effects have published something with them.
-        const isOwn = [now, then ?? now].every(
-          ({ reply, events }) => isOfCluster(reply) && events.length === 0,
-        );
-        if (isOwn || hadStopped) continue;
+      const unanswered = outputs.position < stoppedAt || hadStopped ? [] : commandOutputs(outputs, batch);
+      const stopping = unanswered.find((each) => each.position >= stoppedAt && !isOwn(each));
+      if (stopping !== undefined) {
+        hadStopped = true;
         compared++;
-        if (then === undefined) {
-          hadStopped = true; // The later commands had no answers.
-          note(now.position, `stopped the service, and would now be ${result(decode(now.reply))}`);
-        } else if (!isSameOutput(then, now)) {
-          note(now.position, changeOf(answerOf(then, decodeEarlier), answerOf(now)));
-        }
+        note(
+          stopping.position,
+          `stopped the service, and would now be ${resultText(decode(stopping.reply))}`,
+        );
       }
       failures.clear();
     },
   });
   const { halt } = machine;
   if (halt !== undefined && capture.outputs[halt.position - first] !== undefined) {
-    compared++;
     note(halt.position, `was answered, and would now stop the service: ${String(halt.error)}`);
   }
-  return {
-    compared,
-    count,
-    changed,
-    ...changedWrites(capture.manifest, machine.outputs.writes.known, conversion),
-  };
+  const writes = changedWrites(capture.manifest, machine.outputs.writes.known, conversion);
+  const table = halt === undefined ? tableOf(capture.manifest, machine, writes.changedState ?? []) : [];
+  return { compared, count, changed: described.map((describe) => describe()), table, ...writes };
+}
+
+function subjectAt(past: Past, position: number, protocols: Application["protocols"]): string {
+  const { batch, messageOffset } = commandAt(past, position);
+  if (batch.view.getUint16(messageOffset + 4, true) === SYSTEM_SCHEMA_ID) {
+    return `timers or effects at position ${position}`;
+  }
+  return `command ${position}, ${messageText(withDates(decodedMessageAt(batch.view, messageOffset, protocols), protocols))},`;
+}
+
+/** @param paths the parts that differ by their digests, which follow renames */
+function tableOf(
+  { services = [], state }: DevManifest,
+  machine: StateMachine,
+  paths: readonly string[],
+): string[] {
+  if (state === undefined) return [];
+  const changes = stateChanges(
+    state,
+    comparedState(
+      machine,
+      services.map(({ name }) => name),
+    ),
+  );
+  return changeTable([], { ...changes, fields: changes.fields.filter(({ path }) => paths.includes(path)) });
 }
 
 /** Returns the log of a capture in the messages of this build. */
@@ -156,45 +184,4 @@ function isOfCluster(record: Uint8Array): boolean {
   const isRejection = view.getUint16(2, true) === REJECTED_TEMPLATE_ID;
   const hasFailed = isRejection && view.getUint16(8, true) === SystemRejection.COMMAND_FAILED;
   return view.getUint16(4, true) === SYSTEM_SCHEMA_ID && !hasFailed;
-}
-
-/** Answer to a command: its reply, and the events that it led to. */
-export interface Answer {
-  readonly reply: DecodedMessage;
-  readonly events: readonly DecodedMessage[];
-}
-
-/** Describes how an answer has changed; `undefined` if both are alike. */
-export function changeOf(then: Answer, now: Answer): string | undefined {
-  if (!isAlike(then.reply, now.reply)) {
-    return `was ${result(then.reply)}, and would now be ${result(now.reply)}`;
-  }
-  const isSame =
-    then.events.length === now.events.length &&
-    then.events.every((event, at) => isAlike(event, now.events[at]!));
-  if (isSame) return undefined;
-  return `published ${listed(then.events)}, and would now publish ${listed(now.events)}`;
-}
-
-const isRejected = ({ name }: DecodedMessage): boolean => name === "Rejected";
-
-/** True if the messages have the same name, and the same values in the fields that both have. */
-function isAlike(one: DecodedMessage, other: DecodedMessage): boolean {
-  if (one.name !== other.name) return false;
-  const values = new Map(Object.entries(other.fields));
-  return Object.entries(one.fields).every(
-    ([name, value]) => !values.has(name) || JSON.stringify(value) === JSON.stringify(values.get(name)),
-  );
-}
-
-function result(reply: DecodedMessage): string {
-  if (!isRejected(reply)) return `accepted with ${JSON.stringify(reply.fields)}`;
-  const { code, value } = reply.fields as { code: string | number; value?: number };
-  return `refused (${code}${value === undefined ? "" : `, ${value}`})`;
-}
-
-const listed = (events: readonly DecodedMessage[]): string => events.map(commandText).join(", ") || "nothing";
-
-function commandText({ name, fields }: DecodedMessage): string {
-  return Object.keys(fields).length === 0 ? name : `${name} ${JSON.stringify(fields)}`;
 }

@@ -123,12 +123,21 @@ export class DevLoop {
         this.replaceSpare(next);
         return print("failed" in report ? report.failed : "comparing the replies failed");
       }
-      const { compared, count, changed, changedState = [], lost = [], isUndo = true } = report.answers;
+      const {
+        compared,
+        count,
+        changed,
+        changedState = [],
+        table = [],
+        lost = [],
+        isUndo = true,
+      } = report.answers;
       const seconds = ((performance.now() - startedMs) / 1_000).toFixed(1);
       print(`${source.name} answers ${compared - count} of ${compared} commands as before (${seconds} s).`);
       for (const line of changed) print(`  ${line}`);
       if (count > changed.length) print(`  and ${count - changed.length} more`);
       if (changedState.length > 0) print(`  and would leave other values in ${changedState.join(", ")}`);
+      for (const line of table) print(`  ${line}`);
       for (const line of [...report.backtests, ...report.drafts, ...lost]) print(line);
       const isLosing = lost.length > 0;
       if (!isUndo) {
@@ -137,7 +146,10 @@ export class DevLoop {
       const question = isLosing
         ? "Use the state of the new code, without that data?"
         : "Use the state of the new code?";
-      if ((count > 0 || changedState.length > 0 || isLosing) && !(await ask(question, signal, isUndo))) {
+      if (
+        (count > 0 || changedState.length + table.length > 0 || isLosing) &&
+        !(await ask(question, signal, isUndo))
+      ) {
         this.replaceSpare(next);
         if (signal.aborted) return;
         return print(

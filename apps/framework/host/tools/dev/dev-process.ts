@@ -96,9 +96,10 @@ async function load(module: string): Promise<Application> {
 
 function draftLines(application: Application): string[] {
   return declaredServicesOf(application)
-    .filter((service) => service.released !== undefined && isDraft(service))
-    .map((service) => {
+    .filter((service) => service.released !== undefined)
+    .flatMap((service) => {
       const refusal = releaseRefusal(service);
+      if (!isDraft(service)) return refusal?.message ?? [];
       const draft = `Version ${service.numbers.version} of ${service.name} is a draft`;
       return refusal === undefined
         ? `${draft}: lockstep numbers releases it.`
@@ -106,13 +107,21 @@ function draftLines(application: Application): string[] {
     });
 }
 
-/** Describes what each draft of an extension would have changed in a recorded log. */
+/** Describes what each draft would have changed in a recorded log, unless the log has run it from the start. */
 function backtestsOf(application: Application, past: Past): string[] {
-  const extensions = declaredServicesOf(application).filter(isExtension).filter(isDraft);
-  return extensions.flatMap(({ name }) => {
-    const machine = machineBefore(past, replayableOf(application, past), positionsOf(past.log).first - 1);
+  const drafts = declaredServicesOf(application).filter(
+    (service) => isDraft(service) && (isExtension(service) || service.released !== undefined),
+  );
+  const first = positionsOf(past.log).first;
+  return drafts.flatMap(({ name }) => {
     try {
-      return backtestLines(backtest(name, { log: past.log, machine }));
+      const report = backtest(name, {
+        past,
+        application: replayableOf(application, past),
+        protocols: application.protocols,
+        begin: (replayable) => machineBefore(past, replayable, first - 1),
+      });
+      return backtestLines(report);
     } catch (error) {
       if (error instanceof HaltedError) return []; // The comparison of the answers reports it.
       throw error;

@@ -52,7 +52,9 @@ export class DraftConversion {
   ) {
     const services = declaredServicesOf(application);
     this.drafts = services.flatMap((service) => {
-      const note = notes.find(({ name }) => name === service.name);
+      const note = notes.find(
+        ({ name }) => name === service.name || name === service.declaration.renamedFrom,
+      );
       if (note === undefined || JSON.stringify(note.numbers) === JSON.stringify(service.numbers)) return [];
       return [
         new Draft(
