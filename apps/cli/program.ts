@@ -2,6 +2,7 @@ import { Command } from "commander";
 import { loadApplication, defaultApplicationName } from "@lockstep/host/node/application-folder";
 import { ownerOf } from "@lockstep/host/node/files/data-owner";
 import { refuseMissingValues } from "@lockstep/host/node/options/missing-values";
+import { maskLogins } from "@lockstep/host/node/options/quoted-logins";
 import { RELEASE } from "@lockstep/host/node/release";
 import { addCommands, addProjectCommands, PROJECT_COMMANDS } from "./command-modules.ts";
 import { addNameOptions, namesGiven } from "./input/name-options.ts";
@@ -31,21 +32,24 @@ export async function makeProgram(args: readonly string[]): Promise<Command> {
     await addCommands(program, cluster, called.command);
   }
   refuseMissingValues(program);
-  useTerminal(program);
+  useTerminal(program, args);
   pointToHelp(program.commands, "lockstep");
   program.showHelpAfterError("lockstep --help lists all commands");
   return program;
 }
 
 /** Makes commander write to the call's terminal, and throw where it would end the process. */
-function useTerminal(command: Command): void {
+function useTerminal(command: Command, args: readonly string[]): void {
   const { stdout, stderr } = terminal();
   command
     .exitOverride(({ exitCode }) => {
       throw new EarlyExit(exitCode);
     })
-    .configureOutput({ writeOut: (text) => stdout.write(text), writeErr: (text) => stderr.write(text) });
-  command.commands.forEach(useTerminal);
+    .configureOutput({
+      writeOut: (text) => stdout.write(text),
+      writeErr: (text) => stderr.write(maskLogins(text, args)),
+    });
+  for (const each of command.commands) useTerminal(each, args);
 }
 
 /** Points to the help after an error; printing all of it would push the error off the screen. */

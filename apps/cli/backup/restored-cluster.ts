@@ -1,6 +1,8 @@
 import { randomInt } from "node:crypto";
 import { dirname, join, resolve } from "node:path";
 import type { BackupReport } from "@lockstep/cluster/maintenance/backup";
+import { hasRetiredVersions } from "@lockstep/cluster/state-machine/retired-past";
+import { serviceVersionsOf } from "@lockstep/host/node/versions/service-versions";
 import type { ForcedRecovery, ForcedRecoveryPlan } from "@lockstep/cluster/maintenance/forced-recovery";
 import { pointText } from "@lockstep/cluster/maintenance/restore-point";
 import type { Application } from "@lockstep/host/application";
@@ -39,6 +41,7 @@ export async function makeCluster(
     (bound) => randomInt(bound),
     machinesOf(application, source),
     rows,
+    hasRetiredVersions(serviceVersionsOf(application)),
   );
   copySharedFiles(dirname(resolve(source)), into);
   return { application, clusterId, into, directory, plan, rows };

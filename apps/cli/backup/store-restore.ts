@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { download, type DownloadOptions } from "@lockstep/cluster/backup/backup-download";
 import type { BackupDamagedError } from "@lockstep/cluster/backup/backup-records";
@@ -39,6 +39,9 @@ export interface StoreRestoreOptions extends RecoveryReach {
   readonly onDamage?: (error: BackupDamagedError) => void;
 }
 
+/** What a node leaves on an empty disk when it refuses to start beside its backup, and advises a restore. */
+const LEFT_BY_REFUSAL = new Set(["backup-volume", "node.log"]);
+
 /** Makes a cluster of each backup, and builds its state as a test. If one fails, no node's directory is left. */
 export async function restoreFromStores(
   backups: readonly StoredBackup[],
@@ -48,7 +51,10 @@ export async function restoreFromStores(
   const places = backups.map(({ partition }) =>
     partition === undefined ? into : join(into, `partition-${partition}`),
   );
-  const [taken] = places.filter((place) => existsSync(place)).flatMap((place) => nodeDirectoriesIn(place));
+  const present = places.flatMap((place) => nodeDirectoriesIn(place));
+  const taken = present.find((directory) =>
+    readdirSync(directory).some((name) => !LEFT_BY_REFUSAL.has(name)),
+  );
   if (taken !== undefined) {
     throw new CodedError(
       "DIRECTORY_TAKEN",
@@ -56,6 +62,7 @@ export async function restoreFromStores(
     );
   }
   for (const [at, { setup }] of backups.entries()) checkNoOtherSecrets(places[at], setup.files);
+  present.forEach(remove);
   keepFilesPrivate();
   const made: string[] = [];
   const restores: StoreRestore[] = [];
@@ -143,9 +150,14 @@ async function restoreOne(
       `this build answers the log up to position ${digested!.position} differently than the cluster did: use its build, ${setup.commit}, or restore with --accept-answers`,
     );
   }
-  // This build's answers are checked or accepted, so its first start need not replay the earlier log to compare them.
+  // This build's answers are checked or accepted, so its first start does not count as that of another build.
   const build = { ...buildOf(application), code: codeFingerprintOf(application) };
-  noteBuild(directory, { ...build, afterIndex: plan.lastIndex, startedAt: new Date().toISOString() });
+  noteBuild(directory, {
+    ...build,
+    isAccepted: differs,
+    afterIndex: plan.lastIndex,
+    startedAt: new Date().toISOString(),
+  });
   const keyring = keyringFault(directory, state.keys);
   if (keyring !== undefined) faults.push(`${keyring.message} (docs/building/personal-data.md)`);
   const books = partition === undefined ? undefined : await readBooks(partition, state, directory);

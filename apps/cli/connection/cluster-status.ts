@@ -27,6 +27,9 @@ const OTHER_SECRET = "another secret";
 /** Begins the health of a node that serves clients, but has background tasks that fail. */
 export const FAILING = "failing: ";
 
+/** Tasks whose failure explains why a node knows no leader. */
+const LOG_TASKS = new Set(["jetstream", "peers"]);
+
 /** A node's report; for a node without one, the role is `unreachable` and `health` gives the reason. */
 export type NodeReport =
   | (NodeStatus & Partial<StateDigest> & { readonly health: string; readonly lag: number })
@@ -178,14 +181,18 @@ function leaderWarnings(nodes: readonly NodeReport[]): string[] {
   }
   const silent = nodes.filter(({ role }) => role === "unreachable").map(({ nodeId }) => nodeId);
   const up = nodes.length - silent.length;
+  const facts = `WARNING: no node leads, so commands are refused; ${up} of ${nodes.length} members answer.`;
+  const [cause] = nodes.flatMap((node) => (node.role === "unreachable" ? [] : (logFailureOf(node) ?? [])));
+  if (cause !== undefined) return [`${facts} Correct this first: ${cause.problem}`];
   const advice =
     silent.length === 0
       ? "if this persists, check each node's log for what it is waiting for"
       : `if this persists, start node ${silent.join(" and node ")}`;
-  return [
-    `WARNING: no node leads, so commands are refused; ${up} of ${nodes.length} members answer. ` +
-      `An election takes some seconds, and longer on a busy machine; ${advice}`,
-  ];
+  return [`${facts} An election takes some seconds, and longer on a busy machine; ${advice}`];
+}
+
+function logFailureOf({ failingTasks = [] }: Pick<NodeStatus, "failingTasks">): TaskFailure | undefined {
+  return failingTasks.find(({ task }) => LOG_TASKS.has(task));
 }
 
 /** Describes a history that is behind, incomplete or being rebuilt. */
@@ -233,7 +240,8 @@ export function healthOf(
 ): string {
   const { quarantine, halted, shortage, majorityLoss, clockOffsetMs = 0, leaderId } = status;
   if (quarantine === undefined) {
-    const trouble = halted ?? shortage ?? majorityLoss;
+    const cause = leaderId === 0 ? logFailureOf(status)?.problem : undefined;
+    const trouble = halted ?? shortage ?? cause ?? majorityLoss;
     if (trouble !== undefined) return trouble;
     if (leaderId === 0) return "knows no leader";
     const { lostKeys = 0, problem } = status.keyring ?? {};

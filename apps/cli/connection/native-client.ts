@@ -1,4 +1,9 @@
-import type { AdminReply, AdminRequest, NodeStatus } from "@lockstep/cluster/client/admin-messages";
+import type {
+  AdminReply,
+  AdminRequest,
+  NodeAddress,
+  NodeStatus,
+} from "@lockstep/cluster/client/admin-messages";
 import { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import { nodeWorld } from "@lockstep/cluster/client/node-world";
 import { TcpDialer } from "@lockstep/cluster/transport/tcp";
@@ -82,6 +87,25 @@ export async function askLeader(
       );
     }
     throw error;
+  }
+}
+
+/**
+ * Sends one member an administrative request, over a connection of its own.
+ *
+ * @throws WrongSecretError, NoAnswerError
+ */
+export async function askMember(
+  { clientAddress }: NodeAddress,
+  secret: Uint8Array,
+  request: AdminRequest,
+  timeoutMs: number,
+): Promise<AdminReply> {
+  const { client } = await connectNatively([clientAddress], secret);
+  try {
+    return await client.ask(request, "near", timeoutMs);
+  } finally {
+    client.stop();
   }
 }
 

@@ -1,5 +1,6 @@
 import { existsSync, statSync } from "node:fs";
 import {
+  type Build,
   type BuildNote,
   buildDifferences,
   isSameBuild,
@@ -9,6 +10,7 @@ import { Capture } from "@lockstep/cluster/time-travel/capture-file";
 import type { Past } from "@lockstep/cluster/time-travel/past";
 import { StoredPast } from "@lockstep/cluster/time-travel/stored-past";
 import type { Application } from "@lockstep/host/application";
+import { hasHadName } from "@lockstep/host/node/versions/declared-services";
 import { buildOf } from "@lockstep/host/node/build";
 import type { NamedCluster } from "../connection/named-cluster.ts";
 import { printError } from "../output/terminal.ts";
@@ -50,7 +52,7 @@ async function open(path: string, application: Application): Promise<OpenedPast>
   if (isFile(path)) {
     const capture = Capture.open(path);
     const { application: name, builds } = capture.manifest;
-    if (name !== application.name) {
+    if (!hasHadName(application, name)) {
       throw new CodedError(
         "FOREIGN_CAPTURE",
         `${path} was captured from the application ${name}, this is ${application.name}: use --app ${name}`,
@@ -75,10 +77,13 @@ const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false
 function buildNotices(application: Application, { past, builds, capture }: OpenedPast): string[] {
   const own = buildOf(application);
   const captor = capture?.manifest.build;
+  const nameOf = (id: number): string | undefined =>
+    application.protocols.find(({ contract }) => contract.schemaId === id)?.contract.name;
+  const differencesFrom = (other: Build): string[] => buildDifferences(own, other, nameOf);
   const notices = builds.flatMap((note, at) => {
     const lastIndex = builds[at + 1]?.afterIndex ?? Infinity;
     const isHere = lastIndex >= past.log.firstIndex && note.afterIndex < past.log.lastIndex;
-    const found = buildDifferences(own, note);
+    const found = differencesFrom(note);
     const isToldBelow = captor !== undefined && isSameBuild(captor, note);
     return isHere && !isToldBelow && found.length > 0
       ? [
@@ -86,7 +91,7 @@ function buildNotices(application: Application, { past, builds, capture }: Opene
         ]
       : [];
   });
-  const found = captor === undefined ? [] : buildDifferences(own, captor);
+  const found = captor === undefined ? [] : differencesFrom(captor);
   return found.length === 0
     ? notices
     : [...notices, `another build captured this: this one has ${found.join("; ")}`];

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { Batch } from "@lockstep/cluster/log/batches/batch";
 import { findSkips } from "@lockstep/cluster/state-machine/replay";
+import { hasRetiredVersions, retiredVersionNeeded } from "@lockstep/cluster/state-machine/retired-past";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { machineBefore, newMachine, type Past, type Replayable } from "@lockstep/cluster/time-travel/past";
 import { headOf, loadFrom } from "./snapshot-files.ts";
@@ -14,7 +15,8 @@ export interface ReplayRange {
 
 /**
  * Returns a machine at the start of the replay: the first command if log and archive have it, else the oldest snapshot
- * from which they continue. A replay for one position starts as close to it as possible.
+ * from which they continue; with retired versions, the oldest after which none is needed. A replay for one
+ * position starts as close to it as possible.
  */
 export function machineToBeginWith(
   past: Past,
@@ -31,10 +33,24 @@ export function machineToBeginWith(
     print(`from position ${machine.appliedPosition}`);
     return machine;
   }
-  if (log.firstIndex === 1) return newMachine(past, replayed, findSkips(log, log.lastIndex));
-  const oldest = snapshots.list.findLast(({ index }) => index + 1 >= log.firstIndex);
+  const fromFirst = (): StateMachine => newMachine(past, replayed, findSkips(log, log.lastIndex));
+  const continued = snapshots.list.filter(({ index }) => index + 1 >= log.firstIndex);
+  const hasRetired = hasRetiredVersions(replayed.versions);
+  const isReplayable = (begin: () => StateMachine): boolean =>
+    !hasRetired || retiredVersionNeeded(log, begin) === undefined;
+  if (log.firstIndex === 1 && isReplayable(fromFirst)) return fromFirst();
+  const usable = continued.findLast(
+    (each) => each.position <= to && isReplayable(() => machineBefore(past, replayed, each.position)),
+  );
+  // Without one, the replay stops where it needs the retired version, and says so.
+  if (usable === undefined && log.firstIndex === 1) return fromFirst();
+  const oldest = usable ?? continued.at(-1);
   if (oldest !== undefined) {
-    print(`from ${snapshots.nameOf(oldest)}, position ${oldest.position}`);
+    const reason =
+      log.firstIndex === 1 || oldest !== continued.at(-1)
+        ? ": the log before it needs a retired version"
+        : "";
+    print(`from ${snapshots.nameOf(oldest)}, position ${oldest.position}${reason}`);
     return machineBefore(past, replayed, oldest.position);
   }
   throw new RangeError(

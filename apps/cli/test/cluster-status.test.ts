@@ -1,3 +1,4 @@
+import type { NodeStatus } from "@lockstep/cluster/client/admin-messages";
 import { application } from "@lockstep/test-kit/application";
 import { fingerprintsOf } from "@lockstep/host/application";
 import { expect, test } from "vitest";
@@ -67,6 +68,20 @@ test("status has advice for a cluster without a leader", () => {
   expect(text).not.toContain("recover");
   expect(statusText(application, [report(1, contracts), ...lost.slice(1)])).not.toContain("no node leads");
 });
+
+test.for([
+  { task: "jetstream", problem: "NATS refuses the login: Authorization Violation" },
+  { task: "peers", problem: "PEER_OTHER_LOG: node 1 was started with --log, and node 2 without it" },
+])(
+  "without a leader, status names the failing task $task instead of an election or a lost majority",
+  (failure) => {
+    const node = { ...report(1, contracts), leaderId: 0, failingTasks: [failure] } as NodeReport;
+    const text = statusText(application, [node]);
+    expect(text).toContain(`Correct this first: ${failure.problem}`);
+    expect(text).not.toContain("An election");
+    expect(healthOf({ ...(node as NodeStatus), majorityLoss: "NO MAJORITY" })).toBe(failure.problem);
+  },
+);
 
 test("status advises a restore if no member has data", () => {
   const empty = { ...report(1, contracts), term: 0, lastPosition: 0, leaderId: 0 } as NodeReport;

@@ -1,6 +1,5 @@
-import { machineAt, newMachine, type Past } from "@lockstep/cluster/time-travel/past";
+import { comparisonFor, machineAt, newMachine, type Past } from "@lockstep/cluster/time-travel/past";
 import { EMPTY_CONFIGURATION } from "@lockstep/cluster/raft/configuration";
-import { replay } from "@lockstep/cluster/state-machine/replay";
 import { StateFormatError } from "@lockstep/cluster/state-machine/state-bytes";
 import { Skips } from "@lockstep/cluster/state-machine/tables/skips";
 import { readHead, loadSnapshot } from "@lockstep/cluster/snapshots/snapshot-format";
@@ -11,7 +10,7 @@ import { readBatches } from "../../../cluster/log/stored-log.ts";
 import { BatchMaker, CLUSTER_ID } from "../../../cluster/test/state-machine-batches.ts";
 import { Note, note, Notes, openSession } from "../../../cluster/test/state-machine-notes.ts";
 import { replayableOf } from "@lockstep/host/node/versions/service-versions";
-import { SnapshotComparison } from "../node-data/replay-comparison.ts";
+import { ReplayFindings } from "../node-data/replay-findings.ts";
 
 const application: Application = {
   name: "notes",
@@ -61,15 +60,12 @@ function pastWith(value: number): Past {
   };
 }
 
-function comparisonOf(past: Past): SnapshotComparison {
-  const comparison = new SnapshotComparison(past, application);
-  const machine = newMachine(past, replayableOf(application, past), new Skips());
-  replay({
-    log: past.log,
-    machine,
-    onOutputs: (outputs, batch) => comparison.onBatch(machine, outputs, batch),
-  });
-  return comparison;
+function comparisonOf(past: Past): ReplayFindings {
+  const replayable = replayableOf(application, past);
+  const [comparison, machine] = [comparisonFor(past, replayable), newMachine(past, replayable, new Skips())];
+  const findings = new ReplayFindings(comparison, past, application);
+  comparison.replay({ machine, onDifference: (difference) => findings.add(difference, machine) });
+  return findings;
 }
 
 test("a replay that matches a snapshot reports it", () => {

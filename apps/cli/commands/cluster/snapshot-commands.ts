@@ -1,26 +1,17 @@
 import { basename } from "node:path";
-import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
-import type { NodeAddress } from "@lockstep/cluster/client/admin-messages";
 import { differences } from "@lockstep/cluster/time-travel/entity-differences";
 import { SnapshotCorruptError } from "@lockstep/cluster/snapshots/snapshot-errors";
-import type { SnapshotFacts } from "@lockstep/cluster/snapshots/snapshot-tasks";
 import { StateFormatError } from "@lockstep/cluster/state-machine/state-bytes";
 import type { Application } from "@lockstep/host/application";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
-import { askLeader, connectNatively } from "../../connection/native-client.ts";
-import { replyWith } from "../../output/refusal.ts";
+import { type SnapshotReport, takeWhenFree } from "../../connection/cluster-snapshots.ts";
 import { entitiesIn, headOf, snapshotsOf, verifySnapshot } from "../../node-data/snapshot-files.ts";
 import { textTable } from "../../output/text-table.ts";
 import { print, setExitCode } from "../../output/terminal.ts";
 import { printDifferences } from "../log/state-commands.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 
-/** Time for a state of millions of entities, which takes some seconds to write and verify. */
-const SNAPSHOT_MS_MAX = 600_000;
-/** A node's reasons for leaving a snapshot out because of another. */
-const LEFT_OUT = /another snapshot was in progress|there is no snapshot at position/;
-const ATTEMPTS_MAX = 10;
 const NO_SNAPSHOT = "there is no snapshot";
 
 /** Adds the commands that take, list, verify and compare snapshots; the node may be running or stopped. */
@@ -70,52 +61,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     });
 }
 
-interface Report {
-  readonly nodeId: number;
-  readonly facts: SnapshotFacts | undefined;
-  readonly reason: string;
-}
-
-/** A node that is busy with another snapshot refuses when that has ended, so the next attempt needs no pause. */
-async function takeWhenFree(cluster: NamedCluster): Promise<Report[]> {
-  for (let attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
-    try {
-      const reports = await takeSnapshots(cluster);
-      if (!reports.some(({ reason }) => LEFT_OUT.test(reason))) return reports;
-    } catch (error) {
-      if (!LEFT_OUT.test((error as Error).message)) throw error;
-    }
-  }
-  return takeSnapshots(cluster);
-}
-
-/** Takes a snapshot on all members. The leader chooses the position; then each member reports its own snapshot. */
-async function takeSnapshots(cluster: NamedCluster): Promise<Report[]> {
-  const { members, position } = await cluster.connected(async ({ client, status }) => {
-    const reply = await askLeader(client, { ask: "snapshot" }, SNAPSHOT_MS_MAX);
-    return { members: status.members, position: replyWith("snapshot", reply).snapshot.position };
-  });
-  return Promise.all(members.map((member) => askMember(member, position, cluster)));
-}
-
-async function askMember(
-  { nodeId, clientAddress }: NodeAddress,
-  position: number,
-  cluster: NamedCluster,
-): Promise<Report> {
-  let client: ClusterClient | undefined;
-  try {
-    ({ client } = await connectNatively([clientAddress], cluster.secret()));
-    const reply = await client.ask({ ask: "snapshot", position }, "near", SNAPSHOT_MS_MAX);
-    return { nodeId, facts: replyWith("snapshot", reply).snapshot, reason: "" };
-  } catch (error) {
-    return { nodeId, facts: undefined, reason: (error as Error).message };
-  } finally {
-    client?.stop();
-  }
-}
-
-function takenText(reports: readonly Report[]): string {
+function takenText(reports: readonly SnapshotReport[]): string {
   const rows = reports.map(({ nodeId, facts, reason }) => {
     if (facts === undefined) return [nodeId, reason, "", "", "", "", ""];
     const { file, position, stateHash, bytes, pauseUs, seconds } = facts;

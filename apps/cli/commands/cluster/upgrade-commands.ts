@@ -5,8 +5,9 @@ import { toolCommandOf } from "@lockstep/host/node/options/command-lines";
 import { noteJointVersion } from "@lockstep/host/node/versions/service-versions";
 import { type Command, InvalidArgumentError } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
+import { type Retirement, retireVersion } from "../../connection/version-retirement.ts";
 import { textTable } from "../../output/text-table.ts";
-import { print } from "../../output/terminal.ts";
+import { print, printError } from "../../output/terminal.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 
 /** Time for the activation, which is committed and applied within a round trip. */
@@ -46,8 +47,29 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     });
 
   upgrade
+    .command("retire")
+    .description(
+      "make the cluster independent of a service's versions up to this one, so that you can delete their branches",
+    )
+    .argument("<service>", "name of the service")
+    .argument("<version>", "highest version to retire", (text) => (text === "0" ? 0 : positiveInteger(text)))
+    .option(
+      "--wait <seconds>",
+      "longest wait for the history, the backup and readers of events",
+      positiveInteger,
+      600,
+    )
+    .action(async (service: string, version: number, { wait }: { wait: number }) => {
+      const onWait = (text: string): void => printError(`waiting: ${text}`);
+      const retirement = await retireVersion(cluster, { service, version, waitMs: wait * 1_000, onWait });
+      print(retiredText(service, version, retirement));
+    });
+
+  upgrade
     .command("remove")
-    .description("remove an extension with its state and timers on all nodes; this cannot be undone")
+    .description(
+      "remove an extension with its state and timers on all nodes; this cannot be undone. To rename one and keep its state, declare renamedFrom instead",
+    )
     .argument("<extension>", "name of the extension")
     .action(async (service: string) => {
       await cluster.askLeader({ ask: "removeService", service }, "done", ACTIVATE_TIMEOUT_MS);
@@ -72,6 +94,23 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
 function versionFrom(text: string): number {
   if (/^\d/.test(text)) return positiveInteger(text);
   throw new InvalidArgumentError(`the version is missing: lockstep upgrade activate ${text} 2`);
+}
+
+function retiredText(service: string, version: number, { position, restorePosition }: Retirement): string {
+  const versions = version > 1 ? `versions up to ${version}` : `version ${version}`;
+  return [
+    `No node needs ${versions} of ${service} any more. Delete the old branches, and add this beside version in the source:`,
+    "",
+    `  oldestVersion: ${version + 1},`,
+    "",
+    `That build cannot replay the archived log before position ${position}. Keep the present build for:`,
+    "  - replay, backtest and the time machine before that position",
+    "  - rebuilding the history from the log, as after a change of a projection; a node that loses its history gets a copy from a member or the backup",
+    ...(restorePosition === undefined
+      ? []
+      : [`  - restoring the continuous backup to a point before position ${restorePosition}`]),
+    "  - restoring a copy that lockstep backup made before now; make a new one",
+  ].join("\n");
 }
 
 /** Formats the report for the terminal. @param tool command that calls the tool */

@@ -1,6 +1,8 @@
 import { statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { DifferenceError } from "@lockstep/cluster/consistency/replay-comparison";
+import type { Past } from "@lockstep/cluster/time-travel/past";
 import type { Application } from "@lockstep/host/application";
 import { backtest } from "@lockstep/host/tools/backtest/backtest";
 import { backtestLines } from "@lockstep/host/tools/backtest/report-text";
@@ -9,9 +11,8 @@ import { replayableOf } from "@lockstep/host/node/versions/service-versions";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
-import { NotedAnswersComparison } from "../../node-data/noted-answers.ts";
-import { type OpenedPast, withPast } from "../../node-data/open-past.ts";
-import { OutputComparison } from "../../node-data/replay-comparison.ts";
+import { withPast } from "../../node-data/open-past.ts";
+import { differenceLines } from "../../node-data/replay-findings.ts";
 import { machineToBeginWith, type ReplayRange } from "../../node-data/replay-start.ts";
 import { progressBar } from "../../output/progress.ts";
 import { shownText } from "../../output/terminal-text.ts";
@@ -25,8 +26,10 @@ interface BacktestOptions extends ReplayRange {
 export function addCommands(program: Command, cluster: NamedCluster): void {
   program
     .command("backtest")
-    .description("replay the log with an extension, and report what it would have changed")
-    .argument("<extension>", "name of an extension that the application lists")
+    .description(
+      "replay the log with the newest version of an extension, and report what it would have changed",
+    )
+    .argument("<extension>", "name of an extension or another service of the application")
     .argument("[capture]", "file that `lockstep capture` wrote; default: the log in --data")
     .option(
       "--from <snapshot>",
@@ -38,39 +41,34 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       checkCompiled(cluster.application, name);
       // A hook that reads the clock would halt the cluster: here it fails, and is reported.
       const application = guardedApplication(cluster.application);
-      return withPast(cluster, (opened) => run(application, name, opened, options), capture);
+      return withPast(cluster, ({ past }) => run(application, name, past, options), capture);
     });
 }
 
-function run(
-  application: Application,
-  name: string,
-  { past, capture }: OpenedPast,
-  options: BacktestOptions,
-): void {
-  const machine = machineToBeginWith(past, replayableOf(application, past), options, printError);
-  const comparison =
-    capture === undefined
-      ? new NotedAnswersComparison(past, application)
-      : new OutputComparison(past, application, capture.outputs);
+function run(application: Application, name: string, past: Past, options: BacktestOptions): void {
   const bar = progressBar("backtest", past.log.lastIndex);
-  const report = backtest(name, {
-    log: past.log,
-    machine,
-    ...(options.to === undefined ? {} : { toPosition: options.to }),
-    onOutputs(outputs, batch) {
-      comparison.onBatch(machine, outputs, batch);
-      bar.update(batch.index);
-    },
-  });
-  bar.stop();
-  print(options.json ? JSON.stringify(report, null, 2) : backtestLines(report).map(shownText).join("\n"));
-  if (comparison.isSame) return;
-  printError(
-    "The figures are unreliable, because this build does not replay the past as it was. Put the change under a new version.",
-  );
-  for (const line of comparison.lines) printError(line);
-  setExitCode(1);
+  const starts = new Set<string>();
+  try {
+    const report = backtest(name, {
+      past,
+      application: replayableOf(application, past),
+      protocols: application.protocols,
+      begin: (replayable) => machineToBeginWith(past, replayable, options, (line) => starts.add(line)),
+      toPosition: options.to,
+      onBatch: (index) => bar.update(index),
+    });
+    bar.stop();
+    for (const line of starts) printError(line);
+    print(options.json ? JSON.stringify(report, null, 2) : backtestLines(report).map(shownText).join("\n"));
+  } catch (error) {
+    bar.stop();
+    if (!(error instanceof DifferenceError)) throw error;
+    printError(
+      "There are no figures, because this build does not replay the past as it was. Put the change under a new version.",
+    );
+    for (const line of differenceLines(error.difference, past, application)) printError(line);
+    setExitCode(1);
+  }
 }
 
 /** Warns if the extension's source is newer than the code that is tried. */

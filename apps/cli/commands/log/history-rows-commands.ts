@@ -6,6 +6,7 @@ import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
 import { DirectoryLock } from "@lockstep/cluster/log/disk/directory-lock";
 import { LogReader } from "@lockstep/cluster/log/log-reader";
 import { batchAt } from "@lockstep/cluster/time-travel/past";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { columnsOf, rowsIn } from "@lockstep/gateway/http/csv";
 import { allProtocolsOf, type Application } from "@lockstep/host/application";
@@ -147,6 +148,12 @@ async function rebuild(application: Application, directory: string): Promise<voi
   if (remade === "trimmed") {
     throw new Error(
       "the log no longer reaches back to the first rows: nothing was changed, because the oldest rows would be lost",
+    );
+  }
+  if (remade === "differs") {
+    throw new CodedError(
+      "ANSWERS_DIFFER",
+      "the rows were not changed. Rebuild them with a build that answers the log as it was answered; lockstep replay shows the difference",
     );
   }
   if (remade === "halted") throw new Error("the rows were not changed");

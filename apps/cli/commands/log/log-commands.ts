@@ -1,19 +1,10 @@
 import { once } from "node:events";
-import { existsSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
 import type { LogInspection } from "@lockstep/cluster/log/log-inspection";
 import type { LogReader } from "@lockstep/cluster/log/log-reader";
-import { type BackupReport, readBack } from "@lockstep/cluster/maintenance/backup";
 import { positionsOf } from "@lockstep/cluster/time-travel/past";
-import { CarriedRows } from "@lockstep/host/history/rows/carried-rows";
-import { exportLog } from "@lockstep/host/features/jetstream/export-log";
-import { importLog, type KeptBesideLog } from "@lockstep/host/features/jetstream/import-log";
-import { logNameOf, parseLogAddress } from "@lockstep/host/features/jetstream/log-address";
-import { shellWord, startCommandOf } from "@lockstep/host/node/options/command-lines";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
-import { checkCopyTarget, copySharedFiles, machinesOf } from "../../node-data/application-machine.ts";
 import {
   commandsIn,
   type DecodedCommand,
@@ -21,10 +12,11 @@ import {
   senderText,
 } from "../../node-data/decoded-commands.ts";
 import { type SegmentRow, segmentRows } from "../../node-data/log-segments.ts";
-import { checkDirectory, inspectDirectory, openLog } from "../../node-data/node-directory.ts";
+import { inspectDirectory, openLog } from "../../node-data/node-directory.ts";
 import { shownJson } from "../../output/terminal-text.ts";
-import { print, printError, setExitCode, terminal } from "../../output/terminal.ts";
+import { print, setExitCode, terminal } from "../../output/terminal.ts";
 import { textTable } from "../../output/text-table.ts";
+import { addLogCopyCommands } from "./move-commands.ts";
 
 /**
  * Adds the commands that read a node's log, beside the running node or after it has failed. Only `export` and `import`
@@ -145,54 +137,3 @@ function verdictOf(directory: string, inspection: LogInspection): { text: string
 
 const rangeText = (first: number | undefined, last: number | undefined): string =>
   first === undefined || last === undefined || last < first ? "" : `${first} to ${last}`;
-
-/**
- * Adds the commands that move a stopped cluster's log between the nodes' own disks and NATS servers. @param log the
- * group of commands
- */
-function addLogCopyCommands(log: Command, cluster: NamedCluster): void {
-  const { application } = cluster;
-  const stateOf = (directory: string): Promise<BackupReport> =>
-    readBack(directory, machinesOf(application, directory), printError);
-
-  log
-    .command("export")
-    .description(
-      "copy a stopped cluster's log to NATS servers with JetStream, where the cluster continues with --log",
-    )
-    .requiredOption("--to <url>", "the servers: nats://host:4222")
-    .action(async ({ to }: { to: string }) => {
-      const directory = await cluster.nodeDirectory();
-      checkDirectory(directory);
-      const state = await stateOf(directory);
-      const address = parseLogAddress(to, logNameOf(application, state.clusterId));
-      const { copied, lastIndex } = await exportLog(directory, address);
-      print(`copied         ${copied} batches, up to index ${lastIndex}\n${stateText(state)}`);
-      print(`Continue there with\n  ${startCommandOf(application, `--log ${shellWord(to)}`)}`);
-    });
-
-  log
-    .command("import")
-    .description("create data directories for a stopped cluster from its log on NATS servers")
-    .requiredOption("--from <url>", "the servers: nats://host:4222")
-    .option("--cluster <id>", "cluster id", positiveInteger, 1)
-    .option("--into <directory>", "directory for the nodes' directories", "imported")
-    .action(async ({ from, into, cluster: id }: { from: string; into: string; cluster: number }) => {
-      const before = await cluster.nodeDirectory();
-      const keptOf = (nodeId: number): KeptBesideLog => {
-        const own = join(dirname(resolve(before)), `node-${nodeId}`);
-        const carried = new CarriedRows(application, printError);
-        return { from: existsSync(own) ? own : before, carried }; // All members have the same rows.
-      };
-      checkCopyTarget(dirname(resolve(before)), into);
-      const directories = await importLog(parseLogAddress(from, logNameOf(application, id)), into, keptOf);
-      copySharedFiles(dirname(resolve(before)), into);
-      const state = await stateOf(directories[0]!);
-      print(`made           ${directories.join(", ")}\n${stateText(state)}`);
-      print(`Continue with\n  ${startCommandOf(application, `--data ${shellWord(into)}`)}`);
-    });
-}
-
-function stateText({ position, stateHash, outputDigest }: BackupReport): string {
-  return `position       ${position}\nstate hash     ${stateHash}\noutput digest  ${outputDigest}`;
-}

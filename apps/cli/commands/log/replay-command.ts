@@ -1,5 +1,4 @@
-import { type Replayable, PositionError } from "@lockstep/cluster/time-travel/past";
-import { replay } from "@lockstep/cluster/state-machine/replay";
+import { comparisonFor, type Replayable, PositionError } from "@lockstep/cluster/time-travel/past";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { Service } from "@lockstep/domain/contract/context";
@@ -20,10 +19,9 @@ import {
 } from "../../node-data/break-point.ts";
 import { decodedCommandAt, messageText, senderText } from "../../node-data/decoded-commands.ts";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
-import { NotedAnswersComparison } from "../../node-data/noted-answers.ts";
 import { type OpenedPast, withPast } from "../../node-data/open-past.ts";
 import { progressBar } from "../../output/progress.ts";
-import { OutputComparison, SnapshotComparison } from "../../node-data/replay-comparison.ts";
+import { ReplayFindings } from "../../node-data/replay-findings.ts";
 import { machineToBeginWith, type ReplayRange } from "../../node-data/replay-start.ts";
 import { shownText } from "../../output/terminal-text.ts";
 import { print, setExitCode } from "../../output/terminal.ts";
@@ -75,7 +73,7 @@ async function replayPast(
   opened: OpenedPast,
   options: ReplayOptions,
 ): Promise<void> {
-  const { past, capture } = opened;
+  const { past } = opened;
   const { breakAt, core } = options;
   if (breakAt !== undefined && core === "webassembly") {
     throw new RangeError(
@@ -97,10 +95,8 @@ async function replayPast(
       `${application.name} has no compiled core, or the system refuses its memory: leave out --core`,
     );
   }
-  const comparisons =
-    capture === undefined
-      ? [new NotedAnswersComparison(past, application), new SnapshotComparison(past, application)]
-      : [new OutputComparison(past, application, capture.outputs)];
+  const comparison = comparisonFor(past, replayable);
+  const findings = new ReplayFindings(comparison, past, application);
   if (target !== undefined) {
     const { service, command, fields } = target;
     print(`stops at position ${breakAt}: ${senderText(target)} ${messageText(service, command, fields)}`);
@@ -112,29 +108,27 @@ async function replayPast(
   const before = machine.appliedPosition;
   const bar = progressBar("replay", past.log.lastIndex);
   const startedMs = performance.now();
-  replay({
-    log: past.log,
+  comparison.replay({
     machine,
     ...(options.to === undefined ? {} : { toPosition: options.to }),
-    onOutputs(outputs, batch) {
-      for (const comparison of comparisons) comparison.onBatch(machine, outputs, batch);
-      bar.update(batch.index);
-    },
+    onDifference: (difference) => findings.add(difference, machine),
+    onOutputs: (_outputs, batch) => bar.update(batch.index),
   });
   bar.stop();
   const seconds = (performance.now() - startedMs) / 1000;
 
   const { to = machine.appliedPosition } = options;
   if (machine.halt === undefined && machine.appliedPosition !== to) throw new PositionError(past, to);
-  for (const line of comparisons.flatMap(({ lines }) => lines)) print(line);
-  if (comparisons.some(({ isSame }) => !isSame)) setExitCode(1);
+  for (const line of findings.lines) print(line);
+  if (!findings.isSame) setExitCode(1);
   if (breakPoint?.stops.length === 0) {
     print(
       `the replay did not stop at position ${breakAt}: no handler runs there, for example because the command repeats an earlier one`,
     );
   }
   if (machine.halt !== undefined) {
-    print(`halted: ${machine.halt.text}\n${machine.halt.error.stack}`);
+    const { kind, text, error } = machine.halt;
+    print(kind === "version" ? `halted: VERSION_UNSUPPORTED: ${text}` : `halted: ${text}\n${error.stack}`);
     setExitCode(2);
     return;
   }

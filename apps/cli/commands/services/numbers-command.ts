@@ -1,12 +1,14 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { Application } from "@lockstep/host/application";
 import {
+  asDraft,
   declaredServicesOf,
   isDraft,
   readServiceNotes,
+  statedVersionOf,
 } from "@lockstep/host/node/versions/declared-services";
 import { releaseRefusal } from "@lockstep/host/node/versions/edit-check";
-import { keepNumbers, writeNumbers } from "@lockstep/host/node/versions/numbers-file";
+import { keepNumbers, releaseNumbers } from "@lockstep/host/node/versions/numbers-file";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { print } from "../../output/terminal.ts";
@@ -24,10 +26,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         from === undefined
           ? releaseCompiled(cluster.application)
           : releaseFromNode(cluster.application, from);
-      print(
-        lines.join("\n") ||
-          "the numbers are up to date; to change what an active version does, raise version in the declaration",
-      );
+      print(lines.join("\n") || upToDateText(cluster.application));
     });
 }
 
@@ -48,19 +47,34 @@ function releaseFromNode(application: Application, directory: string): string[] 
   if (notes === undefined) {
     throw new CodedError("NO_NODE", `${directory} is not the directory of a node, such as data/node-1`);
   }
-  return declaredServicesOf(application).flatMap(({ name, path, released }) => {
+  return declaredServicesOf(application).flatMap((service) => {
+    const { name, path, released, declaration } = service;
     const note = notes.find((each) => each.name === name);
     if (note === undefined || note.numbers.version === note.releasedVersion) return [];
     if (released !== undefined && released.version >= note.numbers.version) {
-      if (JSON.stringify(released) === JSON.stringify(note.numbers)) return [];
+      if (JSON.stringify(asDraft(released)) === JSON.stringify(asDraft(note.numbers))) return [];
       throw new CodedError(
         "ALREADY_RELEASED",
         `${path} has another version ${note.numbers.version}: revert the file first`,
       );
     }
-    writeNumbers(path, note.numbers);
+    releaseNumbers(service, note.numbers, note.statedVersion ?? statedVersionOf(declaration));
     return [releaseLine(name, note.numbers.version, path)];
   });
+}
+
+/** No comparison sees a changed handler, so this names the number that one would need. */
+function upToDateText(application: Application): string {
+  const next = declaredServicesOf(application)
+    .filter(({ numbers, path }) => numbers.version > 1 && !path.includes("node_modules"))
+    .map(
+      ({ name, numbers: { version } }) =>
+        `version ${version} of ${name} was released earlier: a new branch needs version: ${version + 1}`,
+    );
+  return [
+    "the numbers are up to date; to change what an active version does, raise version in the declaration",
+    ...next,
+  ].join("\n");
 }
 
 function releaseLine(name: string, version: number, path: string): string {
