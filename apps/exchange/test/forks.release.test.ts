@@ -19,6 +19,7 @@ const AFFECTED_TESTS = "apps/ docs/ loadtest/ domain/contract/";
 const FEW_TESTS = "docs/ apps/framework/tools/test/packaging mirrored-code core-records --maxWorkers 1";
 /** It parses every file, and what it finds does not depend on the product. So only the smallest fork runs it. */
 const WITHOUT_ARCHITECTURE = "--exclude docs/test/architecture.test.ts";
+const FORK_PAGE = "docs/getting-started/fork.md";
 const COMMITTER = {
   GIT_AUTHOR_NAME: "Fork",
   GIT_AUTHOR_EMAIL: "fork@example.org",
@@ -34,6 +35,8 @@ const path = (file: string): string => join(folder.directory, clone, file);
 const shell = (line: string): Promise<string> => folder.runIn(clone, "sh", "-c", line);
 
 describe("the trading fork", () => {
+  afterAll(() => folder.remove());
+
   test("is made by the README's commands, which work as printed in a fresh clone", async () => {
     const [reader, page] = await readerOf("README.md", "lockstep");
     const [cloning, rest] = splitBefore(page, "npm start");
@@ -76,13 +79,38 @@ describe("the trading fork", () => {
     await expectToServe("book BTC-USD", "65010.00");
   });
 
-  checkFork("trading", /stripe|pdfkit|jsqr/);
+  // Each check is a whole build, so CI checks only the smaller fork.
+  if (TESTED !== "none") checkFork("trading", /stripe|pdfkit|jsqr/);
+
+  describe("without every optional part", () => {
+    test("is made by a second keep, which gives it a name and a short README", async () => {
+      const [command] = /npm run keep -- trading --without .*/.exec(readFileSync(FORK_PAGE, "utf8"))!;
+      await shell("git checkout -q ."); // A test may have recorded a log.
+      expect(await shell(`${command} --name "Acme & Co"`)).toContain("If your nodes have data");
+      await shell("git commit -qam Less");
+      expect(
+        await shell(
+          "git ls-files 'apps/trading/adapters/*/*' '*/deprecated/*' '*.release.test.ts' domain/bank",
+        ),
+      ).toBe("");
+      const readme = readFileSync(path("README.md"), "utf8");
+      expect(readme).toMatch(/^# Acme & Co\n[^]*npm run test:product/);
+      expect(readme).not.toMatch(/FIX|Binance/);
+      await startAfresh();
+      await expectToServe("book BTC-USD", "65010.00");
+      expect(await (await fetch(folder.url)).text()).toContain("<title>Acme &amp; Co</title>");
+    });
+
+    checkFork("trading", /stripe|pdfkit|jsqr|jspurefix|ibantools|csv-parse/);
+  });
 });
 
 describe("the theatre fork", () => {
+  afterAll(() => folder.remove());
+
   test("is made, starts, and merges a later release, as its page says", async () => {
-    const [reader, page] = await readerOf("docs/getting-started/fork.md", "my-venue");
-    const [cloning, rest] = splitBefore(page, "npm run keep -- theatre");
+    const [reader, page] = await readerOf(FORK_PAGE, "my-venue");
+    const [cloning, rest] = splitBefore(page, 'npm run keep -- theatre --name "Old Town Theatre"');
     const [forking, updating] = splitBefore(rest, "git fetch upstream");
     const [fetching, merging] = splitBefore(updating, "npm run keep -- theatre");
     // The trading fork has shown that a fresh clone installs and compiles. This page would do so twice more.
@@ -100,7 +128,8 @@ describe("the theatre fork", () => {
     copyCompiled(path("../release"));
     await reader.follow(merging);
     expect(readFileSync(path("LATER"), "utf8")).toBe("later\n");
-    // `keep` gives the same files each time, so only a release's own changes can conflict.
+    expect(readFileSync(path("README.md"), "utf8")).toMatch(/^# Old Town Theatre\n/);
+    // `keep` gives the same files each time, also the name, so only a release's own changes can conflict.
     expect(await shell("git diff --name-only HEAD~")).toBe("LATER\n");
   });
 
@@ -108,6 +137,8 @@ describe("the theatre fork", () => {
 });
 
 describe("the framework fork", () => {
+  afterAll(() => folder.remove());
+
   test("is made only when git knows every file that it deletes", async () => {
     [folder, clone] = [await CleanClone.make(), ""];
     Object.assign(folder.env, COMMITTER);
@@ -133,13 +164,11 @@ describe("the framework fork", () => {
 
 /** Adds the tests that all forks share. @param lacks packages of the other products */
 function checkFork(product: string, lacks: RegExp): void {
-  afterAll(() => folder.remove());
-
   test("lacks the rest with its packages, and a second keep changes nothing", async () => {
     expect(existsSync(path("apps/exchange"))).toBe(false);
     const locked = readFileSync(path("package-lock.json"), "utf8");
     expect(locked).not.toMatch(new RegExp(`node_modules/(${lacks.source})"`));
-    expect(keep(path(""), product)).toEqual([]);
+    expect(keep(path(""), product).deleted).toEqual([]);
     expect(await shell("git status --porcelain")).toBe("");
   });
 

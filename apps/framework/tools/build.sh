@@ -29,7 +29,9 @@ bundle() {
 }
 
 # npm runs `prepare` after an installation in a clone, and instead of `prepack` when a project installs from a git URL.
-if [ "$1" = prepare ] && [ "${INIT_CWD-}" = "$PWD" ]; then exec node apps/framework/tools/link-package.mjs; fi
+if [ "$1" = prepare ] && { [ "${INIT_CWD-}" = "$PWD" ] || [ ! -d apps/framework/tools/packaging ]; }; then
+  exec node apps/framework/tools/link-package.mjs
+fi
 
 node apps/framework/tools/install.mjs
 case $1 in

@@ -26,7 +26,7 @@ const RECORDED = ["apps/exchange", "apps/trading", "apps/theatre"].filter((folde
  * @type {{ name: string, update: (isForced: boolean) => Promise<void> | void }[]}
  */
 const STEPS = [
-  { name: "api", update: updateApiReports },
+  ...(existsSync("apps/framework/tools/packaging") ? [{ name: "api", update: updateApiReports }] : []),
   { name: "log", update: RECORDED.length > 0 ? recordLogs : recordCounter },
   ...(existsSync("apps/trading/core") ? [{ name: "core", update: updateCore }] : []),
 ];

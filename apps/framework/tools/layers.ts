@@ -1,7 +1,8 @@
 /*
  * The repository's dependency rule. A file belongs to the layer that lists its deepest folder, and may import its own layer and
  * those that it `uses`. The architecture test enforces that, and `npm run keep` deletes whole layers, which therefore leaves no
- * broken import. Imports point left:
+ * broken import. The one exception is a layer that a fork may leave out: the files in its `listed` import it only to list it.
+ * Imports point left:
  *
  *     contract < shared services, cluster, gateway < framework < one product < its adapters < demo < deprecated
  */
@@ -13,14 +14,59 @@ export interface Layer {
   readonly uses: readonly string[];
   /** What it belongs to; absent if every fork keeps it. */
   readonly of?: "trading" | "theatre" | "demo";
+  /** The value of `keep --without` that deletes it. */
+  readonly option?: Option;
+  /** Files of other layers that have these exports of it in lists or tables, and nowhere else. `keep` takes them out there. */
+  readonly listed?: { readonly names: readonly string[]; readonly files: readonly string[] };
+  /** Libraries that only it imports, although it shares its `package.json` with other layers. */
+  readonly libraries?: readonly string[];
+  /** Its scripts in the root's `package.json`. */
+  readonly scripts?: readonly string[];
 }
+
+export type Option = "fix" | "binance" | "customers" | "bank" | "packaging" | "release-tests";
+
+interface OptionDefinition {
+  /** What goes, for `--help`. */
+  readonly doc: string;
+  readonly implies?: readonly Option[];
+  /** Ending of the files that go, in whatever layer they are. */
+  readonly ending?: string;
+  /** What a venue with data must do first. */
+  readonly warning?: string;
+}
+
+/** What a fork can leave out. */
+export const options: Readonly<Record<Option, OptionDefinition>> = {
+  fix: { doc: "the FIX gateway" },
+  binance: { doc: "the Binance API" },
+  customers: {
+    doc: "sign-up, wallet and back office of the exchange, and bank",
+    implies: ["bank"],
+    warning:
+      "If your nodes have data, remove the service customers before they run this build: see Leave out parts in docs/getting-started/fork.md.",
+  },
+  bank: { doc: "bank statements, payment files and reconciliation" },
+  packaging: { doc: "npm pack, API reports, old import paths and deprecated classes" },
+  "release-tests": { doc: "the tests of npm run test:release", ending: ".release.test.ts" },
+};
+
+const within = (folder: string, ...paths: readonly string[]): string[] =>
+  paths.map((path) => `${folder}/${path}`);
 
 const DOMAIN = ["contract", "shared services"];
 const FRAMEWORK = [...DOMAIN, "raft", "cluster", "client library", "gateway", "framework"];
 const TRADING = [...FRAMEWORK, "exchange rules", "trading"];
-export const ADAPTERS: readonly string[] = ["customers", "binance", "fix"];
-const THEATRE = [...FRAMEWORK, "ticketing rules", "theatre"];
-const PRODUCTS = [...TRADING, ...ADAPTERS, ...THEATRE];
+const THEATRE = [...FRAMEWORK, "bank rules", "bank", "ticketing rules", "theatre"];
+const PRODUCTS = [...TRADING, "customers", "binance", "fix", ...THEATRE];
+const TRADING_LOADS = [...TRADING, "load tests", "trading load tests"];
+const WITH_ADAPTERS = within(
+  "apps/trading",
+  "application.ts",
+  "index.ts",
+  "extensions/application.ts",
+  "starter/application.ts",
+);
 
 export const layers: readonly Layer[] = [
   { name: "contract", folders: ["domain/contract"], uses: [] },
@@ -34,31 +80,77 @@ export const layers: readonly Layer[] = [
   { name: "tools", folders: ["apps/framework/tools", "docs", "vitest.config.ts"], uses: FRAMEWORK },
   { name: "load tests", folders: ["loadtest"], uses: FRAMEWORK },
 
+  { name: "bank rules", option: "bank", folders: ["domain/bank"], uses: DOMAIN },
+  {
+    name: "bank",
+    option: "bank",
+    folders: [
+      ...within(
+        "apps/framework/host",
+        "features/bank",
+        "test/bank-details.test.ts",
+        "test/bank-files.test.ts",
+        "test/payees.test.ts",
+      ),
+      ...within("apps/framework/testing", "providers/bank", "reconciliation", "test/simulated-bank.test.ts"),
+    ],
+    uses: [...FRAMEWORK, "bank rules"],
+    libraries: ["any-ascii", "csv-parse", "ibantools"],
+  },
+  {
+    name: "packaging",
+    option: "packaging",
+    folders: [
+      ...within("apps/framework/tools", "packaging", "old-paths"),
+      ...["api-reports", "link-package", "move-table", "old-folders", "packaging", "release"].map(
+        (name) => `apps/framework/tools/test/${name}.test.ts`,
+      ),
+      "apps/framework/host/test/old-paths.test.ts",
+      "apps/framework/web/old-paths-plugin.ts",
+    ],
+    uses: [...FRAMEWORK, "tools"],
+    listed: { names: ["oldPathsPlugin"], files: ["vitest.config.ts", "apps/framework/web/vite.config.ts"] },
+    scripts: ["prepack", "record:api", "record:release"],
+  },
+
   { name: "exchange rules", of: "trading", folders: ["domain/exchange"], uses: DOMAIN },
   {
     name: "deprecated exchange rules",
     of: "trading",
-    folders: ["domain/exchange/deprecated"],
+    option: "packaging",
+    folders: within("domain/exchange", "deprecated", "test/released-signatures.test.ts"),
     uses: [...DOMAIN, "exchange rules"],
   },
   { name: "trading", of: "trading", folders: ["apps/trading"], uses: TRADING },
   {
     name: "customers",
     of: "trading",
+    option: "customers",
     folders: ["apps/trading/adapters/customers"],
-    uses: TRADING,
+    uses: [...TRADING, "bank rules", "bank"],
+    listed: { names: ["customers", "depositAddresses", "CustomerRoutes"], files: WITH_ADAPTERS },
   },
   {
     name: "binance",
     of: "trading",
+    option: "binance",
     folders: ["apps/trading/adapters/binance"],
     uses: [...TRADING, "customers"],
+    listed: { names: ["binance"], files: WITH_ADAPTERS },
   },
-  { name: "fix", of: "trading", folders: ["apps/trading/adapters/fix"], uses: TRADING },
+  {
+    name: "fix",
+    of: "trading",
+    option: "fix",
+    folders: ["apps/trading/adapters/fix"],
+    uses: TRADING,
+    listed: { names: ["fix"], files: WITH_ADAPTERS },
+  },
   {
     name: "trading application",
     of: "trading",
-    folders: [
+    folders: within(
+      "apps/trading",
       "application.ts",
       "index.ts",
       "main.ts",
@@ -66,21 +158,46 @@ export const layers: readonly Layer[] = [
       "tsconfig.json",
       "extensions",
       "starter",
-    ].map((path) => `apps/trading/${path}`),
-    uses: [...TRADING, ...ADAPTERS],
+    ),
+    uses: TRADING,
+  },
+  { name: "trading load tests", of: "trading", folders: ["loadtest/trading"], uses: TRADING_LOADS },
+  {
+    name: "customers load tests",
+    of: "trading",
+    option: "customers",
+    folders: ["loadtest/trading/matching/customer-size.ts"],
+    uses: [...TRADING_LOADS, "customers"],
+    listed: { names: ["bytesOfCustomer"], files: ["loadtest/trading/commands.ts"] },
   },
   {
-    name: "trading load tests",
+    name: "binance load tests",
     of: "trading",
-    folders: ["loadtest/trading"],
-    uses: [...TRADING, ...ADAPTERS, "load tests"],
+    option: "binance",
+    folders: ["loadtest/trading/requests/binance-calls.ts"],
+    uses: [...TRADING_LOADS, "binance"],
+    listed: { names: ["binanceCalls"], files: ["loadtest/trading/requests/request-rows.ts"] },
+  },
+  {
+    name: "fix load tests",
+    of: "trading",
+    option: "fix",
+    folders: within("loadtest/trading", "fix", "test/fix.release.test.ts"),
+    uses: [...TRADING_LOADS, "fix"],
+    listed: { names: ["fixRound"], files: ["loadtest/trading/against/against.ts"] },
   },
 
-  { name: "ticketing rules", of: "theatre", folders: ["domain/ticketing"], uses: DOMAIN },
+  { name: "ticketing rules", of: "theatre", folders: ["domain/ticketing"], uses: [...DOMAIN, "bank rules"] },
   {
     name: "deprecated ticketing rules",
     of: "theatre",
-    folders: ["domain/ticketing/deprecated"],
+    option: "packaging",
+    folders: within(
+      "domain/ticketing",
+      "deprecated",
+      "test/ticketing-released-classes.test.ts",
+      "test/ticketing-released-exports.test.ts",
+    ),
     uses: [...DOMAIN, "ticketing rules"],
   },
   { name: "theatre", of: "theatre", folders: ["apps/theatre"], uses: THEATRE },
@@ -104,14 +221,45 @@ export const layers: readonly Layer[] = [
 export interface Product {
   /** Folder of the application that `npm start` then runs. */
   readonly application: string;
-  /** Page that becomes the beginning of the fork's README. */
+  /** Page that becomes the fork's README. */
   readonly readme: string;
+  /** What `npm run test:product` runs, in under a minute: files of any tier, and folders for their fast tier. */
+  readonly tests: readonly string[];
 }
 
 export const products: Readonly<Record<string, Product>> = {
-  trading: { application: "apps/trading", readme: "apps/trading/README.md" },
-  theatre: { application: "apps/theatre", readme: "apps/theatre/README.md" },
-  framework: { application: "apps/examples/counter", readme: "apps/framework/host/README.md" },
+  trading: {
+    application: "apps/trading",
+    readme: "apps/trading/README.md",
+    tests: [
+      "domain/exchange",
+      ...within(
+        "apps/trading/test",
+        "exchange-scenarios.test.ts",
+        "fork*.test.ts",
+        "recorded-logs.thorough.test.ts",
+      ),
+    ],
+  },
+  theatre: {
+    application: "apps/theatre",
+    readme: "apps/theatre/README.md",
+    tests: [
+      "domain/ticketing",
+      "domain/ticketing/test/ticketing-oracle.thorough.test.ts",
+      ...within(
+        "apps/theatre/test",
+        "ticket-office.test.ts",
+        "fork*.test.ts",
+        "recorded-logs.thorough.test.ts",
+      ),
+    ],
+  },
+  framework: {
+    application: "apps/examples/counter",
+    readme: "apps/framework/host/README.md",
+    tests: ["apps/examples/counter"],
+  },
 };
 
 /** @param path relative to the repository, with forward slashes. @returns undefined for a fork's own folder */

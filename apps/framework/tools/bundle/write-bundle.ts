@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { build, type Plugin } from "rolldown";
+import { build, type ChunkingContext, type Plugin } from "rolldown";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import {
   BUNDLES,
@@ -27,13 +27,21 @@ const UNBUNDLED_PART = /^@fastify\/(ajv-compiler|fast-json-stringify-compiler)$/
 const THREAD = /compiledBeside\(new URL\([^()]+\)\.href, "([\w-]+\.js)"\)/g;
 const COMPUTED_IMPORT = /\bimport\((?!["')])((?:[^()]|\([^()]*\))+)\)/g;
 const LOOKUP = join(repositoryRoot, "apps/framework/host/dist/node/loading/bundle.js");
+/** Modules that every node loads after its application, one after the other. */
+const START_STEPS = [
+  "apps/framework/host/dist/run-application.js",
+  "apps/framework/host/dist/application-node.js",
+  "gateway/dist/gateway.js",
+].map((path) => join(repositoryRoot, path));
 /** Earlier bundles stay for the nodes that still run them. */
 const BUNDLES_KEPT = 10;
 
-/** @param modules paths of compiled modules; the threads that they start are added */
+/** @param modules paths of compiled modules, the application of `npm start` first; the threads that they start are added */
 export async function writeBundle(modules: readonly string[]): Promise<void> {
   const draft = join(BUNDLES, `draft-${process.pid}`);
   const contents = new Map<string, string>();
+  const roots = new Set([...modules, ...START_STEPS]);
+  const chunkOf = startChunks(roots, [modules[0]!, ...START_STEPS]);
   await build({
     input: [...modules],
     platform: "node",
@@ -44,10 +52,11 @@ export async function writeBundle(modules: readonly string[]): Promise<void> {
     onLog: (_level, { code, message }) => {
       if (code === "UNRESOLVED_IMPORT" && !message.includes("node_modules")) throw new Error(message);
     },
-    plugins: [libraries(), originalLocations(contents)],
+    plugins: [libraries(), originalLocations(contents, roots)],
     output: {
       dir: draft,
       entryFileNames: ({ facadeModuleId }) => entryName(facadeModuleId!),
+      codeSplitting: { groups: [{ name: chunkOf, includeDependenciesRecursively: false }] },
       keepNames: true,
       comments: false,
       sourcemap: true,
@@ -70,6 +79,32 @@ function publish(draft: string, manifest: Manifest): void {
     .filter((path) => path !== MANIFEST_PATH)
     .toSorted((one, other) => statSync(other).mtimeMs - statSync(one).mtimeMs);
   for (const path of newestFirst.slice(BUNDLES_KEPT)) rmSync(path, { recursive: true, force: true });
+}
+
+/**
+ * Joins the modules that a node loads at its start, which the bundler would split by each dynamic import, into hundreds of files.
+ * Two modules share a chunk if the same roots import them statically. So no root loads more than it imports, and chunks form no
+ * cycle. Other modules are left alone: a dynamic import runs its whole chunk, so that may hold only what the start runs anyway.
+ *
+ * @param steps the roots that the start loads
+ */
+function startChunks(
+  roots: ReadonlySet<string>,
+  steps: readonly string[],
+): (id: string, graph: ChunkingContext) => string | undefined {
+  let reached: { root: string; ids: Set<string> }[] | undefined;
+  return (id, graph) => {
+    reached ??= [...roots].toSorted().map((root) => ({ root, ids: staticImportsOf(root, graph) }));
+    const importers = reached.filter(({ ids }) => ids.has(id)).map(({ root }) => root);
+    if (!importers.some((root) => steps.includes(root))) return undefined;
+    return `start-${checksumOf(importers.map(entryName))}`;
+  };
+}
+
+function staticImportsOf(root: string, graph: ChunkingContext): Set<string> {
+  const ids = new Set([root]);
+  for (const id of ids) for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) ids.add(imported);
+  return ids;
 }
 
 /** Paths in a bundle are relative, so that the image can copy it. */
@@ -98,8 +133,9 @@ function libraries(): Plugin {
  * so the compiler's source maps hold.
  *
  * @param contents receives each file as it was read
+ * @param roots receives the main module of each thread
  */
-function originalLocations(contents: Map<string, string>): Plugin {
+function originalLocations(contents: Map<string, string>, roots: Set<string>): Plugin {
   return {
     name: "lockstep:original-locations",
     load: {
@@ -119,6 +155,7 @@ function originalLocations(contents: Map<string, string>): Plugin {
         let code = located
           .replaceAll(THREAD, (call, file: string) => {
             const id = join(dirname(path), file);
+            roots.add(id);
             this.emitFile({ type: "chunk", id, fileName: entryName(id) });
             return `$bundledPath(import.meta.dirname, ${call})`;
           })

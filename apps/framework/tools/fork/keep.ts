@@ -1,51 +1,150 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { isInside, layers, type Product, products } from "../layers.ts";
+import { checkBrandName } from "@lockstep/host/node/brand";
+import { isInside, type Layer, type Option, options, type Product, products } from "../layers.ts";
+import { earlierChoices } from "./earlier-choices.ts";
 import { layerDocs } from "./layer-docs.ts";
 import { pruneManifests, pruneReferences } from "./manifests.ts";
-import { withIntroduction, withoutDeadLinks, withoutDeadRows, withoutSection } from "./pages.ts";
+import {
+  forkReadme,
+  withoutDeadLinks,
+  withoutDeadRows,
+  withoutScripts,
+  withoutSection,
+  withTitle,
+} from "./pages.ts";
+import { planOf } from "./plan.ts";
 import { repositoryFiles, unsavedFiles } from "./repository-files.ts";
+import { brandNameIn, withBrandName, withoutNames } from "./sources.ts";
+
+export interface Choices {
+  /** Names of `options`, beside those of earlier runs. */
+  readonly without?: readonly string[];
+  /** Name of the venue's brand. */
+  readonly name?: string;
+}
+
+export interface Kept {
+  /** Folders and files of code. */
+  readonly deleted: readonly string[];
+  readonly without: readonly Option[];
+  /** Those of `without` that no earlier run has had. */
+  readonly added: readonly Option[];
+  /** Sources that it has edited, and not formatted. */
+  readonly edited: readonly string[];
+}
 
 /**
  * Deletes all other layers from a clone, and every reference to them. A second run changes nothing.
  *
- * @param name of one of the `products`
- * @returns the folders that it deleted
- * @throws CodedError PRODUCT_GONE, NO_REPOSITORY, UNCOMMITTED before anything is changed
+ * @param productName of one of the `products`
+ * @throws CodedError before anything is changed
  */
-export function keep(root: string, name: string): string[] {
-  const product = products[name];
-  if (!existsSync(join(root, product.application))) {
+export function keep(root: string, productName: string, choices: Choices = {}): Kept {
+  const product = products[productName];
+  const exists = (path: string): boolean => existsSync(join(root, path));
+  if (!exists(product.application)) {
     throw new CodedError(
       "PRODUCT_GONE",
-      `this clone no longer has ${product.application}, so it cannot keep ${name}`,
+      `this clone no longer has ${product.application}, so it cannot keep ${productName}`,
     );
   }
-  const others = layers.filter(({ of }) => of !== undefined && of !== name);
-  const listed = others.flatMap((layer) => layer.folders).filter((folder) => existsSync(join(root, folder)));
-  const folders = listed.filter(
-    (folder) => !listed.some((outer) => outer !== folder && isInside(folder, outer)),
+  const earlier = earlierChoices(root, product);
+  const { without, gone } = planOf(productName, [...earlier.without, ...(choices.without ?? [])]);
+  // Names and endings are not Lockstep's alone: after the first time, what matches them is the fork's own.
+  const fresh = without.filter((option) => !earlier.applied.includes(option));
+  const dropped = gone.filter(({ option }) => option !== undefined && fresh.includes(option));
+  const sources = unlisted(root, dropped);
+  const reports = outdatedReports(root, fresh, [...sources.keys()]);
+  const naming = named(root, product, choices.name ?? earlier.name, sources);
+
+  const byEnding = fresh
+    .flatMap((option) => options[option].ending ?? [])
+    .flatMap((ending) => repositoryFiles(root, `*${ending}`));
+  const listed = [...gone.flatMap((layer) => layer.folders).filter(exists), ...byEnding, ...reports];
+  const deleted = [...new Set(listed)].filter(
+    (path) => !listed.some((outer) => outer !== path && isInside(path, outer)),
   );
-  const docs = others
-    .flatMap((layer) => layerDocs[layer.name] ?? [])
-    .map((page) => `docs/${page}`.split("#"));
-  const paths = [...folders, ...docs.flatMap(([page, heading]) => (heading === undefined ? page : []))];
+  const docs = gone.flatMap((layer) => layerDocs[layer.name] ?? []).map((page) => `docs/${page}`.split("#"));
+  const paths = [...deleted, ...docs.flatMap(([page, heading]) => (heading === undefined ? page : []))];
   refuseUncommitted(root, paths);
 
-  const compiled = folders.map((folder) => join(dirname(folder), "dist", basename(folder)));
   const page = "apps/framework/web/dist/page"; // It has the screens of all products.
-  for (const path of [...paths, ...compiled, page]) {
+  for (const path of [...paths, ...deleted.flatMap(compiledOf), page]) {
     rmSync(join(root, path), { recursive: true, force: true });
   }
+  const edited = [...sources.keys()].filter(exists);
+  for (const path of edited) writeFileSync(join(root, path), sources.get(path)!);
   for (const [path, heading] of docs) {
     if (heading !== undefined) rewrite(join(root, path), (text) => withoutSection(text, heading));
   }
   const files = repositoryFiles(root);
   pruneReferences(root, files);
-  const former = pruneManifests(root, product);
-  rewritePages(root, files, product, former);
-  return folders;
+  const former = pruneManifests(root, product, without, dropped);
+  rewritePages(
+    root,
+    files,
+    product,
+    former,
+    dropped.flatMap(({ scripts = [] }) => scripts),
+  );
+  if (naming !== undefined) {
+    const titles = [naming.former, /^# (.*)/.exec(readFileSync(join(root, product.readme), "utf8"))?.[1]];
+    rewrite(join(root, "README.md"), (text) => withTitle(text, naming.name, titles));
+  }
+  return { deleted, without, added: without.filter((option) => !earlier.without.includes(option)), edited };
+}
+
+/** Returns the new texts of the files that list these layers, by their paths. */
+function unlisted(root: string, gone: readonly Layer[]): Map<string, string> {
+  const sources = new Map<string, string>();
+  for (const { names, files } of gone.flatMap(({ listed }) => listed ?? [])) {
+    for (const path of files.filter((each) => existsSync(join(root, each)))) {
+      sources.set(path, withoutNames(sources.get(path) ?? readFileSync(join(root, path), "utf8"), names));
+    }
+  }
+  return sources;
+}
+
+/** Lists the API reports that no test reads any more, or whose entry point loses exports. */
+function outdatedReports(root: string, without: readonly Option[], edited: readonly string[]): string[] {
+  const isOutdated = (path: string): boolean =>
+    without.includes("packaging") || edited.includes(path.replace(/api\.txt$/, "ts"));
+  return repositoryFiles(root, "*.api.txt").filter(isOutdated);
+}
+
+/** Puts the name into the application's text in `sources`. @throws CodedError BRAND, OWN_BRAND, NO_APPLICATION */
+function named(
+  root: string,
+  { application }: Product,
+  given: string | undefined,
+  sources: Map<string, string>,
+): { readonly name: string; readonly former: string | undefined } | undefined {
+  if (given === undefined) return undefined;
+  checkBrandName(given);
+  const [path, name] = [`${application}/application.ts`, given.trim()];
+  if (!existsSync(join(root, path))) {
+    throw new CodedError(
+      "NO_APPLICATION",
+      `${application} is only an example: omit --name, and set brand in your own service`,
+    );
+  }
+  const source = sources.get(path) ?? readFileSync(join(root, path), "utf8");
+  sources.set(path, withBrandName(source, name));
+  return { name, former: brandNameIn(source) };
+}
+
+/** Lists the places at which a project above a folder or file may have compiled it. */
+function compiledOf(path: string): string[] {
+  const places: string[] = [];
+  for (let project = dirname(path); project !== "."; project = dirname(project)) {
+    places.push(join(project, "dist", relative(project, path)));
+  }
+  if (!path.endsWith(".ts")) return places;
+  return places.flatMap((place) =>
+    [".js", ".js.map", ".d.ts"].map((ending) => place.replace(/\.ts$/, ending)),
+  );
 }
 
 /** Git can bring back only what it knows. */
@@ -58,17 +157,25 @@ function refuseUncommitted(root: string, paths: readonly string[]): void {
   );
 }
 
-/** @param former folder of the application that `npm start` ran before */
-function rewritePages(root: string, files: readonly string[], product: Product, former: string): void {
+/**
+ * @param former folder of the application that `npm start` ran before
+ * @param scripts that the root's `package.json` has lost
+ */
+function rewritePages(
+  root: string,
+  files: readonly string[],
+  product: Product,
+  former: string,
+  scripts: readonly string[],
+): void {
   const exists = (path: string): boolean => existsSync(join(root, path));
   const read = (path: string): string | undefined =>
     exists(path) ? (path.endsWith(".md") ? readFileSync(join(root, path), "utf8") : "") : undefined;
   if (former !== product.application) {
-    rewrite(join(root, "README.md"), (text) =>
-      withIntroduction(withoutDeadRows(text, exists), product.readme, read(product.readme)!),
-    );
+    rewrite(join(root, "README.md"), (text) => forkReadme(text, product.readme, read(product.readme)!));
   }
-  for (const folder of ["apps", "docs"]) {
+  rewrite(join(root, "CONTRIBUTING.md"), (text) => withoutScripts(text, scripts));
+  for (const folder of [".", "apps", "docs", dirname(product.readme)]) {
     rewrite(join(root, folder, "README.md"), (text) =>
       withoutDeadRows(text, (path) => exists(join(folder, path))),
     );

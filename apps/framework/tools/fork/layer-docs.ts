@@ -3,6 +3,10 @@
  * with its subsections.
  */
 export const layerDocs: Readonly<Record<string, readonly string[]>> = {
+  bank: ["building/money-and-banks.md#The bank journal in the code", "operating/bank-reconciliation.md"],
+  packaging: ["reference/package.md#Deprecated imports", "reference/package.md#Install"],
+  "deprecated exchange rules": ["reference/package.md#Deprecated exchange classes"],
+  "deprecated ticketing rules": ["reference/package.md#Deprecated ticket office classes"],
   trading: [
     "building/change-a-live-service.md#The exchange's generated writers",
     "building/client-library.md#Trade on the exchange",
@@ -23,7 +27,6 @@ export const layerDocs: Readonly<Record<string, readonly string[]>> = {
     "reference/limits.md#Markets and orders",
     "reference/operations-reference.md#Exchange ids",
     "reference/operations-reference.md#Exchange queries",
-    "reference/package.md#Deprecated exchange classes",
     "reference/release-notes.md#Customers and exchange extensions in release 6",
     "reference/release-notes.md#Exchange in release 2",
     "reference/release-notes.md#Exchange in release 4",
@@ -70,7 +73,6 @@ export const layerDocs: Readonly<Record<string, readonly string[]>> = {
     "reference/limits.md#Ticket office",
     "reference/operations-reference.md#Ticket office ids",
     "reference/operations-reference.md#Ticket office queries",
-    "reference/package.md#Deprecated ticket office classes",
     "reference/release-notes.md#Ticket office in release 2",
     "reference/release-notes.md#Ticket office in release 4",
     "reference/release-notes.md#Ticket office in release 5",

@@ -1,9 +1,11 @@
 import { spawnSync } from "node:child_process";
+import { extname } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { Argument, Command } from "commander";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { keep } from "./keep.ts";
-import { products } from "../layers.ts";
+import { type Choices, keep } from "./keep.ts";
+import { type Option, options, products } from "../layers.ts";
+import { optionsOf } from "./plan.ts";
 
 /** `npm run keep -- trading`: reduces a fork to one product. */
 const program = new Command("npm run keep --")
@@ -12,6 +14,19 @@ const program = new Command("npm run keep --")
   )
   .showHelpAfterError()
   .addArgument(new Argument("<product>", "what to keep").choices(Object.keys(products)))
+  .option(
+    "--without <parts...>",
+    "also delete these, separated by commas or spaces; later runs remember them",
+    (text: string, before: string[] | undefined) => [
+      ...(before ?? []),
+      ...text
+        .toLowerCase()
+        .split(/[,\s]+/)
+        .filter(Boolean),
+    ],
+  )
+  .option("--name <name>", "name of your venue, for the web UI, the API reference, emails and the README")
+  .addHelpText("after", `\nParts:\n${tableOf(Object.keys(options) as Option[])}`)
   .action(run);
 try {
   program.parse();
@@ -21,11 +36,11 @@ try {
   process.exitCode = 1;
 }
 
-function run(name: string): void {
-  const deleted = keep(repositoryRoot, name);
+function run(name: string, choices: Choices): void {
+  const { deleted, without, added, edited } = keep(repositoryRoot, name, choices);
   for (const [command, ...args] of [
     ["npm", "install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=error"], // Removes packages, also from the lock file.
-    ["node_modules/.bin/oxfmt", "package.json", "**/package.json", "**/tsconfig*.json"],
+    ["node_modules/.bin/oxfmt", "package.json", "**/package.json", "**/tsconfig*.json", ...edited],
   ]) {
     const { status } = spawnSync(command, args, {
       cwd: repositoryRoot,
@@ -33,13 +48,28 @@ function run(name: string): void {
     });
     if (status !== 0) throw new CodedError("NPM_FAILED", `${command} ${args.join(" ")} failed: run it again`);
   }
+  const folders = deleted.filter((path) => extname(path) === "");
+  const files = deleted.length - folders.length;
+  const offered = optionsOf(name).filter((option) => !without.includes(option));
+  const paragraphs = [
+    `Kept ${name}${without.length > 0 ? `, without ${without.join(", ")}` : ""}. ` +
+      `Deleted: ${[...folders, ...(files > 0 ? [`single files: ${files}`] : [])].join(", ") || "nothing"}`,
+    ...added.flatMap((option) => options[option].warning ?? []),
+    ...(offered.length > 0
+      ? [`To delete more, run it again with --without and any of these:\n${tableOf(offered)}`]
+      : []),
+  ];
   console.log(`
-Kept ${name}. Deleted: ${deleted.join(", ") || "nothing"}
+${paragraphs.join("\n\n")}
 
 Next:
   git commit -am "Keep ${name}"
   npm start
-  npm test
+  npm run test:product
 
 Until you commit, git restore . brings everything back. docs/getting-started/fork.md shows how to merge later releases.`);
+}
+
+function tableOf(names: readonly Option[]): string {
+  return names.map((name) => `  ${name.padEnd(15)}${options[name].doc}`).join("\n");
 }

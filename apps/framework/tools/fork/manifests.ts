@@ -1,14 +1,14 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { librariesOf, SCOPE, workspacesOf } from "../packaging/parts.ts";
-import type { Product } from "../layers.ts";
+import { librariesOf, SCOPE, workspacesOf } from "../parts.ts";
+import { isInside, type Layer, type Option, type Product } from "../layers.ts";
 
 type Versions = Record<string, string>;
 
 /** The members of a `package.json` that a fork changes. */
 interface Manifest {
   name: string;
-  config: { application: string };
+  config: { application: string; without?: readonly string[] };
   scripts: Record<string, string>;
   dependencies?: Versions;
   peerDependencies?: Versions;
@@ -31,30 +31,43 @@ export function pruneReferences(root: string, files: readonly string[]): void {
 
 /**
  * Removes the dependencies and scripts of folders that no longer exist, and points the other scripts at the
- * product.
+ * product. `config.without` records the options, for the next run.
  *
+ * @param dropped layers that this run deletes because of an option
  * @returns the folder of the application that `npm start` ran before
  */
-export function pruneManifests(root: string, { application }: Product): string {
+export function pruneManifests(
+  root: string,
+  { application }: Product,
+  without: readonly Option[],
+  dropped: readonly Layer[],
+): string {
   const exists = (path: string): boolean => existsSync(join(root, path));
+  const goneScripts = dropped.flatMap(({ scripts = [] }) => scripts);
   let former = "";
   change(root, (manifest) => {
     former = / (\S+)\/dist\/main\.js$/.exec(manifest.scripts["start"])?.[1] ?? application;
     manifest.config.application = basename(application);
+    if (without.length > 0) manifest.config.without = without;
     const scripts = Object.entries(manifest.scripts).map(([name, line]) => {
       return [name, line.replaceAll(`${former}/dist/`, `${application}/dist/`)] as const;
     });
     const isRunnable = (line: string): boolean =>
       [...line.matchAll(/(?<= )apps\/[\w-]+\b/g)].every(([folder]) => exists(folder));
-    manifest.scripts = Object.fromEntries(scripts.filter(([, line]) => isRunnable(line)));
+    manifest.scripts = Object.fromEntries(
+      scripts.filter(([name, line]) => isRunnable(line) && !goneScripts.includes(name)),
+    );
   });
   const folders = workspacesOf(root);
   const names = new Set(folders.map((folder) => read(folder).name));
   for (const folder of folders) {
+    const goneLibraries = dropped
+      .filter((layer) => isInside(join(root, layer.folders[0]), folder))
+      .flatMap(({ libraries = [] }) => libraries);
     change(folder, ({ dependencies = {}, devDependencies = {} }) => {
       for (const versions of [dependencies, devDependencies]) {
         for (const name of Object.keys(versions)) {
-          if (name.startsWith(SCOPE) && !names.has(name)) delete versions[name];
+          if (name.startsWith(SCOPE) ? !names.has(name) : goneLibraries.includes(name)) delete versions[name];
         }
       }
     });

@@ -2,11 +2,13 @@ import { posix } from "node:path";
 
 /** Matches a link or a picture: its mark, text, file and anchor. */
 const LINK = /(!?)\[([^\][]*)\]\((?![a-z]+:)([^()\s#]*)(?:#([^()\s]*))?\)/g;
-/** First heading of the README that is about the framework; a product's introduction replaces what comes before. */
-const FRAMEWORK_HEADING = "\n## Write a service\n";
-const MANUAL_HEADING = "\n## Manual\n";
-const DELETED_PARTS =
-  "Some examples and figures in the manual come from parts of Lockstep that this fork has deleted.";
+const OWN_TITLE = "# Lockstep\n";
+const MANUAL = `## Manual
+
+Start at the [index](docs/README.md); every node also serves it at \`/manual\`. It is Lockstep's manual, and some of its examples and figures come from
+parts that this fork has deleted. It shows how to [change a rule](docs/getting-started/fork.md#change-a-rule) and
+[merge a later release](docs/getting-started/fork.md#merge-a-later-release).
+`;
 
 /**
  * Turns links to pages or headings that no longer exist into plain text, and removes such pictures.
@@ -40,21 +42,37 @@ export function withoutDeadRows(text: string, exists: (path: string) => boolean)
     .replaceAll(/^## .*\n\n(?=## )/gm, "");
 }
 
-/** Puts a product's own README at the beginning of the repository's, and drops the advice on how to fork. */
-export function withIntroduction(readme: string, path: string, introduction: string): string {
-  const fromRoot = introduction.replaceAll(
+/** Replaces Lockstep's README with that of a product, without the advice on how to fork. A fork's own README stays. */
+export function forkReadme(readme: string, path: string, ofProduct: string): string {
+  if (!readme.startsWith(OWN_TITLE)) return readme;
+  const fromRoot = ofProduct.replaceAll(
     LINK,
     (link, mark: string, label: string, file: string, anchor?: string) => {
       if (file === "") return link;
       return `${mark}[${label}](${posix.join(posix.dirname(path), file)}${anchor ? `#${anchor}` : ""})`;
     },
   );
-  const at = readme.indexOf(FRAMEWORK_HEADING);
-  if (at < 0) return readme; // The fork has rewritten it.
-  const paragraphs = (fromRoot + readme.slice(at))
+  const paragraphs = fromRoot
+    .trimEnd()
     .split("\n\n")
     .filter((text) => !text.includes("npm run keep"));
-  return paragraphs.join("\n\n").replace(MANUAL_HEADING, `${MANUAL_HEADING}\n${DELETED_PARTS}\n`);
+  return [...paragraphs, MANUAL].join("\n\n");
+}
+
+/** Makes plain text the title of a page, if it has one of the `former` titles. */
+export function withTitle(page: string, title: string, former: readonly (string | undefined)[]): string {
+  const headingOf = (text: string): string => `# ${text.replaceAll(/[\\`*_[\]<>#]|&(?=\S)/g, "\\$&")}\n`;
+  const heading = former
+    .flatMap((text) => (text === undefined ? [] : headingOf(text)))
+    .find((each) => page.startsWith(each));
+  return heading === undefined ? page : headingOf(title) + page.slice(heading.length);
+}
+
+/** Removes the table rows that begin with one of these npm scripts. */
+export function withoutScripts(text: string, scripts: readonly string[]): string {
+  return text.replaceAll(/^\| `npm run ([\w:-]+)[ `].*\n/gm, (row, script: string) =>
+    scripts.includes(script) ? "" : row,
+  );
 }
 
 /** Removes a section with its subsections. */

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type ModuleExportName, parseSync, type Program, type Span } from "oxc-parser";
-import { partsOf } from "./parts.ts";
+import { partsOf } from "../parts.ts";
 import { importedModule, readSurface, type Surface } from "./surface.ts";
 
 interface Declarations {

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { entryPointTable } from "./entry-points.ts";
+import { entryPointTable } from "../entry-points.ts";
 import { parseSurfaces, readSurface, type Surface, writeSurface } from "./surface.ts";
 
 /** Has a file for each release, named after its commit. The files are generated, and never change. */

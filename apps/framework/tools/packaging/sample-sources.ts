@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Sample, samples } from "@lockstep/host/tools/create/samples";
 import { type TemplateFile, templateFiles } from "@lockstep/host/tools/create/template";
-import { partsOf } from "./parts.ts";
+import { partsOf } from "../parts.ts";
 
 /** A sample of `npx lockstep create`: an application, with a project's files around it. */
 export interface SampleSource {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { parseSync } from "oxc-parser";
-import { modulesOf, partsOf, SCOPE, sourceOf } from "./parts.ts";
+import { modulesOf, partsOf, SCOPE, sourceOf } from "../parts.ts";
 
 /** A name that is a type as well as a value counts as a value. */
 export type ExportKind = "value" | "type";

@@ -3,8 +3,10 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { earlierChoices } from "../fork/earlier-choices.ts";
 import { keep } from "../fork/keep.ts";
 import { repositoryFiles, unsavedFiles } from "../fork/repository-files.ts";
+import { products } from "../layers.ts";
 
 let root: string;
 
@@ -49,4 +51,37 @@ test("the repository's files include new ones, and neither ignored nor deleted o
     "apps/exchange/größe.ts",
     "apps/exchange/main.ts",
   ]);
+});
+
+test("a release gets the name of the last commit, and all that it and the main worktree have left out", () => {
+  const git = (...args: readonly string[]): unknown =>
+    execFileSync("git", ["-c", "user.name=A", "-c", "user.email=a@example.org", ...args], {
+      cwd: root,
+      stdio: "pipe",
+    });
+  const setUp = (folder: string, application: string, brand: string, without?: readonly string[]): void => {
+    const manifest = {
+      scripts: { start: `apps/${application}/dist/main.js` },
+      config: { application, without },
+    };
+    writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
+    writeFileSync(join(folder, "apps/trading/application.ts"), `defineApplication({ ${brand} });`);
+  };
+  write("apps/trading/application.ts");
+  setUp(root, "trading", 'brand: { name: "Acme" }', ["fix"]);
+  git("add", "-A");
+  git("commit", "-m", "Keep");
+  const release = join(makeDirectory(), "release");
+  git("worktree", "add", "--detach", release);
+  setUp(root, "trading", 'brand: { name: "Renamed" }', ["packaging"]);
+  setUp(release, "exchange", "");
+  expect(earlierChoices(release, products["trading"])).toEqual({
+    without: ["fix", "packaging"],
+    applied: [],
+    name: "Acme",
+  });
+  expect(earlierChoices(root, products["trading"])).toMatchObject({
+    applied: ["packaging"],
+    name: undefined,
+  });
 });

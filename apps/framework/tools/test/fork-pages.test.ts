@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withIntroduction, withoutDeadLinks, withoutDeadRows, withoutSection } from "../fork/pages.ts";
+import { forkReadme, withoutDeadLinks, withoutDeadRows, withoutSection, withTitle } from "../fork/pages.ts";
 
 const PAGES: Readonly<Record<string, string>> = { "docs/keys.md": "# Keys\n\n## Roles\n", "docs/a.png": "" };
 
@@ -24,12 +24,18 @@ test("the index loses a part that has no page left", () => {
   expect(withoutDeadRows(partOf("Exchange", "fix.md") + kept, (path) => path === "keys.md")).toBe(kept);
 });
 
-test("a product's README begins the repository's, with links from the root", () => {
-  const own = "# Exchange\n\n[Orders](../../docs/exchange.md#oco)\n";
-  expect(withIntroduction("# Lockstep\n\nBoth.\n\n## Write a service\n", "apps/trading/README.md", own)).toBe(
-    "# Exchange\n\n[Orders](docs/exchange.md#oco)\n\n## Write a service\n",
-  );
-  expect(withIntroduction("# Our own\n", "apps/trading/README.md", own)).toBe("# Our own\n");
+test("a product's README replaces Lockstep's, with links from the root, but not a fork's own", () => {
+  const own = "# Exchange\n\nBefore `npm run keep`.\n\n[Orders](../../docs/exchange.md#oco)\n";
+  const written = forkReadme("# Lockstep\n\nBoth.\n", "apps/trading/README.md", own);
+  expect(written).toMatch(/^# Exchange\n\n\[Orders\]\(docs\/exchange.md#oco\)\n\n## Manual\n/);
+  expect(forkReadme("# Our own\n", "apps/trading/README.md", own)).toBe("# Our own\n");
+});
+
+test("a venue's name is text in the title, and replaces only a title that keep has written", () => {
+  const named = withTitle("# Exchange\n\nText\n", "A*B <i> & $& Co", [undefined, "Exchange"]);
+  expect(named).toBe("# A\\*B \\<i\\> & $& Co\n\nText\n");
+  expect(withTitle(named, "Acme", ["A*B <i> & $& Co"])).toBe("# Acme\n\nText\n");
+  expect(withTitle("# Our own\n", "Acme", ["Exchange"])).toBe("# Our own\n");
 });
 
 test("a section goes with its subsections", () => {

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node
 import { dirname, join } from "node:path";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
-import { writeImage } from "../packaging/image-files.ts";
+import { writeImage } from "../image/image-files.ts";
 
 afterEach(stopProcesses);
 

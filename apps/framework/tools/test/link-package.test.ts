@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { entryPointsOf } from "../packaging/entry-points.ts";
+import { entryPointsOf } from "../entry-points.ts";
 import { sourcesOf } from "../packaging/surface.ts";
 
 test("in a clone, each entry point is the compiled module behind it, and released paths still resolve", () => {

@@ -3,8 +3,8 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { repositoryFiles } from "../fork/repository-files.ts";
-import { entryPointTable } from "../packaging/entry-points.ts";
-import { librariesOf, dataFilesOf, partsOf } from "../packaging/parts.ts";
+import { entryPointTable } from "../entry-points.ts";
+import { librariesOf, dataFilesOf, partsOf } from "../parts.ts";
 import { sampleSources } from "../packaging/sample-sources.ts";
 
 const read = (path: string): string => readFileSync(join(repositoryRoot, path), "utf8");

@@ -1,13 +1,13 @@
 import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync, statSync, symlinkSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { manifestOf, SCOPE, workspacesOf } from "./parts.ts";
+import { manifestOf, SCOPE, workspacesOf } from "../parts.ts";
 
 const CLI = "apps/cli/dist/main.js";
 /** Workspaces that no node runs, unless one is the clone's application. */
 const FOR_DEVELOPMENT = /^(loadtest|apps\/(framework\/(testing|tools)|client|deprecated|examples\/.+))$/;
-/** Files of a workspace. `main.ts` is never run: it marks a folder as an application. */
+/** Files of a workspace. `main.ts` is never run: it marks a folder as an application. A picture beside it is its logo. */
 const OF_WORKSPACE =
-  /^(package\.json|main\.ts|dist\/page\/.+|dist\/(?!testing\/).+\.js(\.map)?)$|\.numbers\.json$/;
+  /^(package\.json|main\.ts|[^/]+\.(svg|png|jpe?g|webp)|dist\/page\/.+|dist\/(?!testing\/).+\.js(\.map)?)$|\.numbers\.json$/;
 const TYPES_AND_MAPS = /\.(d\.[cm]?ts|[cm]?[jt]s\.map)$/;
 
 /**

@@ -1,0 +1,53 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import type { Product } from "../layers.ts";
+import { brandNameIn } from "./sources.ts";
+
+/** What earlier runs of `keep` were asked for. */
+export interface EarlierChoices {
+  readonly without: readonly string[];
+  /** Those of `without` that the files in the folder reflect already. */
+  readonly applied: readonly string[];
+  /** The brand's name, if the folder has lost it. */
+  readonly name: string | undefined;
+}
+
+/**
+ * Finds the choices that a later release must get again, or its merge would bring back what the fork has deleted. A release
+ * that was just checked out has replaced the files that record them, so this also reads the last commit, and the fork's main
+ * worktree, where more may have been left out since.
+ */
+export function earlierChoices(root: string, { application }: Product): EarlierChoices {
+  const inFolder = (folder: string, path: string): string =>
+    existsSync(join(folder, path)) ? readFileSync(join(folder, path), "utf8") : "";
+  const committed = (path: string): string => git(root, "show", `HEAD:./${path}`);
+  const withoutIn = (manifest: string): readonly string[] => {
+    const { config } = JSON.parse(manifest || "{}") as {
+      config?: { application?: string; without?: string[] };
+    };
+    return (config?.application === basename(application) && config.without) || [];
+  };
+  const [, main = root] = /^worktree (.+)/.exec(git(root, "worktree", "list", "--porcelain")) ?? [];
+  const applied = withoutIn(inFolder(root, "package.json"));
+  const module = `${application}/application.ts`;
+  const isFresh = !inFolder(root, "package.json").includes(`${application}/dist/main.js`);
+  return {
+    without: [
+      ...applied,
+      ...withoutIn(committed("package.json")),
+      ...withoutIn(inFolder(main, "package.json")),
+    ],
+    applied,
+    name: isFresh ? brandNameIn(committed(module)) : undefined,
+  };
+}
+
+/** @returns nothing if there is no such commit or file */
+function git(cwd: string, ...args: readonly string[]): string {
+  try {
+    return execFileSync("git", args, { cwd, encoding: "utf8", stdio: "pipe" });
+  } catch {
+    return "";
+  }
+}
