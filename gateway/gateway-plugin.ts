@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Principal } from "./access/authenticator.ts";
+import type { ServedBrand } from "./brand.ts";
 import type { OpenLink } from "./client/requests/connection.ts";
 import type { GatewayCluster } from "./requests/gateway-cluster.ts";
 
@@ -18,6 +19,8 @@ declare module "fastify" {
     cluster: GatewayCluster;
     /** Address at which users reach the cluster, such as `https://tickets.example`; undefined for that of the node. */
     publicUrl: string | undefined;
+    /** Undefined if the application has none. */
+    brand: ServedBrand | undefined;
     /** Connects a `LockstepClient` in this process without a socket: pass it as the client's `openLink`. */
     openLocalLink: OpenLink;
     /** Checks key and signature as a `preValidation` hook, and sets `request.principal`. `config.access` adds it. */

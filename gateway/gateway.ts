@@ -4,6 +4,7 @@ import { keyFactory, keyRoute } from "./access/access-keys.ts";
 import { answerHeaders } from "./http/answer-headers.ts";
 import { authenticationPlugin } from "./access/authentication-plugin.ts";
 import type { DevelopmentKey } from "./access/authenticator.ts";
+import type { ServedBrand } from "./brand.ts";
 import { API_PREFIX } from "./catalog.ts";
 import { clusterPlugin } from "./requests/cluster-plugin.ts";
 import type { ClusterPort, LeaderState } from "./cluster-port.ts";
@@ -58,6 +59,8 @@ export interface GatewayOptions {
   /** Guard that several gateways behind one port share; by default the gateway has one of its own. */
   readonly guard?: PortGuard;
   readonly logger?: FastifyBaseLogger;
+  /** Name, logo and colour for the API reference and, as `app.brand`, for plugins. */
+  readonly brand?: ServedBrand | undefined;
   /** Version that the OpenAPI document names. */
   readonly version?: string;
   /** Makes other forms of the contracts' fields, easier to read and write; `undefined` if no field has one. */
@@ -94,6 +97,7 @@ export async function createGateway(given: GatewayOptions): Promise<Gateway> {
   const options = { ...DEFAULTS, guard: new OwnGuard(limits, monotonicNow), ...given, limits, production };
   const app = createHttpServer({ ...options, logger: given.logger ?? createLogger("info") });
   app.decorate("publicUrl", given.publicUrl);
+  app.decorate("brand", given.brand);
 
   // Plugins for all routes.
   await app.register(pageAccess, options);

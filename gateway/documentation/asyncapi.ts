@@ -1,3 +1,4 @@
+import { DEFAULT_NAME } from "../brand.ts";
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { API_PREFIX, type Catalog, type ChannelEntry, type RequestEntry } from "../catalog.ts";
 import type { Feed, FeedChannel, JsonSchema, MessageShape } from "../feed/feed.ts";
@@ -9,6 +10,7 @@ export interface RequestSchemas {
 }
 
 export interface AsyncApiSources {
+  readonly title?: string;
   readonly version: string;
   readonly catalog: Catalog;
   readonly feed: Feed;
@@ -38,7 +40,7 @@ interface Operation {
  * @param service leaves out the requests and events of the other services, which are too many for some tools
  */
 export async function asyncApiDocument(sources: AsyncApiSources, service?: string): Promise<object> {
-  const { version, catalog, feed, problem } = sources;
+  const { title = DEFAULT_NAME, version, catalog, feed, problem } = sources;
   const requests = catalog.requests.filter((entry) => service === undefined || entry.service === service);
   const paths = catalog.channelPaths.filter(
     (path) => service === undefined || path.startsWith(`${service}.`),
@@ -64,7 +66,7 @@ export async function asyncApiDocument(sources: AsyncApiSources, service?: strin
   ) as Messages;
   return {
     asyncapi: "3.0.0",
-    info: { title: "Lockstep", version, description: DESCRIPTION },
+    info: { title, version, description: DESCRIPTION },
     defaultContentType: "application/json",
     channels: { ws: { address: `${API_PREFIX}/ws`, messages } },
     operations: Object.fromEntries(

@@ -11,6 +11,8 @@ import { type Catalog, type ChannelEntry, type RequestEntry, statusOf } from "..
 import type { Feed } from "../feed/feed.ts";
 import type { FieldForm, FieldForms } from "../http/field-forms.ts";
 import { embeddedRejectionsOf } from "../requests/embedded-rejections.ts";
+import { DEFAULT_NAME } from "../brand.ts";
+import { escapeHtml } from "../http/html-text.ts";
 import { asyncApiDocument, type RequestSchemas } from "./asyncapi.ts";
 import {
   commandSchema,
@@ -25,10 +27,11 @@ import {
 export async function documentationServer(
   routes: readonly RouteOptions[],
   catalog: Catalog,
-  { version, developmentKeys }: DocumentationOptions,
+  { version, brand, developmentKeys }: DocumentationOptions,
   forms?: FieldForms,
   feed?: Feed,
 ): Promise<FastifyInstance> {
+  const title = brand?.name ?? DEFAULT_NAME;
   const isOpen = developmentKeys.some(({ key }) => key === WELL_KNOWN_KEY);
   const app = Fastify({ exposeHeadRoutes: false });
   // These routes are described, and never called.
@@ -37,7 +40,7 @@ export async function documentationServer(
   await app.register(swagger, {
     openapi: {
       openapi: "3.1.0",
-      info: { title: "Lockstep", version, description: DESCRIPTION },
+      info: { title, version, description: DESCRIPTION },
       tags: catalog.services.map(({ name, doc }) => ({
         name,
         description: `${doc}${rejectionsText(catalog, name)}${channelsText(catalog, name)}`,
@@ -62,7 +65,7 @@ export async function documentationServer(
   }
   if (feed !== undefined) {
     const schemasOf = (entry: RequestEntry): RequestSchemas => socketSchemas(entry, forms);
-    const sources = { version, catalog, feed, problem: PROBLEM_SCHEMA as Schema, schemasOf };
+    const sources = { title, version, catalog, feed, problem: PROBLEM_SCHEMA as Schema, schemasOf };
     const documents = new Map<string | undefined, Promise<object>>();
     const known = [undefined, ...catalog.services.map(({ name }) => name)];
     app.get<{ Querystring: { service?: string } }>(
@@ -82,7 +85,10 @@ export async function documentationServer(
       telemetry: false,
       hideClientButton: true,
       showDeveloperTools: "never", // The tools would send the document to Scalar's own site.
-      title: "Lockstep",
+      pageTitle: `API · ${escapeHtml(title)}`, // Scalar writes it into the page as it is.
+      ...(brand?.logo && {
+        favicon: `data:${brand.logo.type};base64,${brand.logo.content.toString("base64")}`,
+      }),
       authentication: {
         preferredSecurityScheme: "key",
         ...(isOpen ? { securitySchemes: { key: { value: WELL_KNOWN_KEY } } } : {}),

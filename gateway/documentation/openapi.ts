@@ -1,6 +1,7 @@
 import type {} from "@fastify/swagger"; // Adds the package's fields to a route's schema.
 import type { FastifyInstance, FastifyPluginAsync, FastifySchema, RouteOptions } from "fastify";
 import { sharedPlugin } from "../shared-plugin.ts";
+import type { ServedBrand } from "../brand.ts";
 import type { Catalog, RequestEntry } from "../catalog.ts";
 import type { DevelopmentKey } from "../access/authenticator.ts";
 import { columnsOf } from "../http/csv.ts";
@@ -8,6 +9,7 @@ import { UNLIMITED } from "../http/load-limits.ts";
 
 export interface DocumentationOptions {
   readonly version: string;
+  readonly brand?: ServedBrand | undefined;
   /** Other hosts that the page may send to: a command that is tried there is redirected to the leader. */
   readonly corsOrigins: readonly string[];
   readonly developmentKeys: readonly DevelopmentKey[];

@@ -1,7 +1,7 @@
-import { maxHeaderSize, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import type { FastifyBaseLogger, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { Problem, PROBLEM_MEDIA_TYPE, type ProblemBody } from "../problem.ts";
+import { http } from "./node-http.ts";
 import { fastifyProblem, toProblem } from "../requests/to-problem.ts";
 
 declare module "fastify" {
@@ -97,7 +97,7 @@ export function answerMalformedHttp(error: Error & { code?: string }, socket: So
   const status = problem.statusCode;
   const body = JSON.stringify(problem.body());
   socket.end(
-    `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nContent-Type: ${PROBLEM_MEDIA_TYPE}\r\n` +
+    `HTTP/1.1 ${status} ${http.STATUS_CODES[status]}\r\nContent-Type: ${PROBLEM_MEDIA_TYPE}\r\n` +
       `Content-Length: ${Buffer.byteLength(body)}\r\nConnection: close\r\n\r\n${body}`,
   );
 }
@@ -105,7 +105,7 @@ export function answerMalformedHttp(error: Error & { code?: string }, socket: So
 function malformed(code: string | undefined): Problem {
   switch (code) {
     case "HPE_HEADER_OVERFLOW":
-      return new Problem("HEADERS_TOO_LARGE", `The headers have more than ${maxHeaderSize} bytes.`);
+      return new Problem("HEADERS_TOO_LARGE", `The headers have more than ${http.maxHeaderSize} bytes.`);
     case "ERR_HTTP_REQUEST_TIMEOUT":
       return new Problem(
         "REQUEST_TIMEOUT",

@@ -42,7 +42,10 @@ const rejections: Readonly<Record<keyof typeof SystemRejection, readonly [status
       500,
       "The service failed on the command[ at position {value}], and nothing was applied. The node's log has the reason.",
     ],
-    QUERY_FAILED: [500, "The service failed on the query; the node's log has the reason."],
+    QUERY_FAILED: [
+      500,
+      "[This query reads more than {value} rows. Its service must use an index, read a page, or ask the history|The service failed on the query]; the node's log has the reason.",
+    ],
     HALTED: [503, "The service has halted on an error[ at position {value}] and needs repair."],
     LINK_MOVED_ON: [
       409,

@@ -69,7 +69,7 @@ const TABLE: readonly Row[] = [
     roles: ["operator"],
     requests: {
       accounts: "waiting-withdrawals list-holders all-debts check-withdrawal",
-      access: "notice-addresses",
+      access: "notice-addresses notice-recipients",
     },
   },
   {

@@ -12,10 +12,11 @@ import { UNLISTED_ROUTE } from "./unlisted-route.ts";
  * arrive.
  */
 export function contractPage(application: ShownApplication): GatewayPlugin {
-  const title = application.name.replaceAll("-", " ");
+  const words = application.name.replaceAll("-", " ");
   return async (app) => {
     await app.register(contractRoute(application));
-    await app.register(pagePlugin("contract", { title: title.charAt(0).toUpperCase() + title.slice(1) }));
+    const title = app.brand?.name ?? words.charAt(0).toUpperCase() + words.slice(1);
+    await app.register(pagePlugin("contract", { title }));
   };
 }
 

@@ -1,5 +1,8 @@
+import { escapeHtml } from "@lockstep/gateway/http/html-text";
 import { searchManual } from "./manual-search.ts";
 import { SCRIPT, STYLE } from "./manual-theme.ts";
+
+export { escapeHtml };
 
 /** All pages of the manual by their names in the address; the index, which lists the others, has none. */
 export type Manual = Readonly<Record<string, ManualPage>>;
@@ -81,14 +84,6 @@ function snippet(text: string, search: string): string {
   const at = match < SNIPPET_LENGTH / 2 ? 0 : text.lastIndexOf(" ", match - SNIPPET_LENGTH / 3) + 1;
   const part = text.slice(at, at + SNIPPET_LENGTH);
   return `${at > 0 ? "… " : ""}${escapeHtml(part)}${at + SNIPPET_LENGTH < text.length ? " …" : ""}`;
-}
-
-export function escapeHtml(text: string): string {
-  return text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;");
 }
 
 function frame(title: string, search: string, columns: string): string {

@@ -1,5 +1,8 @@
+import { DEFAULT_NAME } from "@lockstep/gateway/brand";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { escapeHtml } from "@lockstep/gateway/http/html-text";
 import type { FastifyReply } from "fastify";
+import { branding, logoRoute } from "./branded-page.ts";
 import { builtPage, readBuiltFile, readEntries, withScreens } from "./page-assets.ts";
 import { UiFiles } from "./ui-files.ts";
 import { UNLISTED_ROUTE } from "./unlisted-route.ts";
@@ -20,7 +23,7 @@ const WORKER_HEADERS = {
 export type PageContent = readonly string[] | "contract" | "exchange";
 
 export interface PageOptions {
-  /** Name of the application. */
+  /** Name of the application; by default that of its brand. */
   readonly title?: string;
   /** Path of the page, such as `/staff`; `/` by default. */
   readonly path?: string;
@@ -42,14 +45,7 @@ export interface PageOptions {
  */
 export function pagePlugin(
   content: PageContent,
-  {
-    title = "Lockstep",
-    path = "",
-    firstFeature,
-    firstScreen,
-    ui = [],
-    hasExtensions = false,
-  }: PageOptions = {},
+  { title, path = "", firstFeature, firstScreen, ui = [], hasExtensions = false }: PageOptions = {},
 ): GatewayPlugin {
   const attributes = Object.entries({ "first-feature": firstFeature, "first-screen": firstScreen })
     .map(([name, value]) => (value === undefined ? "" : `data-${name}="${value}" `))
@@ -60,16 +56,19 @@ export function pagePlugin(
     await app.register(fastifyStatic, { root: builtPage, serve: false, preCompressed: true });
     const uiFiles = new UiFiles(ui);
     await app.register(uiFiles.routes);
+    await app.register(logoRoute);
+    const withBrand = branding(app.brand);
+    const titleTag = `<title>${escapeHtml(title ?? app.brand?.name ?? DEFAULT_NAME)}</title>`;
+    const titled = (html: string): string => html.replace(/<title>[^<]*<\/title>/, () => titleTag);
     const page: GatewayPlugin = async (at) => {
       at.get("/", UNLISTED_ROUTE, async (request, reply) => {
         const nodeUrls = (await app.isInternal(request)) ? app.nodeUrls?.() : undefined;
         const { html, scriptSources = [] } = await readPage(content, uiFiles, hasExtensions);
         reply.header("content-security-policy", contentSecurityPolicy(nodeUrls ?? [], scriptSources));
         reply.type("text/html; charset=utf-8").header("cache-control", "no-cache");
-        if (html === undefined) return reply.send(NOT_BUILT);
+        if (html === undefined) return reply.send(titled(NOT_BUILT));
         variesWithEncoding(reply); // A proxy may compress the page.
-        const titled = html.replace("<title>Lockstep</title>", `<title>${title}</title>`);
-        return reply.send(titled.replace("<html ", `<html ${attributes}`));
+        return reply.send(titled(withBrand(html).replace("<html ", `<html ${attributes}`)));
       });
     };
     await app.register(page, { prefix: path }); // With and without a slash at the end.
@@ -132,5 +131,5 @@ function contentSecurityPolicy(nodeUrls: readonly string[], scriptSources: reado
   ].join("; ");
 }
 
-const NOT_BUILT = `<!doctype html><html lang="en"><title>Lockstep</title>
+const NOT_BUILT = `<!doctype html><html lang="en"><title></title>
 <p>This node runs, and its page is not built: <code>npm run build</code>. The API is at <a href="/docs">/docs</a>.`;

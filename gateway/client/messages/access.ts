@@ -61,4 +61,5 @@ export interface BrowserSessionEnded extends JsonOf<Contract, "BrowserSessionEnd
 export interface ErasePrincipal extends JsonOf<Contract, "ErasePrincipal"> {}
 export interface SetNoticeAddress extends JsonOf<Contract, "SetNoticeAddress"> {}
 export interface NoticeAddresses extends JsonOf<Contract, "NoticeAddresses"> {}
+export interface NoticeRecipients extends JsonOf<Contract, "NoticeRecipients"> {}
 export interface NoticeAddressList extends JsonOf<Contract, "NoticeAddressList"> {}

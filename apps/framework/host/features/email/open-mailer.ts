@@ -9,13 +9,14 @@ import { EmailOutbox } from "./outbox.ts";
 
 type MailOptions = Pick<NodeOptions, "data" | "mail" | "mailFrom" | "mailPasswordFile">;
 
-/** Gives plugins `app.mailer`, which sends in the name of the public site. */
+/** Gives plugins `app.mailer`, which sends in the name of the public site, or else of the brand. */
 export function mailHooks({ application, options }: NodeSetup): NodeHooks {
   return {
     async addRoutes(app) {
       const business = application.features?.find(({ site }) => site !== undefined);
-      const siteName = options.site === undefined ? undefined : await business?.siteName?.(options.site);
-      const mailer = await application.mailer?.(options, siteName);
+      const siteName =
+        options.site === undefined ? undefined : await business?.siteName?.(options.site, app.brand);
+      const mailer = await application.mailer?.(options, siteName ?? app.brand?.name);
       app.decorate("mailer", mailer);
       if (mailer instanceof EmailOutbox && app.personalData !== undefined) {
         mailer.followErasures(app.personalData);

@@ -9,6 +9,8 @@ import {
   EmailRefusedError,
 } from "../../ports/mailer.ts";
 import type { PersonalData } from "@lockstep/cluster/personal/personal-data";
+import { identifying, identifyingAs } from "@lockstep/cluster/personal/personal-texts";
+import { IDENTITY_KEY } from "@lockstep/domain/access/personal-texts";
 
 /** An email in the outbox. */
 export interface StoredEmail extends Email {
@@ -47,7 +49,9 @@ export class EmailOutbox implements Mailer {
     const stored: StoredEmail = {
       ...mail,
       sentMs: Date.now(),
-      keyNumber: this.#personal?.numberOf({ text: addressOf(mail) }),
+      keyNumber: ownersOf(addressOf(mail))
+        .map((text) => this.#personal?.numberOf({ text, isExact: true }))
+        .find((number) => number !== undefined),
       attachments: (mail.attachments ?? []).map((attachment) => ({
         ...attachment,
         content: Buffer.from(attachment.content).toString("base64"),
@@ -66,7 +70,8 @@ export class EmailOutbox implements Mailer {
   followErasures(personal: PersonalData): void {
     this.#personal = personal;
     let mails: Receiver[] = [];
-    const sweep = (): void => {
+    const sweep = (owners: readonly string[] = []): void => {
+      const erasedNow = new Set(owners); // A sign-up code is sent before its receiver has a key.
       const known = new Map(mails.map((mail) => [mail.name, mail]));
       mails = this.names().flatMap((name) => known.get(name) ?? this.#receiverOf(name) ?? []);
       const erased = new Set(
@@ -74,7 +79,9 @@ export class EmailOutbox implements Mailer {
       );
       for (const { name, to, key } of mails) {
         const isErased = key === undefined ? erased.has(to) : personal.isErased(key);
-        if (isErased) rmSync(join(this.#directory, name), { force: true });
+        if (isErased || ownersOf(to).some((owner) => erasedNow.has(owner))) {
+          rmSync(join(this.#directory, name), { force: true });
+        }
       }
     };
     personal.keeper.onErased.add(sweep);
@@ -111,3 +118,9 @@ export class EmailOutbox implements Mailer {
 }
 
 const addressOf = ({ to }: Pick<Email, "to">): string => (typeof to === "string" ? to : to.address);
+
+/** An address may have two keys: as any service's personal field, and as a way to sign in. */
+const ownersOf = (address: string): string[] => [
+  identifying(address),
+  identifyingAs(IDENTITY_KEY, address.toLowerCase()),
+];

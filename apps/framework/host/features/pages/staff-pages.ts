@@ -8,6 +8,7 @@ import type { AuthenticationHook } from "@lockstep/gateway/gateway-plugin";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { withBodyLimit } from "@lockstep/gateway/http/problem-answers";
 import { toProblem } from "@lockstep/gateway/requests/to-problem";
+import { accentIn } from "@lockstep/web/accent-colour";
 import { unlistedRoute } from "@lockstep/web/unlisted-route";
 import { type Html, html } from "./html.ts";
 import { STAFF_STYLES } from "./staff-styles.ts";
@@ -72,6 +73,9 @@ export function explainErrors(app: FastifyInstance, back: string): void {
 
 /** Sends a page without scripts, in the design of the web UI. A `<section>` is a panel, and `.panels` a grid of them. */
 export function sendPage(reply: FastifyReply, title: string, body: Html): FastifyReply {
+  const { name, colour } = reply.server.brand ?? {};
+  const withName = (text: string): string => (name === undefined ? text : `${text} · ${name}`);
+  const accent = colour && `--accent: light-dark(${accentIn("light", colour)}, ${accentIn("dark", colour)})`;
   return reply
     .type("text/html; charset=utf-8")
     .header("cache-control", "no-store")
@@ -81,14 +85,14 @@ export function sendPage(reply: FastifyReply, title: string, body: Html): Fastif
     )
     .send(
       html`<!doctype html>
-        <html lang="en">
+        <html lang="en" ${accent && html`style="${accent}"`}>
           <meta charset="utf-8" />
           <meta name="viewport" content="width=device-width, initial-scale=1" />
-          <title>${title}</title>
+          <title>${withName(title)}</title>
           ${STAFF_STYLES}
           <header>
             <a href="${reply.server.hasRoute({ method: "GET", url: "/staff/" }) ? "/staff/" : "/"}"
-              >Back office</a
+              >${withName("Back office")}</a
             >
           </header>
           <main>

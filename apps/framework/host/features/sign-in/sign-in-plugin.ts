@@ -32,7 +32,8 @@ export function signInHooks({ application, options }: NodeSetup): NodeHooks {
       app.decorate("signInPolicy", { isSignUpOpen: false, countEntry: allowance(app, ENTRIES_A_DAY) });
       const { mailer, nodeUrls = () => [] } = app;
       const provider = providerOf(options);
-      const title = (await business?.siteName?.(site!)) ?? (business ?? application).name;
+      const title =
+        (await business?.siteName?.(site!, app.brand)) ?? app.brand?.name ?? (business ?? application).name;
       const currentTitle = async (): Promise<string> =>
         (await business?.currentSiteName?.(app, site!)) ?? title;
       await app.register(signInPlugin({ title, currentTitle, mailer, provider, publicUrl, page, nodeUrls }));

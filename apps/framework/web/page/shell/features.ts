@@ -69,7 +69,7 @@ export interface Brand {
   readonly logo?: string;
 }
 
-/** Shown in the header in place of the application's name, if a feature sets it. */
+/** Shown in the header in place of the application's name: the application's brand, or what a feature sets. */
 export const brand: Signal<Brand | undefined> = signal();
 
 const added: PageFeature[] = [];

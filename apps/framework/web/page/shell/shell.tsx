@@ -17,6 +17,9 @@ const IDLE_MS = 2_000;
 
 /** Name of the application, as the node has written it into the page. */
 const applicationName = document.title;
+/** Empty for a brand without a logo. */
+const logo = document.documentElement.dataset["brand"];
+if (logo !== undefined) brand.value ??= { name: applicationName, ...(logo !== "" && { logo }) };
 
 const allScreens: Signal<readonly Screen[]> = signal([]);
 /** Screens of the shell and of the features that the user sees. */
