@@ -1,3 +1,4 @@
+import { readerFindings } from "@lockstep/cluster/node/administration/retirement";
 import { createHmac } from "node:crypto";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -18,6 +19,7 @@ import type { PeerTlsFiles } from "@lockstep/cluster/transport/peers/peer-certif
 import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
 import { Role } from "@lockstep/domain/contract/context";
 import { accessKeySource } from "@lockstep/gateway/access/access-keys";
+import type { ServedBrand } from "@lockstep/gateway/brand";
 import type { Gateway, GatewayOptions } from "@lockstep/gateway/gateway";
 import { createLogger, type LogFile, openLogFile } from "@lockstep/gateway/logger";
 import { type KeySource } from "@lockstep/gateway/access/key-cache";
@@ -36,8 +38,9 @@ import { ChangedAnswersError } from "./node/versions/changed-answer.ts";
 import { notationOf } from "./node/notation/notation.ts";
 import { claimDirectory } from "./node/files/data-owner.ts";
 import { developerOf } from "./node/developer.ts";
+import { readBrand } from "./node/brand.ts";
 import { buildOf } from "./node/build.ts";
-import { codeFingerprintOf } from "./node/versions/code-fingerprint.ts";
+import { codeFingerprintOf, hasOwnRules } from "./node/versions/code-fingerprint.ts";
 import { drain } from "./node/gateways/drain.ts";
 import { GatewayProcesses } from "./node/gateways/gateway-processes.ts";
 import type { GatewaySettings } from "./node/gateways/messages.ts";
@@ -49,6 +52,8 @@ import { withHistory } from "./history/history-port.ts";
 import { historySourceOf } from "./history/history-source.ts";
 import { NodeHistory } from "./history/node-history.ts";
 import { openSecretBox } from "./node/files/key-file.ts";
+import { clusterIdIn } from "./node/files/import-note.ts";
+import { undoOfNewSecrets } from "./node/files/secret-files.ts";
 import { checkKeyFile } from "./node/files/key-file-check.ts";
 import { sharedOptionsOf } from "./node/options/shared-options.ts";
 import { linkTargets } from "./node/link-targets.ts";
@@ -107,8 +112,12 @@ export async function startApplicationNode(
   given: NodeOptions,
   parts: NodeParts = {},
 ): Promise<ApplicationNode> {
+  const removeNewSecrets = undoOfNewSecrets(given.data);
   const setup = await prepare(await withImpliedFeatures(defined), given, parts);
-  const features = await startFeatures(setup);
+  const features = await startFeatures(setup).catch((error: unknown) => {
+    if ((error as NodeJS.ErrnoException).code === "BACKUP_AHEAD") removeNewSecrets();
+    throw error;
+  });
   const { node, createGateway } = await startClusterNode(setup, features, parts);
   const started = attach(setup, features, node);
   const gateway = await createGateway(gatewayOptionsOf(started));
@@ -158,6 +167,7 @@ async function stop(started: Started, gateway: Gateway, threadsMsMax: number): P
 interface Setup extends NodeSetup {
   readonly logger: ReturnType<typeof createLogger>;
   readonly logFile: LogFile | undefined;
+  readonly brand: ServedBrand | undefined;
   /** Settings in which the members must not differ. */
   readonly settings: readonly SharedSetting[];
 }
@@ -175,8 +185,13 @@ interface Started
 
 /** Refuses a start that cannot work or would damage the data, and opens the node's directory and its logger. */
 async function prepare(application: Application, given: NodeOptions, parts: NodeParts): Promise<Setup> {
-  const options = { ...given, production: given.production || given.publicUrl !== undefined };
+  const options = {
+    ...given,
+    cluster: clusterIdIn(given.data, given.cluster),
+    production: given.production || given.publicUrl !== undefined,
+  };
   if (options.production && !hasKeys(application)) throw new NoKeysError(application);
+  const brand = readBrand(application);
   await claimDirectory(options.data, application, options.node);
   if (options.members === undefined) {
     checkFounders(options.data, [options.node]);
@@ -191,7 +206,7 @@ async function prepare(application: Application, given: NodeOptions, parts: Node
   mkdirSync(directory, { recursive: true });
   const logFile = options.logFile === undefined ? undefined : openLogFile(options.logFile);
   const logger = createLogger(options.logLevel, parts.logOutput ?? logFile);
-  return { application, options, directory, logger, logFile, settings };
+  return { application, options, directory, logger, logFile, brand, settings };
 }
 
 async function startFeatures(setup: NodeSetup): Promise<NodeHooks[]> {
@@ -218,7 +233,9 @@ async function startClusterNode(
   });
   const longStartMs = drainSecondsOf(options) > 0 ? LONG_BALANCED_START_MS : undefined;
   const closeStartPage =
-    options.port === 0 ? undefined : answerWhileStarting(options.host, options.port, longStartMs);
+    options.port === 0
+      ? undefined
+      : answerWhileStarting(options.host, options.port, longStartMs, setup.brand?.name);
   const loading = Promise.all([starting, import("@lockstep/gateway/gateway")]);
   await Promise.allSettled([loading]);
   await closeStartPage?.();
@@ -259,6 +276,7 @@ function nodeOptionsOf(
     activate: options.activate,
     settings,
     build: build ?? { ...buildOf(application), code: codeFingerprintOf(application) },
+    hasOwnRules: hasOwnRules(application),
     logger: {
       info: (facts, message) => logger.info(facts, message),
       warn: (facts, message) => logger.warn(facts, message),
@@ -270,7 +288,7 @@ function nodeOptionsOf(
     archive: options.archive,
     sharedLog: features.find(({ sharedLog }) => sharedLog !== undefined)?.sharedLog,
     requiredBatch: features.find(({ requiredBatch }) => requiredBatch !== undefined)?.requiredBatch,
-    initToken: options.init,
+    initToken: features.some(({ clusterExists }) => clusterExists) ? undefined : options.init,
     electionTimeoutMs: options.electionTimeoutMs,
     ...(options.peerTls === undefined ? {} : { peerTls: peerTlsFiles(options.peerTls) }),
     members,
@@ -289,6 +307,8 @@ function attach(setup: Setup, features: readonly NodeHooks[], node: RunningNode)
       : new GatewayProcesses(application, options.gateways!, () => node.node.report.clusterStatus(), logger);
   if (gateways !== undefined) node.node.report.tasks.watch("gateways", () => gateways.problem);
   const history = openHistory(setup, features, node);
+  // A single node has a core to spare while it builds its routes. Members may share theirs, and join first.
+  if (options.members === undefined && node.status().appliedPosition > 0) history?.start();
   const ownPort = node.connect({ owner: GATEWAY_OWNER });
   const port = history === undefined ? ownPort : withHistory(ownPort, application, history);
   const nativeAddress = reachableAddress(node.address);
@@ -307,6 +327,7 @@ function gatewayOptionsOf(started: Started): GatewayOptions {
   const forClients = clientOptionsOf(started);
   return {
     version: RELEASE,
+    brand: started.brand,
     ...forClients,
     protocols: history === undefined ? application.protocols : allProtocolsOf(application),
     port,
@@ -431,6 +452,9 @@ function openHistory(
   });
   node.node.report.history = () => history.figures;
   node.node.report.tasks.watch("history", () => history.problem);
+  node.node.report.retirementChecks.push(({ cut }) =>
+    readerFindings("its history", history.savedPosition, history.problem, cut),
+  );
   if (isLimited(options.archive)) {
     const isDiskLow = (): boolean => node.disk.freeBytes < 2 * node.disk.reserveBytes;
     node.node.snapshots?.keepForReplay(() => (isDiskLow() ? Infinity : history.replayAfter));

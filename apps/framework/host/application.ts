@@ -22,6 +22,8 @@ import type { Additions } from "@lockstep/domain/contract/services/extensions/ex
 import type { Extensible } from "@lockstep/domain/contract/services/extensions/extension-declaration";
 import type { Extensions } from "@lockstep/domain/contract/services/extensions/extensions";
 import type { AnyRequests } from "@lockstep/domain/contract/services/extensions/product-requests";
+import type { AnyFork } from "@lockstep/domain/contract/services/forks/fork";
+import type { ServedBrand } from "@lockstep/gateway/brand";
 import type { FeedLoader, FeedOptions } from "@lockstep/gateway/feed/feed";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { Command } from "commander";
@@ -50,6 +52,8 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly name: string;
   /** One sentence for `--help`. */
   readonly description: string;
+  /** Name, logo and colour that visitors see. Unlike `name`, it is no part of the stored data. */
+  readonly brand?: Brand;
   /**
    * `import.meta.url` of the module that exports this value as `application`. The thread that writes snapshots imports
    * it.
@@ -120,6 +124,16 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly numbers?: { readonly path: string; readonly text: string; readonly service?: DeclaredService };
 }
 
+/** The venue's identity in the web UI, the API reference, emails and passkeys. */
+export interface Brand {
+  /** Plain text, such as `Acme Markets`. */
+  readonly name: string;
+  /** An SVG, PNG, JPEG or WebP file, relative to the module's source: `"./logo.svg"`. It is the favicon, too. */
+  readonly logo?: string;
+  /** Accent colour, such as `#0a7452`. Each theme lightens or darkens it as far as text needs. */
+  readonly colour?: string;
+}
+
 /** Demo data, sent as ordinary commands to a new log by the leader. */
 export interface Demo {
   /** True when the last item that `fill` creates exists, or the log has other uses. Another node may be filling it. */
@@ -172,6 +186,8 @@ export interface Feature<
   readonly messageTypes?: Types;
   /** Hooks that extensions of it may have, and requests that they may use. */
   readonly extensible?: Extensible<Hooks, Api>;
+  /** What a fork has added to the product's own code. Once it has a version, the application gets its service. */
+  readonly fork?: AnyFork;
   /** Set by `defineExtension`: the additions to the product's contracts, and the file with the extension's numbers. */
   readonly extends?: Additions;
   readonly numbers?: Application["numbers"];
@@ -195,8 +211,8 @@ export interface Feature<
   readonly plugins?: () => Promise<readonly GatewayPlugin[]>;
   /** Loads the public site that `--site` puts at `/`; the web UI then moves to `/staff`. */
   readonly site?: (directory: string) => Promise<GatewayPlugin>;
-  /** Reads the name by which people know that site, for sign-in emails and passkeys. */
-  readonly siteName?: (directory: string) => Promise<string>;
+  /** Reads the name by which people know that site, for sign-in emails and passkeys; by default the brand's. */
+  readonly siteName?: (directory: string, brand?: ServedBrand) => Promise<string>;
   /** Asks the cluster for the present name, if staff can change it. */
   readonly currentSiteName?: (app: FastifyInstance, directory: string) => Promise<string>;
   /** Name of the folder in `apps` whose `page/screens.ts` has a product's prebuilt screens. Applications add theirs with `ui`. */
@@ -246,6 +262,8 @@ export interface NodeHooks {
   readonly sharedLog?: SharedLog | undefined;
   /** A batch that is known to be committed. A leader that lacks it takes no commands. */
   readonly requiredBatch?: RequiredBatch | undefined;
+  /** True if the cluster is known to have a log already: this node then bootstraps none, even with `--init`. */
+  readonly clusterExists?: boolean | undefined;
   /** Fills a directory like a node's, with a copy of the history, its snapshot and the log since. @returns false without any */
   fetchHistory?(directory: string): Promise<boolean>;
   /** The node runs. A single node opens its HTTP port only when the returned promise has resolved. */

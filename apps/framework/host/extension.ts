@@ -1,3 +1,4 @@
+import { plainTextsOf } from "@lockstep/domain/accounts/personal-texts";
 import { ContractMessages } from "@lockstep/domain/contract/services/binding/contract-messages";
 import type { Contract, TypedContract } from "@lockstep/domain/contract/contract";
 import type { MessagesOf } from "@lockstep/domain/contract/contract-types";
@@ -50,6 +51,7 @@ import type { Roles } from "@lockstep/domain/contract/roles";
 import { defineEffects, type EffectCall } from "./ports/effect-functions.ts";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
 import { withMigrationParts } from "@lockstep/domain/contract/services/declaration/migrations";
+import { formerNamesOf } from "@lockstep/domain/contract/services/declaration/renames";
 import { devService } from "./node/versions/dev-service.ts";
 import type { Feature, NodeHooks, NodeSetup, PartitionRouting } from "./feature.ts";
 import {
@@ -58,6 +60,7 @@ import {
   numbersMember,
   numbersPathOf,
   readNumbers,
+  releasedPathOf,
 } from "./node/versions/numbers-file.ts";
 
 export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./ports/effect-functions.ts";
@@ -171,9 +174,14 @@ export function defineExtension<
 > {
   const { name, module } = declaration;
   const path = numbersPathOf(module, name);
-  const known = readNumbers(path) ?? noNumbers(schemaIdFor(name));
+  const known = readNumbers(releasedPathOf(path, declaration)) ?? noNumbers(schemaIdFor(name));
+  const given = untyped(product, declaration);
+  const [storedAs] = formerNamesOf(given, known);
   const extension = withCompleteAccess(
-    withImpliedRejections(withMigrationParts(untyped(product, declaration), known), known),
+    withImpliedRejections(
+      withMigrationParts({ ...given, ...(storedAs !== undefined && { storedAs }) }, known),
+      known,
+    ),
   );
   const numbered = numberedAfter(extension, known, (next, since) =>
     withUses(
@@ -186,14 +194,24 @@ export function defineExtension<
   const messages = new ContractMessages<Contract>(contract);
   const own = withFormerMessages(protocol(contract, messages.codecs()), extension, numbers);
   const history = extension.history && extensionHistory(extension, numbers, messages);
+  const plainTexts = plainTextsOf(declaration);
   return {
     name,
     needs: [product.name],
     services({ extensions, ledger }) {
       const checked = withAccessChecks(extension, numbers, (accountId) => ledger.ownerOf(accountId));
-      return [devService(new RunningExtension(checked, numbers, messages, extensions).service, numbers)];
+      const { service } = new RunningExtension(checked, numbers, messages, extensions);
+      return [devService(Object.assign(service, { plainTexts }), numbers)];
     },
-    start: async ({ logger }) => accessWarnings(extension, numbers, logger),
+    async start({ logger }) {
+      for (const text of plainTexts) {
+        logger.warn(
+          {},
+          `a hook of ${name} reads each ${text}, so these are not encrypted, and an erasure leaves them in the log`,
+        );
+      }
+      return accessWarnings(extension, numbers, logger);
+    },
     ...(history && { projections: () => [history] }),
     protocols: [own as Protocol<never>],
     effects: async () => defineEffects(contract, extension.effects ?? {}),

@@ -10,6 +10,7 @@ import type { Application, Feature } from "./application.ts";
 import type { FeatureMessages } from "./feature-messages.ts";
 import { joinedRoles, withRoleNames } from "./node/application-roles.ts";
 import { checkSchemaIds, extendedProtocol } from "./node/extended-protocols.ts";
+import { withForks } from "./node/fork-feature.ts";
 import { demoOf } from "./node/joined-demo.ts";
 import { webUi } from "./node/web-ui.ts";
 
@@ -38,7 +39,7 @@ export function defineFeature(feature: Feature): Feature {
 
 export interface ApplicationDefinition<Features extends readonly Feature[] = readonly Feature[]> extends Pick<
   Application,
-  "name" | "description" | "module" | "version" | "dataDirectory" | "startCommand" | "roles"
+  "name" | "description" | "brand" | "module" | "version" | "dataDirectory" | "startCommand" | "roles"
 > {
   /** The order is part of the stored data: services and projections follow it. Add new features at the end. */
   readonly features: Features;
@@ -61,7 +62,8 @@ export interface ApplicationDefinition<Features extends readonly Feature[] = rea
 export function defineApplication<const Features extends readonly Feature[]>(
   definition: ApplicationDefinition<Features>,
 ): Application<FeatureMessages<Features[number]>>;
-export function defineApplication(definition: ApplicationDefinition): Application {
+export function defineApplication(listed: ApplicationDefinition): Application {
+  const definition = { ...listed, features: withForks(listed.features) };
   const { features } = definition;
   checkOrder(definition);
   checkSchemaIds(features);

@@ -16,7 +16,7 @@ export type { Fields } from "@lockstep/domain/contract/contract";
 export type { FieldValues } from "@lockstep/domain/contract/contract-types";
 
 // Applications and their features.
-export type { Application, Demo, FirstStepsAt } from "./application.ts";
+export type { Application, Brand, Demo, FirstStepsAt } from "./application.ts";
 export { defineApplication, defineFeature, type Feature, type NodeHooks, type NodeSetup } from "./feature.ts";
 export { access } from "./features/access.ts";
 export { accounts } from "./features/accounts.ts";

@@ -4,6 +4,7 @@ import { parseBackupAddress } from "./features/backup/backup-address.ts";
 import { startDemoProgram } from "./features/demo/demo-program.ts";
 import { parseMailServer } from "./features/email/mail-server.ts";
 import { parseLogAddress } from "./features/jetstream/log-address.ts";
+import { withoutNatsLogins } from "./features/nats-arguments.ts";
 import { parseStreamAddress } from "./features/publish/stream-address.ts";
 import { parseIssuer } from "./features/sign-in/provider-options.ts";
 import { withEmail } from "./features/sign-in/with-sign-in.ts";
@@ -24,6 +25,11 @@ export function builtInFeaturesOf(application: Application): Feature[] {
   return [demo, effects, past, backup, jetstream, site, mail, signIn, publish].map((make) =>
     make(application),
   );
+}
+
+/** Takes the secrets out of this process's arguments, before anything quotes them or passes them on. @throws CodedError */
+export function hideSecretArguments(): void {
+  process.argv = withoutNatsLogins(process.argv, process.env);
 }
 
 const demo = (application: Application): Feature => ({
@@ -101,7 +107,7 @@ const jetstream = ({ name }: Application): Feature => ({
   options: [
     {
       flags: "--log <url>",
-      help: "keep the log on NATS servers with JetStream, instead of on a majority of the nodes: nats://host:4222",
+      help: "keep the log on NATS servers with JetStream, instead of on a majority of the nodes: nats://host:4222; log in with LOCKSTEP_NATS_CREDS_FILE, _NKEY_FILE, _TOKEN_FILE, _USER and _PASSWORD_FILE, or _CERT_FILE and _KEY_FILE",
       parse: checkedBy((text) => parseLogAddress(text, name)),
       check: checkNodeCount,
     },
@@ -193,7 +199,7 @@ const publish = (): Feature => ({
   options: [
     {
       flags: "--publish <url>",
-      help: "publish every event exactly once to a JetStream stream: nats://host:4222/lockstep",
+      help: "publish every event exactly once to a JetStream stream: nats://a:4222,b:4222/lockstep; log in as for --log",
       parse: checkedBy(parseStreamAddress),
       shared: "presence",
     },

@@ -1,7 +1,11 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { prepareVerifier } from "@lockstep/cluster/log/recovery/verifier-process";
 import type { Application } from "./application.ts";
 import { asOnNode } from "./node/node-application.ts";
+import { readBrand } from "./node/brand.ts";
 import { keepTicksFast } from "./node/fast-ticks.ts";
-import { featuresOf } from "./node-features.ts";
+import { featuresOf, hideSecretArguments } from "./node-features.ts";
 import { takeSecrets } from "./node/files/key-file.ts";
 import { saveCompileCache, useCompileCache } from "./node/loading/compile-cache.ts";
 import { startLocalCluster } from "./node/local-cluster/local-cluster.ts";
@@ -17,6 +21,7 @@ import type { NodeOptions } from "./node/options/options.ts";
 import { parseOptions } from "./node/options/option-parser.ts";
 import { startPartitioned } from "./node/partitioned-start.ts";
 import { startError } from "./node/start-error.ts";
+import { numberWarnings } from "./node/versions/edit-check.ts";
 import { keepNumbers, releaseFirstVersions } from "./node/versions/numbers-file.ts";
 
 /**
@@ -29,11 +34,15 @@ export async function runApplication(defined: Application): Promise<void> {
   let running: Running | undefined;
   reopenLogOnSignals(() => running);
   try {
+    hideSecretArguments();
     if (await startPartitioned(defined)) return;
     const application = await asOnNode(defined);
     const parsed = parseOptions(application, process.argv);
+    readBrand(application); // A local cluster reports a wrong one once, before it starts its nodes.
     if (parsed.options.production) keepNumbers(application, true);
     else releaseFirstVersions(application);
+    // A local cluster warns once, for all its nodes.
+    if (process.send === undefined) for (const line of numberWarnings(application)) console.error(line);
     // Also for a local cluster, which would otherwise check or create secrets before its nodes take theirs.
     if (parsed.options.secrets !== undefined) takeSecrets(parsed.options.secrets, parsed.options.data);
     saveCompileCache(); // For the nodes and threads that follow.
@@ -55,6 +64,7 @@ export async function runApplication(defined: Application): Promise<void> {
 /** Runs one node and reports its addresses to the terminal, or to the process that started it. */
 async function runNode(application: Application, options: NodeOptions): Promise<Running> {
   endWithStarter();
+  if (existsSync(join(options.data, `node-${options.node}`, "log"))) prepareVerifier();
   // Imported only here, because it takes half a second to load.
   const { startApplicationNode } = await import("./application-node.ts");
   const running = await startApplicationNode(application, options);

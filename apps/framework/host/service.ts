@@ -13,7 +13,7 @@ import { withFormerMessages } from "@lockstep/domain/contract/services/declarati
 import { withMigrationParts } from "@lockstep/domain/contract/services/declaration/migrations";
 import { type Codecs, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
-import type { Application } from "./application.ts";
+import type { Application, Brand } from "./application.ts";
 import { defineEffects, type EffectCall } from "./ports/effect-functions.ts";
 import { withSignIn } from "./features/sign-in/with-sign-in.ts";
 import { devService } from "./node/versions/dev-service.ts";
@@ -22,6 +22,7 @@ import {
   numbersMember,
   numbersPathOf,
   releasedNumbers,
+  releasedPathOf,
 } from "./node/versions/numbers-file.ts";
 
 export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./ports/effect-functions.ts";
@@ -69,11 +70,13 @@ export function defineService<
     readonly roles?: Roles;
     /** Adds principals, API keys, and sign-in by email, passkey or OpenID Connect. `--production` needs it. */
     readonly signIn?: boolean;
+    /** Name, logo and colour that visitors see. */
+    readonly brand?: Brand;
   },
 ): Application<MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR>>> {
   const { name, doc, module } = declaration;
   const path = numbersPathOf(module);
-  const known = releasedNumbers(path);
+  const known = releasedNumbers(releasedPathOf(path, declaration));
   const any = withMigrationParts(declaration as unknown as AnyDeclaration, known);
   const numbered = numberedAfter(any, known);
   const { contract, numbers } = numbered;
@@ -91,6 +94,7 @@ export function defineService<
     protocols: [withFormerMessages(protocol(contract, codecs), any, numbers)],
     effects: [async () => defineEffects(contract, any.effects ?? {})],
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
+    ...(declaration.brand !== undefined && { brand: declaration.brand }),
     numbers: numbersMember(any, numbered, path),
     // The history keeps the events, so that a subscriber can resume after a restart.
     ...(Object.keys(contract.events).length > 0 && { projections: [] }),

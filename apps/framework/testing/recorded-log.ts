@@ -4,12 +4,8 @@ import type { JsonObject } from "@lockstep/domain/contract/wire/json/json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { Application } from "@lockstep/host/application";
 import { type DecodedMessage, decodedMessageAt } from "@lockstep/host/node/decoded-message";
-import {
-  type Answer,
-  type ChangedAnswers,
-  changedAnswers,
-  changeOf,
-} from "@lockstep/host/tools/dev/changed-answers";
+import { type Answer, changeOf } from "@lockstep/host/tools/changes/answer-changes";
+import { type ChangedAnswers, changedAnswers } from "@lockstep/host/tools/dev/changed-answers";
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { Vocabulary } from "./drawing/vocabulary.ts";
 import { MachineRun } from "./machine/machine-run.ts";

@@ -199,7 +199,7 @@ export class Scenario<Types extends MessageTypes> {
   /** Removes an extension. */
   readonly remove = (extension: string): Outcome<Types, never> => {
     const { service, isRunning } = this.serviceCalled(extension);
-    if (service.optional === undefined || !isRunning) {
+    if (service.optional === undefined || service.optional.isPermanent === true || !isRunning) {
       throw new ScenarioError(`${extension} is not an active extension`);
     }
     return this.outcome({ kind: "activate", version: REMOVED, service: extension });

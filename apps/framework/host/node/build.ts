@@ -28,10 +28,11 @@ export function commitOfBuild(): string {
 }
 
 function commitOfCheckout(): string | undefined {
-  const commit = git("rev-parse", "--short=12", "HEAD");
   // Unlike `describe --dirty`, this does not write the index anew, which a node's umask would hide from other users.
-  const changes = commit && git("--no-optional-locks", "status", "--porcelain", "--untracked-files=no");
-  return changes ? `${commit}-dirty` : commit;
+  const options = ["--porcelain=v2", "--branch", "--no-ahead-behind", "--untracked-files=no"];
+  const status = git("--no-optional-locks", "status", ...options) ?? "";
+  const commit = /^# branch\.oid ([\da-f]{12})/m.exec(status)?.[1];
+  return commit !== undefined && /^[^#]/m.test(status) ? `${commit}-dirty` : commit;
 }
 
 /** @returns undefined without Git, or without a checkout */

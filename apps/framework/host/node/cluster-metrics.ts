@@ -109,6 +109,15 @@ export function clusterMetrics(node: RunningNode, directory: string): GatewayPlu
         for (const [handler, { count }] of node.failures.byHandler) this.inc({ handler }, count);
       },
     });
+    void new Counter({
+      name: "lockstep_slow_turns_total",
+      help: "Turns that held the node's thread for more than 100 ms; the node's log names their requests.",
+      registers: [registry],
+      collect() {
+        this.reset();
+        this.inc(node.node.slowTurns.count);
+      },
+    });
     void new Gauge({
       name: "lockstep_bound_used_ratio",
       help: "Utilisation of each limit on stored entities; at 1, commands that need another entity are rejected.",

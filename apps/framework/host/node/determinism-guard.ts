@@ -33,6 +33,7 @@ export function guardHandlers(
   onHidden?: (error: DeterminismError) => void,
 ): Service {
   install();
+  allowLogging();
   const { name } = service;
   const message = (view: DataView, offset: number): string => {
     const templateId = view.getUint16(offset + 2, true);
@@ -95,6 +96,16 @@ export function unguarded<Given extends unknown[]>(
       running = handler;
     }
   };
+}
+
+const LOG_METHODS = ["log", "info", "warn", "error", "debug", "trace", "dir", "table", "assert"] as const;
+const logging = new WeakSet<object>();
+
+/** A test runner gives each file a console of its own, which reads the clock. */
+function allowLogging(): void {
+  if (logging.has(console)) return;
+  logging.add(console);
+  for (const name of LOG_METHODS) console[name] = unguarded(console[name].bind(console) as () => void);
 }
 
 function allowReports(context: Partial<Context>): void {

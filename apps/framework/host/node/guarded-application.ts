@@ -1,11 +1,8 @@
 import type { Application } from "../application.ts";
-import { guardHandlers, unguarded } from "./determinism-guard.ts";
-
-const LOG_METHODS = ["log", "info", "warn", "error", "debug", "trace", "dir", "table", "assert"] as const;
+import { guardHandlers } from "./determinism-guard.ts";
 
 /** Makes calls that are not deterministic fail in an application's handlers and hooks. They may still log. */
 export function guardedApplication(application: Application): Application {
-  for (const name of LOG_METHODS) console[name] = unguarded(console[name].bind(console) as () => void);
   const nameIn = (schemaId: number) => (templateId: number) =>
     application.protocols
       .find(({ contract }) => contract.schemaId === schemaId)

@@ -14,6 +14,7 @@ import { WorkerPool } from "./workers/worker-pool.ts";
 import { openSecretBox } from "./files/key-file.ts";
 import type { NodeOptions } from "./options/options.ts";
 import { ownFirst } from "./versions/package-contracts.ts";
+import { pendingMigrationsCheck } from "./versions/pending-migrations.ts";
 import type { PersonalData } from "@lockstep/cluster/personal/personal-data";
 
 declare module "fastify" {
@@ -50,6 +51,7 @@ export function nodePlugin(
     app.decorate("personalData", node.node.personal);
     addWorkers(app);
     app.decorate("eventSource", eventSourceOf(application, node, directory));
+    node.node.report.retirementChecks.push(pendingMigrationsCheck(app));
     app.addHook("onRequest", refuseWhileMisconfigured(node));
     app.decorate("nodeUrls", () => node.status().members.flatMap(({ gatewayUrl }) => gatewayUrl ?? []));
     await app.register(clusterRoutes(node, options));

@@ -1,4 +1,7 @@
-import { createServer, type Server } from "node:http";
+import type { Server } from "node:http";
+import { http } from "@lockstep/gateway/http/node-http";
+import { DEFAULT_NAME } from "@lockstep/gateway/brand";
+import { escapeHtml } from "@lockstep/gateway/http/html-text";
 import { Problem, PROBLEM_MEDIA_TYPE } from "@lockstep/gateway/problem";
 
 /** Duration after which a start counts as long. Such a node waits for other members, for example to repair its log. */
@@ -16,10 +19,11 @@ export function answerWhileStarting(
   host: string,
   port: number,
   afterMs: number = LONG_START_MS,
+  name: string = DEFAULT_NAME,
 ): () => Promise<void> {
   let server: Server | undefined;
   const timer = setTimeout(() => {
-    server = createServer((request, response) => {
+    server = http.createServer((request, response) => {
       response.setHeader("connection", "close");
       if (request.url === "/livez") {
         response.setHeader("content-type", "application/json; charset=utf-8").end('{"status":"alive"}');
@@ -27,7 +31,7 @@ export function answerWhileStarting(
       }
       response.statusCode = STARTING.statusCode;
       if (request.headers.accept?.includes("text/html") === true) {
-        response.setHeader("content-type", "text/html; charset=utf-8").end(PAGE);
+        response.setHeader("content-type", "text/html; charset=utf-8").end(pageOf(name));
         return;
       }
       response.setHeader("content-type", PROBLEM_MEDIA_TYPE).setHeader("retry-after", "1");
@@ -45,11 +49,11 @@ export function answerWhileStarting(
   };
 }
 
-const PAGE = `<!doctype html>
+const pageOf = (name: string): string => `<!doctype html>
 <meta charset="utf-8"><meta http-equiv="refresh" content="1"><meta name="color-scheme" content="dark light">
-<title>Lockstep starts</title>
+<title>${escapeHtml(name)} starts</title>
 <style>body { display: grid; place-content: center; height: 90vh; font: 1rem system-ui }</style>
-<p>Lockstep starts …
+<p>${escapeHtml(name)} starts …
 `;
 
 const STARTING = new Problem(

@@ -1,9 +1,10 @@
-import { readdirSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
 import { repositoryRoot } from "../node/application-folder.ts";
+import { currentBundle } from "../node/loading/bundle.ts";
 
 // The slow tier's setup has made the bundle.
 
@@ -71,4 +72,16 @@ test("a node has written its compile cache by the time it is ready, so that a re
   await node.prints(/Ctrl-C/);
   await node.kill();
   expect(readdirSync(cache, { recursive: true }).length).toBeGreaterThan(20);
+});
+
+test("the chunks of a start have one application at most, because a dynamic import runs all of its chunk", () => {
+  const bundle = currentBundle()!;
+  const sources = readdirSync(bundle)
+    .filter((name) => /^start-.*\.map$/.test(name))
+    .flatMap(
+      (name) => (JSON.parse(readFileSync(join(bundle, name), "utf8")) as { sources: string[] }).sources,
+    );
+  const applications = sources.filter((path) => /(?<!\/host)\/application\.ts$/.test(path));
+  expect(sources.length).toBeGreaterThan(100);
+  expect(applications.slice(1)).toEqual([]);
 });

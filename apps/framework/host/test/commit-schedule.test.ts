@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { CommitSchedule } from "../history/rows/commit-schedule.ts";
 
 let commits = 0;
@@ -30,12 +30,19 @@ test("changes are committed together, a second after the last one", () => {
   expect(commits).toBe(1);
 });
 
-test("changes without a pause are committed twice a minute", () => {
-  for (let change = 0; change < 700; change++) {
-    schedule.changed();
-    vi.advanceTimersByTime(100);
-  }
-  expect(commits).toBe(2);
+test("changes without a pause are committed every 20 to 30 seconds, so that members seldom commit together", () => {
+  const random = vi.spyOn(Math, "random");
+  onTestFinished(() => random.mockRestore());
+  const seconds = [0, 0.5, 1].map((drawn, before) => {
+    random.mockReturnValue(drawn);
+    let tenths = 0;
+    for (; commits === before; tenths++) {
+      schedule.changed();
+      vi.advanceTimersByTime(100);
+    }
+    return tenths / 10;
+  });
+  expect(seconds).toEqual([20, 25, 30]);
 });
 
 test("an urgent change is committed at once, with those before it", () => {

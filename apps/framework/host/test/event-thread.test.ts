@@ -57,7 +57,8 @@ test.runIf(platform() === "linux")(
   },
 );
 
-test("a failed thread is a problem until it takes events again, and for a minute if it keeps failing", () => {
+/** Starts a stand-in for the thread, on a fake clock. */
+function startStandIn(onExit = (): void => {}) {
   const running = Object.assign(new EventEmitter(), { postMessage() {} });
   const start = vi.spyOn(threadPort, "start").mockImplementation(() => running.removeAllListeners());
   vi.useFakeTimers();
@@ -68,8 +69,26 @@ test("a failed thread is a problem until it takes events again, and for a minute
   const feed = { position: 0, next: () => "nothing", onceChanged: () => () => {} } as unknown as HistoryFeed;
   const logger = { info() {}, warn() {}, error() {} };
   const data = () => ({ directory: "", application: "" });
-  const thread = new EventThread({ name: "the test", path: "", data, feed, gatherMs: 0, logger }, () => {});
+  const thread = new EventThread(
+    { name: "the test", path: "", data, feed, gatherMs: 0, logger, onExit },
+    () => {},
+  );
   thread.start();
+  return { thread, running };
+}
+
+test("what a thread is asked between its end and its restart is given up, so that nobody waits for the answer", () => {
+  const unanswered = new Set<string>();
+  const { thread, running } = startStandIn(() => unanswered.clear());
+  running.emit("exit");
+  unanswered.add("copy");
+  thread.tell({ kind: "copy" });
+  vi.advanceTimersByTime(5_000);
+  expect(unanswered).toEqual(new Set());
+});
+
+test("a failed thread is a problem until it takes events again, and for a minute if it keeps failing", () => {
+  const { thread, running } = startStandIn();
   const failAndResume = (): string | undefined => {
     running.emit("error", new Error("no space"));
     running.emit("exit");

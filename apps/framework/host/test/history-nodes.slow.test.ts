@@ -84,7 +84,7 @@ test("old rows answer while a projection's new version makes them anew", async (
 
   node = await node.startAgainInProcess();
   expect(await statementAt(node)).toEqual(before);
-  await until(() => readFileSync(note, "utf8") === current, "the new rows answer");
+  await expect.poll(() => readFileSync(note, "utf8")).toBe(current); // It is absent while the directories are swapped.
   await makeDeposits(node, [2]);
   expect(await statementAt(node)).toHaveLength(before.length + 1);
   expect(existsSync(join(node.directory, "history-new"))).toBe(false);

@@ -42,7 +42,7 @@ function keep({ text }: Numbered, isProduction: boolean = false): void {
   keepNumbers({ ...counter, numbers }, isProduction);
 }
 
-test("each change of the contract is a version, and a developer may raise it for other changes", () => {
+test("each change of the contract is a draft of the next version", () => {
   keep(numbered(shop));
   expect(numbered(shop).numbers.version).toBe(1);
   const larger = { ...shop, commands: { ...shop.commands, Count: { handle } } };

@@ -132,15 +132,16 @@ const all = (suffix: string): Names =>
 test("declared renames keep the data and the bytes of snapshots, twice in a row, and without the declaration later", async () => {
   const { build, commit, data, snapshot } = await filled();
   const changes = [
-    { names: all("B"), from: NAMES },
-    { names: all("C"), from: all("B") },
-    { names: all("C") },
+    { names: all("B"), from: NAMES, version: 2 },
+    { names: all("C"), from: all("B"), version: 3 },
+    { names: all("C"), version: 3 },
   ];
   const texts: string[] = [];
   for (const change of changes) {
     const { guest, bags, label } = change.names;
-    const application = commit(build(desk(change)));
-    expect(build(desk(change)).numbers!.text).toBe(application.numbers!.text);
+    const declaration = { ...desk(change), version: change.version };
+    const application = commit(build(declaration));
+    expect(build(declaration).numbers!.text).toBe(application.numbers!.text);
     texts.push(application.numbers!.text);
     await running(application, data, async ({ url, node }) => {
       expect((await query(url, "desk/room")).body).toMatchObject({

@@ -15,6 +15,7 @@ describe.each(inOneFile)("a project like %s", (like, { example }) => {
     expect(text("main.ts")).toContain('from "./tea-house.ts"');
     expect(text("test/tea-house.test.ts")).toContain('from "../tea-house.ts"');
     expect(files.filter(({ path }) => path.endsWith("numbers.json"))).toEqual([]); // The first start writes them.
+    expect(text("tea-house.ts")).not.toMatch(/^ {2}version:/m);
     expect(text("tea-house.ts").match(/tea-house/g)).toHaveLength(1);
   });
 

@@ -9,6 +9,7 @@ export const application = defineService({
   name: "spinner",
   doc: "Keeps a core busy.",
   module: import.meta.url,
+  version: 2,
   state: report,
   commands: {
     Compute: { fields, handle: (given, { start }) => start("Spin", given) },

@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { listSegments, segmentPath } from "@lockstep/cluster/log/segment";
 import { application } from "@lockstep/test-kit/application";
 import { deposit, makeDeposits } from "@lockstep/test-kit/processes/deposits";
@@ -59,8 +60,11 @@ describe("a node with an archive and a backup", () => {
 
   test("a damaged snapshot is replaced, although no command comes", async () => {
     flipLastBit(running.node.status().snapshot!.file);
-    await running.node.scrub.run(false);
+    // The new snapshot may be there before the scrub ends, but not in the turn that finds the damage.
+    const scrubbed = running.node.scrub.run(false);
+    while (running.node.status().failingTasks!.length === 0) await nextTurn();
     expect(running.node.status().failingTasks).toMatchObject([{ task: "snapshots" }]);
+    await scrubbed;
     await until(() => running.node.status().failingTasks!.length === 0, "there is a new snapshot");
     expect((await cli("snapshot", "verify")).stdout).toMatch(/^\S+ +good/);
   });

@@ -126,7 +126,9 @@ export class WorkFolder {
     });
     let printed = "";
     this.launcher.stdout!.setEncoding("utf8").on("data", (text: string) => (printed += text));
-    await until(() => printed.includes("Ctrl-C"), "the nodes");
+    const { launcher } = this;
+    await until(() => printed.includes("Ctrl-C") || launcher.exitCode !== null, "the nodes");
+    if (!printed.includes("Ctrl-C")) throw new Error(`the nodes did not start: ${printed}`);
     return printed;
   }
 

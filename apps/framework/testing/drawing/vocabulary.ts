@@ -1,6 +1,7 @@
 import { REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
+import { ownerOfCode } from "@lockstep/domain/contract/services/extensions/extension-numbers";
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { ScenarioError } from "../scenario-error.ts";
 import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
@@ -70,7 +71,10 @@ export class Vocabulary {
   private decodeRejection(view: DataView, protocol: Protocol | undefined): Message {
     const codec = this.protocols[0].named("Rejected")!;
     const { code, value } = codec.decode(view, 0) as { code: number; value?: number };
-    const rejection = protocol === undefined ? systemRejections.get(code) : protocol.rejection(code)?.name;
+    // A test may list the product's plain protocol, which lacks the codes of its fork.
+    const owner = this.protocols.find(({ contract }) => contract.schemaId === ownerOfCode(code));
+    const known = protocol?.rejection(code) ?? owner?.rejection(code);
+    const rejection = protocol === undefined ? systemRejections.get(code) : known?.name;
     return {
       template: "Rejected",
       rejection: rejection ?? `code ${code}`,

@@ -62,6 +62,7 @@ export function newMachine(tested: Tested, vocabulary: Vocabulary, skips?: Skips
     versions: tested.protocols.map(({ contract }) => ({
       schemaId: contract.schemaId,
       version: serviceVersionOf(tested, contract),
+      oldestVersion: contract.oldestVersion,
     })),
     limits: tested.limits ?? {},
     ...(skips === undefined ? {} : { skips }),
@@ -86,6 +87,7 @@ export function newMachine(tested: Tested, vocabulary: Vocabulary, skips?: Skips
       tested.activeVersions?.[service.name] ?? highestUpTo(activeVersion, served),
     );
   }
+  machine.services.refuseRetired(0);
   return machine;
 }
 
@@ -95,7 +97,7 @@ function highestUpTo(versionMax: number, { service, supported }: ServedService):
     Math.max(0, ...Object.values(service.optional?.needsIn?.(version) ?? {}));
   let version = Math.min(supported.version, versionMax);
   while (version > 1 && needOf(version) > Math.max(versionMax, needOf(1))) version--;
-  return version;
+  return Math.max(version, supported.oldestVersion ?? 0);
 }
 
 /**

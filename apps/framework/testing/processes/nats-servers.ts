@@ -65,14 +65,17 @@ export class NatsServers {
     const peerPort = (of: number): number => ports[numbers.length + of]!;
     const routes = numbers.map((of) => `nats://127.0.0.1:${peerPort(of)}`).join(",");
     const clustered = ["--cluster_name", "test", "--cluster", `nats://127.0.0.1:${peerPort(number)}`];
+    // A server cannot reload its settings if these are arguments.
+    const path = join(this.directory, `n${number}`);
+    writeFileSync(
+      `${path}.conf`,
+      `server_name: n${number}\njetstream: enabled\nstore_dir: "${path}"\ninclude settings\n`,
+    );
     const program = new Program("nats-server", [
-      `--config=${join(this.directory, "settings")}`,
-      "--jetstream",
-      `--name=n${number}`,
+      `--config=${path}.conf`,
       `--addr=127.0.0.1`,
       `--port=${ports[number]}`,
       `--http_port=${this.monitoringPortOf(number)}`,
-      `--store_dir=${join(this.directory, `n${number}`)}`,
       ...(numbers.length > 1 ? [...clustered, "--routes", routes] : []),
     ]);
     this.programs[number] = program;
@@ -135,6 +138,28 @@ export class NatsServers {
 
   private monitoringPortOf(number: number): number {
     return this.ports[2 * this.numbers.length + number]!;
+  }
+
+  /** Changes the settings of the running servers, and waits until they have read them. */
+  async reload(settings: string): Promise<void> {
+    writeFileSync(join(this.directory, "settings"), settings);
+    for (const program of this.programs.filter(({ ending }) => ending === undefined)) {
+      const reloads = (): number => program.output.split("Reloaded server configuration").length;
+      const before = reloads();
+      program.signal("SIGHUP");
+      await until(
+        () => reloads() > before,
+        () => `NATS reads its settings; it printed:\n${program.lastWords}`,
+      );
+    }
+  }
+
+  /** Counts the logins that the servers have refused since their start. */
+  get refusedLogins(): number {
+    return this.programs.reduce(
+      (sum, { output }) => sum + output.split("authentication error").length - 1,
+      0,
+    );
   }
 
   signal(number: number, signal: NodeJS.Signals): void {

@@ -134,3 +134,14 @@ test("what a test puts back in its place is what was there, however often", () =
   expect(globalThis.setTimeout).toBe(setTimeout);
   expect(globalThis.Date).toBe(Date);
 });
+
+test("a handler may log, although the console reads the clock", () => {
+  const printed: unknown[] = [];
+  vi.stubGlobal("console", { ...console, log: (text: string) => void printed.push(text, typeof Date.now()) });
+  try {
+    handling(() => console.log("a hold"))();
+  } finally {
+    vi.unstubAllGlobals();
+  }
+  expect(printed).toEqual(["a hold", "number"]);
+});

@@ -1,5 +1,5 @@
 import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-taker";
-import { LAST_STEP } from "@lockstep/cluster/history/history";
+import { LAST_STEP, wholePosition } from "@lockstep/cluster/history/history";
 import { takeStretch } from "@lockstep/cluster/history/stretch-events";
 import { RECORD_HEADER_BYTES } from "@lockstep/cluster/state-machine/tables/outputs";
 import type { EventCursor, EventTime } from "@lockstep/domain/contract/projection";
@@ -30,6 +30,8 @@ const QUIET_POSITIONS = 1_000;
 
 /** Picks the events of one webhook out of all events, and cuts them into batches that fit a command. */
 export class ChannelReader implements EventTaker {
+  /** A place before this position is saved as soon as the reader is past it, even if the channel is quiet. */
+  wantedPosition = 0;
   private reached: EventCursor;
   private batched: EventCursor;
   private readonly pending: { readonly at: EventCursor; readonly body: string }[] = [];
@@ -58,7 +60,10 @@ export class ChannelReader implements EventTaker {
   /** @returns undefined if nothing is worth a command */
   nextBatch(): Batch | undefined {
     const { pending, batched: after } = this;
-    if (pending.length === 0 && this.reached.position - after.position < QUIET_POSITIONS) return undefined;
+    const isWanted =
+      wholePosition(after) < this.wantedPosition && wholePosition(this.reached) >= this.wantedPosition;
+    const isFar = this.reached.position - after.position >= QUIET_POSITIONS;
+    if (pending.length === 0 && !isFar && !isWanted) return undefined;
     let count = 0;
     for (let bytes = -1; count < Math.min(pending.length, BATCH_EVENTS_MAX); count++) {
       bytes += 1 + Buffer.byteLength(pending[count].body);

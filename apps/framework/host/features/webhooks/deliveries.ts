@@ -1,5 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
+import type { LogCut } from "@lockstep/cluster/client/admin-messages";
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
+import { wholePosition } from "@lockstep/cluster/history/history";
+import { readerFindings, type RetirementFindings } from "@lockstep/cluster/node/administration/retirement";
 import { Role } from "@lockstep/domain/contract/context";
 import { logIdOf } from "@lockstep/gateway/requests/log-id";
 import type { FastifyInstance } from "fastify";
@@ -7,7 +10,7 @@ import { EventThread } from "../../history/event-thread.ts";
 import type {} from "../../node/node-plugin.ts"; // app.eventSource
 import type { Batch } from "./channel-reader.ts";
 import type { FromReader, ReaderThreadData, ToReader } from "./webhook-reader.ts";
-import { WAITING_MAX, type Webhook } from "./webhooks-service.ts";
+import { BATCH_EVENTS_MAX, WAITING_MAX, type Webhook } from "./webhooks-service.ts";
 
 const NODE = { principalId: 0, roles: Role.Operator | Role.Gateway };
 const LOOK_MS = 250;
@@ -35,6 +38,7 @@ export class Deliveries {
       const parts = [...this.readers.values(), ...this.queueProblems.values()];
       return this.listProblem ?? parts.find(({ problem }) => problem !== undefined)?.problem;
     });
+    this.app.eventSource.beforeRetirement(({ cut }) => this.checkRetirement(cut));
     this.running = this.run();
   }
 
@@ -56,10 +60,7 @@ export class Deliveries {
   }
 
   private async follow(): Promise<void> {
-    const { cluster, eventSource } = this.app;
-    // A paused cluster queues, too, so that its operator sees what would be posted.
-    const isOurs = cluster.port.status().role === "leader" && eventSource.isActive("webhooks");
-    const webhooks = isOurs ? await this.list() : [];
+    const webhooks = this.isOurs ? await this.list() : [];
     const ids = new Set(webhooks.map(({ webhookId }) => webhookId));
     this.listProblem = undefined;
     for (const [id, { after }] of this.queueProblems) {
@@ -68,6 +69,28 @@ export class Deliveries {
     }
     for (const webhookId of this.readers.keys()) if (!ids.has(webhookId)) this.stop(webhookId);
     for (const webhook of webhooks) if (!this.readers.has(webhook.webhookId)) this.read(webhook);
+  }
+
+  /** Makes the readers save their places after the cut, so that no later leader reads the log before it. */
+  private async checkRetirement(cut: LogCut | undefined): Promise<RetirementFindings> {
+    if (cut === undefined || !this.isOurs) return { obstacles: [] };
+    const obstacles = (await this.list()).flatMap((webhook) => {
+      const { webhookId, waiting, url } = webhook;
+      const reader = this.readers.get(webhookId);
+      reader?.tell({ kind: "savePlace", position: cut.position });
+      const problem =
+        waiting + BATCH_EVENTS_MAX > WAITING_MAX
+          ? `${waiting} events wait for ${url}; repair the receiver, or remove the webhook`
+          : (reader?.problem ?? this.queueProblems.get(webhookId)?.problem);
+      return readerFindings(`webhook ${webhookId}`, wholePosition(webhook), problem, cut).obstacles;
+    });
+    return { obstacles };
+  }
+
+  /** A paused cluster queues, too, so that its operator sees what would be posted. */
+  private get isOurs(): boolean {
+    const { cluster, eventSource } = this.app;
+    return cluster.port.status().role === "leader" && eventSource.isActive("webhooks");
   }
 
   private async list(filter: { readonly webhookId?: string } = {}): Promise<Webhook[]> {

@@ -9,8 +9,11 @@ export interface ReaderThreadData extends TakerThreadData {
 }
 
 export type FromReader = { readonly kind: "batch"; readonly batch: Batch };
-/** The log has the last batch. */
-export type ToReader = { readonly kind: "queued" };
+export type ToReader =
+  /** The log has the last batch. */
+  | { readonly kind: "queued" }
+  /** See `ChannelReader.wantedPosition`. */
+  | { readonly kind: "savePlace"; readonly position: number };
 
 /**
  * Reads one webhook's events, from memory or from the log. It knows no thread, so that the simulation can run it too.
@@ -25,18 +28,19 @@ export async function readWebhook(
   const { application } = (await import(data.application)) as { application: Application };
   const reader = new ChannelReader(new Catalog(application.protocols), data.choice);
   let onQueued = (): void => {};
-  const intake = new EventIntake({
-    ...data,
-    application,
-    taker: reader,
-    tell,
-    async onTaken() {
-      for (let batch = reader.nextBatch(); batch !== undefined; batch = reader.nextBatch()) {
-        tell({ kind: "batch", batch });
-        await new Promise<void>((resolve) => (onQueued = resolve));
-      }
-    },
-  });
+  const queueBatches = async (): Promise<void> => {
+    for (let batch = reader.nextBatch(); batch !== undefined; batch = reader.nextBatch()) {
+      tell({ kind: "batch", batch });
+      await new Promise<void>((resolve) => (onQueued = resolve));
+    }
+  };
+  const intake = new EventIntake({ ...data, application, taker: reader, tell, onTaken: queueBatches });
   intake.begin();
-  return (word) => (word.kind === "queued" ? onQueued() : void intake.hear(word));
+  return (word) => {
+    if (word.kind === "queued") return onQueued();
+    if (word.kind !== "savePlace") return void intake.hear(word);
+    if (word.position === reader.wantedPosition) return;
+    reader.wantedPosition = word.position;
+    void intake.moveTaker(queueBatches);
+  };
 }

@@ -12,9 +12,9 @@ import { checkSpace } from "@lockstep/cluster/log/disk/disk-space";
 import { keepFilesPrivate } from "@lockstep/cluster/log/disk/private-files";
 import { activatedVersions } from "@lockstep/cluster/maintenance/activated-versions";
 import { NOT_ADDED } from "@lockstep/cluster/state-machine/services/service-versions";
-import { declaredServicesOf, isExtension } from "../versions/declared-services.ts";
+import { hasHadName } from "../versions/declared-services.ts";
 import { isDeveloped } from "../versions/dev-service.ts";
-import { checkEdits } from "../versions/edit-check.ts";
+import { checkEdits, checkNumbers } from "../versions/edit-check.ts";
 import type { Application } from "../../application.ts";
 import { checkContracts, ContractChangedError } from "../versions/contract-editions.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
@@ -27,7 +27,7 @@ export const OWNER_FILE = "application";
  * changed contracts.
  *
  * @param nodeId undefined for all nodes
- * @throws those of `checkEdits`, NoSpaceError, OtherApplicationError, StaleMessagesError, ContractChangedError, and the system's errors
+ * @throws those of `checkEdits` and `checkNumbers`, NoSpaceError, OtherApplicationError, StaleMessagesError, ContractChangedError, and the system's errors
  */
 export async function claimDirectory(
   directory: string,
@@ -39,19 +39,27 @@ export async function claimDirectory(
   checkSpace(directory);
   const { name } = application;
   const owner = ownerOf(directory);
-  if (owner !== undefined && owner !== name) {
+  if (owner !== undefined && !hasHadName(application, owner)) {
+    const rename =
+      application.numbers === undefined
+        ? ""
+        : `. If you renamed the service, declare renamedFrom: "${owner}"`;
     throw new CodedError(
       "OTHER_APPLICATION",
-      `${directory} holds logs of ${owner}, not of ${name}: choose another directory with --data`,
+      `${directory} holds logs of ${owner}, not of ${name}: choose another directory with --data${rename}`,
     );
   }
   if (owner === undefined) writeFileSync(join(directory, OWNER_FILE), `${name}\n`);
   const nodes = nodeId === undefined ? nodesIn(directory) : [`node-${nodeId}`];
-  if (!isDeveloped()) for (const node of nodes) await checkEdits(application, join(directory, node));
+  if (!isDeveloped()) {
+    for (const node of nodes) await checkEdits(application, join(directory, node));
+    checkNumbers(application);
+  }
   try {
     checkContracts(directory, application);
   } catch (error) {
-    if (!(error instanceof ContractChangedError)) throw error;
+    const isTaken = error instanceof CodedError && error.code === "NUMBER_TAKEN";
+    if (!(error instanceof ContractChangedError || isTaken)) throw error;
     // A build whose version was never activated has left only the note of its contracts.
     const activeVersionOf = await activeVersionsIn(directory, application);
     if (activeVersionOf === undefined) throw error;
@@ -71,9 +79,9 @@ async function activeVersionsIn(
   const nodes = nodesIn(directory);
   try {
     const versions = await Promise.all(nodes.map((name) => activatedVersions(join(directory, name))));
-    const extensions = declaredServicesOf(application).filter(isExtension);
+    const { features = [] } = application;
     return (schemaId) =>
-      extensions.some(({ numbers }) => numbers.schemaId === schemaId)
+      features.some((feature) => feature.extends?.contract.schemaId === schemaId)
         ? Math.max(NOT_ADDED, ...versions.flatMap((activated) => activated.get(schemaId) ?? []))
         : Math.max(1, ...versions.map((activated) => activated.get(schemaId) ?? activated.get(0) ?? 1));
   } catch {

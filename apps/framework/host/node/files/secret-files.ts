@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { KEY_FILE } from "./key-fingerprint.ts";
 
@@ -9,6 +9,17 @@ export const SECRET_FILES: readonly string[] = ["client-secret", KEY_FILE];
 export function readSecrets(directory: string): Record<string, string> {
   const names = SECRET_FILES.filter((name) => existsSync(join(directory, name)));
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name), "utf8")]));
+}
+
+/**
+ * Notes which secrets a directory lacks before a start creates them. A restore replaces no secret, so a start that advises one must
+ * leave none behind.
+ *
+ * @returns a function that removes them again
+ */
+export function undoOfNewSecrets(directory: string): () => void {
+  const missing = SECRET_FILES.map((name) => join(directory, name)).filter((path) => !existsSync(path));
+  return () => missing.forEach((path) => rmSync(path, { force: true }));
 }
 
 /** Names the secrets of a directory that would be lost if these texts were written there. */

@@ -1,13 +1,7 @@
-import {
-  Agent,
-  type IncomingHttpHeaders,
-  type IncomingMessage,
-  request,
-  type Server,
-  type ServerResponse,
-} from "node:http";
+import type { Agent, IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from "node:http";
 import { connect, type Socket } from "node:net";
 import { pipeline } from "node:stream";
+import { http } from "@lockstep/gateway/http/node-http";
 import proxyAddr from "@fastify/proxy-addr";
 import { isProxied, markDirect } from "@lockstep/gateway/http/proxied-request";
 import { Problem, PROBLEM_MEDIA_TYPE } from "@lockstep/gateway/problem";
@@ -32,7 +26,7 @@ interface Place extends Settings {
 /** Lets the node's own gateway answer all requests for other paths than these. */
 export function passToNode(server: Server, ownPaths: ReadonlySet<string>, settings: Settings): void {
   const place = { ...settings, isTrusted: proxyAddr.compile([...(settings.trustProxy ?? [])]) };
-  const agent = new Agent({ keepAlive: true });
+  const agent = new http.Agent({ keepAlive: true });
   const isOwn = ({ url = "" }: IncomingMessage): boolean => ownPaths.has(url.split("?", 1)[0]!);
   const requests = taken(server, "request");
   server.on("request", (message, response) => {
@@ -72,7 +66,7 @@ function passRequest(message: IncomingMessage, response: ServerResponse, place: 
   const headers = passedHeaders(message, place);
   for (const name of OF_CONNECTION) delete headers[name];
   headers.host ??= "localhost"; // HTTP/1.0, in which health checks come, needs no Host. HTTP/1.1 does (RFC 9112, section 3.2).
-  const passed = request({
+  const passed = http.request({
     host: HOST,
     port: place.nodePort,
     method,

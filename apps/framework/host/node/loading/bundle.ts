@@ -29,8 +29,7 @@ export interface Manifest {
 export function currentBundle(): string | undefined {
   try {
     const { files, checksum } = JSON.parse(readFileSync(MANIFEST_PATH, "utf8")) as Manifest;
-    const contents = files.map((file) => readFileSync(`${repositoryRoot}/${file}`, "utf8"));
-    return checksumOf(contents) === checksum ? join(BUNDLES, checksum) : undefined;
+    return checksumOf(contentsOf(files)) === checksum ? join(BUNDLES, checksum) : undefined;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
     throw error;
@@ -47,8 +46,15 @@ export function currentBundleFiles(): string[] {
   );
 }
 
-export function checksumOf(contents: readonly string[]): string {
-  return contents.reduce((sum, content) => crc32(content, sum), 0).toString(16);
+export function checksumOf(contents: Iterable<string>): string {
+  let sum = 0;
+  for (const content of contents) sum = crc32(content, sum);
+  return sum.toString(16);
+}
+
+/** One at a time, so that the garbage collector need not move ten megabytes. */
+function* contentsOf(files: readonly string[]): Iterable<string> {
+  for (const file of files) yield readFileSync(`${repositoryRoot}/${file}`, "utf8");
 }
 
 /** Names the entry of a bundle that stands for a compiled module. */

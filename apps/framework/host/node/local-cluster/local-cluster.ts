@@ -7,7 +7,10 @@ import { commitOfBuild } from "../build.ts";
 import { claimDirectory } from "../files/data-owner.ts";
 import { checkKeyFile } from "../files/key-file-check.ts";
 import { openSecretBox } from "../files/key-file.ts";
+import { hasNodeData } from "../files/key-fingerprint.ts";
+import { undoOfNewSecrets } from "../files/secret-files.ts";
 import { type Application, hasKeys } from "../../application.ts";
+import { printWaits } from "./start-waits.ts";
 import { givenWithout, startCommandOf } from "../options/command-lines.ts";
 import { checkFounders } from "../options/founders.ts";
 import { checkPorts } from "./local-ports.ts";
@@ -53,6 +56,7 @@ export async function startLocalCluster(
     data,
     members.map(({ nodeId }) => nodeId),
   );
+  const removeNewSecrets = undoOfNewSecrets(data);
   openClientSecret(data); // One secret for all nodes; the same holds for SecretBox's file.
   if (hasKeys(application)) checkKeyFile(data);
   else openSecretBox(data);
@@ -98,6 +102,7 @@ export async function startLocalCluster(
   const start = (nodeId: number, commit = commitOfBuild()): NodeProcess =>
     startProcess(nodeId, commit, initToken, options, obey);
   const commit = commitOfBuild(); // Read once for all nodes.
+  const stopPrinting = printWaits(join(data, `node-${members[0]!.nodeId}`, "node.log"));
   const nodes = members.map(({ nodeId }) => start(nodeId, commit));
   const signal = (name: NodeJS.Signals): void => nodes.forEach(({ child }) => child.kill(name));
   const stop = async (): Promise<void> => {
@@ -111,13 +116,14 @@ export async function startLocalCluster(
     `Lockstep ${application.name} is starting; in a few seconds it is at ${members[0]!.gatewayUrl}/`,
   );
   try {
-    const all = await Promise.all(nodes.map(({ ready }) => ready));
+    const all = await Promise.all(nodes.map(({ ready }) => ready)).finally(stopPrinting);
     console.log(readyText(application, all, options));
     console.log(
       `Log lines are in ${join(data, "node-N", "node.log")}, the clients' secret in ${clientSecretPath(data)}.\n`,
     );
   } catch (error) {
     await stop();
+    if (!hasNodeData(data)) removeNewSecrets();
     throw error;
   }
   nodes.forEach(watch);

@@ -4,11 +4,14 @@ import { readBuildNotes } from "@lockstep/cluster/maintenance/build-notes";
 import { NOT_ADDED } from "@lockstep/cluster/state-machine/services/service-versions";
 import type { Contract, MessageDefinition } from "@lockstep/domain/contract/contract";
 import { type ContractChange, contractChanges } from "@lockstep/domain/contract/wire/schema/contract-changes";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import type { AnyFork } from "@lockstep/domain/contract/services/forks/fork";
 import { type Application, serviceVersionOf, versionOf } from "../../application.ts";
 import { fingerprintOf, shapeOf } from "./contract-fingerprint.ts";
 import { declaredServicesOf } from "./declared-services.ts";
 import { isDeveloped } from "./dev-service.ts";
 import { checkGenerated } from "./generated-messages.ts";
+import { checkOwnNumbers, isProduct, newestVersionOf, remedyFor, takenInData } from "./taken-numbers.ts";
 
 /**
  * File beside the nodes' directories, with a line of JSON for every edition of a contract whose messages their logs may
@@ -27,6 +30,8 @@ export interface ContractEdition {
   readonly serviceVersion?: number | undefined;
   /** The highest version that ran in such builds, as an operator stated it. */
   readonly jointVersion?: number | undefined;
+  /** For a product: the newest version that Lockstep itself had given it. Higher ones were a fork's. */
+  readonly lockstepVersion?: number | undefined;
   readonly fingerprint: string;
   /** Shape from `contractShape`; undefined in notes of earlier builds, so that the changed fields are unknown. */
   readonly shape?: string;
@@ -38,7 +43,7 @@ export interface ContractEdition {
  * @param activeVersionOf the highest version of a service that a log there has activated, by schema id: nothing is
  * stored of
  *   later ones. By default any that a build had may have been active
- * @throws StaleMessagesError, ContractChangedError, and the system's errors
+ * @throws StaleMessagesError, ContractChangedError, CodedError NUMBER_TAKEN, and the system's errors
  */
 export function checkContracts(
   directory: string,
@@ -53,10 +58,15 @@ export function checkContracts(
     const earlier = known.filter(({ schemaId }) => schemaId === contract.schemaId);
     const last = earlier.at(-1);
     const isDeclared = declaredServicesOf(application).some(({ name }) => name === contract.name);
+    const fork = forkOf(application, contract);
+    if (fork !== undefined) checkFork(fork, earlier, directory, activeVersionOf(contract.schemaId));
     if (last !== undefined && last.fingerprint !== edition.fingerprint && !(isDeclared && isDeveloped())) {
       checkAgainst(last, contract, directory, activeVersionOf(contract.schemaId), isDeclared);
     }
-    const isNoted = last?.shape === edition.shape && last.serviceVersion === edition.serviceVersion;
+    const isNoted =
+      last?.shape === edition.shape &&
+      last.serviceVersion === edition.serviceVersion &&
+      last.lockstepVersion === edition.lockstepVersion;
     if (!isNoted) noteEdition(directory, edition);
   }
 }
@@ -67,10 +77,12 @@ export function editionOf(
   contract: Contract,
 ): Required<Omit<ContractEdition, "jointVersion">> {
   const shape = shapeOf(contract);
+  const fork = forkOf(application, contract);
   return {
     schemaId: contract.schemaId,
     version: versionOf(application),
     serviceVersion: serviceVersionOf(application, contract),
+    lockstepVersion: fork && newestVersionOf(fork),
     fingerprint: fingerprintOf(shape),
     shape,
   };
@@ -79,6 +91,25 @@ export function editionOf(
 /** Appends the edition on a line of its own, even behind a line that a crash cut off. */
 export function noteEdition(directory: string, edition: ContractEdition): void {
   appendFileSync(join(directory, EDITIONS_FILE), `\n${JSON.stringify(edition)}\n`);
+}
+
+function forkOf({ features = [] }: Application, contract: Contract): AnyFork | undefined {
+  if (!isProduct(contract)) return undefined;
+  return features.find(({ fork }) => fork?.product.schemaId === contract.schemaId)?.fork;
+}
+
+function checkFork(
+  fork: AnyFork,
+  editions: readonly ContractEdition[],
+  directory: string,
+  activeVersion: number,
+): void {
+  checkOwnNumbers(fork);
+  const { name } = fork.product;
+  const taken = takenInData(fork, editions, activeVersion);
+  if (taken === undefined) return;
+  const found = `${directory} has run a version ${taken} of ${name} before Lockstep had one`;
+  throw new CodedError("NUMBER_TAKEN", `${found}. ${remedyFor(name, taken)}`);
 }
 
 /** @throws ContractChangedError */
@@ -160,19 +191,22 @@ export class ContractChangedError extends Error {
 
   constructor(
     directory: string,
-    { name, version }: Contract,
+    contract: Contract,
     written: ContractEdition,
     changes: readonly ContractChange[],
   ) {
+    const { name, version } = contract;
     const shown = changes.slice(0, CHANGES_SHOWN_MAX).map(({ path, what }) => `${path} ${what}`);
     if (changes.length > shown.length) shown.push(`${changes.length - shown.length} more`);
     const found = shown.length > 0 ? shown.join("; ") : "the build that wrote it did not record the fields";
     const next = (contractVersionIn(written) ?? written.version) + 1;
+    const remedy = isProduct(contract)
+      ? `${remedyFor(name, next - 1)}. Otherwise revert the change, or start with an empty directory with --data`
+      : `Revert the change, or make it version ${next} of the contract, with since(${next}, …) for each new field, at the end of its ` +
+        "kind (docs/building/change-a-live-service.md), or start with an empty directory with --data";
     super(
       `the contract ${name}, version ${version}, differs from the contract that ${directory} was written with (${found}): ` +
-        `stored messages would be misread. Revert the change, or make it version ${next} of the contract, with ` +
-        `since(${next}, …) for each new field, at the end of its kind (docs/building/change-a-live-service.md), or start with an empty ` +
-        "directory with --data",
+        `stored messages would be misread. ${remedy}`,
     );
   }
 }

@@ -32,6 +32,8 @@ export interface ServiceNote {
   readonly numbers: Numbers;
   /** 0 without a numbers file. */
   readonly releasedVersion: number;
+  /** The declaration's number. Absent in notes from before format version 7. */
+  readonly statedVersion?: number;
   /** Its `dropped` and `immediate`: a rollback undoes these edits, and cannot list them itself. */
   readonly accepted: readonly string[];
 }
@@ -45,13 +47,36 @@ export function isDraft({ numbers, released }: DeclaredService): boolean {
   return numbers.version !== released?.version;
 }
 
+/** True if an application is, or was, called so. A one-file service may have been renamed. */
+export function hasHadName(
+  { name: present, numbers }: WithNumbers & { readonly name: string },
+  name: string,
+): boolean {
+  return name === present || numbers?.service?.numbers.formerNames?.includes(name) === true;
+}
+
+export function statedVersionOf({ version = 1 }: AnyDeclaration): number {
+  return version;
+}
+
+/** Leaves out what a release adds to the numbers of its draft. */
+export function asDraft({ statedVersion: _stated, releasedAt: _time, ...numbers }: Numbers): Numbers {
+  return numbers;
+}
+
 export function isExtension({ declaration }: DeclaredService): boolean {
   return declaration.hooks !== undefined;
 }
 
 export function noteOf({ name, numbers, released, declaration }: DeclaredService): ServiceNote {
   const { dropped = [], immediate = [] } = declaration;
-  return { name, numbers, releasedVersion: released?.version ?? 0, accepted: [...dropped, ...immediate] };
+  return {
+    name,
+    numbers,
+    releasedVersion: released?.version ?? 0,
+    statedVersion: statedVersionOf(declaration),
+    accepted: [...dropped, ...immediate],
+  };
 }
 
 /** @param directory that of the node @throws the system's errors */

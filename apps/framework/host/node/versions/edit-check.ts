@@ -8,16 +8,20 @@ import {
   type UnsafeEdit,
   unsafeEdits,
 } from "@lockstep/domain/contract/services/declaration/unsafe-edits";
+import { failureOf } from "@lockstep/domain/contract/services/extensions/extension-numbers";
 import type { Application } from "../../application.ts";
 import { shellWord } from "../options/command-lines.ts";
 import {
+  asDraft,
   type DeclaredService,
   declaredServicesOf,
+  isDraft,
   isExtension,
   readServiceNotes,
   type ServiceNote,
 } from "./declared-services.ts";
 import { checkLostData } from "./legacy/lost-data.ts";
+import { numberRefusal, reuseRefusal } from "./stated-version.ts";
 
 /**
  * Refuses a build whose declarations would change a version that a node has activated. The replay at its start then checks
@@ -25,7 +29,7 @@ import { checkLostData } from "./legacy/lost-data.ts";
  *
  * @param directory that of the node
  * @param versionsIn reads the log, which is needed only if something differs
- * @throws CodedError DATA_WOULD_BE_LOST, UNSAFE_EDIT or DRAFT_CHANGED
+ * @throws CodedError DATA_WOULD_BE_LOST, UNSAFE_EDIT, VERSION_TAKEN or DRAFT_CHANGED
  */
 export async function checkEdits(
   application: Application,
@@ -35,7 +39,9 @@ export async function checkEdits(
   const notes = readServiceNotes(directory);
   if (notes === undefined) return checkLostData(application, directory);
   for (const service of declaredServicesOf(application)) {
-    const note = notes.find(({ numbers }) => numbers.schemaId === service.numbers.schemaId);
+    const note =
+      notes.find(({ numbers }) => numbers.schemaId === service.numbers.schemaId) ??
+      notes.find(({ name }) => name === service.name);
     if (note === undefined || refusalOf(service, note, note.numbers.version, directory) === undefined) {
       continue;
     }
@@ -49,10 +55,37 @@ export async function checkEdits(
   }
 }
 
-/** Returns the reason why a draft cannot follow the last release. */
+/**
+ * Refuses a released version whose source states another number than at its release.
+ *
+ * @throws CodedError VERSION_NEEDED or VERSION_TAKEN
+ */
+export function checkNumbers(application: Application): void {
+  for (const service of declaredServicesOf(application)) {
+    const refusal = isDraft(service) ? undefined : numberRefusal(service);
+    if (refusal !== undefined) throw refusal;
+  }
+}
+
+/** Names the number that each draft lacks. Outside production a node still runs it, as earlier releases did. */
+export function numberWarnings(application: Application): string[] {
+  return declaredServicesOf(application)
+    .filter(isDraft)
+    .flatMap((service) => numberRefusal(service) ?? [])
+    .map(({ code, message }) => `${code}: ${message}. Do so before you activate it.`);
+}
+
+/** Returns the reason why the source cannot follow the last release. */
 export function releaseRefusal(service: DeclaredService): CodedError | undefined {
+  return editRefusal(service) ?? numberRefusal(service);
+}
+
+function editRefusal(service: DeclaredService): CodedError | undefined {
   const { released, numbers, declaration, path } = service;
   if (released?.outline === undefined) return undefined;
+  if (isExtension(service) && !(failureOf(declaration) in released.rejections)) {
+    return undeclaredRename(service.name, "its former name");
+  }
   const edits = unsafeEdits(released.outline, numbers.outline!, released.version, declaration);
   const undo = `${released.version === 1 ? "delete" : "revert"} ${basename(path)}`;
   return editsError(
@@ -74,6 +107,8 @@ function refusalOf(
     numbers,
     declaration: { dropped = [], immediate = [] },
   } = service;
+  const other = identityRefusal(service, note) ?? reuseRefusal(service, note, active, directory);
+  if (other !== undefined) return other;
   const isAmongDrafts = active >= numbers.version || active > (service.released?.version ?? 0);
   if (active > note.releasedVersion && note.releasedVersion > 0 && isAmongDrafts) {
     const changed = changedParts(note.numbers, numbers);
@@ -93,13 +128,36 @@ function refusalOf(
   return editsError(service, edits, active, "Nothing was changed.");
 }
 
+/** Stored data knows a service by its schema id and by its first name. */
+function identityRefusal(
+  { name, numbers, path }: DeclaredService,
+  note: ServiceNote,
+): CodedError | undefined {
+  if (numbers.schemaId !== note.numbers.schemaId) {
+    return new CodedError(
+      "UNSAFE_EDIT",
+      `${name} has run with schema id ${note.numbers.schemaId}, and this build gives it ${numbers.schemaId}. If you moved or renamed ` +
+        `its module, move its numbers file to ${path}. Otherwise restore that file.`,
+    );
+  }
+  const isSame = (numbers.formerNames?.[0] ?? name) === (note.numbers.formerNames?.[0] ?? note.name);
+  return isSame ? undefined : undeclaredRename(name, `"${note.numbers.formerNames?.[0] ?? note.name}"`);
+}
+
+function undeclaredRename(name: string, former: string): CodedError {
+  return new CodedError(
+    "UNSAFE_EDIT",
+    `${name} has the numbers of a service with another name. If you renamed it, declare renamedFrom: ${former}, which keeps its state.`,
+  );
+}
+
 function changedParts(one: Numbers, other: Numbers): string[] {
   const differing = (before: object, now: object): string[] =>
     Object.keys({ ...before, ...now }).filter(
       (key) => JSON.stringify(Reflect.get(before, key)) !== JSON.stringify(Reflect.get(now, key)),
     );
   const parts = differing(one.outline!, other.outline!);
-  return parts.length > 0 ? parts : differing(one, other);
+  return parts.length > 0 ? parts : differing(asDraft(one), asDraft(other));
 }
 
 function editsError(

@@ -7,11 +7,14 @@ import { declaredContract } from "@lockstep/domain/contract/services/declaration
 import { numberedMigrations } from "@lockstep/domain/contract/services/declaration/migrations";
 import { outlineOf } from "@lockstep/domain/contract/services/declaration/outline";
 import { numbered, type Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
+import { QUERY_ROWS_MAX } from "@lockstep/domain/contract/services/declaration/row-reads";
+import { withWidenings } from "@lockstep/domain/contract/services/declaration/widenings";
 import { contractShape } from "@lockstep/domain/contract/wire/schema/contract-shape";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { Application } from "../../application.ts";
 import { fingerprintOf } from "./contract-fingerprint.ts";
-import { declaredServicesOf, isDraft } from "./declared-services.ts";
+import { type DeclaredService, declaredServicesOf, isDraft, statedVersionOf } from "./declared-services.ts";
+import { conflictError, numberRefusal } from "./stated-version.ts";
 
 const ENDING = ".numbers.json";
 /** Services of applications begin here, behind those of the package. */
@@ -30,7 +33,7 @@ export function numbersPathOf(module: string, service?: string): string {
 }
 
 /** Maps `dist` and `dist/extensions` to the folders of their sources. A package has no sources. */
-function sourceFolderOf(folder: string): string {
+export function sourceFolderOf(folder: string): string {
   const parts = folder.split(sep);
   const at = parts.lastIndexOf("dist");
   const dist = parts.slice(0, at + 1).join(sep);
@@ -46,6 +49,16 @@ function sourceRootOf(dist: string): string | undefined {
   const path = join(dist, "package.json");
   if (!existsSync(path)) return undefined;
   return (JSON.parse(readFileSync(path, "utf8")) as { readonly sourceRoot?: string }).sourceRoot;
+}
+
+/**
+ * Returns the path of the file with a service's last release. Until a rename is released, that is the file of the former name,
+ * even if a start without `renamedFrom` has begun one under the new name.
+ */
+export function releasedPathOf(path: string, { renamedFrom }: Pick<AnyDeclaration, "renamedFrom">): string {
+  if (renamedFrom === undefined || readNumbers(path)?.formerNames?.at(-1) === renamedFrom) return path;
+  const former = join(dirname(path), renamedFrom + ENDING);
+  return existsSync(former) ? former : path;
 }
 
 /** Contract of a declared service, with its numbers and the file that should have them. */
@@ -64,7 +77,13 @@ export function numbersMember(
   return {
     path,
     text,
-    service: { name: declaration.name, declaration, numbers, path, released: readNumbers(path) },
+    service: {
+      name: declaration.name,
+      declaration,
+      numbers,
+      path,
+      released: readNumbers(releasedPathOf(path, declaration)),
+    },
   };
 }
 
@@ -78,13 +97,19 @@ export function releasedNumbers(path: string): Numbers {
   return readNumbers(path) ?? noNumbers(nextSchemaId(dirname(path)));
 }
 
+/** @throws CodedError NUMBERS_CONFLICT */
 export function readNumbers(path: string): Numbers | undefined {
-  return existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as Numbers) : undefined;
+  if (!existsSync(path)) return undefined;
+  const text = readFileSync(path, "utf8");
+  if (/^<{7}/m.test(text)) throw conflictError(path, text);
+  return JSON.parse(text) as Numbers;
 }
 
 /**
  * Returns the released numbers if the declaration is the released one, and else those of the draft above them. A draft depends on
  * nothing but these two, so every process computes the same, and an edit that is undone leaves no trace.
+ *
+ * A draft whose source lacks its number gets the next one, so that it can be tried. `numberRefusal` keeps it from being released.
  *
  * @param amend adds further parts of the next version; it returns its argument if there are none
  */
@@ -93,24 +118,32 @@ export function numberedAfter(
   known: Numbers,
   amend: (numbers: Numbers, since: number) => Numbers = (numbers) => numbers,
 ): Numbered {
-  const { version: least = 1 } = declaration;
-  const version = Math.max(known.version + 1, least);
+  const stated = statedVersionOf(declaration);
+  const version = Math.max(known.version + 1, stated);
   const since = known.version === 0 ? 1 : version;
   const base = { ...known, version: since - 1 };
   const migrations = numberedMigrations(declaration, known, version);
   const parts = amend(numbered(declaration, base), since);
-  if (parts === base && least <= known.version && isSame(migrations, known.migrations ?? {})) {
-    const released = completed(declaration, known);
+  if (parts === base && stated <= known.version && isSame(migrations, known.migrations ?? {})) {
+    const isUnstated = stated < known.version && known.releasedAt?.[known.version] === undefined;
+    const released = completed(
+      declaration,
+      isUnstated ? { ...known, statedVersion: known.statedVersion ?? stated } : known,
+    );
     const { contract, outline } = released.numbers;
     if (contract === known.contract && isSame(outline, known.outline ?? outline)) return released;
   }
   const strictSince = known.strictSince ?? since;
-  return completed(declaration, {
-    ...parts,
+  const { statedVersion: _ofRelease, ...next } = parts;
+  const bound = known.version === 0 && { queryRowsMax: QUERY_ROWS_MAX };
+  const draft = {
+    ...next,
     version,
     strictSince,
+    ...bound,
     ...(Object.keys(migrations).length > 0 && { migrations }),
-  });
+  };
+  return completed(declaration, withWidenings(declaration, draft));
 }
 
 function completed(declaration: AnyDeclaration, numbers: Numbers): Numbered {
@@ -147,26 +180,45 @@ function keepFile(
   isProduction: boolean,
 ): boolean {
   if (existsSync(path) && readFileSync(path, "utf8") === text) return false;
+  const hasDraft = service !== undefined && isDraft(service);
   if (!isProduction) {
-    writeWhole(path, text);
+    if (hasDraft) releaseNumbers(service, service.numbers, statedVersionOf(service.declaration));
+    else writeWhole(path, text);
     return true;
   }
-  if (service !== undefined && !isDraft(service)) return false;
+  if (service !== undefined && !hasDraft) return false;
+  const unnumbered = service && numberRefusal(service);
   throw new CodedError(
     "NUMBERS_MISSING",
-    `this build has a draft that ${path} lacks: run lockstep numbers, and commit the file`,
+    `this build has a draft that ${path} lacks: ${unnumbered ? `${unnumbered.message}. Then ` : ""}run lockstep numbers, and commit the file`,
   );
 }
 
 /** Releases the services that have no version yet, for a cluster that is about to keep their data. */
 export function releaseFirstVersions(application: Application): void {
-  for (const { path, numbers, released } of declaredServicesOf(application)) {
-    if (released === undefined) writeNumbers(path, numbers);
+  for (const service of declaredServicesOf(application)) {
+    if (service.released === undefined) releaseNumbers(service, service.numbers, service.numbers.version);
   }
 }
 
-export function writeNumbers(path: string, numbers: Numbers): void {
-  writeWhole(path, textOf(numbers));
+/** Writes the numbers of a draft. @param statedVersion the number in the draft's source */
+export function releaseNumbers(
+  { path, declaration }: DeclaredService,
+  numbers: Numbers,
+  statedVersion: number,
+): void {
+  const former = releasedPathOf(path, declaration);
+  if (former !== path) renameSync(former, path);
+  const { version } = numbers;
+  const releasedAt = { ...numbers.releasedAt, [version]: new Date().toISOString() };
+  writeWhole(
+    path,
+    textOf({
+      ...numbers,
+      ...(statedVersion < version && { statedVersion }),
+      ...(version > 1 && { releasedAt }),
+    }),
+  );
 }
 
 function writeWhole(path: string, text: string): void {
@@ -177,9 +229,7 @@ function writeWhole(path: string, text: string): void {
 
 function nextSchemaId(folder: string): number {
   const files = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith(ENDING)) : [];
-  const taken = files.map(
-    (name) => (JSON.parse(readFileSync(join(folder, name), "utf8")) as Numbers).schemaId,
-  );
+  const taken = files.map((name) => readNumbers(join(folder, name))!.schemaId);
   return Math.max(SCHEMA_ID_MIN - 1, ...taken) + 1;
 }
 

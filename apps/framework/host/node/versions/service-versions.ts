@@ -48,6 +48,7 @@ export function serviceVersionsOf(application: Application, data?: string): Supp
   return application.protocols.map(({ contract }) => ({
     schemaId: contract.schemaId,
     version: serviceVersionOf(application, contract),
+    ...(contract.oldestVersion !== undefined && { oldestVersion: contract.oldestVersion }),
     jointVersion:
       jointVersionOf(application, contract, editions) ?? (data === undefined ? undefined : UNKNOWN),
   }));

@@ -12,6 +12,7 @@ export interface Kind {
   /** Each returns the changed part. */
   readonly retype?: (old: Source) => unknown;
   readonly widen?: (old: Source) => unknown;
+  readonly narrow?: (old: Source) => unknown;
   readonly hasDefault?: true;
   readonly hasHandler?: true;
 }
@@ -67,6 +68,13 @@ export const kinds: Readonly<Record<string, Kind>> = {
     renamed: "other",
     retype: (old) => personal(old as never),
     widen: (old) => ({ ...old, bytesMax: 40 }),
+    narrow: (old) => ({ ...old, bytesMax: 10 }),
+  },
+  "state list": {
+    at: "state.members.fields",
+    subject: "list",
+    widen: (old) => ({ ...old, entriesMax: 9 }),
+    narrow: (old) => ({ ...old, entriesMax: 1 }),
   },
   "reply field": field("commands.Pay.reply"),
   query: { ...named("queries", make.request(9), { roles: Role.Clerk }), hasHandler: true },
@@ -121,6 +129,7 @@ export const edits: Readonly<Record<string, Edit>> = {
       : undefined,
   retype: (parts, name, { retype }) => retype && { ...parts, [name]: retype(parts[name]) },
   widen: (parts, name, { widen }) => widen && { ...parts, [name]: widen(parts[name]) },
+  narrow: (parts, name, { narrow }) => narrow && { ...parts, [name]: narrow(parts[name]) },
   reorder: (parts) => Object.fromEntries(Object.entries(parts).reverse()),
   default: (parts, name, { hasDefault }) => hasDefault && { ...parts, [name]: { ...parts[name], absent: 5 } },
   handler: (parts, name, { hasHandler }) =>

@@ -17,6 +17,7 @@ import { accounts, defineApplication } from "../../features.ts";
 import { declaredServicesOf, isDraft } from "../../node/versions/declared-services.ts";
 import { releaseRefusal } from "../../node/versions/edit-check.ts";
 import { keepNumbers } from "../../node/versions/numbers-file.ts";
+import { numberRefusal } from "../../node/versions/stated-version.ts";
 import { club, declarationOf, ID, samples, type Source, used } from "./club.ts";
 import { Deployment } from "./deployment.ts";
 import { applyEdit, edits, type Kind, kinds } from "./edits.ts";
@@ -27,8 +28,19 @@ import { shop } from "./shop.ts";
  * edit and its remedy.
  */
 
-/** Members that declare nothing which is stored or sent. The three that steer an edit are tried with the edits. */
-const NO_KIND = ["name", "doc", "module", "partitions", "version", "dropped", "immediate"];
+/** Members that declare nothing which is stored or sent. Those that steer an edit are tried with the edits. */
+const NO_KIND = [
+  "name",
+  "renamedFrom",
+  "doc",
+  "module",
+  "partitions",
+  "beforeEncryption", // It runs before the log, which has only its results.
+  "version",
+  "oldestVersion",
+  "dropped",
+  "immediate",
+];
 const operator = { principalId: 1, roles: Role.Operator };
 const member = { principalId: 2, roles: Role.Trader };
 
@@ -51,7 +63,7 @@ test("every edit is held back until its activation, or refused by name", { timeo
     for (const [editName, edit] of Object.entries(edits)) {
       const source = club();
       const outcomes = new Set<string>();
-      const edited = applyEdit(source, kind, edit) ? build(source, module) : undefined;
+      const edited = applyEdit(source, kind, edit) ? numberedBuild(source, module) : undefined;
       for (const hasSnapshots of edited === undefined ? [] : [false, true]) {
         const trial = { kind, source, released, edited: edited!, expected, hasSnapshots };
         outcomes.add(await outcomeOf(trial).catch((error: Error) => `FAILS: ${editName}: ${error.message}`));
@@ -168,6 +180,13 @@ function refusalOf(node: Deployment, application: Application): Promise<Refusal 
     () => undefined,
     (error: Refusal) => error,
   );
+}
+
+/** Follows the advice to write the next number, if the edit gets it. */
+function numberedBuild(source: Source, module: string): Application {
+  const [service] = declaredServicesOf(build(source, module));
+  if (numberRefusal(service!)?.message.includes("write version: 2")) source["version"] = 2;
+  return build(source, module);
 }
 
 function build(source: Source, module: string): Application {

@@ -1,13 +1,14 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { withMigrationParts } from "@lockstep/domain/contract/services/declaration/migrations";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { describe, expect, test } from "vitest";
 import type { Application } from "../../application.ts";
 import { defineExtension } from "../../extension.ts";
 import { accounts } from "../../features.ts";
-import { keepNumbers } from "../../node/versions/numbers-file.ts";
+import { keepNumbers, numberedAfter, releaseNumbers } from "../../node/versions/numbers-file.ts";
 import { defineService, enumeration, enumOf, renamedFrom, Role, table, u32, utf8 } from "../../service.ts";
 
 const ada = { principalId: 1, roles: Role.Operator };
@@ -143,7 +144,7 @@ test("all edits since a release are one draft, and one that is undone leaves no 
   expect(readFileSync(path, "utf8")).toBe(text);
 });
 
-test("migrations run in order and in slices, and a row that fails stops no other", () => {
+test("migrations that release 6 has numbered keep their contract, and show handlers the rows as they are", () => {
   const project = newProject();
   const desk = (isMigrated: boolean) =>
     defineService({
@@ -180,6 +181,16 @@ test("migrations run in order and in slices, and a row that fails stops no other
         : {},
     });
   keepNumbers(desk(false), false);
+  const { service } = desk(false).numbers!;
+  const { declaration } = desk(true).numbers!.service!;
+  // Release 6 added only these parts.
+  const { migrationRows: _rows, waitingForMigrations: _waiting, ...state } = declaration.state;
+  const former = withMigrationParts(
+    { ...declaration, state, commands: { Fill: declaration.commands!["Fill"]! } },
+    { ...service!.numbers, migrations: { Double: 2, Finish: 2 } },
+  );
+  releaseNumbers(service!, numberedAfter(former, service!.numbers).numbers, 2);
+  expect(keepNumbers(desk(true), true)).toEqual([]);
   // The variants of a scenario repeat it with a snapshot after each step.
   testKit(desk(true) as Application)(
     ({ given, ask, activate, after }) => {
@@ -191,6 +202,7 @@ test("migrations run in order and in slices, and a row that fails stops no other
           { name: "Finish", rows: 0 },
         ],
       });
+      ask(ada, "Total").expect("TotalReply", { count: 256, sum: 856 });
       after("1s");
       ask(ada, "Total").expect("TotalReply", { count: 5_990, sum: 1_199 });
       ask(ada, "PendingMigrations").expect("PendingMigrationsReply", { pending: [] });

@@ -71,6 +71,7 @@ export type Invariant =
   | "no process ends by itself"
   | "a node starts, or names the cause"
   | "steady use fills no table"
+  | "handlers see only rows that are migrated, once"
   | "a healed group makes progress"
   | "no assertion breaks";
 

@@ -98,13 +98,13 @@ export class WatchedBackup {
     const { world } = cluster;
     await this.catchUp();
     const other = cluster.newSingleNode("the intruder", "127.0.2.1", "--init 4711");
-    const args = ["--snapshot-commands", "0"];
+    const args = ["--snapshot-commands", "0", "--no-history"];
     const options = (parsed: NodeOptions): NodeOptions => ({
       ...parsed,
       publicUrl: undefined,
       production: false,
     });
-    other.deployment = { application, args, options };
+    other.deployment = { application, args, options, hasFiles: true };
     other.start();
     const client = new HttpClient<AnyApi>({ urls: [other.url], key: "dev" });
     const lastIndexOf = (node: SystemNode | undefined): number => node?.running?.node.node.log.lastIndex ?? 0;

@@ -10,8 +10,8 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
     edits: [
       {
         module: "/state-machine/exactly-once.js",
-        from: "if (kept?.fingerprint === fingerprint)",
-        to: "if (kept !== undefined) return void machine.dispatch(view, message, length, command); if (false)",
+        from: "if (isSame)",
+        to: "if (true) return void machine.dispatch(view, message, length, command); if (false)",
       },
     ],
   },

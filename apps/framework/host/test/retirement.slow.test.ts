@@ -1,0 +1,174 @@
+import { cpSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { natsMissing, NatsServers } from "@lockstep/test-kit/processes/nats-servers";
+import { LoopbackPorts } from "@lockstep/test-kit/processes/node-network";
+import { LONG_ELECTION_TIMEOUT, nodeProgram } from "@lockstep/test-kit/processes/node-program";
+import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { afterEach, expect, test } from "vitest";
+import { parseLogAddress } from "../features/jetstream/log-address.ts";
+import { openLog } from "../features/jetstream/node-log.ts";
+
+afterEach(stopProcesses);
+
+const POLL = { timeout: 30_000 };
+
+/** Writes a project whose extension adds up shares of fees. @returns its folder */
+function build(members: string, share: string, before?: string): string {
+  const folder = makeDirectory();
+  symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
+  const files = {
+    "package.json": '{"name":"venue","type":"module"}',
+    "application.js": `import { access, accounts, defineApplication, defineExtension, u53, webhooks } from "lockstep";
+      const owed = u53("owed so far");
+      const referral = defineExtension(access, {
+        name: "referral", doc: "Adds up shares.", module: import.meta.url, state: { owed }, ${members}
+        commands: { Charge: { handle: (_, { state, version }) => void (state.owed += ${share}) } },
+        queries: { Owed: { reply: { owed }, handle: (_, { state }) => state } },
+      });
+      const history = { name: "statements", projections: ({ statement }) => [statement] };
+      export const application = defineApplication({
+        name: "venue", description: "A venue.", module: import.meta.url, features: [accounts, access, webhooks, referral, history],
+      });`,
+    "main.js": `import { runApplication } from "lockstep"; import { application } from "./application.js";
+      await runApplication(application);`,
+    "cli.js": `import { composedApplications } from "@lockstep/host/node/application-folder";
+      import { application } from "./application.js";
+      composedApplications.set("venue", application);
+      await import("${pathToFileURL("apps/cli/dist/main.js").href}");`,
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  if (before !== undefined) {
+    cpSync(join(before, "referral.numbers.json"), join(folder, "referral.numbers.json"));
+  }
+  return folder;
+}
+
+/** A cluster that has run version 1 and then version 2, and the build without the branch of version 1. */
+async function changedCluster(nodes: number, ...args: string[]) {
+  let folder = build("", "20");
+  const program = nodeProgram(() => join(folder, "main.js"), LONG_ELECTION_TIMEOUT, ...args);
+  const cluster = await ClusterProcesses.start(nodes, { program });
+  const post = async (path: string, body: object = {}): Promise<void> =>
+    expect(await cluster.command(await cluster.leader(), path, body)).toMatchObject({ status: 200 });
+  const cli = async (...words: string[]): Promise<string> => {
+    const named = ["--app", "venue", "--data", cluster.data];
+    const { stdout, stderr } = await new Program(join(folder, "cli.js"), [...named, ...words]).ended;
+    return stdout + stderr;
+  };
+  const use = (next: string): void => void (folder = next);
+  const restart = async (nodeId: number): Promise<void> => {
+    await cluster.terminate(nodeId);
+    await cluster.startNodes(nodeId);
+    await cluster.caughtUp(nodeId);
+  };
+  // The first leader adds the extension when it has met all voters.
+  await expect.poll(async () => (await cluster.query(1, "referral/owed")).status, POLL).toBe(200);
+  await post("referral/charge");
+  await post("accounts/create-asset", { code: "EUR", decimals: 2 });
+  await post("accounts/open-account", { ownerPrincipalId: 1 });
+  await post("accounts/deposit", { accountId: 1, assetId: 1, amount: 500 });
+  const changed = build("version: 2,", "version >= 2 ? 10 : 20", folder);
+  use(changed);
+  await cluster.stop();
+  await cluster.startNodes(...cluster.nodeIds);
+  await cluster.leader();
+  expect(await cli("upgrade", "retire", "referral", "1")).toContain("version 1 of referral is active");
+  await expect
+    .poll(() => cli("upgrade", "activate", "referral", "2"), POLL)
+    .toContain("version 2 of referral is active");
+  await post("referral/charge");
+  return {
+    cluster,
+    program,
+    post,
+    cli,
+    use,
+    restart,
+    changed,
+    retired: build("version: 2, oldestVersion: 2,", "10", changed),
+  };
+}
+
+async function expectWholePast(cluster: ClusterProcesses, nodeId: number, owed: number): Promise<void> {
+  const bodyOf = async (path: string): Promise<object> => (await cluster.query(nodeId, path)).body;
+  await expect.poll(() => bodyOf("referral/owed"), POLL).toEqual({ owed });
+  await expect
+    .poll(() => bodyOf("accounts/statement?accountId=1&assetId=1"), POLL)
+    .toMatchObject({ changes: [{ change: 500 }] });
+}
+
+test("a build without the old branch runs after the retirement, through a restart, a lost disk and a restore", async () => {
+  const [backup, restored, key] = [
+    makeDirectory(),
+    join(makeDirectory(), "data"),
+    join(makeDirectory(), "key"),
+  ];
+  writeFileSync(key, "ab".repeat(32));
+  const { cluster, program, post, cli, use, restart, changed, retired } = await changedCluster(
+    3,
+    `--backup=${backup}`,
+    `--backup-key-file=${key}`,
+  );
+  // Nothing is published on this channel, so nothing is posted, and the webhook's place does not move by itself.
+  await post("webhooks", { url: `${cluster.urlOf(1)}/unused`, channel: "accounts.balances", key: 99 });
+
+  await cluster.terminate(3);
+  expect(await cli("upgrade", "retire", "referral", "1")).toContain("node 3: it does not answer");
+  use(retired);
+  await cluster.startAndFail(3);
+  expect(cluster.outputOf(3)).toContain("first run lockstep upgrade retire referral 1");
+  use(changed);
+  await cluster.startNodes(3);
+
+  const report = await cli("upgrade", "retire", "referral", "1");
+  expect(report).toContain("oldestVersion: 2,");
+  expect(report).toMatch(/restoring the continuous backup to a point before position \d+/);
+  use(retired);
+  for (const nodeId of cluster.nodeIds) await restart(nodeId);
+  await post("referral/charge");
+  const [lost] = await cluster.followers();
+  await cluster.kill(lost!);
+  rmSync(cluster.directoryOf(lost!), { recursive: true });
+  await cluster.startNodes(lost!);
+  for (const nodeId of cluster.nodeIds) await expectWholePast(cluster, nodeId, 40);
+  expect(await cli("replay")).toContain("the log before it needs a retired version");
+  expect(await cli("replay", "--to", "10")).toContain("this build has retired it");
+  await cluster.stop();
+
+  const restore = ["restore", backup, "--backup-key-file", key, "--into"];
+  expect(await cli(...restore, `${restored}-early`, "--to", "10")).toContain("this build has retired it");
+  const printed = await cli(...restore, restored);
+  expect(printed).toMatch(/holds cluster \d+/);
+  expect(readdirSync(join(restored, "node-1/archive"))).not.toEqual([]);
+  const args = ["--no-demo", "--cluster", /holds cluster (\d+)/.exec(printed)![1]!];
+  const copy = new ClusterProcesses(await LoopbackPorts.take(1), [1], {
+    data: restored,
+    program: { ...program, args },
+  });
+  await copy.startNodes(1);
+  await expectWholePast(copy, 1, 40);
+}, 300_000);
+
+test.skipIf(natsMissing !== undefined)(
+  "the retirement trims the log on NATS servers, and waits for the publisher",
+  async () => {
+    const { address } = await NatsServers.start(1);
+    const { cluster, cli, use, retired } = await changedCluster(
+      2,
+      `--log=${address}`,
+      `--publish=${address}/events`,
+    );
+    expect(await cli("upgrade", "retire", "referral", "1")).toContain("oldestVersion: 2,");
+    const { log } = await openLog(parseLogAddress(address, "venue"));
+    expect((await log.bounds()).firstIndex).toBeGreaterThan(1);
+    await log.close();
+    use(retired);
+    await cluster.kill(1);
+    rmSync(cluster.directoryOf(1), { recursive: true });
+    await cluster.startNodes(1);
+    await expect.poll(async () => (await cluster.query(1, "referral/owed")).body, POLL).toEqual({ owed: 30 });
+  },
+  120_000,
+);
