@@ -1,5 +1,6 @@
 import { Role } from "@lockstep/domain/contract/context";
 import { protocol } from "@lockstep/domain/contract/protocol";
+import { fork } from "@lockstep/domain/ticketing/fork/fork";
 import { ticketingStatementLines } from "@lockstep/domain/ticketing/payments/statement-lines";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { ticketingHistory } from "@lockstep/domain/ticketing/ticketing-history";
@@ -41,16 +42,17 @@ export const theatre: Feature<
     return [ticketingService(ticketing)];
   },
   extensible: theatreHooks,
+  fork,
   protocols: [withKnownZones(protocol(ticketingContract, ticketingCodecs))],
   projections: ({ statement }) => [statement, ticketingHistory],
   statementLines: ticketingStatementLines,
   options: paymentOptions,
   plugins: async () => (await import("./routes.ts")).plugins,
   site: async (directory) => (await import("./site/site-plugin.ts")).theatreSite(directory),
-  siteName: async (directory) => (await import("./site/venue.ts")).readVenue(directory).name,
-  async currentSiteName({ cluster, publicUrl }, directory) {
+  siteName: async (directory, brand) => (await import("./site/venue.ts")).readVenue(directory, brand).name,
+  async currentSiteName({ cluster, publicUrl, brand }, directory) {
     const { LiveVenue } = await import("./site/live-venue.ts");
-    return (await LiveVenue.of(cluster, directory, publicUrl).refresh()).name;
+    return (await LiveVenue.of(cluster, directory, publicUrl, brand).refresh()).name;
   },
   screens: "theatre",
   commands: {

@@ -6,17 +6,19 @@ import { defineEffects } from "@lockstep/host/ports/effect-functions";
 import type {} from "@lockstep/host/node/node-plugin"; // app.effects
 import { LiveVenue } from "../site/live-venue.ts";
 import { officeFor } from "../site/office.ts";
-import { languageOf, letterheadOf, letterheadText, UNNAMED_ISSUER } from "./letterhead.ts";
+import { issuerWithoutSite, languageOf, letterheadOf, letterheadText } from "./letterhead.ts";
 
 /** Logs the letterhead of new documents. It reads only the folder: a document has the edits of staff from its own moment. */
 export const letterheadEffect: GatewayPlugin = async ({
+  brand,
   cluster,
   effects,
   nodeOptions: { site },
   publicUrl,
 }) => {
   const office = officeFor(cluster, { principalId: 0, roles: Role.Operator });
-  const folder = site === undefined ? UNNAMED_ISSUER : LiveVenue.of(cluster, site, publicUrl).folder;
+  const folder =
+    site === undefined ? issuerWithoutSite(brand) : LiveVenue.of(cluster, site, publicUrl, brand).folder;
   effects.provide(
     defineEffects(ticketingContract, {
       ReadLetterhead: {

@@ -1,4 +1,5 @@
 import { letterheadBytesMax } from "@lockstep/domain/ticketing/documents/documents-part";
+import type { ServedBrand } from "@lockstep/gateway/brand";
 import { Language, type Texts } from "../site/language.ts";
 import type { Asset } from "../site/programme.ts";
 import type { Venue } from "../site/venue.ts";
@@ -22,6 +23,9 @@ export const UNNAMED_ISSUER: Issuer = {
     return Intl.DateTimeFormat().resolvedOptions().timeZone;
   },
 };
+
+export const issuerWithoutSite = (brand: ServedBrand | undefined): Issuer =>
+  brand === undefined ? UNNAMED_ISSUER : { ...UNNAMED_ISSUER, name: brand.name };
 
 const WORDING: readonly (keyof Texts)[] = [
   "invoiceTitle",

@@ -93,9 +93,15 @@ async function rowOf(
     const asset = assets.find(({ assetId }) => assetId === terms.assetId)!;
     const { timeZone } = await client.query("ticketing.chart", { chartId: terms.chartId });
     const zone = TimeZone.namedOrLocal(timeZone);
+    const { cashDeficitAmount = 0, cardDeficitAmount = 0 } = report;
+    const signed = {
+      ...report,
+      cashAmount: report.cashAmount - cashDeficitAmount,
+      cardAmount: report.cardAmount - cardDeficitAmount,
+    };
     const amounts = Object.entries(AMOUNTS).map(([column, field]) => [
       column,
-      writeAmount(asset, report[field]),
+      writeAmount(asset, signed[field]),
     ]);
     const row = {
       id: showId,

@@ -35,7 +35,7 @@ export async function passesOf(
   bundle: number = 1,
 ): Promise<Buffer | undefined> {
   const { passSigner: signer } = site.venue;
-  const all = performances.flatMap((one) => printedOf(language, one));
+  const all = performances.flatMap((one) => printedOf(language, one)).filter(({ code }) => code !== "");
   const tickets = all.filter((_, nth) => Math.floor(nth / PASSES_MAX) + 1 === bundle);
   if (signer === undefined || tickets.length === 0) return undefined;
   const input = { signer, venue: letterheadOf(site, language), tickets };
@@ -89,7 +89,19 @@ function letterheadOf({ venue }: Site, language: Language): Letterhead {
 function printedOf(language: Language, { performance, tickets }: TicketsOfPerformance): PrintedTicket[] {
   const { show, hall, asset, timeZone } = performance;
   const { startsAt, taxPpm = 0 } = show;
-  return tickets.map(({ ticketId, orderId, place, price, feeAmount, taxAmount, kind, code }) => {
+  return tickets.map(({ ticketId, orderId, place, price, feeAmount, taxAmount, kind, code, isGiftCard }) => {
+    if (isGiftCard === true) {
+      return {
+        show: `${language.say("wayPrepaid")}, ${language.money(price - feeAmount, asset)}`,
+        when: language.say("giftCardUse"),
+        startsAt,
+        hall: language.say(code === "" ? "giftCardPending" : "giftCardHint"),
+        place: code,
+        facts: [],
+        code,
+        ticketId,
+      };
+    }
     const fee = language.say("feeIncluded", { amount: language.money(feeAmount, asset) });
     const tax = language.say("ticketTaxValue", {
       amount: language.money(taxAmount, asset),

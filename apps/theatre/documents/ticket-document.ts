@@ -128,7 +128,7 @@ function drawTicket(document: PDFKit.PDFDocument, venue: Letterhead, ticket: Pri
   }
 
   const codeY = Math.max(document.y + 14, 250);
-  drawCode(document, code, (document.page.width - CODE_SIZE) / 2, codeY, CODE_SIZE);
+  if (code !== "") drawCode(document, code, (document.page.width - CODE_SIZE) / 2, codeY, CODE_SIZE);
   document.font("regular").fontSize(8).fillColor(GREY);
   document.text(ticketId, MARGIN, codeY + CODE_SIZE + 4, { width: WIDTH, align: "center" });
   if (venue.terms === undefined) return;

@@ -3,6 +3,7 @@ import type {} from "@lockstep/gateway/http-server"; // request.principal
 import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
 import { Problem } from "@lockstep/gateway/problem";
 import { renderSVG } from "uqr";
+import { GiftCards } from "../site/gift-cards.ts";
 import { TicketCodes } from "./ticket-codes.ts";
 
 interface Scan {
@@ -14,7 +15,8 @@ interface Scan {
 
 const codeSchema = {
   tags: ["ticketing"],
-  summary: "The signed code of one of the caller's tickets, also as a QR image.",
+  summary:
+    "The signed code of one of the caller's tickets, also as a QR image. For a gift card, the code that pays.",
   querystring: {
     type: "object",
     properties: { ticketId: { type: "string", description: "the ticket" } },
@@ -53,6 +55,7 @@ const keySchema = {
 export const ticketRoutes: GatewayPlugin = async (app) => {
   const codes = new TicketCodes(app.secretFor("ticket codes"));
   const { cluster } = app;
+  const giftCards = new GiftCards(cluster);
 
   app.get<{ Querystring: { ticketId: string } }>(
     "/v1/ticketing/ticket-code",
@@ -62,8 +65,12 @@ export const ticketRoutes: GatewayPlugin = async (app) => {
       const { showId, ticketId, issue = 0, accountId } = body as Record<string, never>;
       // The door sees tickets without their accounts; only the holder and the office get a code.
       if (accountId === 0) throw new Problem("FORBIDDEN", "Only the ticket's holder can get its code.");
-      const code = codes.codeOf({ showId, ticketId, issue });
-      return { ticketId, code, svg: renderSVG(code, { ecc: "M" }) };
+      const cardCode = await giftCards.codeOf(query.ticketId);
+      if (cardCode === "") {
+        throw new Problem("NOT_FOUND", "This gift card has no code yet. Try again in a moment.");
+      }
+      const code = cardCode ?? codes.codeOf({ showId, ticketId, issue });
+      return { ticketId, code, svg: renderSVG(code, { ecc: "M" }), ...(cardCode && { isGiftCard: true }) };
     },
   );
 

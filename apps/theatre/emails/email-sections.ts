@@ -1,13 +1,16 @@
 import type { TicketsOfPerformance } from "../site/guest-tickets.ts";
 import type { Language } from "../site/language.ts";
-import type { Performance } from "../site/programme.ts";
+import { type Performance, whenOf } from "../site/programme.ts";
 import type { Reservation } from "../site/reservations.ts";
 import type { EmailLine, EmailSection } from "./email-page.ts";
 
-export function showSection(language: Language, { show, hall, timeZone }: Performance): EmailSection {
-  const when =
-    show.startsAt === undefined ? language.say("withoutDate") : language.moment(show.startsAt, timeZone);
-  return { title: show.name, facts: [when, hall.name], lines: [] };
+export function showSection(language: Language, performance: Performance): EmailSection {
+  const { show, hall, isGiftCard } = performance;
+  return {
+    title: show.name,
+    facts: [whenOf(language, performance), ...(isGiftCard === true ? [] : [hall.name])],
+    lines: [],
+  };
 }
 
 /** @param namesOrders true if the tickets belong to several orders */
@@ -18,8 +21,12 @@ export function ticketSections(
 ): EmailSection[] {
   return all.map(({ performance, tickets }) => ({
     ...showSection(language, performance),
-    lines: tickets.map(({ place, kind, price, orderId = "", isGift }) => {
-      const parts = [language.place(place), kind, namesOrders && language.say("order", { number: orderId })];
+    lines: tickets.map(({ place, kind, price, orderId = "", isGift, isGiftCard, code }) => {
+      const parts = [
+        (isGiftCard === true && code) || language.place(place),
+        kind,
+        namesOrders && language.say("order", { number: orderId }),
+      ];
       const amount = isGift === true ? language.say("gift") : language.money(price, performance.asset);
       return [parts.filter(Boolean).join(" · "), amount];
     }),

@@ -2,9 +2,14 @@ import type { Attachment, Email } from "@lockstep/host/ports/mailer";
 import type { ticketing } from "../client/index.ts";
 import { calendarOf, printTickets } from "../documents/printed-tickets.ts";
 import { type Order, ordersOfBuyer, readOrder } from "../site/guest-orders.ts";
-import { ticketsOfAccount, ticketsOfOrders, type TicketsOfPerformance } from "../site/guest-tickets.ts";
+import {
+  areGiftCards,
+  ticketsOfAccount,
+  ticketsOfOrders,
+  type TicketsOfPerformance,
+} from "../site/guest-tickets.ts";
 import type { Language, Texts } from "../site/language.ts";
-import type { Performance } from "../site/programme.ts";
+import { type Performance, whenOf } from "../site/programme.ts";
 import { reservationsIn } from "../site/reservations.ts";
 import type { Site } from "../site/site.ts";
 import { emailHtml, emailText, type Written } from "./email-page.ts";
@@ -115,20 +120,20 @@ export class EmailWriter {
       return tickets.length > 0 && (key !== "mailMoved" || performance.show.showId === noted.showId);
     });
     if (meant.length === 0) return undefined;
-    const {
-      show: { startsAt },
-      timeZone,
-    } = meant[0]!.performance;
-    const time = startsAt === undefined ? language.say("withoutDate") : language.moment(startsAt, timeZone);
+    const time = whenOf(language, meant[0]!.performance);
+    const text = areGiftCards(meant) ? "mailGiftCard" : key;
     const show = titleOf(meant);
     const first = order?.tickets.find(({ ticketId }) => ticketId === noted.firstTicketId);
     const isReplaced = first !== undefined && first.issue > 0;
     return {
-      title: language.say(`${key}Title`, { show }),
-      paragraphs: [language.say(key, { show, time }), ...(isReplaced ? [language.say("mailOldCodes")] : [])],
+      title: language.say(`${text}Title`, { show }),
+      paragraphs: [language.say(text, { show, time }), ...(isReplaced ? [language.say("mailOldCodes")] : [])],
       sections: ticketSections(language, meant),
       total: key === "mailTickets" ? totalOf(language, meant) : undefined,
-      button: await this.#ticketsButton(occasion),
+      button: await this.#ticketsButton(
+        occasion,
+        text === "mailGiftCard" ? "mailOpenOrder" : "mailOpenTickets",
+      ),
       attachments: await this.#files(language, meant),
     };
   }
@@ -241,7 +246,7 @@ export class EmailWriter {
       sections: [showSection(language, performance)],
       attachments: this.#calendar([performance]),
     };
-    if (order === undefined || (order.invoicePaymentId === undefined && !order.depositAmount)) return email;
+    if (order === undefined || (!isRefundedByTransfer(order) && !order.depositAmount)) return email;
     // A large show ends its holds in steps, and this email must not ask for their payment.
     const holds = order.holds.filter((hold) => hold.showId !== showId);
     return withBalance(this.#site, language, { ...order, holds }, email);
@@ -274,13 +279,13 @@ export class EmailWriter {
     );
   }
 
-  async #ticketsButton({ noted, order, language }: Occasion): Promise<Written["button"]> {
+  async #ticketsButton({ noted, order, language }: Occasion, label: keyof Texts): Promise<Written["button"]> {
     const { guests, orderLinks } = this.#site;
     const key =
       order === undefined
         ? await guests.keyFor(noted.accountId)
         : orderLinks.keyFor({ ...order, mail: noted.mail }, "one");
-    return this.#button(language.say("mailOpenTickets"), key);
+    return this.#button(language.say(label), key);
   }
 
   #button(text: string, key: string, page: "tickets" | "cart" = "tickets"): Written["button"] {
@@ -290,7 +295,14 @@ export class EmailWriter {
   async #files(language: Language, meant: readonly TicketsOfPerformance[]): Promise<Attachment[]> {
     const content = await printTickets(this.#site, language, meant);
     const calendar = this.#calendar(meant.map(({ performance }) => performance));
-    return [{ filename: "tickets.pdf", content, contentType: "application/pdf" }, ...calendar];
+    return [
+      {
+        filename: areGiftCards(meant) ? "gift-card.pdf" : "tickets.pdf",
+        content,
+        contentType: "application/pdf",
+      },
+      ...calendar,
+    ];
   }
 
   #calendar(performances: readonly Performance[]): readonly Attachment[] {
@@ -304,6 +316,9 @@ export class EmailWriter {
   }
 }
 
+const isRefundedByTransfer = ({ invoicePaymentId, owedTransferAmount }: Order): boolean =>
+  invoicePaymentId !== undefined || owedTransferAmount > 0;
+
 /** Chooses the sentences about a cancelled show by the way in which the order has paid. */
 function cancellationTexts(order: Order | undefined, showId: number): (keyof Texts)[] {
   if (order === undefined) return ["mailCancelled"];
@@ -312,7 +327,7 @@ function cancellationTexts(order: Order | undefined, showId: number): (keyof Tex
   if (tickets.some(({ isPaidAtWindow, status }) => isPaidAtWindow && status === "valid")) {
     return ["mailCancelledCash"];
   }
-  if (order.invoicePaymentId === undefined) return ["mailCancelled"];
+  if (!isRefundedByTransfer(order)) return ["mailCancelled"];
   // A large show refunds in steps, so the amount may not be known yet.
   return order.owedTransferAmount ? ["mailShowCancelled"] : ["mailShowCancelled", "mailCancelledTransfer"];
 }

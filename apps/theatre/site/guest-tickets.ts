@@ -29,8 +29,9 @@ export interface GuestTicket extends Pick<
   readonly taxAmount: number;
   /** Name of the price type, such as `child`; empty if the price has none. */
   readonly kind: string;
-  /** Signed text of the ticket's QR code. */
+  /** Text of its QR code: signed for the door, or the code of a gift card, which is empty until it is made. */
   readonly code: string;
+  readonly isGiftCard?: boolean;
 }
 
 /** Tickets of a guest for one show. */
@@ -76,9 +77,13 @@ export async function ticketsOfAccount(
   return byPerformance(site, [...ticketsIn(orders), ...orderless]);
 }
 
-/** True unless the venue holds the ticket for its guest, as after a sale at the window. */
-export const isOwnTicket = ({ show }: Performance, { accountId }: GuestTicket): boolean =>
-  accountId !== show.payeeAccountId;
+/** True unless the venue holds the ticket for its guest, as after a sale at the window, or it is a gift card, which is final. */
+export const isOwnTicket = ({ show }: Performance, { accountId, isGiftCard }: GuestTicket): boolean =>
+  accountId !== show.payeeAccountId && isGiftCard !== true;
+
+export const areGiftCards = (all: readonly TicketsOfPerformance[]): boolean =>
+  all.length > 0 &&
+  all.every(({ tickets }) => tickets.length > 0 && tickets.every(({ isGiftCard }) => isGiftCard));
 
 const ticketsIn = (orders: readonly Order[]): OwnedTicket[] =>
   orders.flatMap(({ orderId, accountId, tickets }) =>
@@ -152,12 +157,15 @@ async function describe(site: Site, performance: Performance, ticket: OwnedTicke
     seat === undefined
       ? { name: performance.sections[sectionNumber - 1]!.name }
       : await site.programme.placeOf(performance, seat);
+  const cardCode =
+    performance.show.startsAt === undefined ? await site.giftCards.codeOf(ticketId) : undefined;
   return {
     ...ticket,
     place,
     feeAmount,
     taxAmount,
     kind,
-    code: site.codes.codeOf({ showId, ticketId, issue }),
+    code: cardCode ?? site.codes.codeOf({ showId, ticketId, issue }),
+    isGiftCard: cardCode !== undefined,
   };
 }

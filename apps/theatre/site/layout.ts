@@ -1,3 +1,4 @@
+import { contrastOf } from "@lockstep/web/accent-colour";
 import type { Venue } from "./venue.ts";
 import { type Content, Html, html } from "@lockstep/host/features/pages/html";
 import type { Language } from "./language.ts";
@@ -136,9 +137,5 @@ export const paragraphs = (text: string = ""): Html[] =>
 
 /** Returns black or white, whichever is easier to read on a colour: at least 4.5 : 1 for any. */
 function textOn(colour: string): string {
-  const [red = 0, green = 0, blue = 0] = [1, 3, 5].map((at) => {
-    const share = parseInt(colour.slice(at, at + 2), 16) / 255;
-    return share <= 0.04045 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4;
-  });
-  return 0.2126 * red + 0.7152 * green + 0.0722 * blue > 0.179 ? "#000000" : "#ffffff";
+  return contrastOf(colour, "#000000") > contrastOf(colour, "#ffffff") ? "#000000" : "#ffffff";
 }

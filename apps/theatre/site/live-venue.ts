@@ -1,4 +1,5 @@
 import { pictureTypeOf } from "@lockstep/domain/ticketing/site/picture-type";
+import type { ServedBrand } from "@lockstep/gateway/brand";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/gateway-plugin";
 import { RejectedError } from "@lockstep/gateway/problem";
 import type { ticketing } from "../client/index.ts";
@@ -37,10 +38,10 @@ export class LiveVenue {
   }
 
   /** Returns the one venue of a gateway. The first call reads the folder. @throws CodedError SITE_FOLDER */
-  static of(cluster: GatewayCluster, folder: string, publicUrl?: string): LiveVenue {
+  static of(cluster: GatewayCluster, folder: string, publicUrl?: string, brand?: ServedBrand): LiveVenue {
     let venue = byCluster.get(cluster);
     if (venue === undefined) {
-      const read = { ...readVenue(folder), ...(publicUrl !== undefined && { url: publicUrl }) };
+      const read = { ...readVenue(folder, brand), ...(publicUrl !== undefined && { url: publicUrl }) };
       byCluster.set(cluster, (venue = new LiveVenue(officeFor(cluster, ANONYMOUS), read)));
     }
     return venue;

@@ -2,6 +2,8 @@ import type { accounts, ticketing } from "../client/index.ts";
 import { priceRange, shownPrice } from "@lockstep/domain/ticketing/prices/shown-price";
 import { TimeZone } from "@lockstep/host/node/time-zone";
 import { assetWithId } from "@lockstep/gateway/client/units/all-rows";
+import type { GiftCards } from "./gift-cards.ts";
+import type { Language } from "./language.ts";
 import { LOCAL, type Office, unlessInactive, unlessUnknown } from "./office.ts";
 import { LATE_US, Season, type ShowDate } from "./season.ts";
 
@@ -34,6 +36,8 @@ export interface Performance {
   readonly isOver: boolean;
   /** Names of the price categories that have one. */
   readonly bandNames?: ReadonlyMap<number, string>;
+  /** True if its tickets are gift cards. */
+  readonly isGiftCard?: boolean;
 }
 
 /** State of a show's sale. */
@@ -42,7 +46,7 @@ export interface Sale extends Omit<ticketing.AvailabilityList["shows"][number], 
 }
 
 /** A show of the programme with the present state of its sale. */
-export type Listing = ShowDate & Sale;
+export type Listing = ShowDate & Sale & Pick<Performance, "isGiftCard">;
 
 /** A seat, or a place in a general-admission area. */
 export interface Place {
@@ -62,6 +66,7 @@ export class Programme {
   readonly #office: Office;
   readonly #nowUs: () => number;
   readonly #timeZone: string;
+  readonly #giftCards: GiftCards | undefined;
   readonly #answers = new Map<string, { readonly answer: Promise<unknown>; readonly untilMs: number }>();
   #index: { readonly checksum: number; readonly season: Promise<Season> } | undefined;
 
@@ -69,7 +74,8 @@ export class Programme {
    * @param nowUs returns the time of the cluster
    * @param timeZone of halls that have none
    */
-  constructor(office: Office, nowUs: () => number, timeZone: string) {
+  constructor(office: Office, nowUs: () => number, timeZone: string, giftCards?: GiftCards) {
+    this.#giftCards = giftCards;
     this.#timeZone = timeZone;
     this.#office = office;
     this.#nowUs = nowUs;
@@ -107,10 +113,19 @@ export class Programme {
       assets.set(assetId, await this.asset(assetId));
     }
     const sales = new Map(list.shows.map((sale) => [sale.showId, sale]));
+    const cardIds = await this.#giftCardsAmong(dates);
     return dates.flatMap((date) => {
       const sale = sales.get(date.showId);
       // Much faster than spreading two objects.
-      return sale === undefined ? [] : [Object.assign({ asset: assets.get(sale.assetId)! }, date, sale)];
+      return sale === undefined
+        ? []
+        : [
+            Object.assign(
+              { asset: assets.get(sale.assetId)!, isGiftCard: cardIds.has(date.showId) },
+              date,
+              sale,
+            ),
+          ];
     });
   }
 
@@ -143,6 +158,7 @@ export class Programme {
         hall,
         sections,
         bandNames: new Map(named?.bands.map(({ category, name }) => [category, name])),
+        isGiftCard: (await this.#giftCardsAmong([show])).has(showId),
         timeZone: this.#zoneOf(hall),
         isOver: (show.startsAt ?? Infinity) + LATE_US <= this.#nowUs(),
         asset: await this.asset(show.assetId),
@@ -232,6 +248,15 @@ export class Programme {
     return new Season(dates, this.#nowUs());
   }
 
+  /** Only a show without a date can sell gift cards, so the others cost no query. */
+  async #giftCardsAmong(
+    shows: readonly { readonly startsAt?: number | undefined }[],
+  ): Promise<ReadonlySet<number>> {
+    const giftCards = this.#giftCards;
+    if (giftCards === undefined || shows.every(({ startsAt }) => startsAt !== undefined)) return new Set();
+    return giftCards.showIds();
+  }
+
   #zoneOf({ timeZone = "" }: ticketing.ChartDetails): string {
     return TimeZone.named(timeZone)?.name ?? this.#timeZone;
   }
@@ -252,6 +277,15 @@ export class Programme {
     if (this.#answers.size > ENTRIES_MAX) this.#answers.delete(this.#answers.keys().next().value!);
     return answer;
   }
+}
+
+/** Writes the date and time of a show, or what stands in their place. */
+export function whenOf(
+  language: Language,
+  { show: { startsAt }, timeZone, isGiftCard }: Performance,
+): string {
+  if (startsAt !== undefined) return language.moment(startsAt, timeZone);
+  return language.say(isGiftCard === true ? "giftCardUse" : "withoutDate");
 }
 
 export function saleOf({ show, asset }: Performance): Sale {

@@ -1,7 +1,7 @@
 import type { CustomValues } from "@lockstep/domain/contract/contract";
 import { rejectionSentence } from "@lockstep/domain/contract/errors/rejection-sentence";
 import { rejectionOf } from "@lockstep/domain/contract/services/extensions/custom-field-rules";
-import { failureOf } from "@lockstep/domain/contract/services/extensions/extension-numbers";
+import { failureOf, isFailureCode } from "@lockstep/domain/contract/services/extensions/extension-numbers";
 import { upperSnake } from "@lockstep/domain/contract/wire/schema/names";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/gateway-plugin";
 import type { ticketing } from "../client/index.ts";
@@ -25,8 +25,8 @@ export class Questions {
     const field = catalog.request("command", "ticketing.set-custom-fields").fields["customFields"]!;
     const declared = "format" in field ? (field.declared ?? []) : [];
     const added = catalog.rejections("ticketing").filter(({ extension }) => extension !== undefined);
-    const isFailure = ({ name, extension = "" }: (typeof added)[number]): boolean =>
-      name === failureOf({ name: extension });
+    const isFailure = ({ name, code, extension = "" }: (typeof added)[number]): boolean =>
+      name === failureOf({ name: extension }) || (name.endsWith("Failed") && isFailureCode(code)); // A renamed one keeps it.
     this.hasExtensions = added.length > 0;
     this.#office = officeFor(cluster, ANONYMOUS);
     this.#labels = new Map(declared.map((each) => [upperSnake(rejectionOf(each)), each.doc]));

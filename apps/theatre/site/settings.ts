@@ -1,3 +1,4 @@
+import type { ServedBrand } from "@lockstep/gateway/brand";
 import { TimeZone } from "@lockstep/host/node/time-zone";
 import { createRequire } from "node:module";
 import type { Ajv, SchemaObject } from "ajv";
@@ -107,11 +108,11 @@ function validator(): Ajv {
 }
 
 /**
- * Reads the text of `site.json`; a missing setting has its default.
+ * Reads the text of `site.json`; a missing setting has the brand's value, or else its default.
  *
  * @throws CodedError SITE_FOLDER with the file and the wrong value
  */
-export function readSettings(path: string, text: string = "{}"): Settings {
+export function readSettings(path: string, text: string = "{}", brand?: ServedBrand): Settings {
   const given = objectIn(text);
   if (typeof given === "string") throw folderError(path, given);
   for (const [name, value] of Object.entries(given)) {
@@ -123,10 +124,10 @@ export function readSettings(path: string, text: string = "{}"): Settings {
     throw folderError(path, `${name} is ${JSON.stringify(value)}; it takes ${schema["description"]}`);
   }
   return {
-    name: "Theatre",
+    name: brand?.name ?? "Theatre",
     timeZone: TimeZone.namedOrLocal().name,
     language: "en",
-    colour: "#8a1c3b",
+    colour: brand?.colour ?? "#8a1c3b",
     headerColour: "#ffffff",
     links: [],
     returns: { untilHours: 24 },

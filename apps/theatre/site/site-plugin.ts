@@ -28,7 +28,7 @@ import { paymentRoutes } from "./payment-routes.ts";
  */
 export function theatreSite(folder: string): GatewayPlugin {
   return async (app) => {
-    const venue = LiveVenue.of(app.cluster, folder, app.publicUrl);
+    const venue = LiveVenue.of(app.cluster, folder, app.publicUrl, app.brand);
     for (const problem of venue.folder.problems) app.log.warn(problem);
     const site = new Site(app, venue);
     provideEmailEffects(app, site, sendUntilVersion4(app, site));

@@ -12,6 +12,7 @@ import type { HostedPayments } from "../payments/payment-provider.ts";
 import type {} from "../payments/payments-plugin.ts"; // app.payments
 import { ProofOfWork } from "../documents/proof-of-work.ts";
 import { TicketCodes } from "../documents/ticket-codes.ts";
+import { GiftCards } from "./gift-cards.ts";
 import { type Guest, Guests } from "./guests.ts";
 import type { Contact } from "./pages/contact.ts";
 import { VisitorLimits } from "./visitor-limits.ts";
@@ -39,6 +40,7 @@ export class Site {
   readonly orderLinks: OrderLinks;
   readonly questions: Questions;
   readonly codes: TicketCodes;
+  readonly giftCards: GiftCards;
   readonly heldSeats: SeatsByAddress = new SeatsByAddress(HELD_PER_CONNECTION_MAX);
   readonly proofs: ProofOfWork;
   readonly mailer: Mailer;
@@ -64,10 +66,12 @@ export class Site {
     const { demo, production } = app.nodeOptions;
     this.takesMoney = app.payments !== undefined || (demo && !production); // The demo does not run in production.
     this.staff = officeFor(app.cluster, { principalId: 0, roles: Role.Operator });
+    this.giftCards = new GiftCards(app.cluster);
     this.programme = new Programme(
       officeFor(app.cluster, ANONYMOUS),
       () => this.nowUs,
       venue.folder.timeZone,
+      this.giftCards,
     );
     this.guests = new Guests(app.cluster, app.secretFor("sessions of guests"));
     this.limits = new VisitorLimits(app, this.guests);

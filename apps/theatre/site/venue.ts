@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import type { ServedBrand } from "@lockstep/gateway/brand";
 import { type PassSigner, readPassSigner } from "../documents/pass-signer.ts";
 import { folderError } from "./folder-error.ts";
 import { type Entry, FolderReader } from "./folder/folder-reader.ts";
@@ -44,9 +45,10 @@ const KNOWN = "site.json, logo.png, font.ttf, invoice.txt, shows, languages and 
  * Reads the folder of a venue: `site.json`, `logo.svg`, `font.ttf`, `invoice.txt`, `shows/othello.txt` and `.jpg`,
  * `languages/it.json`, `wallet/certificate.pem`. All files are optional; an unusable one is left out and named in `problems`.
  *
+ * @param brand gives the name, colour and logo that the folder lacks
  * @throws CodedError SITE_FOLDER for a wrong setting or certificate: a default in its place would sell on other terms
  */
-export function readVenue(folder: string): Venue {
+export function readVenue(folder: string, brand?: ServedBrand): Venue {
   if (!existsSync(folder)) {
     throw folderError(folder, "there is no such folder; create it, it may be empty");
   }
@@ -61,7 +63,7 @@ export function readVenue(folder: string): Venue {
   };
 
   const settingsPath = take("site", false);
-  const settings = readSettings(settingsPath ?? "", settingsPath && reader.text(settingsPath));
+  const settings = readSettings(settingsPath ?? "", settingsPath && reader.text(settingsPath), brand);
   const languages = readLanguages(reader, take("languages", true));
   if (!languages.has(settings.language)) {
     const problem = `there are no texts for the language ${JSON.stringify(settings.language)}`;
@@ -69,10 +71,8 @@ export function readVenue(folder: string): Venue {
   }
   const shows = readShowFiles(reader, take("shows", true), [...languages.keys()]);
   const [font, invoice, wallet] = [take("font", false), take("invoice", false), take("wallet", true)];
-  const logos = readLogos(
-    reader,
-    takeAll(({ stem, isDirectory }) => stem === "logo" && !isDirectory),
-  );
+  const ownLogos = takeAll(({ stem, isDirectory }) => stem === "logo" && !isDirectory);
+  const logos = readLogos(reader, ownLogos.length === 0 && brand?.logo ? [brand.logo.path] : ownLogos);
   for (const { path } of unused) reader.report(path, `the site does not use this; it reads ${KNOWN}`);
   return {
     ...settings,

@@ -17,7 +17,7 @@ import { monthFile } from "./month-file.ts";
 import { explainErrors, sendPage, staffPages } from "@lockstep/host/features/pages/staff-pages";
 import { refundRoutes } from "./refund-routes.ts";
 import { showNames } from "../books/show-names.ts";
-import { languageOf, UNNAMED_ISSUER } from "../books/letterhead.ts";
+import { issuerWithoutSite, languageOf, UNNAMED_ISSUER } from "../books/letterhead.ts";
 import { type Document, documentsIn, documentsOf } from "../books/documents.ts";
 import { billPage } from "../books/bill-page.ts";
 import { archivedInvoices } from "../legacy/archived-invoices.ts";
@@ -38,11 +38,12 @@ interface MoneyRoute {
 /** Pages about the money of the ticket office, for clerks and the accountant. */
 export const moneyRoutes: GatewayPlugin = async (app) => {
   const { site, history: hasHistory = true } = app.nodeOptions;
-  const liveVenue = site === undefined ? undefined : LiveVenue.of(app.cluster, site, app.publicUrl);
+  const liveVenue =
+    site === undefined ? undefined : LiveVenue.of(app.cluster, site, app.publicUrl, app.brand);
   const venue = liveVenue?.folder;
   const issuer = async (): Promise<Issuer> =>
     liveVenue?.refresh() ?? {
-      ...UNNAMED_ISSUER,
+      ...issuerWithoutSite(app.brand),
       ...(await storedSettings(officeFor(app.cluster, ANONYMOUS))),
     };
   const clock = new VenueClock(venue?.timeZone);

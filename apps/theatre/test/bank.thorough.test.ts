@@ -1,6 +1,6 @@
 import { readBankFile } from "@lockstep/host/features/bank/bank-file";
 import { Random } from "@lockstep/test-kit/drawing/random";
-import { BANK_FORMATS, drawValueDates } from "@lockstep/test-kit/providers/bank/habits";
+import { BANK_FORMATS, type BankHabits, drawValueDates } from "@lockstep/test-kit/providers/bank/habits";
 import { SimulatedBank } from "@lockstep/test-kit/providers/bank/simulated-bank";
 import { bankSeeds, BankWeek } from "@lockstep/test-kit/reconciliation/bank-week";
 import { describe, expect, test } from "vitest";
@@ -36,9 +36,10 @@ async function open(version?: number) {
 
 test.each([
   ["another number and payer", "T-1002,Bob Stone", "paid"],
-  ["another number", "T-1002,Ann Lee", "paid"],
-  ["another payer", ",Bob Stone", "paid"],
-  ["a similar payer", ",Ann Lewis", "possibleDuplicate"],
+  ["another number and a similar payer", "T-1002,Ann Lewis", "paid"],
+  ["another number", "T-1002,Ann Lee", "possibleDuplicate"],
+  ["another payer", ",Bob Stone", "possibleDuplicate"],
+  ["a number that a spreadsheet has rounded", "1.001E+15,Ann Lee", "known"],
   ["another payer, but the same number", "T-1001,Lee Ann", "possibleDuplicate"],
   ["nothing new", ",Ann Lee", "known"],
 ])("an equal transfer in the next file is judged by what differs: %s", async (_, second, result) => {
@@ -186,28 +187,24 @@ test.each(BANK_FORMATS)(
 );
 
 describe("a week with the bank", () => {
-  async function play(seed: number): Promise<BankedTheatre> {
+  async function play(seed: number, habits: Partial<BankHabits> = {}): Promise<BankedTheatre> {
     const venue = await BankedTheatre.open();
-    await new BankWeek(venue.run, venue, new Random(seed)).play();
+    await new BankWeek(venue.run, venue, new Random(seed), habits).play();
     return venue;
   }
 
   // The last ones have failed before.
-  test.each([...bankSeeds(5), 13, 14, 73, 127, 174, 219, 268, 288, 320, 472, 587])(
+  test.each([...bankSeeds(5), 13, 14, 30, 73, 127, 174, 219, 268, 288, 320, 472, 587, 783])(
     "ends with the bank's balance in the books: seed %i",
     async (seed) => {
       await expect(play(seed)).resolves.toBeDefined();
     },
   );
 
-  test.each([...bankSeeds(3), 29])(
-    "credits nothing twice if notices or exports give value dates: seed %i",
+  test.each([...bankSeeds(3), 29, 728])(
+    "does so if notices or exports give value dates: seed %i",
     async (seed) => {
-      const venue = await BankedTheatre.open();
-      const valueDates = drawValueDates(new Random(seed, 1));
-      const week = new BankWeek(venue.run, venue, new Random(seed), { valueDates });
-      await week.uploadAll();
-      expect((await venue.report()).bankAmount).toBe(week.bank.balance);
+      await expect(play(seed, { valueDates: drawValueDates(new Random(seed, 1)) })).resolves.toBeDefined();
     },
   );
 

@@ -26,8 +26,12 @@ const nameAt = async (nodeId: number, accountId: number): Promise<unknown> =>
   (await cluster.query(nodeId, `ticketing/contact?accountId=${accountId}`)).body["name"];
 
 test("keys outlive a killed leader and reach an empty node, and a node that missed an erasure does not bring the key back", async () => {
-  cluster = await ClusterProcesses.start(3, { application, demo: true, args: [LONG_ELECTION_TIMEOUT] });
+  cluster = await ClusterProcesses.start(3, { application, args: [LONG_ELECTION_TIMEOUT] });
   const [first, second, third] = (await cluster.leaderAndFollowers()) as [number, number, number];
+  // Without the demo, whose principal would take the first key.
+  for (const ownerPrincipalId of [1, 2]) {
+    await cluster.command(first, "accounts/open-account", { ownerPrincipalId });
+  }
   await cluster.kill(third); // It misses the keyring.
   expect((await cluster.command(first, "ticketing/store-contact", her)).status).toBe(200);
   await cluster.kill(first);

@@ -1,7 +1,7 @@
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { buildPage } from "@lockstep/web/page-build";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { LockstepClient } from "../client/index.ts";
 import { application } from "../testing/extended-application.ts";
@@ -153,4 +153,33 @@ test("a guest sees what a gift card pays before confirming, and is thanked when 
   expect(asked).toMatch(/Gift card \(balance .1,000\.00\)[^]*Confirm booking/);
   const payment = await post(ben, "/cart/pay", { ...withCode, prepaid: fieldOf(asked, "prepaid") });
   expect((await ben.send({ url: payment })).headers.location).toBe("/tickets?said=thanks");
+});
+
+test("the shop sells a gift card as one, and every code that its buyer can print pays", async () => {
+  const cleo = new SiteVisitor(node);
+  const shop = (await cleo.open("/shows/90")).body;
+  expect(shop).toContain("Choose your gift card");
+  expect(shop).not.toMatch(/Find seats|to be announced/);
+  await cleo.submit("/shows/90/hold", { count: "1", section: "1" });
+  const cart = (await cleo.open("/cart")).body;
+  const holdId = fieldOf(cart, "hold");
+  await post(cleo, "/cart/answers", {
+    ...contact,
+    hold: holdId,
+    total: fieldOf(cart, "total"),
+    "answer-diet": "any",
+  });
+  const { firstTicketId } = await client.command("ticketing.sell-hold", { holdId });
+
+  const printed = async (): Promise<string | undefined> =>
+    /<code>([\w-]+)</.exec((await cleo.open("/tickets")).body)?.[1];
+  const code = await vi.waitUntil(printed, { timeout: 30_000 });
+  expect(await (await api(`/v1/gift-cards/card-balance?code=${code}`)).json()).toMatchObject({
+    balance: 100_000,
+  });
+  expect(await (await api(`/v1/ticketing/ticket-code?ticketId=${firstTicketId}`)).json()).toMatchObject({
+    code,
+  });
+  expect((await cleo.open("/tickets")).body).not.toMatch(/at the door|Return, exchange/);
+  expect((await cleo.open("/tickets.pdf")).body).toMatch(/^%PDF/);
 });

@@ -266,3 +266,22 @@ test("creating a series or a user replaces nothing, and a refusal leaves nothing
   await expect(add("Clara@example.org")).rejects.toMatchObject({ code: "IDENTITY_TAKEN" });
   expect(await add("other@example.org")).toEqual({ principalId: 3 });
 });
+
+test("a clerk books a row on a reservation from the row's page, and takes it back", async () => {
+  const showId = await announce();
+  const party = { showId, accountId: venue.payeeAccountId, seatCount: 2 };
+  const { holdId } = await client.command("ticketing.hold-best-available", party);
+  await client.command("ticketing.reserve-hold", { holdId, payBy: inDays(9) });
+  const orderId = (await client.query("ticketing.hold", { holdId })).orderId!;
+  await client.command("ticketing.change-order", { orderId, name: "Hugo Tell", mail: "hugo@example.org" });
+  await upload(`2027-01-04,M. Berg,${OF_SCHOOL},Two tickets for Hugo,63.00`);
+  const { transfers } = await client.query("ticketing.open-transfers", {});
+  const path = `/bank/${transfers.find(({ payer }) => payer === "M. Berg")!.transferId}`;
+  expect(wordsOf(await staff(path))).toMatch(/Reservations .* Hugo Tell 63.00 EUR Assign/);
+
+  expect(await staff(`${path}/order`, { order: orderId, amount: "63.00" })).toContain("is saved");
+  expect((await emailTo("hugo@example.org", /^Your tickets/)).text).toContain("€63.00");
+  expect(await client.query("ticketing.show-report", { showId })).toMatchObject({ cardAmount: 6_300 });
+  expect(wordsOf(await staff(`${path}/undo`, {}))).toMatch(/Reservations .* Hugo Tell 63.00 EUR Assign/);
+  expect(await client.query("ticketing.show-report", { showId })).toMatchObject({ cardAmount: 0 });
+});

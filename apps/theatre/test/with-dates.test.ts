@@ -2,7 +2,7 @@ import { protocol } from "@lockstep/domain/contract/protocol";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { ticketingCodecs } from "@lockstep/domain/ticketing/ticketing-messages";
 import { expect, test } from "vitest";
-import { withDates } from "@lockstep/host/tools/dev/with-dates";
+import { withDates } from "@lockstep/host/tools/changes/with-dates";
 
 const protocols = [protocol(ticketingContract, ticketingCodecs)];
 const MAY_DAY = Date.UTC(2030, 4, 1, 19, 30) * 1_000;

@@ -5,6 +5,9 @@ export const de: typeof en = {
   mailTicketsTitle: "Ihre Karten für {show}",
   mailTickets:
     "vielen Dank für Ihre Bestellung. Ihre Karten und einen Kalendereintrag finden Sie im Anhang. Zeigen Sie die Karten am Einlass auf dem Handy oder ausgedruckt vor.",
+  mailGiftCardTitle: "Ihre Geschenkkarte zum Ausdrucken",
+  mailGiftCard:
+    "Vielen Dank für Ihren Kauf. Ihre Geschenkkarte ist angehängt. Geben Sie ihren Code beim Bezahlen ein, oder zeigen Sie ihn an der Kasse.",
   mailHeldTitle: "Ihre Plätze für {show} sind bis {time} reserviert",
   mailHeld:
     "wir halten Ihre Plätze bis {time} für Sie frei. Bitte schließen Sie den Kauf bis dahin ab, sonst gehen sie wieder in den Verkauf.",

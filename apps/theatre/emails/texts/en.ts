@@ -4,6 +4,9 @@ export const en = {
   mailTicketsTitle: "Your tickets for {show}",
   mailTickets:
     "Thank you for your booking. Your tickets are attached, together with a calendar entry. Show them at the door, on your phone or printed.",
+  mailGiftCardTitle: "Your gift card to print",
+  mailGiftCard:
+    "Thank you for your purchase. Your gift card is attached. Enter its code at the checkout, or show it at the box office.",
   mailHeldTitle: "Your seats for {show} are held until {time}",
   mailHeld:
     "We are holding your seats until {time}. Please complete your booking by then, or they will go back on sale.",

@@ -5,6 +5,9 @@ export const es: typeof en = {
   mailTicketsTitle: "Sus entradas para {show}",
   mailTickets:
     "Gracias por su compra. Adjuntamos sus entradas y una cita para su calendario. Muéstrelas en la puerta, en el móvil o impresas.",
+  mailGiftCardTitle: "Su tarjeta regalo para imprimir",
+  mailGiftCard:
+    "Gracias por su compra. Le adjuntamos su tarjeta regalo. Introduzca su código al pagar o muéstrelo en la taquilla.",
   mailHeldTitle: "Sus asientos para {show} están reservados hasta {time}",
   mailHeld:
     "Le guardamos sus asientos hasta el {time}. Complete la compra antes, o volverán a ponerse a la venta.",

@@ -5,6 +5,9 @@ export const fr: typeof en = {
   mailTicketsTitle: "Vos billets pour {show}",
   mailTickets:
     "Merci pour votre commande. Vous trouverez vos billets en pièce jointe, avec un rappel pour votre agenda. Présentez-les à l’entrée, sur votre téléphone ou imprimés.",
+  mailGiftCardTitle: "Votre carte cadeau à imprimer",
+  mailGiftCard:
+    "Merci pour votre achat. Votre carte cadeau est en pièce jointe. Saisissez son code lors du paiement, ou présentez-le à la billetterie.",
   mailHeldTitle: "Vos places pour {show} sont réservées jusqu’à {time}",
   mailHeld:
     "Nous gardons vos places jusqu’au {time}. Merci de finaliser votre achat d’ici là, faute de quoi elles seront remises en vente.",

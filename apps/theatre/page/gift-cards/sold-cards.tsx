@@ -4,10 +4,9 @@ import { useEffect } from "preact/hooks";
 import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { type Answer, answered } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
-import { brand } from "@lockstep/web/page/shell/features.ts";
 import { money } from "../orders/order-texts.ts";
 import { unless } from "../orders/show-titles.ts";
-import { printSheet } from "../tickets/ticket-sheet.tsx";
+import { codeOf, printedGiftCard, printSheet } from "../tickets/ticket-sheet.tsx";
 import { giftCards, type SoldCard, useHasGiftCards } from "./gift-cards.ts";
 
 const AGAIN_MS = 500;
@@ -51,7 +50,7 @@ export function SoldCards({ orderId }: { readonly orderId: string }): JSX.Elemen
         </p>
       ))}
       <div class="button-row">
-        <SmallButton disabled={isWaiting} onClick={() => void printSheet(cards.map(PrintedCard))}>
+        <SmallButton disabled={isWaiting} onClick={() => void answered(answer, () => print(cards))}>
           Print gift card
         </SmallButton>
         <SmallButton disabled={isWaiting || mail === ""} onClick={() => void answered(answer, email)}>
@@ -85,17 +84,12 @@ async function cardsOf(orderId: string): Promise<{ mail: string; cards: Card[] }
   return { mail, cards };
 }
 
-function PrintedCard({ ticketId, code, balance, assetId }: Card): JSX.Element {
-  return (
-    <section key={ticketId}>
-      <div>
-        <h2>Gift card, {money(balance, assetId)}</h2>
-        <p>{brand.peek()?.name}</p>
-        <h3>{grouped(code)}</h3>
-        <p>Enter this code at the checkout, or show it at the box office.</p>
-      </div>
-    </section>
+async function print(cards: readonly Card[]): Promise<string> {
+  const sections = cards.map(async ({ ticketId, balance, assetId }) =>
+    printedGiftCard(await codeOf(ticketId), money(balance, assetId)),
   );
+  await printSheet(await Promise.all(sections));
+  return "";
 }
 
 const grouped = (code: string): string => code.replaceAll(/.{4}(?=.)/g, "$&-");

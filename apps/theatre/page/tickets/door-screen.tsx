@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { comingShows, followShows, titleOf } from "../box-office/show-feed.ts";
 import { chosenInto, submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
@@ -29,7 +29,8 @@ const isFilming = signal(false);
 /** Screen that checks tickets in and out: by camera, by a code that a person or a hand scanner types, or by the guest's name. */
 export function DoorScreen(): JSX.Element {
   useEffect(() => void (canScan && loadReader()), []);
-  useEffect(() => {
+  // An ordinary effect runs after the screen is shown, and a code would lose the keys that come before.
+  useLayoutEffect(() => {
     document.addEventListener("keydown", typeIntoField);
     return () => document.removeEventListener("keydown", typeIntoField);
   }, []);

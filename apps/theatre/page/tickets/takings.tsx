@@ -67,7 +67,8 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
         </tfoot>
       </table>
       <p class="dim">
-        {moneyText(feed, now.cashAmount)} in cash · {moneyText(feed, now.cardAmount)} by card or transfer
+        {moneyText(feed, now.cashAmount - (now.cashDeficitAmount ?? 0))} in cash ·{" "}
+        {moneyText(feed, now.cardAmount - (now.cardDeficitAmount ?? 0))} by card or transfer
         {now.unpaidAmount !== undefined && ` · ${moneyText(feed, now.unpaidAmount)} unpaid after a reversal`}
         {now.feeAmount > 0 && `, including ${moneyText(feed, now.feeAmount)} in booking fees`}
         <br />

@@ -4,6 +4,7 @@ import { moneyText } from "../box-office/purchase/money.ts";
 import { beginningOf, showFeed, shows } from "../box-office/show-feed.ts";
 import { http } from "@lockstep/web/page/session/http.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { brand } from "@lockstep/web/page/shell/features.ts";
 import { isUnanswered } from "@lockstep/web/page/session/unanswered.ts";
 
 /** A ticket with the details for its holder. */
@@ -16,11 +17,12 @@ export interface PrintableTicket {
   readonly guest: string;
 }
 
-/** Code for the door. */
+/** Code for the door, or that of a gift card. */
 export interface Code {
   readonly code: string;
   /** QR picture in SVG. */
   readonly svg: string;
+  readonly isGiftCard?: boolean;
 }
 
 const codes = new Map<string, Code>();
@@ -110,7 +112,22 @@ interface PrintedTicket extends PrintableTicket {
   readonly code: Code;
 }
 
+export function printedGiftCard(code: Code, value: string): JSX.Element {
+  return (
+    <section key={code.code}>
+      <img alt="" src={pictureOf(code)} />
+      <div>
+        <h2>{["Gift card", value].filter(Boolean).join(", ")}</h2>
+        <p>{brand.peek()?.name}</p>
+        <h3>{code.code}</h3>
+        <p>Enter this code at the checkout, or show it at the box office.</p>
+      </div>
+    </section>
+  );
+}
+
 function Ticket({ ticketId, show, hall, when, place, price, guest, code }: PrintedTicket): JSX.Element {
+  if (code.isGiftCard === true) return printedGiftCard(code, price);
   return (
     <section key={ticketId}>
       <img alt="" src={pictureOf(code)} />

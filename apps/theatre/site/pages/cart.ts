@@ -6,7 +6,7 @@ import { type Page, paragraphs, type Visit } from "../layout.ts";
 import { inLanguage } from "../venue.ts";
 import { poster } from "./listings.ts";
 import { feeNote } from "./show.ts";
-import { kindsIn, type Performance, type Place } from "../programme.ts";
+import { kindsIn, type Performance, type Place, whenOf } from "../programme.ts";
 import { type Contact, contactFields, signedIn } from "./contact.ts";
 import type { CustomValues } from "@lockstep/domain/contract/contract";
 import type { Question } from "../questions.ts";
@@ -129,7 +129,8 @@ function feeLines(visit: Visit, held: readonly HeldPerformance[], total: number)
 
 /** States whether the tickets can be returned, and the venue's own terms. */
 function termsOf({ venue, language, nowUs }: Visit, held: readonly HeldPerformance[], total: number): Html {
-  const returns = held.map(({ performance }) => {
+  const tickets = held.filter(({ performance }) => performance.isGiftCard !== true);
+  const returns = tickets.map(({ performance }) => {
     const until = returnableUntil(venue, performance, nowUs);
     if (until === undefined || venue.returns === false) return language.say("noReturns");
     const fee = returnFee(venue, performance);
@@ -140,7 +141,7 @@ function termsOf({ venue, language, nowUs }: Visit, held: readonly HeldPerforman
   const isAlike = new Set(returns).size === 1;
   const lines = isAlike
     ? [returns[0]]
-    : returns.map((text, at) => `${held[at]!.performance.show.name}: ${text}`);
+    : returns.map((text, at) => `${tickets[at]!.performance.show.name}: ${text}`);
   const hasFees = held.some(({ hold }) => hold.feeAmount !== undefined);
   const terms = inLanguage(venue.terms, language, venue);
   return html`<div class="terms">
@@ -167,8 +168,7 @@ function heldPart(visit: Visit, { hold, performance, places }: HeldPerformance):
       ? language.say("heldUntil", { time: language.time(deadline, timeZone) })
       : language.say("heldUntilDay", { time: language.moment(deadline, timeZone) });
   const leftS = Math.max(0, Math.floor((deadline - nowUs) / 1_000_000));
-  const when =
-    show.startsAt === undefined ? language.say("withoutDate") : language.moment(show.startsAt, timeZone);
+  const when = whenOf(language, performance);
   return html`<div class="box held">
     ${poster(visit, show)}
     <div>

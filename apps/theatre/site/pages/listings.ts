@@ -44,8 +44,13 @@ export function saleLabel({ language }: Visit, sale: Sale, timeZone: string): st
 export const isBookable = ({ phase, freeCount }: Sale): boolean => phase === "onSale" && freeCount > 0;
 
 /** Writes day and time: `Tue 2 Mar 19:30`. */
-export function shortTime({ language, nowUs }: Visit, { startsAt, timeZone }: ShowDate): Html {
-  if (startsAt === undefined) return html`<span>${language.say("withoutDate")}</span>`;
+export function shortTime(
+  { language, nowUs }: Visit,
+  { startsAt, timeZone, isGiftCard }: ShowDate & Pick<Listing, "isGiftCard">,
+): Html {
+  if (startsAt === undefined) {
+    return html`<span>${language.say(isGiftCard === true ? "giftCardUse" : "withoutDate")}</span>`;
+  }
   const day = language.shortDay(startsAt, timeZone, startsAt - nowUs > NEAR_US);
   const instant = new Date(startsAt / 1_000).toISOString();
   return html`<time datetime="${instant}"><b>${day}</b> ${language.time(startsAt, timeZone)}</time>`;

@@ -5,7 +5,7 @@ import { type Content, type Html, html } from "@lockstep/host/features/pages/htm
 import { notice, type Page, paragraphs, type Visit } from "../layout.ts";
 import { type Offer, offersForm } from "../other-ways/offers.ts";
 import { type Waiting, waitingForm } from "../other-ways/waiting-list.ts";
-import { type Listing, type Performance, priceOf, type Section } from "../programme.ts";
+import { type Listing, type Performance, priceOf, type Section, whenOf } from "../programme.ts";
 import { NO_CONTACT } from "./contact.ts";
 import { dateList, poster } from "./listings.ts";
 import { saleText } from "./programme.ts";
@@ -42,26 +42,27 @@ export function showPage(visit: Visit, show: ShowPage): Page {
   const { showId, name, startsAt, phase } = performance.show;
   const text = venue.textOf(name, language);
   const hasPicture = venue.pictureOf(name) !== undefined;
-  const when =
-    startsAt === undefined ? language.say("withoutDate") : language.moment(startsAt, performance.timeZone);
+  const when = whenOf(language, performance);
+  const isGiftCard = performance.isGiftCard === true;
   const [lead, ...rest] = paragraphs(text);
   return {
     title: name,
     description: `${when}, ${performance.hall.name}. ${text ?? ""}`.slice(0, 300).trim(),
     picture: hasPicture ? `${origin}/shows/${showId}/picture` : undefined,
-    facts: eventOf(visit, performance),
+    ...(!isGiftCard && { facts: eventOf(visit, performance) }),
     refreshS: queue?.place === undefined ? undefined : 10,
     poster: poster(visit, performance.show),
     intro: html`<p class="when">
         ${startsAt === undefined ? when : html`<time datetime="${isoOf(startsAt, performance.timeZone)}">${when}</time>`}
-        <span>${performance.hall.name}</span>
+        ${!isGiftCard && html`<span>${performance.hall.name}</span>`}
       </p>
       <div class="intro">${lead}</div>`,
     body: html`
-      ${said} ${isInCart && html`<p class="notice good"><a href="/cart">${language.say("toCart")}</a></p>`}
-      <div class="booking">${priceTable(visit, performance)} ${saleOf(visit, show)}</div>
+      ${said}
+      ${isInCart && html`<p class="notice good"><a href="/cart">${language.say(isGiftCard ? "backToSeats" : "toCart")}</a></p>`}
+      <div class="booking">${!isGiftCard && priceTable(visit, performance)} ${saleOf(visit, show)}</div>
       ${!performance.isOver && offers.length > 0 && offersForm(visit, performance, offers, waiting?.contact ?? NO_CONTACT)}
-      ${!performance.isOver && (phase === "onSale" || phase === "announced") && codeForm(visit, showId)}
+      ${!performance.isOver && !isGiftCard && (phase === "onSale" || phase === "announced") && codeForm(visit, showId)}
       <div class="columns">
         ${
           rest.length > 0 &&
@@ -105,7 +106,7 @@ function saleOf(visit: Visit, show: ShowPage): Content {
   if (show.exchangedIds.length > 0) return exchangeForms(visit, show);
   return html`
     ${phase === "announced" && html`<p class="state">${saleText(visit, performance)}</p>`}
-    ${bestForm(visit, show)}
+    ${performance.isGiftCard === true ? giftCardForm(visit, show) : bestForm(visit, show)}
     ${planForm(visit, show, { action: "hold", button: language.say("reservePicked") })}
   `;
 }
@@ -209,6 +210,31 @@ function bestForm({ language }: Visit, { performance, free, drawn }: ShowPage): 
       </label>`
     }
     <button>${language.say("reserveBest")}</button>
+  </form>`;
+}
+
+/** Each area of the hall has the cards of one value. */
+function giftCardForm(visit: Visit, { performance, free }: ShowPage): Html {
+  const { language } = visit;
+  const { show, sections, asset } = performance;
+  const option = ({ number, name, category }: Section): Html =>
+    html`<option value="${number}" ${(free.get(number) ?? 0) === 0 && " disabled"}>
+      ${category === undefined ? name : language.money(priceOf(performance, category), asset)}
+    </option>`;
+  return html`<form class="best box" method="post" action="/shows/${show.showId}/hold">
+    <h2>${language.say("chooseGiftCard")}</h2>
+    <label
+      >${language.say("giftCardValue")}
+      <select name="section">
+        ${sections.map(option)}
+      </select></label
+    >
+    <label>
+      ${language.say("giftCardCount")}
+      <input type="number" name="count" value="1" min="1" max="${show.accountSeatsMax}" required />
+    </label>
+    <button>${language.say("reservePicked")}</button>
+    ${feeNote(visit, performance)}
   </form>`;
 }
 

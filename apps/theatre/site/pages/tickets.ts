@@ -2,7 +2,7 @@ import { PASSES_MAX } from "../../documents/printed-tickets.ts";
 import { renderSVG } from "uqr";
 import { Html, html } from "@lockstep/host/features/pages/html";
 import { notice, type Page, type Visit } from "../layout.ts";
-import { isOwnTicket, type Purchases, type TicketsOfPerformance } from "../guest-tickets.ts";
+import { areGiftCards, isOwnTicket, type Purchases, type TicketsOfPerformance } from "../guest-tickets.ts";
 import type { Reservation } from "../reservations.ts";
 import { signedIn } from "./contact.ts";
 import { reservedSeats } from "./reservation.ts";
@@ -22,13 +22,13 @@ export function ticketsPage(
     body: html`
       ${said} ${refunds.map((refund) => refund.notes.length > 0 && refundPart(visit, refund))}
       ${reservations.map((reservation) => reservationPart(visit, reservation))}
-      ${(all.length > 0 || reservations.length === 0) && html`<p class="hint">${language.say(all.length === 0 ? "noTickets" : "ticketsKept")}</p>`}
+      ${(all.length > 0 || reservations.length === 0) && !areGiftCards(all) && html`<p class="hint">${language.say(all.length === 0 ? "noTickets" : "ticketsKept")}</p>`}
       ${all.length > 0 && html`<button class="quiet" data-prints hidden>${language.say("print")}</button>`}
       ${
         all.some(({ tickets }) => tickets.length > 0) &&
         html`<p class="files">
-          <a href="/tickets.pdf">${language.say("asDocument")}</a> ·
-          <a href="/tickets.ics">${language.say("asCalendar")}</a>
+          <a href="/tickets.pdf">${language.say("asDocument")}</a>
+          ${!areGiftCards(all) && html`· <a href="/tickets.ics">${language.say("asCalendar")}</a>`}
           ${visit.venue.passSigner !== undefined && passLinks(language.say("asPasses"), all)}
         </p>`
       }
@@ -37,20 +37,21 @@ export function ticketsPage(
         const when = show.startsAt === undefined ? "" : language.moment(show.startsAt, performance.timeZone);
         return html`<section class="evening">
           <h2>${show.name}</h2>
-          <p class="when">${when} · ${hall.name}</p>
+          <p class="when">${performance.isGiftCard === true ? visit.venue.name : `${when} · ${hall.name}`}</p>
           ${show.phase === "cancelled" && notice(language.say("cancelledTicket"))}
           <ul class="tickets">
-            ${tickets.map(
-              ({ place, price, kind, code, ticketId, orderId }) =>
-                html`<li>
-                  <div role="img" aria-label="${language.say("codeOf", { place: language.place(place) })}">
-                    ${new Html(renderSVG(code, { ecc: "M" }))}
-                  </div>
-                  <b>${language.place(place)}</b>
-                  <span>${language.money(price, asset)} ${kind}</span>
-                  <small>${language.say("ticketNumber", { number: ticketId })}</small>
-                  ${orderId !== undefined && html`<span>${language.say("order", { number: orderId })}</span>`}
-                </li>`,
+            ${tickets.map(({ place, price, feeAmount, kind, code, ticketId, orderId, isGiftCard }) =>
+              isGiftCard === true
+                ? giftCardPart(visit, code, language.money(price - feeAmount, asset))
+                : html`<li>
+                    <div role="img" aria-label="${language.say("codeOf", { place: language.place(place) })}">
+                      ${new Html(renderSVG(code, { ecc: "M" }))}
+                    </div>
+                    <b>${language.place(place)}</b>
+                    <span>${language.money(price, asset)} ${kind}</span>
+                    <small>${language.say("ticketNumber", { number: ticketId })}</small>
+                    ${orderId !== undefined && html`<span>${language.say("order", { number: orderId })}</span>`}
+                  </li>`,
             )}
           </ul>
           ${
@@ -72,6 +73,17 @@ export function ticketsPage(
       ${signedIn(visit, contact)}
     `,
   };
+}
+
+function giftCardPart({ language }: Visit, code: string, value: string): Html {
+  const title = `${language.say("wayPrepaid")}, ${value}`;
+  if (code === "") return html`<li><b>${title}</b> <span>${language.say("giftCardPending")}</span></li>`;
+  return html`<li>
+    <div role="img" aria-label="${title}">${new Html(renderSVG(code, { ecc: "M" }))}</div>
+    <b>${title}</b>
+    <b><code>${code}</code></b>
+    <span>${language.say("giftCardHint")}</span>
+  </li>`;
 }
 
 function reservationPart(visit: Visit, reservation: Reservation): Html {

@@ -16,6 +16,7 @@ import { staffName } from "../money-facts.ts";
 import { entriesPage, type EntryFacts, entryPage } from "./entry-pages.ts";
 import { journalForms, typedAmount } from "./journal-forms.ts";
 import { reconciliationSections } from "./reconciliation-page.ts";
+import { reservationSection } from "./reservation-section.ts";
 import {
   BANK_PATH,
   type BankFacts,
@@ -32,6 +33,7 @@ const FILE_BYTES_MAX = 20_000_000;
 const NOTICES: Readonly<Record<string, string>> = {
   assigned: "The assignment is saved.",
   late: "The invoice is paid, but its seats are no longer available. The refund is listed under Money.",
+  unneeded: "The order has nothing to pay. The refund is listed under Money.",
   dismissed: "The transfer is dismissed.",
   undone: "The booking is undone.",
   saved: "Saved.",
@@ -94,7 +96,9 @@ export const bankRoutes: GatewayPlugin = async (app) => {
     const invoices = invoiceSection(facts, transfer, await invoicesNamedBy(office, transfer));
     return sendBankPage(reply, [
       noticeOf(request),
-      ofEntry === undefined ? transferPage(facts, transfer, invoices) : entryPage(ofEntry, invoices),
+      ofEntry === undefined
+        ? transferPage(facts, transfer, invoices)
+        : entryPage(ofEntry, [invoices, reservationSection(facts, transfer)]),
     ]);
   });
 
@@ -148,12 +152,12 @@ async function invoicesNamedBy(office: Office, { purpose }: Transfer): Promise<t
 
 /** Undefined until version 4. */
 async function bankFacts(office: Office, transferId?: string): Promise<BankFacts | undefined> {
-  const [assets, { invoices }, list] = await Promise.all([
+  const [assets, { invoices, reservations }, list] = await Promise.all([
     allAssets(office),
     office.query("ticketing.open-invoices", {}),
     openTransfers(office, transferId),
   ]);
-  return list && { assets, invoices, list };
+  return list && { assets, invoices, reservations, list };
 }
 
 /** @throws Problem NOT_FOUND */

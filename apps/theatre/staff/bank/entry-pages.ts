@@ -32,18 +32,23 @@ export function entriesPage(assets: Assets, list: ticketing.BankEntryList): Html
 }
 
 function entryTable(assets: Assets, { entries, postings }: ticketing.BankEntryList): Html {
-  const rows = entries.map((entry) => {
-    const { entryId, day, payer, purpose, assetId, amount } = entry;
-    const own = postings.filter((each) => each.entryId === entryId && each.isInForce);
-    return [
-      day,
-      [payer, purpose].filter(Boolean).join(": "),
-      moneyText(assets, assetId, amount),
-      html`<div>${own.map((each) => html`<div>${postingText(each, entry)}</div>`)}${stateText(entry)}</div>`,
-      assignButton(entryId, "Open"),
-    ];
-  });
+  const rows = entries.map((entry) => [
+    entry.day,
+    detailsOf(entry),
+    moneyText(assets, entry.assetId, entry.amount),
+    bookedAs(entry, postings),
+    assignButton(entry.entryId, "Open"),
+  ]);
   return staffTable("Entries", ["Date", "Details", "Amount", "Booked as", "Action"], rows);
+}
+
+const detailsOf = ({ payer, purpose }: Entry): string => [payer, purpose].filter(Boolean).join(": ");
+
+function bookedAs(entry: Entry, postings: readonly Posting[]): Html {
+  const own = postings.filter((each) => each.entryId === entry.entryId && each.isInForce);
+  return html`<div>
+    ${own.map((each) => html`<div>${postingText(each, entry)}</div>`)}${stateText(entry)}
+  </div>`;
 }
 
 /** Shows an entry, what it was booked as, and what it can be. @param invoices the forms that pay invoices with it */
@@ -89,17 +94,37 @@ const duplicateForm = ({ entryId }: Entry, buttons: Content): Html =>
 function duplicateSection({ assets, entry, twin }: EntryFacts): Content {
   if (entry.state === "duplicate") return duplicateForm(entry, duplicateButton(false));
   if (entry.state !== "held") return false;
+  const [original] = twin?.entries ?? [];
+  const details: [string, (each: Entry) => Content][] = [
+    ["Date", ({ day }) => day],
+    ["Amount", ({ assetId, amount }) => moneyText(assets, assetId, amount)],
+    ["Details", (each) => detailsOf(each) || "Not kept after booking"],
+    ["Booked as", (each) => bookedAs(each, twin!.postings)],
+  ];
   return html`<section>
     <h2>Is it a duplicate?</h2>
+    ${twin === undefined && html`<p>The bank's balance leaves no room for it.</p>`}
     ${
-      twin === undefined
-        ? html`<p>The closing balance of its day leaves no room for it.</p>`
-        : html`<p>An earlier file had an entry like it.</p>
-            ${twin.entries.length > 0 && entryTable(assets, twin)}`
+      original !== undefined &&
+      html`<table aria-label="Comparison">
+        <tr>
+          <td></td>
+          <th>This row</th>
+          <th>It may repeat</th>
+        </tr>
+        ${details.map(
+          ([label, cellOf]) =>
+            html`<tr>
+              <th scope="row">${label}</th>
+              <td>${cellOf(entry)}</td>
+              <td>${cellOf(original)}</td>
+            </tr>`,
+        )}
+      </table>`
     }
     <p>
-      Look it up in your online banking. A statement of the whole day books it by itself, if it is another
-      transfer.
+      A file that lists both books it, and so do consecutive statements. Otherwise look it up in your online
+      banking.
     </p>
     ${duplicateForm(entry, [duplicateButton(true), duplicateButton(false)])}
   </section>`;
@@ -116,7 +141,7 @@ function postingSection({ assets, entry, postings, staff }: EntryFacts): Content
     posting.principalId === 0 ? "Automatic match" : staff.get(posting.principalId),
   ]);
   const question =
-    "Take this money out of the books? Tickets stay valid, and their invoice is due again. The entry then waits for you.";
+    "Take this money out of the books? Tickets stay valid, and their order is due again. The entry then waits for you.";
   return html`<section>
     <h2>Booked as</h2>
     ${staffTable("Postings", ["Date", "Posting", "Amount", "By"], rows)}

@@ -41,6 +41,18 @@ export function journalForms(app: FastifyInstance, form: object): void {
     );
   });
 
+  post("/:id/order", async (request, office) => {
+    const [{ body }, entryId] = [request, request.params.id];
+    const {
+      entries: [entry],
+    } = await office.query("ticketing.bank-entries", { entryId });
+    if (entry === undefined) throw new Problem("NOT_FOUND", "This transfer is unknown.");
+    const amount = typedAmount(body, decimalsOf({ assets: await allAssets(office) }, entry.assetId), 1);
+    const part = { target: "order" as ticketing.Target, targetId: textOf(body, "order").trim(), amount };
+    const status = await office.command("ticketing.assign-bank-entry", { entryId, ...part }, once(request));
+    return after(status, status.isLate ? "unneeded" : "assigned");
+  });
+
   post("/:id/undo", async (request, office) =>
     after(
       await office.command("ticketing.undo-bank-entry", { entryId: request.params.id }, once(request)),

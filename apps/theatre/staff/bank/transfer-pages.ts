@@ -17,6 +17,7 @@ type Invoice = ticketing.InvoiceList["invoices"][number];
 export interface BankFacts {
   readonly assets: accounts.AssetList["assets"];
   readonly invoices: readonly Invoice[];
+  readonly reservations?: ticketing.InvoiceList["reservations"];
   readonly list: ticketing.TransferList;
 }
 
@@ -131,14 +132,17 @@ function assignmentForm(
 }
 
 /** Orders invoices for the clerk's eye. It decides nothing. */
-function likeness(facts: BankFacts, { payer, purpose, openAmount }: Transfer, invoice: Invoice): number {
+function likeness(facts: BankFacts, transfer: Transfer, invoice: Invoice): number {
+  const { purpose, openAmount } = transfer;
+  const isNamed = purpose.replaceAll(" ", "").includes(referenceOf(invoice.paymentId).replaceAll(" ", ""));
+  const shared = sharedWordCount(transfer, `${invoice.recipient.split("\n", 1)[0]} ${invoice.invoiceNumber}`);
+  return (isNamed ? 100 : 0) + (dueOf(facts, invoice) === openAmount ? 2 : 0) + shared;
+}
+
+export function sharedWordCount({ payer, purpose }: Transfer, name: string): number {
   const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}{4,}|\d+/gu) ?? [];
   const words = new Set(wordsIn(`${payer} ${purpose}`));
-  const isNamed = purpose.replaceAll(" ", "").includes(referenceOf(invoice.paymentId).replaceAll(" ", ""));
-  const shared = wordsIn(`${invoice.recipient.split("\n", 1)[0]} ${invoice.invoiceNumber}`).filter((word) =>
-    words.has(word),
-  );
-  return (isNamed ? 100 : 0) + (dueOf(facts, invoice) === openAmount ? 2 : 0) + shared.length;
+  return wordsIn(name).filter((word) => words.has(word)).length;
 }
 
 const dueOf = ({ list }: BankFacts, invoice: Invoice): number => dueOn(invoice, list);

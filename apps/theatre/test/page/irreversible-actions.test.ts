@@ -43,6 +43,7 @@ const CONFIRMED_FORMS = [
   "/undo",
   "/duplicate",
   "/gaps",
+  "/order",
 ];
 /** The other forms. Purchases and exchanges have a page of their own that names the price. */
 const OTHER_FORMS = `/bank /assignment /balances /invoices /hold /code /queue /release/:id /extend/:id /guests /pay /send /sign-out /offer

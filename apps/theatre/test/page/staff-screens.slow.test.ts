@@ -2,6 +2,7 @@ import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/progr
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { violations } from "../../../framework/web/test/accessibility.ts";
 import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
+import { application } from "../../application.ts";
 import { expectNoForeignWords, expectScreens, openAs, walkScreens } from "./staff-screens.ts";
 
 describe.skipIf(!hasBrowser)("the staff of a theatre without an exchange", () => {
@@ -21,7 +22,7 @@ describe.skipIf(!hasBrowser)("the staff of a theatre without an exchange", () =>
     ["operator", ["Office", "Orders", "Money", "Door", "Theatre", "Cluster", "Effects", "Keys"], "Office"],
   ])("read no word of trading as %s on %j, and begin on %s", async (role, screens, home) => {
     const page = await openAs(theatre, role);
-    await expect.poll(() => page.title()).toBe(`${home} · Theatre`);
+    await expect.poll(() => page.title()).toBe(`${home} · ${application.brand?.name ?? "Theatre"}`);
     await walkScreens(page, screens);
     expect(/leader|node/.test(await page.getByRole("banner").innerText())).toBe(role === "operator");
   });

@@ -73,7 +73,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await page.getByRole("button", { name: "Print the 2 tickets" }).click();
     await page.locator(".ticket-sheet img").nth(1).waitFor({ state: "attached" });
     const printed = await page.locator(".ticket-sheet section").first().textContent();
-    expect(printed).toMatch(/^A show for families.* at 19:30Lockstep TheatreStalls .*Ada/);
+    expect(printed).toMatch(/^A show for families.* at 19:30Main HallStalls .*Ada/);
     const row = page.getByRole("row").filter({ hasText: "Ada" }).last();
     await row.getByRole("button", { name: "Refund", exact: true }).click();
     await row.getByRole("button", { name: "Refund it?" }).click();
@@ -86,7 +86,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await page.getByRole("radio", { name: "New show" }).click();
     const form = page.getByRole("form", { name: "New show" });
     await form.getByLabel("Name of the show").fill("Late & <i>loud</i>");
-    await form.getByLabel("Hall").selectOption("Lockstep Theatre");
+    await form.getByLabel("Hall").selectOption("Main Hall");
     await form.getByLabel("Begins").fill(`${new Date().getFullYear() + 1}-12-01T19:30`);
     for (const category of [2, 3, 4]) {
       await form.getByLabel(`Full price for category ${category}`).fill("40");

@@ -17,7 +17,7 @@ export const system: SystemSimulation = {
         {
           module: "/ledger/order-ledger.js",
           from: "funding.settle(paid.orderId, context);",
-          to: 'if (slots) for (const each of unused) this.office.ledgerBook.increase(each, "closedAmount", each.amount); funding.settle(paid.orderId, context);',
+          to: 'if (holds) for (const each of unused) this.office.ledgerBook.increase(each, "closedAmount", each.amount); funding.settle(paid.orderId, context);',
         },
       ],
     },
