@@ -5,7 +5,7 @@ import { customers } from "@lockstep/customers/feature";
 import { fix } from "@lockstep/fix/feature";
 import { trading } from "./feature.ts";
 
-/** The exchange alone. `binance`, `fix` and `customers` are optional. */
+/** The exchange alone. The features after `access` are optional adapters. */
 export const application: Application = defineApplication({
   name: "trading",
   description: "An exchange.",

@@ -12,6 +12,7 @@ import {
   type ExchangeHooks,
   type ExchangeRequests,
 } from "@lockstep/domain/exchange/extensions/exchange-hooks";
+import { fork } from "@lockstep/domain/exchange/fork/fork";
 import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
 import { positions } from "@lockstep/domain/exchange/positions/positions";
 import type { PositionsMessages } from "@lockstep/domain/exchange/positions/positions-messages";
@@ -50,6 +51,7 @@ export const trading: Feature<
   protocols: [protocol(exchangeContract, exchangeCodecs)],
   projections: ({ statement }) => [exchangeHistory, statement, positions],
   extensible: exchangeExtensible,
+  fork,
   statementLines: exchangeStatementLines,
   units: [marketUnit],
   feed: async (setup) => (await import("./feed/trading-feed.ts")).tradingFeed(setup),

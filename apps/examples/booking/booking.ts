@@ -13,6 +13,7 @@ const booking = {
 export const application = defineService({
   name: "booking",
   module: import.meta.url,
+  version: 2,
   doc: "Books rooms, each for one guest at a time.",
   state: {
     lastId: u32("number of the newest booking"),

@@ -21,6 +21,7 @@ import type { NodeOptions } from "@lockstep/host/node/options/options";
 import { manualPlugin } from "@lockstep/web/manual-plugin";
 import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
 import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
+import { readBrand } from "@lockstep/host/node/brand";
 import { RELEASE } from "@lockstep/host/node/release";
 
 export interface PartitionGatewayOptions {
@@ -56,6 +57,7 @@ export async function startPartitionGateway(options: PartitionGatewayOptions): P
   await register.found();
   const gateway = await createGateway({
     version: RELEASE,
+    brand: readBrand(whole),
     protocols,
     port,
     keySource: accessKeySource,

@@ -1,4 +1,5 @@
 import { fileURLToPath } from "node:url";
+import { hideSecretArguments } from "@lockstep/host/node-features";
 import { runApplication } from "@lockstep/host/run-application";
 import { reopenLogOnSignals, type Running, stopOnSignals } from "@lockstep/host/node/local-cluster/signals";
 import { startError } from "@lockstep/host/node/start-error";
@@ -24,6 +25,7 @@ async function runAll(): Promise<void> {
   let running: Running | undefined;
   reopenLogOnSignals(() => running);
   try {
+    hideSecretArguments();
     running = await runPartitions(parsePartitionsOptions(process.argv));
     stopOnSignals(running);
   } catch (error) {

@@ -6,6 +6,7 @@ import { checkKeyFile } from "@lockstep/host/node/files/key-file-check";
 import { hasNodeData } from "@lockstep/host/node/files/key-fingerprint";
 import { checkPlaces } from "@lockstep/host/node/local-cluster/local-ports";
 import type { Running } from "@lockstep/host/node/local-cluster/signals";
+import { readBrand } from "@lockstep/host/node/brand";
 import { answerWhileStarting } from "@lockstep/host/node/start-page";
 import { fillWithDemo, keepPurses } from "./demo.ts";
 import { startLocalPartitions } from "./local-partitions.ts";
@@ -25,7 +26,7 @@ export async function runPartitions(options: PartitionsOptions): Promise<Running
   console.log(
     `Lockstep is starting ${count} partitions; in a few seconds it is at http://${host}:${ports.gateway}/`,
   );
-  const closeStartPage = answerWhileStarting(host, ports.gateway);
+  const closeStartPage = answerWhileStarting(host, ports.gateway, undefined, readBrand(whole)?.name);
   const local = isLocal ? startLocalPartitions(options) : undefined;
   mkdirSync(data, { recursive: true });
   const starting = startPartitionGateway({

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { RELEASE } from "@lockstep/host/node/release";
-import { entryPointTable } from "@lockstep/tools/packaging/entry-points";
+import { entryPointTable } from "@lockstep/tools/entry-points";
 import { oldPaths } from "@lockstep/tools/packaging/releases";
 import { WorkFolder } from "../../framework/host/test/work-folder.ts";
 

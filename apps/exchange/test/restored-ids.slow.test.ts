@@ -33,7 +33,7 @@ const COUNTED = {
 const NOT_COUNTED =
   "clientId clientOrderId  connectionId groupId keyId sessionId principalId ownerPrincipalId clerkPrincipalId chartId " +
   "letterheadId entryId twinId sumId contentId bankId " +
-  "targetId bookingId nextNumber " + // Any of the counted ids, and a cursor.
+  "targetId bookingId nextNumber nextBeforeId " + // Any of the counted ids, and cursors.
   "sectionNumber showId showSectionId seriesId marketId assetId baseAssetId quoteAssetId transferId layoutId";
 
 type Ids = Record<keyof typeof COUNTED, readonly unknown[]>;

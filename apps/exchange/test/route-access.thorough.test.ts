@@ -98,7 +98,7 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
     needs(OFFICE, "moveMoney"),
     `POST /staff/money/bank /staff/money/bank/:id /staff/money/bank/:id/dismissal /staff/money/accounts/:id
     /staff/money/bank/:id/assignment /staff/money/bank/:id/undo /staff/money/bank/:id/duplicate
-    /staff/money/bank/dismissals /staff/money/bank/gaps /staff/money/bank/balances`,
+    /staff/money/bank/:id/order /staff/money/bank/dismissals /staff/money/bank/gaps /staff/money/bank/balances`,
   ],
   [
     needs(OFFICE, "trade"),

@@ -111,10 +111,11 @@ test("the state hash of all services together changes with each field of each ki
     "machine.repliesDigest",
     "machine.eventsDigest",
   ]);
-  // Shows without their chart, and tickets without their show, cannot be loaded.
+  // Shows without their chart, and tickets without a status or their show, cannot be loaded.
   expect(all("refused")).toEqual([
     "service 3 > chart.sealed",
     "service 3 > show.chartId",
+    "service 3 > ticket.status",
     "service 3 > ticket.showId",
   ]);
   const kinds = [...new Set(all("seen").map((name) => name.slice(0, name.lastIndexOf("."))))];

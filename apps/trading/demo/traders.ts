@@ -50,9 +50,10 @@ async function isOurs(client: LockstepClient, accountId: number): Promise<boolea
   }
 }
 
-const TRADES = 400;
+/** Twenty candles. More would hold up a newcomer's first requests, because V8 has not compiled the nodes' code yet. */
+const TRADES = 100;
 /** Trades in progress at once, each with a quote of its own; the exchange keeps their order. */
-const TRADES_AT_ONCE = 20;
+const TRADES_AT_ONCE = 10;
 
 /** Makes the first trades of a new market quickly, so that its chart is not empty. */
 export async function openMarket(

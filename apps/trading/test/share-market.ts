@@ -12,6 +12,7 @@ import {
 } from "@lockstep/domain/exchange/exchange-messages";
 import { exchangeHistoryContract } from "@lockstep/domain/exchange/exchange-history-contract";
 import { exchangeHistoryCodecs } from "@lockstep/domain/exchange/exchange-history-messages";
+import { fork } from "@lockstep/domain/exchange/fork/fork";
 import { positionsContract } from "@lockstep/domain/exchange/positions/positions-contract";
 import { positionsCodecs } from "@lockstep/domain/exchange/positions/positions-messages";
 import { statementContract } from "@lockstep/domain/accounts/statement/statement-contract";
@@ -25,6 +26,7 @@ export const scenario = testKit({
   protocols: [
     protocol(accountsContract, accountsCodecs),
     protocol(exchangeContract, exchangeCodecs),
+    fork.protocol(),
     protocol(exchangeHistoryContract, exchangeHistoryCodecs),
     protocol(positionsContract, positionsCodecs),
     protocol(statementContract, statementCodecs),

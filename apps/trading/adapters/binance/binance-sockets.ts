@@ -1,4 +1,4 @@
-import { Server } from "node:http";
+import { http } from "@lockstep/gateway/http/node-http";
 import websocket from "@fastify/websocket";
 import type { FastifyPluginAsync, FastifyRequest } from "fastify";
 import type {} from "@lockstep/gateway/access/authentication-plugin"; // app.authenticator
@@ -31,7 +31,7 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
   await app.register(websocket, {
     options: {
       // The gateway's own WebSockets listen to the server and pass every upgrade to the router.
-      server: new Server(),
+      server: new http.Server(),
       maxPayload: limits.frameBytesMax,
       perMessageDeflate: false,
     },

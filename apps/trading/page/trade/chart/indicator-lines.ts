@@ -25,7 +25,7 @@ const RSI_LENGTH = 14;
 const RSI_HEIGHT = 0.3;
 
 /** Colours of the averages, by their place in the list. */
-const COLOURS = ["--accent", "--price-3", "--price-2"];
+const COLOURS = ["--price-1", "--price-3", "--price-2"];
 
 interface Line {
   readonly name: string;
