@@ -5,9 +5,9 @@ import { type Output, print, program } from "./bench/program.ts";
 import { type Sizes, sizesText } from "./bench/sizes.ts";
 import { PROJECT } from "./workplace.ts";
 
-// Each module adds its commands to the program. A fork has deleted those of the other products.
+// Each module adds its commands to the program. A fork has deleted those of the other products, and maybe FIX.
 const measures: Sizes = {};
-for (const product of ["trading", "demo", "theatre", "framework"]) {
+for (const product of ["trading", "trading/fix", "demo", "theatre", "framework"]) {
   if (!existsSync(join(PROJECT, `loadtest/${product}/commands.ts`))) continue;
   const { sizes } = (await import(`./${product}/commands.js`)) as { readonly sizes?: Sizes };
   Object.assign(measures, sizes);

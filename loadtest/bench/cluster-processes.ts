@@ -70,7 +70,7 @@ export const echoNode: NodeProgram = {
 };
 
 /** Program of nodes with the real services, but without writes to the disk. */
-export const logOffNode: NodeProgram = { ...echoNode, args: ["--exchange", "--log-off"] };
+export const logOffNode: NodeProgram = { ...echoNode, args: ["--exchange", "--latest", "--log-off"] };
 
 /** Program of nodes whose log `bareExchange` replays. */
 export const bareExchangeNode: NodeProgram = { ...echoNode, args: ["--exchange", "--latest"] };

@@ -35,10 +35,10 @@ export function withNodes(command: Command): Command {
 }
 
 /** Adds the options of the loads that run for a given time. */
-export function timed(command: Command): Command {
+export function timed(command: Command, measured: number = 10, warmup: number = 3): Command {
   return withNodes(command)
-    .option("--seconds <n>", "how long to measure", seconds, 10)
-    .option("--warmup-seconds <n>", "how long to warm up first", seconds, 3);
+    .option("--seconds <n>", "how long to measure", seconds, measured)
+    .option("--warmup-seconds <n>", "how long to warm up first", seconds, warmup);
 }
 
 export interface Output {

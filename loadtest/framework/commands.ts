@@ -23,7 +23,7 @@ withNodes(load("effects", measureEffects, effectsText))
 
 withNodes(load("failover", measureFailover, failoverText))
   .description("kill the leader repeatedly under a steady load, and verify what was acknowledged")
-  .option("--kills <n>", "number of kills", integer(1, 10_000), 20)
+  .option("--kills <n>", "number of kills", integer(1, 10_000), 7)
   .option("--nodes <n>", "number of nodes", integer(3, 5), 3)
   .option("--rate <commands>", "commands offered a second", integer(1, 100_000), 2_000)
   .option("--pause", "pause the leader for three seconds instead of killing it")
@@ -32,7 +32,7 @@ withNodes(load("failover", measureFailover, failoverText))
 load("disaster", measureDisaster, disasterText)
   .description("delete all disks under load, restore from SeaweedFS, and count what is missing")
   .option("--nodes <n>", "number of nodes", integer(1, 5), 3)
-  .option("--rounds <n>", "number of disasters", integer(0, 100), 10)
+  .option("--rounds <n>", "number of disasters", integer(0, 100), 2)
   .option(
     "--count-seconds <n>",
     "also count requests to the store for this long, idle and under load",

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { LongestPause, pausesText } from "../bench/watches/pauses.ts";
-import { pausesPath, readPauses, watchPausesFlag } from "../bench/watches/watched-pauses.ts";
+import { PAUSE_WATCH, pausesPath, readPauses } from "../bench/watches/watched-pauses.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "pauses-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -42,7 +42,9 @@ test("a process that is watched notes how long its event loop stood still", () =
     while (performance.now() < untilMs);
     setTimeout(() => {}, 600);
     console.log(process.pid);`;
-  const pid = execFileSync(process.execPath, [watchPausesFlag, "--eval", script], { cwd: directory });
+  const program = join(directory, "stall.mjs");
+  writeFileSync(program, script);
+  const pid = execFileSync(process.execPath, [PAUSE_WATCH, program], { cwd: directory });
   expect(readPauses(directory, Number(pid), 0, Infinity).turn!.ms).toBeGreaterThan(150);
 });
 

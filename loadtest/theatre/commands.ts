@@ -25,4 +25,4 @@ withNodes(load("onsale", measureOnsale, onsaleText))
     integer(1, 100),
     100,
   )
-  .option("--seconds <n>", "how long customers are admitted", seconds, 60);
+  .option("--seconds <n>", "how long customers are admitted", seconds, 50);

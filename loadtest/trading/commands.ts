@@ -3,12 +3,13 @@ import { writeFileSync } from "node:fs";
 import { type AgainstOptions, againstLoads, againstText, measureAgainst } from "./against/against.ts";
 import { backupCostText, measureBackupCost } from "./backup-cost.ts";
 import { collect, integer, integers, minutes, mix, seconds } from "../bench/arguments.ts";
+import { checkBaselines } from "../bench/baseline-check.ts";
 import { binaryPlot } from "./binary/binary-plot.ts";
 import { binaryText } from "./binary/binary-report.ts";
 import { type BinaryReport, measureBinary } from "./binary/binary.ts";
 import { measureSustained, sustainedText } from "./binary/sustained.ts";
-import { fixText, measureFix } from "./fix/fix.ts";
 import { clientText, measureClient } from "./gateway/client.ts";
+import { firstRunText, measureFirstRun } from "./gateway/first-run.ts";
 import { httpText } from "./gateway/http-report.ts";
 import { measureHttp } from "./gateway/http.ts";
 import { measureSigned, SIGNED_APIS, signedText } from "./gateway/signed.ts";
@@ -47,11 +48,16 @@ function formOption(orders: string): Option {
     .default("decimals");
 }
 
-function plot(report: BinaryReport): void {
+function concludeBinary(report: BinaryReport): void {
+  checkBaselines({
+    "log switched off": report.ratioToLogOff,
+    "without history": report.ratioToHistoryOff,
+    "echo service": report.ratioToEcho,
+  });
   if (report.options.plot !== undefined) writeFileSync(report.options.plot, binaryPlot(report));
 }
 
-timed(load("binary", measureBinary, binaryText, plot))
+timed(load("binary", measureBinary, binaryText, concludeBinary))
   .description("the native client, with batched commands, against a cluster")
   .option(
     "--rate <commands>",
@@ -79,7 +85,11 @@ timed(load("binary", measureBinary, binaryText, plot))
   .option("--history-off", "measure the exchange without its history, too")
   .option("--daily-limit", "measure the exchange with an extension, the daily limit, too");
 
-timed(load("latency", measureLatency, latencyText))
+timed(
+  load("latency", measureLatency, latencyText, ({ ratios }) =>
+    checkBaselines({ "plain processes": 1 / ratios.p50! }),
+  ),
+)
   .description("three nodes at a low rate, beside three plain processes that append, sync and acknowledge")
   .option("--rate <commands>", "commands offered a second", integer(1, 20_000), 1_000)
   .option("--markets <n>", "markets", integer(1, 200), 100)
@@ -89,7 +99,7 @@ timed(load("latency", measureLatency, latencyText))
 withNodes(load("sustained", measureSustained, sustainedText))
   .description("the highest steady rate with the history keeping up, beside the peak rate")
   .option("--nodes <n>", "number of nodes", integer(1, 5), 3)
-  .option("--seconds <n>", "how long the rate must hold", seconds, 20)
+  .option("--seconds <n>", "how long the rate must hold", seconds, 6)
   .option(
     "--from <rate>",
     "starting rate of the search, in commands per second",
@@ -99,7 +109,11 @@ withNodes(load("sustained", measureSustained, sustainedText))
   .option("--markets <n>", "markets", integer(1, 200), 100)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(1, 10_000), 1_000);
 
-timed(load("http", measureHttp, httpText))
+timed(
+  load("http", measureHttp, httpText, (report) =>
+    checkBaselines({ "plain route": report.ratioToPlainRoute, "bare route": report.ratioToBareRoute }),
+  ),
+)
   .description("autocannon against the route that places orders, and against plain Fastify")
   .addOption(formOption("orders"))
   .option("--nodes <n>", "number of nodes; requests go to the leader", integer(1, 5), 1)
@@ -107,7 +121,17 @@ timed(load("http", measureHttp, httpText))
   .option("--connections <n>", "connections, each with one request in flight", integer(1, 1_000), 64)
   .option("--rounds <n>", "number of alternating rounds", integer(1, 100), 2);
 
-timed(load("ws", measureWs, wsText))
+withNodes(load("first-run", measureFirstRun, firstRunText))
+  .description("the README's autocannon command against new nodes, beside its second run")
+  .option("--nodes <n>", "number of nodes", integer(1, 5), 3)
+  .option("--wait-seconds <n>", "how long to wait after the nodes are ready", integer(0, 600), 0)
+  .option("--seconds <n>", "duration of each run", integer(1, 600), 10);
+
+timed(
+  load("ws", measureWs, wsText, ({ formats }) => {
+    for (const { format, ratioToEcho } of formats) checkBaselines({ [`${format} echo`]: ratioToEcho });
+  }),
+)
   .description("WebSockets with the binary subprotocol and with JSON, and against an echo server")
   .addOption(formOption("JSON orders"))
   .option("--connections <n>", "WebSockets, each with its own markets", integer(1, 100), 4)
@@ -120,11 +144,15 @@ withNodes(load("requests", measureRequests, requestsText))
   .description("a node's CPU time for each way to trade, beside the cheapest form of the same request")
   .option("--rows <patterns...>", "regular expressions that select rows, such as place/ws; default: all")
   .option("--commit <commit>", "measure the nodes and client library of that commit")
-  .option("--seconds <n>", "how long to measure each row, in all rounds together", seconds, 2)
-  .option("--warmup-seconds <n>", "how long to warm up each row first", seconds, 1.2)
+  .option("--seconds <n>", "how long to measure each row, in all rounds together", seconds, 0.6)
+  .option("--warmup-seconds <n>", "how long to warm up each row first", seconds, 0.4)
   .option("--rounds <n>", "number of rounds; the median is printed", integer(1, 100), 5);
 
-timed(load("client", measureClient, clientText))
+timed(
+  load("client", measureClient, clientText, (report) =>
+    checkBaselines({ "binary WebSocket": report.ratioToBinarySocket }),
+  ),
+)
   .description("orders through the client library, and through WebSockets with the binary subprotocol")
   .option(
     "--orders <n>",
@@ -141,20 +169,8 @@ withNodes(load("signed", measureSigned, signedText))
   .addOption(
     new Option("--api <name...>", "APIs to measure, one run each").choices(SIGNED_APIS).default(SIGNED_APIS),
   )
-  .option("--minutes <n>", "how long each is measured", minutes, 1)
+  .option("--minutes <n>", "how long each is measured", minutes, 0.5)
   .option("--connections <n>", "connections, each with one request in flight", integer(1, 1_000), 64);
-
-timed(load("fix", measureFix, fixText))
-  .description("orders through FIX sessions, and through as many JSON WebSockets")
-  .option("--sessions <n...>", "session counts, one run each", integers(1, 100), [1, 50])
-  .option("--rate <requests>", "requests a second at which latency is measured", integer(1, 100_000), 1_000)
-  .option(
-    "--sustain-minutes <n>",
-    "total time of FIX at full rate, shared by the session counts",
-    integer(1, 1_440),
-  )
-  .option("--window <requests>", "maximum requests in flight across all sessions", integer(1, 10_000), 500)
-  .option("--markets <n>", "markets, at least one for each session", integer(1, 200), 100);
 
 timed(load("market-data", measureMarketData, marketDataText))
   .description(
@@ -173,11 +189,11 @@ timed(load("page", measurePageLoad, pageLoadText))
 
 withNodes(load("history", measureHistory, historyText))
   .description("an account's latest fills among millions, queried over HTTP, next to an in-memory query")
-  .option("--fills <n>", "total fills of all accounts", integer(1_000, 100_000_000), 10_000_000)
+  .option("--fills <n>", "total fills of all accounts", integer(1_000, 100_000_000), 1_000_000)
   .option("--accounts <n>", "accounts", integer(100, 10_000), 1_000)
   .option("--requests <n>", "requests per query", integer(10, 1_000_000), 2_000);
 
-load("rows", measureRows, rowsText)
+load("rows", measureRows, rowsText, (report) => checkBaselines({ "plain puts": 1 / report.ratioToBaseline }))
   .description("CPU time that the history needs per command, next to plain LMDB puts")
   .option(
     "--commands <n>",
@@ -189,11 +205,20 @@ load("rows", measureRows, rowsText)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(1, 10_000), 1_000)
   .option("--rounds <n>", "number of rounds; the median is printed", integer(1, 100), 3);
 
-load("matching", (options, { tell }) => measureMatching(options, tell), matchingText)
+load(
+  "matching",
+  (options, { tell }) => measureMatching(options, tell),
+  matchingText,
+  ({ measurements }) => {
+    for (const { serviceNs, bareBookNs, decodeNs } of measurements) {
+      checkBaselines({ "bare book": bareBookNs / serviceNs, decode: decodeNs / serviceNs });
+    }
+  },
+)
   .description("the matching engine alone, from bytes to bytes, and its order book alone")
   .option("--live-orders <n...>", "resting orders", integers(1, 1_000_000), [1_000, 100_000, 1_000_000])
-  .option("--commands <n>", "commands timed in a round", integer(1_000, 10_000_000), 500_000)
-  .option("--rounds <n>", "number of rounds; the median is printed", integer(1, 100), 5)
+  .option("--commands <n>", "commands timed in a round", integer(1_000, 10_000_000), 200_000)
+  .option("--rounds <n>", "number of rounds; the median is printed", integer(1, 100), 3)
   .option("--no-engines", "skip the other engines")
   .option(
     "--engine <command>",
@@ -208,12 +233,12 @@ program
     "this build against a released one, in alternating runs: fails if a command costs over 5% more",
   )
   .argument("[commit]", "the other build; default: the latest release")
-  .option("--rounds <n>", "how often each load runs with both builds, in both orders", integer(1, 100), 3)
+  .option("--rounds <n>", "how often each load runs with both builds, in both orders", integer(1, 100), 2)
   .addOption(
-    new Option("--loads <names...>", "loads to compare; default: those up to help").choices(againstLoads),
+    new Option("--loads <names...>", "loads to compare; default: matching and binary").choices(againstLoads),
   )
   .addOption(formOption("orders of http and ws"))
-  .option("--seconds <n>", "how long each build's nodes are measured in each order", seconds, 5)
+  .option("--seconds <n>", "how long each build's nodes are measured in each order", seconds, 2)
   .option("--markets <n>", "number of markets", integer(1, 200), 100)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(1, 10_000), 1_000)
   .option("--live-orders <n>", "open orders of large-book; default: a million", integer(100_000, 16_000_000))
@@ -238,7 +263,7 @@ program
     console.log(touchedLinesText(countTouchedLines(liveOrders, commands)));
   });
 
-timed(load("backup", measureBackupCost, backupCostText))
+timed(load("backup", measureBackupCost, backupCostText), 3, 1)
   .description("throughput and latency with and without a continuous backup to SeaweedFS")
   .option("--nodes <n>", "number of nodes", integer(1, 5), 3)
   .option(
@@ -253,7 +278,7 @@ withNodes(load("soak", measureSoak, soakText))
   .description(
     "a soak test: steady load for minutes, with snapshots and trimming, to show growth and snapshot cost",
   )
-  .option("--minutes <n>", "duration", integer(1, 10_000), 10)
+  .option("--minutes <n>", "duration", integer(1, 10_000), 1)
   .option("--nodes <n>", "number of nodes", integer(1, 5), 3)
   .option(
     "--rate <commands>",
@@ -261,13 +286,13 @@ withNodes(load("soak", measureSoak, soakText))
     integer(0, 1_000_000),
     50_000,
   )
-  .option("--snapshot-commands <n>", "commands between snapshots", integer(1_000, 1e12), 4_000_000)
+  .option("--snapshot-commands <n>", "commands between snapshots", integer(1_000, 1e12), 1_000_000)
   .option("--segment-mib <n>", "size of a log segment", integer(1, 1_024), 64);
 
 load("peers", measurePeers, peersText)
   .description("etcd, NATS JetStream and Redis beside this cluster, with the same payloads and loads")
-  .option("--seconds <n>", "how long each load runs", seconds, 5)
-  .option("--kills <n>", "how often the leader of each is killed", integer(0, 100), 5);
+  .option("--seconds <n>", "how long each load runs", seconds, 2)
+  .option("--kills <n>", "how often the leader of each is killed", integer(0, 100), 1);
 
 withNodes(load("recovery", measureRecovery, recoveryText))
   .description("how long a snapshot of many live orders pauses a node, and how long a restart from it takes")

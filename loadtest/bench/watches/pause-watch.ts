@@ -1,11 +1,13 @@
 import { appendFileSync } from "node:fs";
 import { PerformanceObserver } from "node:perf_hooks";
-import { isMainThread } from "node:worker_threads";
+import { pathToFileURL } from "node:url";
 import { PAUSE_MS_MIN, pausesPath, type WatchedPause } from "./watched-pauses.ts";
 
 /**
- * Notes the stalls of a node's event loop and its collections of garbage, in a file of its working directory. A node
- * loads this module by `--import`, before everything else. Its other threads load it too, without harm.
+ * Runs a node, and notes the stalls of its event loop and its collections of garbage in a file of its working directory.
+ * Under `--import`, the node would not load the bundle that users run.
+ *
+ *     node pause-watch.js PROGRAM [ARGUMENT…]
  */
 const TIMER_MS = 10;
 const WRITE_MS = 250;
@@ -15,7 +17,9 @@ const note = (kind: WatchedPause["kind"], startMs: number, ms: number): void => 
   if (ms >= PAUSE_MS_MIN) noted.push({ kind, atMs: performance.timeOrigin + startMs, ms });
 };
 
-if (isMainThread) watch();
+watch();
+process.argv.splice(1, 1);
+await import(pathToFileURL(process.argv[1]!).href);
 
 function watch(): void {
   let lastMs = performance.now();

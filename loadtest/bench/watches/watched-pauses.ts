@@ -11,8 +11,8 @@ export interface WatchedPause extends Pause {
   readonly kind: "turn" | "collection";
 }
 
-/** Flag of the runtime that makes a process note its pauses. */
-export const watchPausesFlag: string = `--import=${join(PROJECT, "loadtest/dist/bench/watches/pause-watch.js")}`;
+/** Makes a process note its pauses. It goes after the runtime's flags, before the program. */
+export const PAUSE_WATCH: string = join(PROJECT, "loadtest/dist/bench/watches/pause-watch.js");
 
 export function pausesPath(directory: string, pid: number): string {
   return join(directory, `pauses-${pid}`);

@@ -2,6 +2,8 @@ import { describeMachine, type Machine, machineLine } from "../../bench/machine.
 import { median } from "../../bench/median.ts";
 import { thousands } from "../../bench/report.ts";
 import { table } from "../../bench/table.ts";
+import { fixRound } from "../fix/fix-sessions.ts";
+import { webSockets } from "../gateway/sessions.ts";
 import { type Form, FORM_TEXTS } from "../orders/place-order.ts";
 import { PROJECT } from "../../workplace.ts";
 import { clientRound } from "./client-turns.ts";
@@ -9,7 +11,7 @@ import { engineRound } from "./engine-turns.ts";
 import { httpRound } from "./http-turns.ts";
 import { type IdleRound, idleRound } from "./idle-nodes.ts";
 import { nodeRound } from "./node-turns.ts";
-import { buildOf, hasClient, LAST_RELEASE } from "./released-build.ts";
+import { buildOf, LAST_RELEASE } from "./released-build.ts";
 import { socketRound } from "./socket-turns.ts";
 import { helpRound, startRound } from "./start-turns.ts";
 import { type Builds, inBothOrders, type Round } from "./turns.ts";
@@ -44,30 +46,17 @@ const loads: Readonly<Record<string, (builds: Builds, options: AgainstOptions) =
   steady: (builds, options) => nodeRound(builds, { ...options, nodes: 3, rate: 1_000, cost: "processor" }),
   client: clientRound,
   http: httpRound,
-  ws: (builds, options) => socketRound(builds, { ...options, protocol: "ws" }),
+  ws: (builds, options) => socketRound(builds, { ...options, protocol: webSockets }),
   start: startRound,
   help: helpRound,
-  fix: (builds, options) => socketRound(builds, { ...options, protocol: "fix" }),
+  fix: fixRound,
   partitions: (builds, options) =>
     nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "partition" }),
   "custom-field": (builds, options) =>
     nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "custom-field" }),
 };
 export const againstLoads: readonly string[] = [...Object.keys(loads), "idle", ...Object.keys(wholeRuns)];
-const DEFAULT_LOADS = [
-  "matching",
-  "binary",
-  "peak",
-  "latency",
-  "steady",
-  "client",
-  "http",
-  "ws",
-  "start",
-  "help",
-];
-/** Loads that need the client library or decimals, which came with the same release. */
-const LATER_LOADS = ["client", "http", "ws"];
+const DEFAULT_LOADS = ["matching", "binary"];
 
 export interface Comparison {
   readonly load: string;
@@ -97,10 +86,6 @@ export async function measureAgainst(
   const machine = describeMachine(PROJECT);
   const comparisons: Comparison[] = [];
   for (const name of options.loads ?? DEFAULT_LOADS) {
-    if (LATER_LOADS.includes(name) && options.loads === undefined && !hasClient(builds.released)) {
-      onProgress(`${commit} has neither client library nor decimals: ${name} is left out`);
-      continue;
-    }
     if (name === "idle") {
       comparisons.push(...(await compareIdle(builds, options.rounds, onProgress)));
       continue;

@@ -53,11 +53,6 @@ export async function buildOf(commit: string, onProgress: (what: string) => void
   return directory;
 }
 
-/** False for the first release, which has no client library. */
-export function hasClient(build: string): boolean {
-  return ["apps/client", "apps/trading/client"].some((folder) => existsSync(join(build, folder)));
-}
-
 async function commitId(commit: string): Promise<string> {
   const names = ["rev-parse", "--quiet", "--short=12", "--verify", `${commit}^{commit}`];
   try {

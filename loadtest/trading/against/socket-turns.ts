@@ -3,7 +3,7 @@ import { pause } from "@lockstep/test-kit/until";
 import { noAnswers } from "../../bench/closed-loops.ts";
 import { exchangeNode, exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
 import { usageDuring } from "../../bench/process-usage.ts";
-import { openSession, type SocketProtocol } from "../fix/fix.ts";
+import { openSession, type SessionProtocol } from "../gateway/sessions.ts";
 import type { Form } from "../orders/place-order.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { Workplace } from "../../workplace.ts";
@@ -16,7 +16,7 @@ const SESSIONS = 4;
 const WINDOW = 125;
 
 export interface SocketsLoad {
-  readonly protocol: SocketProtocol;
+  readonly protocol: SessionProtocol;
   readonly form: Form;
   readonly markets: number;
   readonly seconds: number;
@@ -38,7 +38,7 @@ async function nodeOf(build: string, load: SocketsLoad, workplace: Workplace): P
   const [port] = (await firstOfFreePorts(1, 1)) as [number];
   const cluster = await startCluster(workplace, 1, [], {
     ...exchangeNodeOf(build),
-    args: [...exchangeNode.args, ...(load.protocol === "fix" ? ["--fix-port", `${port}`] : [])],
+    args: [...exchangeNode.args, ...load.protocol.nodeFlags(port)],
   });
   const venue = await setUpVenue(cluster.client(), { markets: load.markets, accounts: SESSIONS });
   const answers = noAnswers();

@@ -57,7 +57,7 @@ const echo: Service = {
 };
 
 /** Batches kept for followers, behind the newest one that is applied. */
-const KEPT_BATCHES = 4_096;
+const KEPT_BATCHES = 256;
 
 /** Log that counts everything as durable at once, and soon drops it. */
 class SwitchedOffLog extends MemoryLog {
@@ -81,6 +81,7 @@ const running = await startNode({
   members: cluster,
   initToken: 1,
   services: () => (values.exchange === true ? bareExchange.services() : [echo]),
+  hasCompiledPart: values.exchange,
   ...(values.latest === true && { version: bareExchange.version, versions: bareExchange.versions ?? [] }),
   ...(log === undefined ? {} : { sharedLog: log.shared }),
   ...(values["log-off"] === true

@@ -28,7 +28,7 @@ import { type ProcessUsage, usageDuring } from "../../bench/process-usage.ts";
 import { measuredPeriod } from "../../bench/measured-period.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
 import { countedBetween, readTcpCounters } from "../../bench/watches/tcp-counters.ts";
-import { readPauses, watchPausesFlag } from "../../bench/watches/watched-pauses.ts";
+import { PAUSE_WATCH, readPauses } from "../../bench/watches/watched-pauses.ts";
 import type { Workplace } from "../../workplace.ts";
 
 export interface BinaryOptions {
@@ -193,7 +193,7 @@ async function measureExchange(
   options: BinaryOptions,
   tell: (what: string) => void,
 ): Promise<Measured> {
-  const flags = [watchPausesFlag, ...options.nodeFlags];
+  const flags = [...options.nodeFlags, PAUSE_WATCH];
   const cluster = await startCluster(workplace, options.nodes, flags, program);
   const client = cluster.client();
   try {
@@ -213,7 +213,7 @@ async function measureEcho(
   options: BinaryOptions,
   tell: (what: string) => void,
 ): Promise<BinaryMeasurement> {
-  const cluster = await startCluster(workplace, options.nodes, [watchPausesFlag], echoNode);
+  const cluster = await startCluster(workplace, options.nodes, [PAUSE_WATCH], echoNode);
   const client = cluster.client();
   try {
     tell("the same commands to a service that only echoes");

@@ -1,19 +1,14 @@
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
-import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
-import { type Answers, type LoopsMeasurement, measureLoops, noAnswers } from "../../bench/closed-loops.ts";
+import { type LoopsMeasurement, measureLoops, noAnswers } from "../../bench/closed-loops.ts";
 import { exchangeNode, startCluster } from "../../bench/cluster-processes.ts";
 import { machineLine } from "../../bench/machine.ts";
 import { latencyHeads, loopsCells, refusedLines, usageHeads } from "../../bench/report.ts";
 import { table } from "../../bench/table.ts";
-import { type OpenedVenue, setUpVenue, symbolOf } from "../orders/venue-setup.ts";
-import type { Form } from "../orders/place-order.ts";
-import { JsonFormat } from "../gateway/socket-frames.ts";
-import { SocketGenerator } from "../gateway/socket-generator.ts";
-import { drawLap } from "../orders/market-orders.ts";
-import { OrderFlow } from "../orders/order-flow.ts";
+import { setUpVenue } from "../orders/venue-setup.ts";
+import { openSession, type SessionTarget, webSockets } from "../gateway/sessions.ts";
 import { coreShareText, watchCoreShare } from "../../bench/watches/core-share.ts";
-import { FixGenerator, type FixLoad } from "./fix-generator.ts";
+import { fixSessions } from "./fix-sessions.ts";
 
 export interface FixOptions {
   readonly sessions: readonly number[];
@@ -50,10 +45,6 @@ export interface FixReport extends Report<FixOptions> {
   readonly comparisons: readonly FixComparison[];
 }
 
-/** Resting orders in each market: an account may have 10,000 open orders. */
-const LIVE_ORDERS = 50;
-const LAP_COMMANDS = 2_000;
-
 export async function measureFix(options: FixOptions, bench: Bench): Promise<FiguresOf<FixReport>> {
   const most = Math.max(...options.sessions);
   if (options.markets < most) {
@@ -85,13 +76,13 @@ async function measure(
 ): Promise<Measurement> {
   tell(`${protocol}: a new node, ${sessions} sessions`);
   const [port] = (await firstOfFreePorts(1, 1)) as [number];
-  const program = { ...exchangeNode, args: [...exchangeNode.args, "--fix-port", `${port}`] };
+  const program = { ...exchangeNode, args: [...exchangeNode.args, ...fixSessions.nodeFlags(port)] };
   const cluster = await startCluster(workplace, 1, options.nodeFlags, program);
   const venue = await setUpVenue(cluster.client(), { markets: options.markets, accounts: sessions });
   const answers = noAnswers();
   const window = Math.max(1, Math.floor(options.window / sessions));
   const target: SessionTarget = {
-    protocol: protocol === "webSocket" ? "ws" : "fix",
+    protocol: protocol === "webSocket" ? webSockets : fixSessions,
     url: cluster.urlOf(1),
     port,
     venue,
@@ -105,34 +96,6 @@ async function measure(
   const coreShare = await readCoreShare();
   await cluster.stop();
   return { ...measured, coreShare };
-}
-
-export type SocketProtocol = "fix" | "ws";
-
-/** Node and venue of a load, which has a session for each account. */
-interface SessionTarget extends Pick<FixLoad, "port" | "window" | "rate"> {
-  readonly protocol: SocketProtocol;
-  /** Form of a WebSocket's orders; by default integers, the stricter baseline for FIX. */
-  readonly form?: Form;
-  readonly url: string;
-  readonly venue: OpenedVenue;
-  readonly answers: Answers;
-}
-
-/** Opens a session with an account and markets of its own, because a FIX session trades for one account. */
-export function openSession(
-  { protocol, form = "integers", url, port, venue, window, rate, answers }: SessionTarget,
-  index: number,
-): Promise<FixGenerator | SocketGenerator> {
-  const accountId = venue.accountIds[index]!;
-  const own = { ...venue, accountIds: [accountId] };
-  const flow = new OrderFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), own, { index, of: venue.accountIds.length });
-  if (protocol === "fix") {
-    return FixGenerator.open({ port, window, rate, ...answers }, { accountId, flow, symbolOf });
-  }
-  const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
-  const socket = { url: `${url.replace("http", "ws")}/v1/ws`, headers, format: new JsonFormat(own, form) };
-  return SocketGenerator.open({ ...socket, isEcho: false, window, ...answers }, flow);
 }
 
 export function fixText({ machine, options, comparisons }: FixReport): string {

@@ -15,7 +15,7 @@ export function httpText(report: HttpReport): string {
     ...(behindGateways === undefined
       ? []
       : [[`with --gateways ${options.gateways}`, behindGateways] as const]),
-    ["Binance's route", binanceRoute],
+    ...(binanceRoute === undefined ? [] : [["Binance's route", binanceRoute] as const]),
     ["bare route", bareRoute],
     ["plain route", plainRoute],
   ];
@@ -56,7 +56,9 @@ export function httpText(report: HttpReport): string {
     `requests per second    ${thousands(exchange.requestsPerSecond)}`,
     `ratio to plain route   ${report.ratioToPlainRoute.toFixed(2)}`,
     `ratio to bare route    ${report.ratioToBareRoute.toFixed(2)}`,
-    `Binance's to its own   ${report.binanceRatio.toFixed(2)}`,
+    ...(report.binanceRatio === undefined
+      ? []
+      : [`Binance's to its own   ${report.binanceRatio.toFixed(2)}`]),
     `CPU time               ${httpCosts(report)}`,
     "",
     "CPU time of the server's main thread, which on a node also does everything else:",

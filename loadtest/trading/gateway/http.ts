@@ -12,6 +12,7 @@ import {
   PLACE_ORDER_URL,
   placeOrderBody,
 } from "../orders/place-order.ts";
+import { HAS_BINANCE } from "../requests/request-rows.ts";
 import { headers, type HttpMeasurement, posting, Target } from "../../bench/http-target.ts";
 import { READY, readyFacts } from "../../bench/server-ready.ts";
 import type { NodeProgram } from "@lockstep/test-kit/processes/node-program";
@@ -37,8 +38,8 @@ export interface HttpReport extends Report<HttpOptions> {
   readonly exchange: HttpMeasurement;
   /** The same orders for a cluster with gateway processes. */
   readonly behindGateways: HttpMeasurement | undefined;
-  /** The same orders in the form of Binance's API. */
-  readonly binanceRoute: HttpMeasurement;
+  /** The same orders in the form of Binance's API; undefined in a fork without it. */
+  readonly binanceRoute: HttpMeasurement | undefined;
   /** The same route with the gateway's plugins, without contract and cluster. */
   readonly bareRoute: HttpMeasurement;
   /** The same route of Fastify without any plugin. */
@@ -47,7 +48,7 @@ export interface HttpReport extends Report<HttpOptions> {
   readonly ratioToBareRoute: number;
   readonly ratioToPlainRoute: number;
   /** Requests per second of Binance's route, divided by those of the exchange's own. */
-  readonly binanceRatio: number;
+  readonly binanceRatio: number | undefined;
 }
 
 export async function measureHttp(
@@ -76,6 +77,11 @@ export async function measureHttp(
     ready: READY,
   });
   const binanceBodies = SIDES.map((sides) => sides.map((side) => binanceOrderBody("SHARE0-USD", side)));
+  const binance = HAS_BINANCE
+    ? new Target("Binance's route", pid, url + BINANCE_ORDER_URL, posting(binanceBodies, binanceHeaders))
+    : undefined;
+  const gateways =
+    behind && new Target("the gateways", behind.pid, behind.url + PLACE_ORDER_URL, posting(behind.bodies));
   const targets = [
     new Target(
       "the plain route",
@@ -85,10 +91,7 @@ export async function measureHttp(
     ),
     new Target("the bare route", bare.pid, readyFacts(bare.greeting).url + PLACE_ORDER_URL, posting(bodies)),
     new Target("the exchange", pid, url + PLACE_ORDER_URL, posting(bodies)),
-    new Target("Binance's route", pid, url + BINANCE_ORDER_URL, posting(binanceBodies, binanceHeaders)),
-    ...(behind === undefined
-      ? []
-      : [new Target("the gateways", behind.pid, behind.url + PLACE_ORDER_URL, posting(behind.bodies))]),
+    ...[binance, gateways].filter((target) => target !== undefined),
   ];
   tell(`warming up for ${options.warmupSeconds} s each`);
   for (const target of targets) await target.run(options.connections, options.warmupSeconds);
@@ -99,19 +102,18 @@ export async function measureHttp(
       await target.run(options.connections, options.seconds / options.rounds);
     }
   }
-  const [plainRoute, bareRoute, exchange, binanceRoute, behindGateways] = targets.map((target) =>
-    target.measurement(options.connections),
-  );
+  const [plainRoute, bareRoute, exchange] = targets.map((target) => target.measurement(options.connections));
+  const binanceRoute = binance?.measurement(options.connections);
   return {
     diskSyncUs,
     exchange,
-    behindGateways,
+    behindGateways: gateways?.measurement(options.connections),
     binanceRoute,
     bareRoute,
     plainRoute,
     ratioToBareRoute: exchange.requestsPerSecond / bareRoute.requestsPerSecond,
     ratioToPlainRoute: exchange.requestsPerSecond / plainRoute.requestsPerSecond,
-    binanceRatio: binanceRoute.requestsPerSecond / exchange.requestsPerSecond,
+    binanceRatio: binanceRoute && binanceRoute.requestsPerSecond / exchange.requestsPerSecond,
   };
 }
 

@@ -13,11 +13,12 @@ import {
   placeOrderBody,
 } from "../orders/place-order.ts";
 import { type OpenedVenue, setUpVenue } from "../orders/venue-setup.ts";
+import { HAS_BINANCE } from "../requests/request-rows.ts";
 import { coreShareText, watchCoreShare } from "../../bench/watches/core-share.ts";
 import { type Progress, progressTable, ProgressWatch } from "../../bench/watches/progress-watch.ts";
 
-export const SIGNED_APIS = ["http", "binance"] as const;
-export type SignedApi = (typeof SIGNED_APIS)[number];
+export type SignedApi = "http" | "binance";
+export const SIGNED_APIS: readonly SignedApi[] = HAS_BINANCE ? ["http", "binance"] : ["http"];
 
 export interface SignedOptions {
   readonly api: readonly SignedApi[];

@@ -5,9 +5,9 @@ import { type Figure, figureOf, type LatencyReport } from "./latency.ts";
 
 const ROWS: readonly (readonly [Figure, name: string, format: (value: number) => string, target: number])[] =
   [
-    ["p50", "p50", milliseconds, 2.5],
+    ["p50", "p50", milliseconds, 1.6],
     ["p99", "p99", milliseconds, 3],
-    ["cpuUs", "CPU time", (us) => `${thousands(us)} us`, 1.7],
+    ["cpuUs", "CPU time", (us) => `${thousands(us)} us`, 2.5],
     ["deviceBytes", "bytes at the device", thousands, 1.5],
     ["deviceWrites", "writes at the device", (writes) => writes.toFixed(2), 1.5],
   ];

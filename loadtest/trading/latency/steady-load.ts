@@ -51,7 +51,12 @@ export async function measureSteadyLoad(
   const dueAtMs: number[] = [];
   let sent = 0;
   let answered = 0;
-  target.onAnswer = () => latency.record((performance.now() - dueAtMs[answered++]) * 1_000, 1);
+  /** Earlier commands have waited for the sync of the file system with which the measurement begins. */
+  let firstMeasured = Infinity;
+  target.onAnswer = () => {
+    if (answered >= firstMeasured) latency.record((performance.now() - dueAtMs[answered]) * 1_000, 1);
+    answered++;
+  };
   const startMs = performance.now();
   const timer = setInterval(() => {
     const nowMs = performance.now();
@@ -64,7 +69,7 @@ export async function measureSteadyLoad(
   let answeredBefore = 0;
   const device = await deviceWritesDuring(target.directory, async () => {
     answeredBefore = answered;
-    latency.reset();
+    firstMeasured = dueAtMs.length;
     const { usages } = await usageDuring(target.pids, () => measuredPeriod(seconds, () => answered));
     const commands = answered - answeredBefore;
     const cpuUsByServer = usages.flatMap((usage) => (usage ? [(usage.cpuSeconds * 1e6) / commands] : []));

@@ -1,7 +1,7 @@
-import { toBotOrderId } from "@lockstep/binance/orders/order-ids";
 import { decimalPrice, type Form, FORMS, orderTerms } from "../orders/place-order.ts";
 import { REFERENCE_PRICE_TICKS } from "../orders/market-orders.ts";
 import { symbolOf } from "../orders/venue-setup.ts";
+import { binanceCalls } from "./binance-calls.ts";
 
 /** One way to send one request. */
 export interface RequestRow {
@@ -30,6 +30,13 @@ export interface Call {
   /** Text that every right answer contains. */
   readonly expected: string;
 }
+
+/** Makes the requests in an adapter's form. @param bidTicks price of the orders */
+export type AdapterCalls = (bidTicks: number) => Readonly<Partial<Record<Request, Call>>>;
+
+const ADAPTERS: Readonly<Partial<Record<"binance", AdapterCalls>>> = { binance: binanceCalls };
+/** False in a fork that has left it out. */
+export const HAS_BINANCE: boolean = "binance" in ADAPTERS;
 
 export const REQUEST_ROWS: readonly RequestRow[] = [
   ...overHttp("place"),
@@ -60,7 +67,7 @@ export function nameOf({ request, transport, variant, form }: RequestRow): strin
 }
 
 export function callOf({ request, variant, form }: RequestRow): Call {
-  if (form === "binance") return BINANCE_CALLS[request]!;
+  if (form === "binance") return ADAPTERS[form]!(BID_TICKS)[request]!;
   const either = <Value>(decimals: Value, integers: Value): Value =>
     form === "decimals" ? decimals : integers;
   const decimals = either({ decimals: true }, {});
@@ -112,31 +119,6 @@ export function callOf({ request, variant, form }: RequestRow): Call {
   return calls[request];
 }
 
-const symbol = symbolOf(0).replace("-", "");
-const BINANCE_CALLS: Readonly<Partial<Record<Request, Call>>> = {
-  place: {
-    method: "POST",
-    path: "/api/v3/order",
-    fields: () => ({
-      symbol,
-      side: "BUY",
-      type: "LIMIT",
-      timeInForce: "IOC",
-      price: decimalPrice(BID_TICKS),
-      quantity: 1,
-    }),
-    expected: '"status":"EXPIRED"',
-  },
-  cancel: {
-    method: "DELETE",
-    path: "/api/v3/order",
-    fields: ({ orderId }) => ({ symbol, orderId: toBotOrderId(orderId) }),
-    expected: '"status":"CANCELED"',
-  },
-  book: { method: "GET", path: "/api/v3/depth", fields: () => ({ symbol }), expected: '"bids":[[' },
-  balances: { method: "GET", path: "/api/v3/account", fields: () => ({}), expected: '"asset":"USD"' },
-};
-
 function inBothForms(
   request: Request,
   transport: RequestRow["transport"],
@@ -146,5 +128,6 @@ function inBothForms(
 }
 
 function overHttp(request: Request): RequestRow[] {
-  return [...inBothForms(request, "http"), { request, transport: "http", form: "binance" }];
+  const own = inBothForms(request, "http");
+  return HAS_BINANCE ? [...own, { request, transport: "http", form: "binance" }] : own;
 }

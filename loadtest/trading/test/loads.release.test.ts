@@ -3,14 +3,14 @@ import { reportOf } from "../../bench/bench.ts";
 import { measureBinary } from "../binary/binary.ts";
 import { binaryPlot } from "../binary/binary-plot.ts";
 import { clientText, measureClient } from "../gateway/client.ts";
-import { measureSigned, signedText } from "../gateway/signed.ts";
+import { measureSigned, SIGNED_APIS, signedText } from "../gateway/signed.ts";
+import { firstRunText, measureFirstRun } from "../gateway/first-run.ts";
 import { measureHttp } from "../gateway/http.ts";
 import { measureLatency } from "../latency/latency.ts";
 import { latencyText } from "../latency/latency-report.ts";
 import { marketDataText } from "../market-data/market-data-report.ts";
 import { measureMarketData } from "../market-data/market-data.ts";
 import { FORMS } from "../orders/place-order.ts";
-import { fixText, measureFix } from "../fix/fix.ts";
 import { wsText } from "../gateway/ws-report.ts";
 import { httpText } from "../gateway/http-report.ts";
 import { binaryText } from "../binary/binary-report.ts";
@@ -112,18 +112,6 @@ test("every way to trade gets the answer that its row expects", async () => {
   expect(requestsText(report)).toMatch(/place\/cluster\/follower\/decimals +\d/);
 });
 
-test("the FIX load, beside as many WebSockets with the same orders", async () => {
-  const options = { ...short, markets: 5, sessions: [3], window: 60, rate: 200 };
-  const report = await reportOf(measureFix, options, quiet);
-  for (const { fix, pacedFix, webSocket, webSocketAfter } of report.comparisons) {
-    for (const measured of [fix, pacedFix, webSocket, webSocketAfter]) {
-      expect(measured.refused).toEqual({});
-      expect(measured.commands).toBeGreaterThan(0);
-    }
-  }
-  expect(fixText(report)).toContain("3 sessions: ratio to WebSockets");
-});
-
 test.for(FORMS)("every subscriber to market data in %s has the right book in the end", async (form) => {
   const options = { ...short, ...venue, form, subscribers: [20], rate: 2_000, intervalMs: 50 };
   const report = await reportOf(measureMarketData, options, quiet);
@@ -149,12 +137,20 @@ test("the client library's load runs for a number of orders, in the core", async
   expect(clientText(report)).toContain("ratio to the binary WebSocket");
 });
 
-test("signed orders of both APIs are taken, and run in the core", async () => {
-  const options = { api: ["http", "binance"] as const, minutes: 0.02, connections: 8, nodeFlags: [] };
+test("signed orders of every API are taken, and run in the core", async () => {
+  const options = { api: SIGNED_APIS, minutes: 0.02, connections: 8, nodeFlags: [] };
   const report = await reportOf(measureSigned, options, quiet);
   for (const { refused, coreShare } of report.measurements) {
     expect(refused).toEqual({});
     expect(coreShare).toBeGreaterThan(0.95);
   }
   expect(signedText(report)).toContain("node MiB");
+});
+
+test("the autocannon command that a new node prints runs twice", async () => {
+  const options = { nodes: 1, waitSeconds: 0, seconds: 1, nodeFlags: [] };
+  const report = await reportOf(measureFirstRun, options, quiet);
+  expect([report.first.failed, report.second.failed]).toEqual([0, 0]);
+  expect(report.second.slowestSecond).toBeGreaterThan(0);
+  expect(firstRunText(report)).toContain("second run");
 });
