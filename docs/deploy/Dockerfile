@@ -4,7 +4,7 @@ WORKDIR /lockstep
 # Only the sources that Dockerfile.dockerignore lists.
 COPY . .
 RUN npm ci && npm run build
-RUN node apps/framework/tools/dist/packaging/write-image.js /image
+RUN node apps/framework/tools/dist/image/write-image.js /image
 
 FROM node:24-bookworm-slim
 ARG BUILD=unknown

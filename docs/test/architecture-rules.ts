@@ -6,7 +6,7 @@ import {
   type Span,
   Visitor,
 } from "oxc-parser";
-import { entryPointTable } from "../../apps/framework/tools/packaging/entry-points.ts";
+import { entryPointTable } from "../../apps/framework/tools/entry-points.ts";
 
 /**
  * The libraries that each package may import, as docs/internals/architecture.md lists them; the first rule whose folder a file is in

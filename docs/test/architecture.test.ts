@@ -1,9 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { layerOf } from "../../apps/framework/tools/layers.ts";
+import { optionsOf, type Plan, planOf } from "../../apps/framework/tools/fork/plan.ts";
+import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
+import { withoutNames } from "../../apps/framework/tools/fork/sources.ts";
+import { isInside, layerOf, layers, options, products } from "../../apps/framework/tools/layers.ts";
 import { violations } from "./architecture-rules.ts";
-import { cyclesOf, importedInternals, layerViolation, readDependencies } from "./import-graph.ts";
+import { cyclesOf, importedInternals, isManifest, layerViolation, readDependencies } from "./import-graph.ts";
 
 const skipped = /(^|\/)(node_modules|dist|test)\//;
 const files = ["domain", "cluster", "gateway", "loadtest", "apps"]
@@ -16,6 +19,16 @@ const files = ["domain", "cluster", "gateway", "loadtest", "apps"]
 test("every file keeps to the import table and calls nothing that is banned", () => {
   expect(files.length).toBeGreaterThan(5);
   expect(files.flatMap((file) => violations(file, readFileSync(file, "utf8")))).toEqual([]);
+});
+
+test("whatever replays a stored log compares it with what was recorded", () => {
+  const importsReplay = /import \{[^}]*\breplay\b[^}]*\} from "[^"]*\/replay(\.ts)?"/;
+  expect(files.filter((path) => importsReplay.test(readFileSync(path, "utf8"))).sort()).toEqual([
+    "apps/framework/testing/variants/repeated.ts", // It compares with the scenario's first run.
+    "cluster/consistency/replay-comparison.ts",
+    "cluster/node/node-recovery.ts", // NodeAnswers gives each of its batches to the comparison.
+    "cluster/state-machine/retired-past.ts", // It only asks whether the replay halts.
+  ]);
 });
 
 test("no node takes the first page of assets, markets or balances for the whole list", () => {
@@ -31,6 +44,54 @@ describe("layers", () => {
   test("every file, test, project and manifest keeps to the dependency rule of apps/framework/tools/layers.ts", () => {
     expect(dependencies.length).toBeGreaterThan(3_000);
     expect(dependencies.flatMap((each) => layerViolation(each) ?? [])).toEqual([]);
+  });
+
+  test.each(Object.keys(products))("no choice of keep %s leaves an import of a deleted file", (product) => {
+    const plans = plansOf(product);
+    expect(plans.length).toBeGreaterThanOrEqual(4);
+    const imports = dependencies.filter(({ from }) => !isManifest(from));
+    const paths = [...new Set(imports.flatMap(({ from, to }) => [from, to]))];
+    for (const { without, gone } of plans) {
+      const folders = gone.flatMap((layer) => layer.folders);
+      const endings = without.flatMap((option) => options[option].ending ?? []);
+      const deleted = new Set(
+        paths.filter(
+          (path) =>
+            folders.some((folder) => isInside(path, folder)) ||
+            endings.some((ending) => path.endsWith(ending)),
+        ),
+      );
+      const broken = imports
+        .filter(({ from, to }) => deleted.has(to) && !deleted.has(from))
+        .filter(({ from, to }) => !layerOf(to)?.listed?.files.includes(from));
+      expect(broken, `without ${without.join()}`).toEqual([]);
+    }
+  });
+
+  test("the files that list an optional layer neither import nor use it once keep has edited them", () => {
+    const left = layers.flatMap((layer) => {
+      const { names = [], files: listing = [] } = layer.listed ?? {};
+      return listing.filter(existsSync).flatMap((file) => {
+        const edited = withoutNames(readFileSync(file, "utf8"), names);
+        const imported = readDependencies([file], () => edited).filter(({ to }) => layerOf(to) === layer);
+        const code = edited.replaceAll(/"[^"\n]*"|`[^`]*`|\/\/.*|\/\*[^]*?\*\//g, "");
+        const used = names.filter((name) => new RegExp(`\\b${name}\\b`).test(code));
+        return [...imported.map(({ to }) => to), ...used].map((each) => `${file}: ${each}`);
+      });
+    });
+    expect(left).toEqual([]);
+  });
+
+  test("no other layer imports a library that goes with an optional one", () => {
+    const owners = layers.filter(({ libraries, folders }) => libraries && existsSync(folders[0]));
+    const strays = repositoryFiles(".", "*.ts", "*.tsx").flatMap((file) => {
+      const others = owners.filter((layer) => layer !== layerOf(file)).flatMap((layer) => layer.libraries!);
+      const source = others.length === 0 ? "" : readFileSync(file, "utf8");
+      return others
+        .filter((name) => new RegExp(`(from |\\()"${name}["/]`).test(source))
+        .map((name) => `${file}: ${name}`);
+    });
+    expect(strays).toEqual([]);
   });
 
   test("products import only the listed internals of the framework, and the list only shrinks", () => {
@@ -104,6 +165,8 @@ describe("layers", () => {
     ["apps/exchange/application.ts", "apps/deprecated/cli/markets.ts", false],
     ["domain/exchange/exchange-service.ts", "domain/exchange/deprecated/orders.ts", false],
     ["apps/examples/atm/application.ts", "apps/examples/betting/application.ts", false],
+    ["apps/framework/host/test/node.test.ts", "apps/framework/host/features/bank/sepa.ts", false],
+    ["loadtest/trading/gateway/ws.ts", "loadtest/trading/fix/fix.ts", false],
     ["cluster/test/node.test.ts", "apps/framework/testing/until.ts", true],
     ["apps/coffee-shop/application.ts", "apps/trading/feature.ts", true],
     ["apps/trading/application.ts", "apps/trading/adapters/fix/feature.ts", true],
@@ -119,6 +182,31 @@ describe("layers", () => {
     expect(cyclesOf([step("a", "b"), step("b", "c"), step("c", "a")])).toEqual(["a > b > c > a"]);
     expect(cyclesOf([step("a", "b"), step("b", "c"), step("c", "a", false)])).toEqual([]);
   });
+});
+
+/** Lists every combination of options that `keep` accepts. */
+function plansOf(product: string): Plan[] {
+  const subsets = optionsOf(product).reduce<string[][]>(
+    (all, option) => [...all, ...all.map((each) => [...each, option])],
+    [[]],
+  );
+  return subsets.flatMap((without) => {
+    try {
+      return planOf(product, without);
+    } catch (error) {
+      if ((error as { code?: string }).code === "STILL_USED") return [];
+      throw error;
+    }
+  });
+}
+
+test("every test that npm run test:product names exists", () => {
+  const named = Object.values(products).flatMap(({ application, tests }) =>
+    existsSync(application) ? tests : [],
+  );
+  expect(named.length).toBeGreaterThan(0);
+  // A pattern is for the tests that a fork adds.
+  expect(named.filter((path) => !existsSync(path.includes("*") ? dirname(path) : path))).toEqual([]);
 });
 
 test("every built file that a plain script imports has a source", () => {

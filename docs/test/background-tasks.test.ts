@@ -32,7 +32,8 @@ const REPORTED: Readonly<Record<string, string>> = {
 const EXEMPT: Readonly<Record<string, string>> = {
   "a caller gets the error": "time-machine worker-pool",
   "the node ends, or loses its leader": "process-ports jetstream-log",
-  "it is no part of a node": "demo-program signals local-cluster",
+  "it is no part of a node": "demo-program signals local-cluster start-waits",
+  "it logs its failure, and the stream keeps taking events": "jet-stream",
 };
 
 test("the manual lists every background task", () => {

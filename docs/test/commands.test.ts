@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { entryPointTable } from "../../apps/framework/tools/packaging/entry-points.ts";
+import { entryPointTable } from "../../apps/framework/tools/entry-points.ts";
 import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
 
 const pages = repositoryFiles(".", "*.md");

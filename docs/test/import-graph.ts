@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { parseSync } from "oxc-parser";
-import { ADAPTERS, layerOf } from "../../apps/framework/tools/layers.ts";
+import { layerOf } from "../../apps/framework/tools/layers.ts";
 import { repositoryFiles } from "../../apps/framework/tools/fork/repository-files.ts";
-import { entryPointTable } from "../../apps/framework/tools/packaging/entry-points.ts";
+import { entryPointTable } from "../../apps/framework/tools/entry-points.ts";
 
 /** A file's use of another file or folder of the repository. */
 export interface Dependency {
@@ -18,14 +18,21 @@ const FOR_TESTS = /(^|\/)test\/|(?<!^apps\/framework)\/testing\/|(^|\/)(package|
 /** The one example that calls another. */
 const CALLED_EXAMPLES: Readonly<Record<string, string>> = { atm: "account" };
 
-/** Lists all dependencies between the repository's files, also those of tests, projects and manifests. */
-export function readDependencies(): Dependency[] {
+/**
+ * Lists all dependencies between the repository's files, also those of tests, projects and manifests.
+ *
+ * @param importers all files by default
+ */
+export function readDependencies(
+  importers?: readonly string[],
+  read: (path: string) => string = (path) => readFileSync(path, "utf8"),
+): Dependency[] {
   const files = repositoryFiles(".");
   const manifests = files.filter((path) => path.endsWith("/package.json"));
   const folders = new Map(manifests.map((path) => [nameIn(path), posix.dirname(path)]));
   const known = new Set(files);
-  return files.flatMap((from) =>
-    specifiersOf(from).flatMap(({ specifier, isLoaded }) => {
+  return (importers ?? files).flatMap((from) =>
+    specifiersOf(from, read).flatMap(({ specifier, isLoaded }) => {
       const [, name = "", inner = ""] = /^(@lockstep\/[^/]+)(.*)$/.exec(scoped(specifier)) ?? [];
       if (!specifier.startsWith(".") && !folders.has(name)) return [];
       const path = posix.join(folders.get(name) ?? posix.dirname(from), name === "" ? specifier : inner);
@@ -43,16 +50,19 @@ function scoped(specifier: string): string {
 const nameIn = (manifest: string): string =>
   (JSON.parse(readFileSync(manifest, "utf8")) as { name: string }).name;
 
-function specifiersOf(path: string): { readonly specifier: string; readonly isLoaded: boolean }[] {
+function specifiersOf(
+  path: string,
+  read: (path: string) => string,
+): { readonly specifier: string; readonly isLoaded: boolean }[] {
   const named = (pattern: RegExp): ReturnType<typeof specifiersOf> =>
-    [...readFileSync(path, "utf8").matchAll(pattern)].map(([, specifier]) => ({
+    [...read(path).matchAll(pattern)].map(([, specifier]) => ({
       specifier,
       isLoaded: false,
     }));
   if (/\/tsconfig[\w.]*\.json$/.test(path)) return named(/"path": "([^"]+)"/g);
   if (path.endsWith("/package.json")) return named(/"(@lockstep\/[^"]+)":/g);
   if (!/\.(tsx?|mjs)$/.test(path)) return [];
-  const source = readFileSync(path, "utf8");
+  const source = read(path);
   const { staticImports, staticExports, dynamicImports } = parseSync(path, source).module;
   // `import { type A }` still loads its module; only `import type` is erased.
   const isLoaded = (start: number): boolean =>
@@ -89,14 +99,18 @@ function mayUse(from: string, to: string): boolean {
   if (own === undefined || other === undefined) return true;
   if (own.name === "examples" && other === own) return isOwnOrCalled(exampleOf(from), exampleOf(to));
   if (other === own || own.uses.includes(other.name)) return true;
+  if (other.listed?.files.includes(from)) return true;
   // The load tests of all products are one project, whose references `keep` prunes.
   if (/^loadtest\/(tsconfig|package)\.json$/.test(from)) return true;
   if (!FOR_TESTS.test(from)) return false;
-  // A test may also use what every fork has, and the rest of its own product, except that each adapter can be deleted alone.
-  return (
-    other.of === undefined || own.of === "demo" || (other.of === own.of && !ADAPTERS.includes(other.name))
-  );
+  if (own.of === "demo") return true;
+  // A test may also use what every fork has, and the rest of its own product, unless an option deletes that alone.
+  const isKeptWithIt = other.option === undefined || other.option === own.option || isManifest(from);
+  return isKeptWithIt && (other.of === undefined || other.of === own.of);
 }
+
+/** True for the files whose references `keep` prunes. */
+export const isManifest = (path: string): boolean => /(^|\/)(package|tsconfig[\w.]*)\.json$/.test(path);
 
 const exampleOf = (path: string): string => path.split("/")[2];
 

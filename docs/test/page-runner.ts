@@ -118,10 +118,11 @@ export class PageRunner {
     if (server.exitCode !== null) throw new Error(`${line} has ended:\n${output}`);
   }
 
-  /** Replaces each `-` line by the `+` line after it. */
+  /** Replaces each `-` line by the `+` lines after it. Imports at the top of the block go to the top of the file. */
   private edit({ text, file, line }: Snippet): void {
     const path = join(this.directories[1], file!);
-    let source = readFileSync(path, "utf8");
+    const [imports] = /^(?:\+import .*\n)*/.exec(text)!;
+    let source = imports.replaceAll("+import", "import") + readFileSync(path, "utf8");
     for (const [, before, after] of text.matchAll(/^- *(\S.*)\n\+ *(\S.*(?:\n\+.*)*)$/gm)) {
       if (!source.includes(before!)) throw new Error(`line ${line}: ${file} does not have ${before}`);
       source = source.replace(before!, () => after!.replaceAll("\n+", "\n"));
