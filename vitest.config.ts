@@ -1,4 +1,4 @@
-import { accessSync, constants, mkdtempSync, rmSync, statfsSync } from "node:fs";
+import { accessSync, constants, mkdtempSync, readdirSync, rmSync, statfsSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
@@ -8,6 +8,7 @@ import { CostReporter } from "./apps/framework/testing/test/cost-reporter.ts";
 import { FailureReporter } from "./apps/framework/testing/test/failure-reporter.ts";
 import { LongestFirst } from "./apps/framework/testing/test/longest-first.ts";
 import { SkipReporter } from "./apps/framework/testing/test/skip-reporter.ts";
+import { layerOf, products } from "./apps/framework/tools/layers.ts";
 import { oldPathsPlugin } from "./apps/framework/web/old-paths-plugin.ts";
 
 const TIERS = ["fast", "thorough", "slow", "release"] as const;
@@ -25,7 +26,7 @@ export default defineConfig(({ mode }) => {
     ssr: { resolve: { conditions: ["source"] } },
     resolve: { conditions: ["source"] },
     test: {
-      include: tiers.map(filesOf),
+      include: mode === "product" ? productFiles() : tiers.map(filesOf),
       exclude: [
         "**/dist/**",
         "**/node_modules/**",
@@ -81,6 +82,16 @@ function tiersOf(mode: string): readonly Tier[] {
 
 function filesOf(tier: Tier): string {
   return tier === "fast" ? "**/test/**/*.test.ts" : `**/test/**/*.${tier}.test.ts`;
+}
+
+/** Lists the tests of the products' rules, and the fast tests of the folders that a fork has added to `apps`. */
+function productFiles(): string[] {
+  const own = readdirSync(join(import.meta.dirname, "apps"), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && layerOf(`apps/${entry.name}`) === undefined)
+    .map(({ name }) => `apps/${name}`);
+  return [...Object.values(products).flatMap(({ tests }) => tests), ...own].map((path) =>
+    path.endsWith(".ts") ? path : `${path}/**/test/**/+([^.]).test.ts`,
+  );
 }
 
 /** For all that tests write, and what they share; gone at the end of the run. */
