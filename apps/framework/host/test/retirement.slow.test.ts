@@ -128,10 +128,11 @@ test("a build without the old branch runs after the retirement, through a restar
   use(retired);
   for (const nodeId of cluster.nodeIds) await restart(nodeId);
   await post("referral/charge");
-  const [lost] = await cluster.followers();
-  await cluster.kill(lost!);
-  rmSync(cluster.directoryOf(lost!), { recursive: true });
-  await cluster.startNodes(lost!);
+  // `replay` reads node 1, which must keep its old log whoever leads.
+  await cluster.makeLeader(1);
+  await cluster.kill(2);
+  rmSync(cluster.directoryOf(2), { recursive: true });
+  await cluster.startNodes(2);
   for (const nodeId of cluster.nodeIds) await expectWholePast(cluster, nodeId, 40);
   expect(await cli("replay")).toContain("the log before it needs a retired version");
   expect(await cli("replay", "--to", "10")).toContain("this build has retired it");
