@@ -52,7 +52,7 @@ test("the fork's changes, as the products' READMEs print them, wait for the fork
     const page = readFileSync(`domain/${product}/README.md`, "utf8");
     await reader.follow(/^## Change it in a fork$[^]*?(?=^## |(?![^]))/m.exec(page)![0]);
   }
-  await shell(`npx tsc -b apps/exchange && git add -A && ${GIT} commit -qm Fork`);
+  await shell(`npx tsc -b && git add -A && ${GIT} commit -qm Fork`);
   const tests = await shell(
     "REQUIRE_CORE= npx vitest run --mode fast apps/trading/test/fork apps/theatre/test/fork --maxWorkers 1",
   );

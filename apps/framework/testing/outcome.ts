@@ -93,13 +93,14 @@ export class Outcome<Types extends MessageTypes, Replies extends string> {
 
   /** Expects no event with this name; without a name, no event at all. */
   expectNo(name?: NameIn<Types, "events">): this {
-    const found = this.events.filter(({ template }) => name === undefined || template === name);
+    const found = name === undefined ? this.events : this.all(name);
     if (found.length === 0) return this;
     throw this.mismatch(`no ${name ?? "events"}`);
   }
 
-  /** Returns the events with this name. */
+  /** Returns the events with this name. @throws ScenarioError for a name that no event has, which would always find none */
   all<Name extends NameIn<Types, "events">>(name: Name): Tagged<Types, "events", Name>[] {
+    if (!this.vocabulary.hasEvent(name)) throw new ScenarioError(`no contract here has an event ${name}`);
     return this.events.filter(({ template }) => template === name) as Tagged<Types, "events", Name>[];
   }
 

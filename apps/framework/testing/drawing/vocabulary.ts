@@ -40,6 +40,10 @@ export class Vocabulary {
     throw new ScenarioError(`no contract here has a ${name}`);
   }
 
+  hasEvent(name: string): boolean {
+    return this.protocols.some((protocol) => protocol.named(name)?.kind === "event");
+  }
+
   /** True if exactly one contract has the name. */
   isClear(name: string): boolean {
     return this.protocols.filter((protocol) => protocol.named(name) !== undefined).length === 1;

@@ -179,6 +179,14 @@ test("contracts without types take any name, which is looked up when it is said"
   });
 });
 
+test.for(["BalanceChange", "AccountOpened"])("expecting no %s fails, as no event has that name", (name) => {
+  const untyped = testKit({ ...withAccounts(), protocols: [accounts as Protocol] });
+  untyped(({ when }) => {
+    const outcome = when(operator, "CreateAsset", { code: "USD", decimals: 2 });
+    expect(() => outcome.expectNo(name)).toThrow(`no contract here has an event ${name}`);
+  });
+});
+
 test("names and fields are those of the contract, for the compiler too", () => {
   scenario(({ given, when, answer }) => {
     const neverRun = (): void => {
