@@ -79,6 +79,7 @@ test(
     const twice = await pay("twice");
     await expect.poll(() => statusOf(twice)).toBe("posted");
     await expect.poll(() => [...provider.taken.values()].filter((amount) => amount === 0).length).toBe(1);
+    await expect.poll(due).toBe(0);
     stop();
   },
 );
