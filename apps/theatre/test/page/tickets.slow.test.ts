@@ -44,7 +44,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     const code = await page.locator("main code").innerText();
 
     await page.getByRole("link", { name: "Door" }).click();
-    await page.locator(".tickets-screen form input").first().waitFor(); // Earlier keys would be lost.
+    await page.getByRole("form", { name: "Scan" }).waitFor(); // Earlier keys would be lost.
     const scans = page.getByRole("list", { name: "Scans" }).getByRole("listitem");
     for (const [text, answer] of [
       [code, /^Welcome: /],
