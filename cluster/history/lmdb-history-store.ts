@@ -30,6 +30,7 @@ export class LmdbHistoryStore implements HistoryFile {
   private readonly databases: readonly Database[];
   /** Settled when all copies so far have ended. */
   private copies: Promise<unknown> = Promise.resolve();
+  private hasFreeList = false;
 
   /**
    * @param access "read" needs an existing history, and works on a read-only disk. Beside a writer, read in the turn of the
@@ -62,6 +63,8 @@ export class LmdbHistoryStore implements HistoryFile {
   transaction(work: () => void): void {
     this.root.readerCheck(); // A reader that was killed would keep LMDB from reusing any page.
     try {
+      if (!this.hasFreeList) startFreeList(this.root);
+      this.hasFreeList = true;
       this.content.transaction(work);
     } catch (error) {
       throw fromLmdb(error);
@@ -115,6 +118,20 @@ function openEnvironment(directory: string, readOnly: boolean): RootDatabase {
   } catch (error) {
     throw fromLmdb(error);
   }
+}
+
+/**
+ * Gives a file without a list of free pages, as every compacted copy is, its first entry by a commit that changes nothing.
+ * LMDB's package (3.5) reads garbage, and mostly aborts the process, if that entry is too long for its page: when the commit
+ * frees more than some 250 pages. From then on the list is never empty, because each commit adds to it before it removes any.
+ */
+function startFreeList(root: RootDatabase): void {
+  const { free } = root.getStats() as { free: { entryCount: number } };
+  if (free.entryCount > 0) return;
+  root.transactionSync(() => {
+    root.putSync("unused", 0);
+    root.removeSync("unused");
+  });
 }
 
 /** Looks before any database is opened, which would create an empty one in place of one whose name is damaged. */

@@ -96,3 +96,26 @@ test("a store that closes during a copy completes the copy first", async () => {
   expect(copy.events.get([199])).toHaveLength(100_000);
   await copy.close();
 });
+
+describe.each(["checked", "unchecked"] as const)("a copy of a store that is %s", (format) => {
+  test.for([1, 100, 250, 300, 2_000])("lets its first commit replace %i pages", async (count) => {
+    const fill = (store: HistoryStore, keys: number, byte: number): void =>
+      store.transaction(() => {
+        for (let key = 0; key < keys; key++) store.events.set([key], new Uint8Array(4_000).fill(byte));
+      });
+    const folder = mkdtempSync(join(directory, "store-"));
+    const store = new LmdbHistoryStore(join(folder, "original"), "write", format);
+    fill(store, 2_001, 1);
+    await store.copyTo(join(folder, "copy"));
+    await store.close();
+
+    const copy = new LmdbHistoryStore(join(folder, "copy"));
+    fill(copy, count, 2);
+    await copy.close();
+    const reopened = new LmdbHistoryStore(join(folder, "copy"));
+    reopened.verify();
+    expect(reopened.format).toBe(format);
+    expect([count - 1, count].map((key) => reopened.events.get([key])![0])).toEqual([2, 1]);
+    await reopened.close();
+  });
+});
