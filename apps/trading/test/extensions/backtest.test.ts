@@ -210,6 +210,26 @@ test("a migration runs on the state at the end, with its payments and its failur
   ]);
 });
 
+test("a migration at the start of the range counts among what the draft would have sent", async () => {
+  const rule = defineExtension(trading, {
+    ...named,
+    version: 3,
+    uses: ["accounts.transfer"],
+    state: { traded: table(u32("the account"), { count: u32("trades") }) },
+    afterTrade: ({ taker }, { state }) => void state.traded.set(taker.accountId, { count: 1 }),
+    migrations: {
+      PayBonus: {
+        table: "traded",
+        handle: (_, { send }) => void send("accounts.transfer", transfer(3, 2, 100)),
+      },
+    },
+  });
+  const activate = (run: MachineRun): void =>
+    void run.play({ kind: "activate", version: 2, service: "rule" });
+  const underBoth = await pastOf({ ...applicationWith(rule), activeVersions: { rule: 1 } }, activate);
+  expect(tried(rule, underBoth, 1)).toMatchObject({ hasMigrated: true, sent: { "accounts.transfer": 1 } });
+});
+
 test("a command that a draft commits takes effect, and changes what follows", () => {
   const rule = defineExtension(trading, {
     ...named,

@@ -148,9 +148,9 @@ function versionReplacedBy(
 
 function beginTrial(recorded: Run, draft: Run): Trial {
   const before = draft.copyState();
+  const findings = draft.watch();
   draft.activate();
   const { fields, balances } = stateChanges(before.entities, draft.copyState().entities);
-  const findings = draft.watch();
   return {
     findings,
     shadow: recorded.extension && new Shadow(recorded.extension, draft.extension!, findings),
