@@ -149,9 +149,11 @@ function backupLines(nodes: readonly NodeStatus[]): string[] {
   const { verificationFailedAt: failedAt } = backup;
   const unverified = failedAt === undefined ? "never verified" : `verification failed ${failedAt}`;
   const verified = backup.verifiedAt === undefined ? unverified : `verified ${backup.verifiedAt}`;
-  const warnings = backing.flatMap(({ nodeId, backup: own }) =>
-    own?.problem === undefined ? [] : `WARNING: the backup fails on node ${nodeId}: ${own.problem}`,
-  );
+  const warnings = backing.flatMap(({ nodeId, backup: own, failingTasks }) => {
+    // The task also fails when it is far behind; nodes of earlier builds list no tasks.
+    const problem = failingTasks?.find(({ task }) => task === "backup")?.problem ?? own?.problem;
+    return problem === undefined ? [] : `WARNING: the backup fails on node ${nodeId}: ${problem}`;
+  });
   return [`backup: ${reach}, lag ${backup.lagSeconds} s, ${verified}`, ...warnings];
 }
 

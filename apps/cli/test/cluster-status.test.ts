@@ -40,6 +40,12 @@ test("status warns of each contract of which nodes run different editions, or on
   expect(text).toContain(`node 1 ${second!.fingerprint}, node 2 none`);
 });
 
+test("status gives the cause when a node's backup is only far behind", () => {
+  const failingTasks = [{ task: "backup", problem: "it is 45 s behind" }];
+  const node = { ...report(3, contracts), backup: { lagSeconds: 45, position: 1 }, failingTasks };
+  expect(statusText(application, [node])).toContain("the backup fails on node 3: it is 45 s behind");
+});
+
 test("status warns of a certificate that has expired or soon will", () => {
   const day = 86_400_000;
   const expiring = (nodeId: number, days: number): NodeReport =>
