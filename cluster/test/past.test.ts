@@ -27,6 +27,7 @@ import { DifferenceError } from "../consistency/replay-comparison.ts";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
 import { loadSnapshot, readHead } from "../snapshots/snapshot-format.ts";
 import { SnapshotImage } from "../snapshots/snapshot-image.ts";
+import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 import { BatchMaker, CLUSTER_ID } from "./state-machine-batches.ts";
 import { Note, note, Notes, openSession, REFUSED } from "./state-machine-notes.ts";
 
@@ -97,6 +98,14 @@ function outputsOf(past: Past, application: Replayable, toPosition: number): Com
 }
 
 describe("the past", () => {
+  test.for([1, 3, 4])("without its beginning has no state at %i, before its oldest snapshot", (position) => {
+    const whole = pastOf(someBatches());
+    const list = [7, 5].map((at) => ({ position: at }) as SnapshotInfo);
+    const past = { ...whole, log: { ...whole.log, firstIndex: 2 }, snapshots: { ...whole.snapshots, list } };
+    expect(() => machineAt(past, notes, position)).toThrow(PositionError);
+    expect(() => machineAt(past, notes, position)).toThrow("before its oldest snapshot, at position 5");
+  });
+
   test("is listed entity by entity at any position, also within a batch", () => {
     const past = pastOf(someBatches());
     const [before, after] = [4, 5].map((position) => entitiesOf(machineAt(past, notes, position)));

@@ -64,7 +64,8 @@ export function newMachine(past: Past, application: Replayable, skips: Skips): S
  */
 export function machineBefore(past: Past, application: Replayable, position: number): StateMachine {
   const { log, snapshots } = past;
-  if (log.firstIndex > 1 && position < oldestPosition(past)) throw new PositionError(past, position);
+  const oldest = snapshots.list.at(-1)?.position ?? 0;
+  if (log.firstIndex > 1 && position < oldest) throw new PositionError(past, position, oldest);
   const earlier: LoadableSnapshots = {
     list: snapshots.list.filter((snapshot) => snapshot.position <= position),
     nameOf: (snapshot) => snapshots.nameOf(snapshot),
@@ -158,18 +159,17 @@ export function commandAt(past: Past, position: number): CommandCursor {
   return cursor;
 }
 
-/** Returns the oldest position with a state, when the log does not begin at the beginning. */
-function oldestPosition({ log, snapshots }: Past): number {
-  const { first } = positionsOf(log);
-  return Math.min(first, ...snapshots.list.map(({ position }) => position));
-}
-
 /** Thrown when the past does not have a position. */
 export class PositionError extends CodedError {
-  constructor({ name, log }: Past, position: number) {
+  /** @param oldestState position of the snapshot with which replays begin, if the log lacks its beginning */
+  constructor({ name, log }: Past, position: number, oldestState?: number) {
     const { first, last } = positionsOf(log);
     const there = last < first ? "no command" : `the commands at positions ${first} to ${last}`;
-    super("POSITION", `${name} holds ${there}, but not position ${position}`);
+    const lacking =
+      oldestState === undefined
+        ? `not position ${position}`
+        : `no state before its oldest snapshot, at position ${oldestState}`;
+    super("POSITION", `${name} holds ${there}, but ${lacking}`);
   }
 }
 
