@@ -64,7 +64,7 @@ export class BalancedTrading {
   readonly failures: string[] = [];
   /** Ids of the trades that each balancer's subscriber has heard, in their order. */
   readonly heard: number[][] = [];
-  private commands = 0;
+  private writes = 0;
   private thinkSeconds = THINK_SECONDS;
   private isTrading = true;
   private isListening = true;
@@ -186,7 +186,7 @@ export class BalancedTrading {
       const { url, agent } = balancer;
       const socket = new WebSocket(`${url.replace("http", "ws")}/v1/ws`, {
         agent,
-        headers: signedHeaders(this.key, "/v1/ws"),
+        headers: signedHeaders(this.key, "/v1/ws", { headers: this.nextKey() }),
       });
       this.sockets.set(balancer, socket);
       socket.on("open", () =>
@@ -217,9 +217,13 @@ export class BalancedTrading {
   }
 
   private command(path: string, fields: object, balancer = this.balancers[0]!): Promise<BalancedAnswer> {
-    // The key makes each signature differ: equal ones of one millisecond would count as a replay.
-    const headers = { "content-type": "application/json", "idempotency-key": `command-${++this.commands}` };
+    const headers = { "content-type": "application/json", ...this.nextKey() };
     return this.send(balancer, `/v1/${path}`, { method: "POST", headers, body: JSON.stringify(fields) });
+  }
+
+  /** Makes the signature of a write or an upgrade differ: equal ones of one millisecond would count as a replay. */
+  private nextKey(): Record<string, string> {
+    return { "idempotency-key": `write-${++this.writes}` };
   }
 
   private send(balancer: LoadBalancer, path: string, request: BalancedRequest = {}): Promise<BalancedAnswer> {
