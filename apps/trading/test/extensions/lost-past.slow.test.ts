@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { LogReader } from "@lockstep/cluster/log/log-reader";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import type { NodeAnswer } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
@@ -93,7 +94,12 @@ class Venue {
   }
 
   async statement(nodeId: number): Promise<string> {
-    const { status, body } = await this.cluster.query(nodeId, "accounts/statement?accountId=2&assetId=1");
+    let answer!: NodeAnswer;
+    await until(async () => {
+      answer = await this.cluster.query(nodeId, "accounts/statement?accountId=2&assetId=1");
+      return answer.body["code"] !== "HISTORY_BEHIND";
+    }, "the history has caught up");
+    const { status, body } = answer;
     expect(status, JSON.stringify(body)).toBe(200);
     const paid = (body["changes"] as { change: number }[]).map(({ change }) => change);
     if (paid.length === 0 && body["completeSinceUs"] !== undefined) return "lacks it";
