@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LockstepClient } from "@lockstep/theatre/client";
+import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -34,6 +35,7 @@ describe.skipIf(!hasBrowser)("a clerk's morning", () => {
     theatre = await PageInBrowser.start("apps/theatre/dist/main.js", args);
     client = new LockstepClient({ urls: theatre.url, key: "dev" });
     venue = await sellTickets(client);
+    await historyCaughtUp(theatre.url);
   });
   afterAll(async () => {
     client.close();

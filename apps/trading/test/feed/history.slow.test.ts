@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
-import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
+import { DEVELOPMENT_KEY, historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
@@ -23,6 +23,7 @@ async function subscribed(cluster: ClusterProcesses, subscribe: object): Promise
 
 test("a restarted node has the same order events in its history, with the state of a forgotten order in its bust", async () => {
   const cluster = await ClusterProcesses.start(1, { application, demo: true });
+  await historyCaughtUp(cluster.urlOf(1));
   const orders = { channel: "orders", accountId: 1 };
   const reader = await subscribed(cluster, orders);
   const { cursor } = await reader.next();
@@ -40,5 +41,6 @@ test("a restarted node has the same order events in its history, with the state 
   await cluster.kill(1);
   await cluster.startNodes(1);
   await cluster.leader();
+  await historyCaughtUp(cluster.urlOf(1));
   expect(await nextOf(await subscribed(cluster, { ...orders, from: cursor }), 3)).toEqual(live);
 });
