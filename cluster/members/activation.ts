@@ -179,7 +179,8 @@ export class Activation {
   }
 
   /**
-   * Returns the reason why this version may not be activated now; `undefined` if it may.
+   * Returns the reason why this version may not be activated now; `undefined` if it may. The active version may be
+   * activated again, with no steps: an operator whose answer was lost repeats the request.
    *
    * @param schemaId as for `steps`
    */
@@ -195,6 +196,7 @@ export class Activation {
     }
     if (raised.length === 0 && version <= highestOf(this.parts.build)) {
       const active = Math.max(...asked.map((one) => (one.active === REMOVED ? 0 : one.active)));
+      if (active === version) return undefined;
       return {
         code: "VERSION_NOT_HIGHER",
         message: `version ${active}${ofName} is active, and no version can be lowered: version ${version} is not activated`,

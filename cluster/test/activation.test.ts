@@ -115,7 +115,8 @@ test("an activation is refused with the names of the voters that do not support 
   replace(3, 2);
   expect(await activateVersion(3)).toEqual(refused("VERSION_UNSUPPORTED", /support/));
   expect(await activateVersion(2)).toEqual({ done: true });
-  expect(await activateVersion(2)).toEqual(refused("VERSION_NOT_HIGHER", /version 2 is active/));
+  expect(await activateVersion(2)).toEqual({ done: true });
+  expect(await activateVersion(1)).toEqual(refused("VERSION_NOT_HIGHER", /version 2 is active/));
   rig.run(50);
   expect(active()).toEqual([2, 2, 2]);
 });
@@ -301,7 +302,7 @@ describe("whether a version may be activated", () => {
   const possible = (activation: Activation): number => activation.possibleOf(activation.counted[0]!);
 
   test.each<[string, number, ServiceBuild | undefined, string | undefined]>([
-    ["it is active", 2, other(4), "VERSION_NOT_HIGHER"],
+    ["it is active", 2, other(4), undefined],
     ["it was active", 1, other(4), "VERSION_NOT_HIGHER"],
     ["a voter is silent", 3, undefined, "VOTER_SILENT"],
     ["a voter does not support it", 4, other(3), "VERSION_UNSUPPORTED"],

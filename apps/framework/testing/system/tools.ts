@@ -52,12 +52,12 @@ export async function lockstep(
 }
 
 /** Repeats a command of the CLI until it succeeds. @param done the error that says that an earlier attempt has */
-export async function insist(cluster: SystemCluster, line: string, done: RegExp): Promise<void> {
+export async function insist(cluster: SystemCluster, line: string, done?: RegExp): Promise<void> {
   const { world } = cluster;
   let last: ToolResult;
   const hasSucceeded = await world.within(TOOL_TIMEOUT_MS, async () => {
     last = await lockstep(cluster, line);
-    return last.exitCode === 0 || done.test(last.stderr);
+    return last.exitCode === 0 || done?.test(last.stderr) === true;
   });
   world.check("a healed group makes progress", hasSucceeded, () => `lockstep ${line}: ${last.stderr}`);
 }

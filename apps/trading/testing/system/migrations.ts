@@ -137,8 +137,7 @@ async function play(world: World): Promise<void> {
   };
   const isMigrating = (): boolean =>
     (cluster.leader?.running?.node.node.applier.machine.timers.count ?? 0) > 0;
-  const activate = (version: number): Promise<unknown> =>
-    insist(cluster, `upgrade activate club ${version}`, /no version can be lowered/);
+  const activate = (version: number): Promise<unknown> => insist(cluster, `upgrade activate club ${version}`);
   const upgrade = async (): Promise<void> => {
     for (const version of world.random.pick([[2, 3], [3]])) await activate(version);
   };

@@ -37,7 +37,7 @@ export const activate: Actor = defineActor({
         node.start();
         await world.within(2_000, () => isReady(node));
       }
-      await insist(cluster, `upgrade activate ${version}`, /no version can be lowered/);
+      await insist(cluster, `upgrade activate ${version}`);
     };
     await stage.trouble({ tasks: [upgrade] });
     const left = await inactive();
