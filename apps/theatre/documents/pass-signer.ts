@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { folderError } from "../site/folder-error.ts";
+import { folderError, readListed } from "../site/folder-error.ts";
 
 /** Certificate with which a venue signs passes for Apple Wallet, and the picture that each pass needs. */
 export interface PassSigner {
@@ -15,15 +15,14 @@ export interface PassSigner {
 /**
  * Reads the folder `wallet` of a venue.
  *
- * @returns undefined if there is none
  * @throws CodedError SITE_FOLDER with the file that is missing or wrong
  */
-export function readPassSigner(folder: string): PassSigner | undefined {
-  if (!existsSync(folder)) return undefined;
+export function readPassSigner(folder: string): PassSigner {
+  const names = readListed(folder, () => readdirSync(folder));
   const read = (name: string, content: string): Buffer => {
     const path = join(folder, name);
-    if (!existsSync(path)) throw folderError(path, `this file is missing: ${content}`);
-    return readFileSync(path);
+    if (!names.includes(name)) throw folderError(path, `this file is missing: ${content}`);
+    return readListed(path, () => readFileSync(path));
   };
   const signerCert = read("certificate.pem", "your Pass Type ID certificate");
   const signerKey = read("key.pem", "the private key of the certificate");
@@ -59,6 +58,6 @@ function belongsTo(certificate: Buffer, key: Buffer): boolean {
   try {
     return new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key));
   } catch {
-    return false;
+    return false; // The key is malformed or has a password, and the caller names both.
   }
 }

@@ -30,6 +30,11 @@ export function theatreSite(folder: string): GatewayPlugin {
   return async (app) => {
     const venue = LiveVenue.of(app.cluster, folder, app.publicUrl, app.brand);
     for (const problem of venue.folder.problems) app.log.warn(problem);
+    if (!venue.folder.hasSettings) {
+      app.log.warn(
+        `${folder} has no site.json: the default settings apply. If it is a volume, check that it is mounted`,
+      );
+    }
     const site = new Site(app, venue);
     provideEmailEffects(app, site, sendUntilVersion4(app, site));
     if (app.nodeOptions.production && app.nodeOptions.mail === undefined) {

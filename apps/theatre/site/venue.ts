@@ -1,7 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
+import { lstatSync, readFileSync } from "node:fs";
 import type { ServedBrand } from "@lockstep/gateway/brand";
 import { type PassSigner, readPassSigner } from "../documents/pass-signer.ts";
-import { folderError } from "./folder-error.ts";
+import { folderError, readListed } from "./folder-error.ts";
 import { type Entry, FolderReader } from "./folder/folder-reader.ts";
 import { checkedFont } from "./folder/font-file.ts";
 import { readLanguages } from "./folder/language-files.ts";
@@ -10,6 +10,7 @@ import { readShowFiles, slugOf } from "./folder/show-files.ts";
 import type { Language } from "./language.ts";
 import { readSettings, type Settings, type Translated } from "./settings.ts";
 import type { Party } from "@lockstep/host/features/bank/payee";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
 export type { Picture };
 export { slugOf };
@@ -28,6 +29,8 @@ export interface Venue extends Settings {
   readonly bankAccount?: Party | undefined;
   /** Undefined if the venue has no certificate for passes in the wallets of phones. */
   readonly passSigner: PassSigner | undefined;
+  /** False if the folder has no `site.json`, which is also how a volume looks that is not mounted. */
+  readonly hasSettings: boolean;
   /** Sentences about the files of the folder that the site cannot use, or has had to guess at. */
   readonly problems: readonly string[];
   /** Returns the texts about a show, in all the languages that have one. */
@@ -43,27 +46,36 @@ const KNOWN = "site.json, logo.png, font.ttf, invoice.txt, shows, languages and 
 
 /**
  * Reads the folder of a venue: `site.json`, `logo.svg`, `font.ttf`, `invoice.txt`, `shows/othello.txt` and `.jpg`,
- * `languages/it.json`, `wallet/certificate.pem`. All files are optional; an unusable one is left out and named in `problems`.
+ * `languages/it.json`, `wallet/certificate.pem`. All files are optional; a damaged one is left out and named in `problems`.
  *
  * @param brand gives the name, colour and logo that the folder lacks
- * @throws CodedError SITE_FOLDER for a wrong setting or certificate: a default in its place would sell on other terms
+ * @throws CodedError SITE_FOLDER for a wrong setting or certificate, and for a file that exists but cannot be read: a
+ *   default in its place would sell on other terms
  */
 export function readVenue(folder: string, brand?: ServedBrand): Venue {
-  if (!existsSync(folder)) {
+  if (readListed(folder, () => lstatSync(folder, { throwIfNoEntry: false })) === undefined) {
     throw folderError(folder, "there is no such folder; create it, it may be empty");
   }
   const reader = new FolderReader();
   const unused = new Set(reader.list(folder));
   const takeAll = (isWanted: (entry: Entry) => boolean): string[] =>
     [...unused].filter((entry) => isWanted(entry) && unused.delete(entry)).map(({ path }) => path);
+  // A name with an ending is meant as a file, and `shows` as a folder: reading fails if it is not. `logo` may be either.
+  const isFile = ({ path, ending }: Entry): boolean => ending !== "" || !reader.isDirectory(path);
   const take = (name: string, isFolder: boolean): string | undefined => {
-    const [first, ...others] = takeAll(({ stem, isDirectory }) => stem === name && isDirectory === isFolder);
+    const [first, ...others] = takeAll(
+      (entry) => entry.stem === name && (isFolder ? entry.ending === "" : isFile(entry)),
+    );
     for (const path of others) reader.report(path, `${first!} is used instead`);
     return first;
   };
 
   const settingsPath = take("site", false);
-  const settings = readSettings(settingsPath ?? "", settingsPath && reader.text(settingsPath), brand);
+  const settingsText = settingsPath && reader.text(settingsPath);
+  if (settingsPath !== undefined && settingsText === undefined) {
+    throw new CodedError("SITE_FOLDER", `${reader.problems.at(-1)!}; for the default settings, write {}`);
+  }
+  const settings = readSettings(settingsPath ?? "", settingsText, brand);
   const languages = readLanguages(reader, take("languages", true));
   if (!languages.has(settings.language)) {
     const problem = `there are no texts for the language ${JSON.stringify(settings.language)}`;
@@ -71,7 +83,7 @@ export function readVenue(folder: string, brand?: ServedBrand): Venue {
   }
   const shows = readShowFiles(reader, take("shows", true), [...languages.keys()]);
   const [font, invoice, wallet] = [take("font", false), take("invoice", false), take("wallet", true)];
-  const ownLogos = takeAll(({ stem, isDirectory }) => stem === "logo" && !isDirectory);
+  const ownLogos = takeAll((entry) => entry.stem === "logo" && isFile(entry));
   const logos = readLogos(reader, ownLogos.length === 0 && brand?.logo ? [brand.logo.path] : ownLogos);
   for (const { path } of unused) reader.report(path, `the site does not use this; it reads ${KNOWN}`);
   return {
@@ -81,6 +93,7 @@ export function readVenue(folder: string, brand?: ServedBrand): Venue {
     printedFont: font && checkedFont(reader, font),
     invoiceTerms: (invoice && reader.text(invoice)) ?? "",
     passSigner: wallet === undefined ? undefined : readPassSigner(wallet),
+    hasSettings: settingsPath !== undefined,
     problems: reader.problems,
     descriptionOf: (show) => shows.get(slugOf(show))?.texts ?? {},
     textOf(show, language) {
@@ -112,7 +125,7 @@ export const translated = (text: Venue["terms"]): Translated =>
 function readLogos(reader: FolderReader, paths: readonly string[]): Pick<Venue, "logo" | "printedLogo"> {
   const logos = paths.flatMap((path) => {
     const picture = pictureIn(reader, path);
-    const content = picture && reader.attempt(path, () => readFileSync(path));
+    const content = picture && readListed(path, () => readFileSync(path));
     return content === undefined ? [] : [{ path, picture, printed: printable(content) }];
   });
   const printedLogo = logos.find(({ printed }) => printed !== undefined)?.printed;

@@ -78,9 +78,7 @@ test.each([
   ...FILES.flatMap((name) =>
     Object.entries(DAMAGES).map(([damage, bytes]) => [name, damage, bytes] as const),
   ),
-  ["site.json", "empty", " \n"],
-  ["shows", "a file", "Tosca"],
-  ["logo.png/inner.png", "a directory", PNG],
+  ["logo/draft.png", "a directory", PNG],
   ["settings.json", "unknown", "{}"],
   ["shows/tosca.docx", "unknown", "PK"],
   ["shows/tosca.txt", "rich text", "{\\rtf1 Opera}"],
@@ -89,7 +87,7 @@ test.each([
   ["languages/de.json", "not JSON", '{"stage": “Bühne”}'],
 ] as const)("%s, %s, is reported by name and left out", (name, _damage, content) => {
   const venue = readVenue(folderOf({ [name]: content }));
-  expect(venue.problems.join("\n")).toContain(name.replace("/inner.png", ""));
+  expect(venue.problems.join("\n")).toContain(name.replace("/draft.png", ""));
   expect(venue).toMatchObject({ name: "Theatre", logo: undefined, printedFont: undefined, invoiceTerms: "" });
   expect([english(venue, "Tosca"), venue.pictureOf("Tosca")]).toEqual([undefined, undefined]);
   expect(venue.languages.get("de")!.say("stage")).toBe("Bühne");
@@ -107,8 +105,43 @@ test.each([
   ]);
 });
 
-test("a link to a missing file is reported", () => {
+/** Ways to exist and be unreadable that also stop root, whom permissions do not. */
+const UNREADABLE: Readonly<Record<string, (path: string, isFolder: boolean) => void>> = {
+  "a dangling link": (path) => symlinkSync(`${path}-unmounted/target`, path),
+  "a link to itself": (path) => symlinkSync(path, path),
+  "the wrong kind of entry": (path, isFolder) => (isFolder ? writeFileSync(path, "text") : mkdirSync(path)),
+};
+const WALLET = ["certificate.pem", "key.pem", "wwdr.pem", "icon.png"].map((name) => `wallet/${name}`);
+const FOLDERS = ["shows", "languages", "wallet"];
+
+test.each(
+  ["site.json", ...FILES, ...WALLET, ...FOLDERS].flatMap((name) =>
+    Object.keys(UNREADABLE).map((fault) => [name, fault]),
+  ),
+)("%s as %s is refused by name", (name, fault) => {
+  const others = WALLET.includes(name) ? WALLET.filter((each) => each !== name) : [];
+  const folder = folderOf(Object.fromEntries(others.map((each) => [each, "text"])));
+  const path = join(folder, name);
+  mkdirSync(dirname(path), { recursive: true });
+  UNREADABLE[fault]!(path, FOLDERS.includes(name));
+  expect(() => readVenue(folder)).toThrow(`${path}: it cannot be read`);
+});
+
+test.each(Object.keys(UNREADABLE))("the folder itself as %s is refused by name", (fault) => {
+  const path = join(folderOf({}), "site");
+  UNREADABLE[fault]!(path, true);
+  expect(() => readVenue(path)).toThrow(`${path}: it cannot be read`);
+});
+
+test.each([...Object.values(DAMAGES), " \n", "{\\rtf1 {}}", " ".repeat(1_000_001)].map((each) => [each]))(
+  "a site.json without usable text is refused (%#)",
+  (content) => {
+    expect(() => readVenue(folderOf({ "site.json": content }))).toThrow(/site\.json: .* write \{\}/);
+  },
+);
+
+test("a dangling link that the site would not use is only reported", () => {
   const folder = folderOf({});
-  symlinkSync(join(folder, "gone"), join(folder, "logo.png"));
-  expect(readVenue(folder).problems).toEqual([expect.stringMatching(/logo\.png: it cannot be read/)]);
+  symlinkSync(join(folder, "gone"), join(folder, "notes"));
+  expect(readVenue(folder).problems).toEqual([expect.stringMatching(/notes: the site does not use this/)]);
 });

@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { inflateSync } from "node:zlib";
 import { pictureTypeOf } from "@lockstep/domain/ticketing/site/picture-type";
 import type { FolderReader } from "./folder-reader.ts";
+import { readListed } from "../folder-error.ts";
 
 /** A logo or poster, from the venue's folder or from the log. */
 export interface Picture {
@@ -24,7 +25,7 @@ const PIXEL_BYTES_MAX = 64_000_000;
 
 /** Recognises a picture by its content, because a file saved from a web page often has the wrong ending. */
 export function pictureIn(reader: FolderReader, path: string): Picture | undefined {
-  return reader.attempt(path, () => {
+  return readListed(path, () => {
     const file = openSync(path, "r");
     try {
       const head = Buffer.alloc(HEAD_BYTES);

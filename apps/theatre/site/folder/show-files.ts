@@ -22,8 +22,8 @@ export function readShowFiles(
   codes: readonly string[],
 ): ReadonlyMap<string, ShowFiles> {
   const shows = new Map<string, ShowFiles>();
-  for (const { path, stem, ending, isDirectory } of reader.list(directory)) {
-    if (isDirectory || ending === "") {
+  for (const { path, stem, ending } of reader.list(directory)) {
+    if (ending === "") {
       reader.report(path, "the site does not use this; name a text othello.txt and a picture othello.jpg");
       continue;
     }
