@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { LogPoint } from "../log/log-store.ts";
@@ -24,6 +24,7 @@ import {
   readLogEnd,
 } from "./log-chunks.ts";
 import type { ObjectStore } from "./object-store.ts";
+import { textIfPresent } from "../optional-file.ts";
 
 export class BackupTakenError extends CodedError {
   constructor(reason: string, advice = "") {
@@ -177,6 +178,6 @@ export class BackupClaim {
   }
 
   private notedId(): string | undefined {
-    return existsSync(this.notePath) ? readFileSync(this.notePath, "utf8") : undefined;
+    return textIfPresent(this.notePath);
   }
 }

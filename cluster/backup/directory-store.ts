@@ -1,11 +1,12 @@
 import { randomUUID } from "node:crypto";
-import { existsSync, readFileSync, renameSync, type Stats, writeFileSync } from "node:fs";
+import { renameSync, type Stats, writeFileSync } from "node:fs";
 import { lchown, link, mkdir, readdir, readFile, rename, rm, rmdir, stat, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { syncDirectoryLater, syncFile } from "../log/disk/directory.ts";
 import { OWNER } from "./backup-records.ts";
 import type { ListRange, ObjectStore } from "./object-store.ts";
+import { textIfPresent } from "../optional-file.ts";
 
 /** Folder of the files that are being written. */
 const UNFINISHED = "unfinished";
@@ -24,8 +25,8 @@ export class DirectoryStore implements ObjectStore {
     private readonly notePath?: string,
   ) {
     this.root = resolve(directory);
-    if (notePath === undefined || !existsSync(notePath)) return;
-    const [root, ...places] = readFileSync(notePath, "utf8").split("\n");
+    if (notePath === undefined) return;
+    const [root, ...places] = textIfPresent(notePath)?.split("\n") ?? [];
     if (root === this.root) this.mounted = places;
   }
 

@@ -1,8 +1,9 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { randomBytes } from "node:crypto";
-import { existsSync, linkSync, readFileSync, unlinkSync, writeFileSync } from "node:fs";
+import { linkSync, readFileSync, unlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { SECRET_BYTES } from "../client/proof.ts";
+import { isPresent } from "../optional-file.ts";
 
 const FILE_NAME = "client-secret";
 
@@ -25,7 +26,7 @@ export function readClientSecret(path: string): Uint8Array {
 export function openClientSecret(directory: string): Uint8Array {
   const path = clientSecretPath(directory);
   const unfinished = `${path}.${process.pid}`;
-  if (!existsSync(path)) {
+  if (!isPresent(path)) {
     writeFileSync(unfinished, `${randomBytes(SECRET_BYTES).toString("hex")}\n`, { mode: 0o600, flush: true });
     try {
       linkSync(unfinished, path);

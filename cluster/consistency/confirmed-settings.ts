@@ -1,8 +1,9 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { syncFile } from "../log/disk/directory.ts";
 import type { ConfirmedSettings } from "./shared-settings.ts";
+import { textIfPresent } from "../optional-file.ts";
 
 const FILE = "confirmed-settings.json";
 
@@ -20,9 +21,10 @@ export class FileConfirmedSettings implements ConfirmedSettings {
     private readonly notice: (message: string) => void = () => {},
   ) {
     this.path = join(directory, FILE);
-    if (!existsSync(this.path)) return;
+    const text = textIfPresent(this.path);
+    if (text === undefined) return;
     try {
-      this.stored = { ...(JSON.parse(readFileSync(this.path, "utf8")) as Record<string, string>) };
+      this.stored = { ...(JSON.parse(text) as Record<string, string>) };
     } catch (error) {
       const advice = "check that the node has the secrets of its cluster, and delete the file";
       throw new CodedError("SETTINGS_FILE", `${this.path} cannot be read (${String(error)}): ${advice}`);
@@ -44,7 +46,8 @@ export class FileConfirmedSettings implements ConfirmedSettings {
 
 /** Gives a copy of a node's data the fingerprints of the original. */
 export function copyConfirmedSettings(from: string, into: string): void {
-  if (!existsSync(join(from, FILE))) return;
-  writeFileSync(join(into, FILE), readFileSync(join(from, FILE))); // Not the mode: a backup may be read-only.
+  const text = textIfPresent(join(from, FILE));
+  if (text === undefined) return;
+  writeFileSync(join(into, FILE), text); // Not the mode: a backup may be read-only.
   syncFile(join(into, FILE));
 }

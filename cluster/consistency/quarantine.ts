@@ -1,7 +1,8 @@
-import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { syncDirectory, syncFile } from "../log/disk/directory.ts";
+import { textIfPresent } from "../optional-file.ts";
 
 /**
  * Quarantine of a node whose outputs or state differ from the majority's. It outlives the process, because a restart
@@ -44,17 +45,16 @@ export class FileQuarantineMark implements QuarantineMark {
   private readonly path: string;
   private retryTimer: NodeJS.Timeout | undefined;
 
-  /** @throws SyntaxError when the file is not a quarantine */
+  /** @throws CodedError FILE_DAMAGED or FILE_UNREADABLE */
   constructor(dataDirectory: string) {
     this.path = join(dataDirectory, QUARANTINE_NAME);
+    const text = textIfPresent(this.path);
+    if (text === undefined) return;
     try {
-      this.stored = JSON.parse(readFileSync(this.path, "utf8")) as Quarantine;
+      this.stored = JSON.parse(text) as Quarantine;
     } catch (error) {
-      if (error instanceof SyntaxError) {
-        const advice = "the node was in quarantine, so start it with an empty directory";
-        throw new CodedError("FILE_DAMAGED", `${this.path} is damaged (${String(error)}): ${advice}`);
-      }
-      if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+      const advice = "the node was in quarantine, so start it with an empty directory";
+      throw new CodedError("FILE_DAMAGED", `${this.path} is damaged (${String(error)}): ${advice}`);
     }
   }
 

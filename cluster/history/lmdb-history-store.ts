@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Database, RootDatabase } from "lmdb";
 import { checkAddressSpace, HISTORY_MAP_BYTES } from "../log/disk/address-space.ts";
@@ -9,6 +9,7 @@ import type { BlockStore } from "./store/blocks.ts";
 import { CheckedStore } from "./store/checked-store.ts";
 import { fromLmdb, unreadable } from "./store/lmdb-errors.ts";
 import { checkPages, type FileStats } from "./store/lmdb-pages.ts";
+import { isPresent } from "../optional-file.ts";
 
 interface TreeStats {
   readonly treeBranchPageCount: number;
@@ -40,7 +41,7 @@ export class LmdbHistoryStore implements HistoryFile {
    */
   constructor(directory: string, access: "read" | "write" = "write", format: HistoryFormat = "checked") {
     this.path = join(directory, "data.mdb");
-    const isNew = !existsSync(this.path);
+    const isNew = !isPresent(this.path);
     const root = (this.root = openEnvironment(directory, access === "read"));
     try {
       this.format = isNew ? format : formatIn(root);

@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { assert } from "../assert.ts";
 import { Batch } from "./batches/batch.ts";
@@ -10,6 +9,7 @@ import { type ReadableSegment, SegmentReaders } from "./segment-readers.ts";
 import { segmentPath } from "./segment.ts";
 import type { StoredNodeState } from "./disk/state-file.ts";
 import { readBatches } from "./stored-log.ts";
+import { isPresent } from "../optional-file.ts";
 
 /**
  * Reads a data directory without changing or locking it: for tools, also while a node writes it. It presents archive,
@@ -49,9 +49,7 @@ export class LogReader {
       })),
     ];
     // A running node may have moved the segment since.
-    this.readers = new SegmentReaders(({ path }) =>
-      existsSync(path) ? path : join(archive, basename(path)),
-    );
+    this.readers = new SegmentReaders(({ path }) => (isPresent(path) ? path : join(archive, basename(path))));
   }
 
   /** @throws LogCorruptError; ENOENT when there is no node's data */

@@ -12,6 +12,7 @@ import { syncDirectory, syncFile } from "./disk/directory.ts";
 import { openLmdb } from "./disk/lmdb-environment.ts";
 import { LogWriteError } from "./log-errors.ts";
 import { logPoint } from "./log-store.ts";
+import { isDirectory } from "../optional-file.ts";
 
 /**
  * A segment is one LMDB file of consecutive batches and nothing else. Key 0 is its header, key k the batch at index
@@ -131,15 +132,9 @@ export function createSegment(directory: string, number: number): Segment {
   }
 }
 
-/** Lists the numbers of the segments in a directory, rising; none when it does not exist. */
+/** Lists the numbers of the segments in a directory, rising; none when there is no such directory. */
 export function listSegments(directory: string): number[] {
-  try {
-    return segmentsAmong(readdirSync(directory));
-  } catch (error) {
-    const { code = "" } = error as NodeJS.ErrnoException;
-    if (code === "ENOENT" || code === "ENOTDIR") return [];
-    throw error;
-  }
+  return isDirectory(directory) ? segmentsAmong(readdirSync(directory)) : [];
 }
 
 /** Selects the numbers of the segments among file names, rising. */

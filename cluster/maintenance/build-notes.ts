@@ -1,7 +1,8 @@
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import { differingContracts } from "../members/contract-editions.ts";
 import type { ContractFingerprint } from "../node/ports.ts";
+import { textIfPresent } from "../optional-file.ts";
 
 /** Identity of a build, to see whether another one would behave alike. */
 export interface Build {
@@ -36,24 +37,20 @@ export function noteBuild(directory: string, note: BuildNote): void {
   const last = readBuildNotes(directory).at(-1);
   if (last !== undefined && isSameBuild(last, note)) return;
   const path = join(directory, FILE);
-  const isCutOff = existsSync(path) && !readFileSync(path, "utf8").endsWith("\n");
+  const isCutOff = textIfPresent(path)?.endsWith("\n") === false;
   appendFileSync(path, `${isCutOff ? "\n" : ""}${JSON.stringify(note)}\n`);
 }
 
 /** Reads the notes, oldest first. A line that a crash cut off is left out: the notes are for display. */
 export function readBuildNotes(directory: string): BuildNote[] {
-  const path = join(directory, FILE);
-  if (!existsSync(path)) return [];
-  return readFileSync(path, "utf8")
-    .split("\n")
-    .flatMap((line): BuildNote[] => {
-      try {
-        const note = JSON.parse(line) as BuildNote;
-        return Array.isArray(note.contracts) ? [note] : [];
-      } catch {
-        return []; // An empty line, or a damaged one.
-      }
-    });
+  return (textIfPresent(join(directory, FILE)) ?? "").split("\n").flatMap((line): BuildNote[] => {
+    try {
+      const note = JSON.parse(line) as BuildNote;
+      return Array.isArray(note.contracts) ? [note] : [];
+    } catch {
+      return []; // An empty line, or a damaged one.
+    }
+  });
 }
 
 /** True if there is no reason to expect another behaviour. */

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, renameSync, rmdirSync, rmSync } from "node:fs";
+import { mkdirSync, renameSync, rmdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { syncDirectory } from "../log/disk/directory.ts";
 import type { LmdbLog } from "../log/lmdb-log.ts";
@@ -10,6 +10,7 @@ import { writeSnapshot } from "../snapshots/snapshot-format.ts";
 import type { SnapshotPlace } from "../snapshots/snapshot-store.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { isPresent } from "../optional-file.ts";
 
 const PENDING_BYTES_MAX = 16_777_216;
 
@@ -35,7 +36,7 @@ export class NewDataDirectory {
   static async make(path: string, ids: { clusterId: number; nodeId: number }): Promise<NewDataDirectory> {
     const target = resolve(path);
     const unfinished = unfinishedOf(target);
-    const taken = [target, unfinished].find((each) => existsSync(each));
+    const taken = [target, unfinished].find((each) => isPresent(each));
     if (taken !== undefined) {
       throw new CodedError(
         "DIRECTORY_TAKEN",

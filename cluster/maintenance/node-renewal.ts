@@ -1,10 +1,11 @@
-import { existsSync, mkdirSync, renameSync } from "node:fs";
+import { mkdirSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { ANSWERS_NAME } from "../consistency/answer-files.ts";
 import { QUARANTINE_NAME } from "../consistency/quarantine.ts";
 import { syncDirectory } from "../log/disk/directory.ts";
 import { DirectoryLock } from "../log/disk/directory-lock.ts";
 import { StateFile } from "../log/disk/state-file.ts";
+import { isPresent } from "../optional-file.ts";
 
 /**
  * Files and folders of a node's directory that belong to the cluster. The state file goes first: without it the rest
@@ -22,7 +23,7 @@ const NAMES = ["state", "log", "archive", "snapshots", ANSWERS_NAME, QUARANTINE_
 export async function renewNode(directory: string): Promise<string> {
   const lock = await DirectoryLock.acquire(directory);
   try {
-    const names = NAMES.filter((name) => existsSync(join(directory, name)));
+    const names = NAMES.filter((name) => isPresent(join(directory, name)));
     if (names.length === 0) {
       throw new NodeRenewalError(`${directory} holds no node data: there is nothing to rebuild`);
     }
@@ -60,6 +61,6 @@ function checkThatOthersHoldIt(statePath: string): void {
 function freeName(directory: string): string {
   for (let count = 1; ; count++) {
     const path = join(directory, `before-rebuild-${count}`);
-    if (!existsSync(path)) return path;
+    if (!isPresent(path)) return path;
   }
 }

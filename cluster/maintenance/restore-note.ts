@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { syncFile } from "../log/disk/directory.ts";
+import { textIfPresent } from "../optional-file.ts";
 
 /**
  * File in the directory of a restored node, with the position at which its log ended. While the log ends there, the node
@@ -22,8 +23,8 @@ export function noteRestore(directory: string, position: number): void {
  */
 export function restoredPositionOf(directory: string): number | undefined {
   const path = join(directory, FILE);
-  if (!existsSync(path)) return undefined;
-  const text = readFileSync(path, "utf8").trim();
+  const text = textIfPresent(path)?.trim();
+  if (text === undefined) return undefined;
   if (/^\d{1,16}$/.test(text)) return Number(text);
   throw new CodedError(
     "RESTORE_NOTE",

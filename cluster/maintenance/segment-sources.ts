@@ -1,4 +1,3 @@
-import { existsSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { ARCHIVE_NAME } from "../log/disk/archive.ts";
@@ -11,6 +10,7 @@ import type { ReadableSegment } from "../log/segment-readers.ts";
 import { continueWithTail } from "../log/recovery/tail-recovery.ts";
 import { readTail } from "../log/tail/tail-format.ts";
 import { listSegments, segmentPath } from "../log/segment.ts";
+import { isDirectory, isPresent } from "../optional-file.ts";
 
 /** Verified segments of one node, which may continue a backup. */
 export interface SegmentSource {
@@ -43,17 +43,17 @@ export async function readSegmentSource(
   clusterId: number,
   afterIndex: number,
 ): Promise<SegmentSource> {
+  if (!isDirectory(directory)) {
+    throw unusable(`${directory} is not a directory: name the folder that contains the log segments`);
+  }
   const statePath = join(directory, "state");
-  const state = existsSync(statePath) ? StateFile.read(statePath) : undefined;
+  const state = isPresent(statePath) ? StateFile.read(statePath) : undefined;
   const pieces: LogPiece[] = [];
   const damages: SegmentDamage[] = [];
   const committed = state === undefined ? [] : [state.highWater];
   let nodeId: number | undefined;
   // A segment with a higher number replaces the batches of older ones from its first index on.
   let lastIndexMax = Number.MAX_SAFE_INTEGER;
-  if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() !== true) {
-    throw unusable(`${directory} is not a directory: name the folder that contains the log segments`);
-  }
   const tail = readTail(join(directory, "log"), state?.tailId) ?? readTail(directory);
   for (const { folder, number } of segmentsNewestFirst(directory)) {
     const path = segmentPath(folder, number);
@@ -87,7 +87,7 @@ export async function readSegmentSource(
 /** Returns the present path of a file: a running node may have archived it since it was verified. */
 export function presentPathOf({ path }: ReadableSegment): string {
   const archived = join(path, "..", "..", ARCHIVE_NAME, basename(path));
-  return existsSync(path) || !existsSync(archived) ? path : archived;
+  return isPresent(path) || !isPresent(archived) ? path : archived;
 }
 
 function segmentsNewestFirst(directory: string): { folder: string; number: number }[] {

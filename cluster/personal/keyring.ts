@@ -1,6 +1,6 @@
 import { randomBytes, randomInt } from "node:crypto";
 import { closeSync, constants, fdatasyncSync, ftruncateSync, mkdirSync, openSync } from "node:fs";
-import { existsSync, readdirSync, readSync, writeSync } from "node:fs";
+import { readdirSync, readSync, writeSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { syncDirectory } from "../log/disk/directory.ts";
@@ -8,6 +8,7 @@ import type { KeyTable } from "./key-table.ts";
 import { HEADER_BYTES, headerBytes, isTombstone, isWhole, isZero } from "./keyring-format.ts";
 import { type KeyringHeader, LINK_BYTES, PAGE_BYTES, PAGE_SLOTS, pageOf } from "./keyring-format.ts";
 import { readHeader, SLOT_BYTES, slotIn, step, writeKey, writeTombstone } from "./keyring-format.ts";
+import { isPresent, readIfPresent } from "../optional-file.ts";
 
 /** Folder in a node's directory. It has one file, named by the keyring's id. */
 export const KEYRING_NAME = "keyring";
@@ -46,13 +47,8 @@ export class Keyring {
 
   /** Lists the ids of the keyrings of a node. Several are left by leaders that failed before the log named theirs. */
   static idsIn(nodeDirectory: string): number[] {
-    try {
-      const names = readdirSync(join(nodeDirectory, KEYRING_NAME));
-      return names.filter((name) => /^\d+$/.test(name)).map(Number);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === "ENOENT") return [];
-      throw error;
-    }
+    const names = readIfPresent(join(nodeDirectory, KEYRING_NAME), (path) => readdirSync(path)) ?? [];
+    return names.filter((name) => /^\d+$/.test(name)).map(Number);
   }
 
   /** Reads a file, and writes nothing. @returns undefined if there is none @throws CodedError KEYRING_DAMAGED for its header */
@@ -174,7 +170,7 @@ export class Keyring {
    */
   save(checkedPage?: number): boolean {
     const folder = dirname(this.path);
-    if (!existsSync(folder)) mkdirSync(folder);
+    if (!isPresent(folder)) mkdirSync(folder);
     const file = openSync(this.path, constants.O_RDWR | constants.O_CREAT, 0o600);
     try {
       const found = readAt(file, 0, HEADER_BYTES);

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { keyNumberOf } from "@lockstep/domain/contract/values/personal";
@@ -6,6 +6,7 @@ import { limits } from "../limits.ts";
 import type { KeyTable } from "./key-table.ts";
 import { Keyring, keyringPath } from "./keyring.ts";
 import { decryptText } from "./tokens.ts";
+import { isPresent } from "../optional-file.ts";
 
 const CACHED_MAX = 500_000;
 
@@ -71,7 +72,7 @@ export function keyringFault(directory: string, table: KeyTable): CodedError | u
   if (table.keyringId === 0) return undefined;
   const path = keyringPath(directory, table.keyringId);
   const keyring = readable(directory, table.keyringId);
-  if (keyring === undefined && !existsSync(path)) {
+  if (keyring === undefined && !isPresent(path)) {
     return new CodedError(
       "KEYRING_MISSING",
       `the keyring ${path} is missing, with ${table.owners.size} keys`,
@@ -109,7 +110,7 @@ export function copyKeyring(from: string, into: string, table: KeyTable): void {
 export function carryKeyrings(sources: readonly string[], into: string): void {
   const nodesOf = (path: string): string[] =>
     readdirSync(path).flatMap((name) => (/^node-\d+$/.test(name) ? join(path, name) : []));
-  const nodes = sources.filter((each) => existsSync(each)).flatMap((each) => [each, ...nodesOf(each)]);
+  const nodes = sources.filter((each) => isPresent(each)).flatMap((each) => [each, ...nodesOf(each)]);
   for (const id of new Set(nodes.flatMap((node) => Keyring.idsIn(node)))) {
     const copies = nodes.flatMap((node) => readable(node, id) ?? []);
     if (copies.length > 0) merged(copies, into).save();

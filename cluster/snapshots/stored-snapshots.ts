@@ -1,9 +1,9 @@
-import { existsSync } from "node:fs";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { SnapshotCorruptError } from "./snapshot-errors.ts";
 import { listSnapshotFiles, snapshotDirectory, withSnapshotFile, snapshotPath } from "./snapshot-file.ts";
 import { loadSnapshot, readHead } from "./snapshot-format.ts";
 import type { LoadableSnapshots, SnapshotInfo } from "./snapshot-store.ts";
+import { isPresent } from "../optional-file.ts";
 
 /** Snapshots in a data directory, for tools; also while a node uses it. Nothing is changed. */
 export class StoredSnapshots implements LoadableSnapshots {
@@ -13,7 +13,7 @@ export class StoredSnapshots implements LoadableSnapshots {
   /** @param notice called with files that are not usable snapshots */
   constructor(dataDirectory: string, notice: (message: string) => void) {
     this.directory = snapshotDirectory(dataDirectory);
-    const paths = existsSync(this.directory) ? listSnapshotFiles(this.directory).paths : [];
+    const paths = isPresent(this.directory) ? listSnapshotFiles(this.directory).paths : [];
     this.list = paths.flatMap((path) => {
       try {
         return [withSnapshotFile(path, (source) => readHead(source).info)];

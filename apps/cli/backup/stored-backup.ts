@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import {
   BackupDamagedError,
@@ -17,6 +16,7 @@ import type { Application } from "@lockstep/host/application";
 import { isUrl, partitionBackup } from "@lockstep/host/features/backup/backup-address";
 import { openStore, readBackupKey } from "@lockstep/host/features/backup/open-store";
 import { loadApplication } from "@lockstep/host/node/application-folder";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { notice } from "./restored-cluster.ts";
 
 const PARTITIONS = Array.from({ length: PARTITIONS_MAX }, (_, at) => at + 1);
@@ -37,7 +37,7 @@ export interface StoredBackup extends StorePlace {
 /** False for a copy that `backup --into` has made. */
 export function isContinuousBackup(url: string): boolean {
   const places = [url, ...PARTITIONS.map((partition) => partitionBackup(url, partition))];
-  return isUrl(url) || places.some((place) => [OWNER, SETUP].some((name) => existsSync(join(place, name))));
+  return isUrl(url) || places.some((place) => [OWNER, SETUP].some((name) => isPresent(join(place, name))));
 }
 
 /** Finds the backup at a URL, or those of all partitions there. @throws CodedError NO_BACKUP, BACKUP_KEY or BACKUP_STORE */

@@ -1,8 +1,9 @@
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { shellWord } from "@lockstep/host/node/options/command-lines";
 import { DEFAULT_PORTS, localMembers, membersText } from "@lockstep/host/node/options/members";
+import { isPresent, statIfPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 
 /** A node's process on this machine. */
 export interface RunningNode {
@@ -20,13 +21,14 @@ export interface RunningNode {
  */
 export function runningNode(directory: string): RunningNode {
   const path = join(directory, "pid");
-  if (!existsSync(path)) {
+  const text = textIfPresent(path);
+  if (text === undefined) {
     throw new CodedError(
       "NO_LOCAL_NODE",
       `there is no ${path}: the node does not run on this machine, or has its data elsewhere; name the directory with --data`,
     );
   }
-  const pid = Number(readFileSync(path, "utf8"));
+  const pid = Number(text);
   if (pid === 1) {
     throw new CodedError("NO_LOCAL_NODE", "the node is the first process of a container: stop the container");
   }
@@ -45,36 +47,43 @@ export function isNodeRunning(directory: string): boolean {
 export function runningPid(directory: string): number | undefined {
   try {
     return runningNode(directory).pid;
-  } catch {
-    return undefined;
+  } catch (error) {
+    if ((error as CodedError).code === "NO_LOCAL_NODE") return undefined;
+    throw error;
   }
 }
 
 /** True if a process has a file open; on systems that do not show this, true if the process exists. */
 function hasOpen(pid: number, path: string): boolean {
-  if (!existsSync("/proc/self/fd")) return isRunning(pid);
+  if (!isPresent("/proc/self/fd")) return isRunning(pid);
   const descriptors = `/proc/${pid}/fd`;
-  if (!existsSync(descriptors)) return false;
-  const { dev, ino } = statSync(path);
-  return readdirSync(descriptors).some((name) => {
-    const file = statSync(join(descriptors, name), { throwIfNoEntry: false });
-    return file?.ino === ino && file.dev === dev;
-  });
+  const file = statIfPresent(path);
+  if (file === undefined) return false;
+  try {
+    return readdirSync(descriptors).some((name) => {
+      const open = statSync(join(descriptors, name), { throwIfNoEntry: false });
+      return open?.ino === file.ino && open.dev === file.dev;
+    });
+  } catch (error) {
+    if (!["ENOENT", "ESRCH", "EACCES"].includes((error as NodeJS.ErrnoException).code!)) throw error;
+    // A process hides its files while it ends, and from other users. One of the file's owner may then be the node.
+    return file.uid !== process.getuid!() && statIfPresent(`/proc/${pid}`)?.uid === file.uid;
+  }
 }
 
 function isRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0);
-  } catch {
-    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "EPERM"; // It belongs to another user.
   }
 }
 
 /** Returns the arguments of the process without default values. */
 function startArguments(pid: number): string {
-  const commandLine = `/proc/${pid}/cmdline`;
-  if (!existsSync(commandLine)) return "(and the options that it had)";
-  const words = readFileSync(commandLine, "utf8").split("\0").slice(0, -1);
+  const commandLine = textIfPresent(`/proc/${pid}/cmdline`);
+  if (commandLine === undefined) return "(and the options that it had)";
+  const words = commandLine.split("\0").slice(0, -1);
   const given = words.slice(words.findIndex((word) => word.endsWith("main.js")) + 1);
   return withoutDefaults(given.map(shellWord).join(" "));
 }

@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { clientSecretPath, readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import type { LogInspection } from "@lockstep/cluster/log/log-inspection";
@@ -6,6 +5,7 @@ import type { LogReader } from "@lockstep/cluster/log/log-reader";
 import { openSecretBox, secretBoxPath } from "@lockstep/host/node/files/key-file";
 import { type NodeAddresses, nodeDirectoriesIn, readAddresses } from "@lockstep/host/node/node-addresses";
 import type { SecretBox } from "@lockstep/gateway/access/secret-box";
+import { isDirectory, isPresent } from "@lockstep/cluster/optional-file";
 import { isNodeRunning } from "../connection/running-node.ts";
 
 /** The directory of `--data`, or the default one, has no node's data. */
@@ -16,7 +16,7 @@ export class NoNodeDirectoryError extends Error {
   constructor(directory: string) {
     const partition = join(directory, "partition-1");
     super(
-      existsSync(partition)
+      isDirectory(directory) && isPresent(partition)
         ? `${directory} holds partitions, each a cluster: name one, --data ${partition}, or their gateway by --url`
         : `${directory} is not a node's data directory; a node creates its directory at its first start; --data selects another`,
     );
@@ -76,7 +76,7 @@ export function checkDirectory(directory: string): void {
   if (!isNodeDirectory(directory)) throw new NoNodeDirectoryError(directory);
 }
 
-export const isNodeDirectory = (path: string): boolean => existsSync(join(path, "state"));
+export const isNodeDirectory = (path: string): boolean => isDirectory(path) && isPresent(join(path, "state"));
 
 /**
  * Reads the secret that all nodes of a cluster share.
@@ -97,13 +97,15 @@ export function secretOf(path: string): Uint8Array {
 export function secretBoxOf(path: string): SecretBox {
   const directory = sharedDirectoryOf(path);
   const file = secretBoxPath(directory);
-  if (existsSync(file)) return openSecretBox(directory);
+  if (isPresent(file)) return openSecretBox(directory);
   throw new Error(`there is no ${file}: copy it from the data directory of one of the cluster's nodes`);
 }
 
 /** Finds the cluster's directory, which holds the files that all nodes share. */
 function sharedDirectoryOf(path: string): string {
-  const directory = [path, dirname(resolve(path))].find((each) => existsSync(clientSecretPath(each)));
+  const directory = [path, dirname(resolve(path))].find(
+    (each) => isDirectory(each) && isPresent(clientSecretPath(each)),
+  );
   if (directory === undefined) throw new NoNodeDirectoryError(path);
   return directory;
 }

@@ -1,4 +1,3 @@
-import { existsSync, statSync } from "node:fs";
 import {
   type Build,
   type BuildNote,
@@ -16,6 +15,7 @@ import type { NamedCluster } from "../connection/named-cluster.ts";
 import { printError } from "../output/terminal.ts";
 import { checkDirectory } from "./node-directory.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { isPresent, statIfPresent } from "@lockstep/cluster/optional-file";
 
 /** A past, and the builds that made its state. */
 export interface OpenedPast {
@@ -60,7 +60,7 @@ async function open(path: string, application: Application): Promise<OpenedPast>
     }
     return { past: capture, builds, capture };
   }
-  if (!existsSync(path)) {
+  if (!isPresent(path)) {
     throw new CodedError(
       "NO_PAST",
       `${path} does not exist: name a capture, or the data directory of a node`,
@@ -71,7 +71,7 @@ async function open(path: string, application: Application): Promise<OpenedPast>
   return { past, builds: readBuildNotes(path), capture: undefined };
 }
 
-const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+const isFile = (path: string): boolean => statIfPresent(path)?.isFile() === true;
 
 /** Lists where the build that applied the log, or made the capture, differs from the one that replays it. */
 function buildNotices(application: Application, { past, builds, capture }: OpenedPast): string[] {

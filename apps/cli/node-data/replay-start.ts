@@ -1,9 +1,9 @@
-import { existsSync } from "node:fs";
 import { Batch } from "@lockstep/cluster/log/batches/batch";
 import { findSkips } from "@lockstep/cluster/state-machine/replay";
 import { hasRetiredVersions, retiredVersionNeeded } from "@lockstep/cluster/state-machine/retired-past";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { machineBefore, newMachine, type Past, type Replayable } from "@lockstep/cluster/time-travel/past";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { headOf, loadFrom } from "./snapshot-files.ts";
 
 export interface ReplayRange {
@@ -66,7 +66,7 @@ function machineFrom(
   to: number,
   print: (line: string) => void,
 ): StateMachine {
-  if (!existsSync(path)) throw new RangeError(`${path} is neither a snapshot's file nor a position`);
+  if (!isPresent(path)) throw new RangeError(`${path} is neither a snapshot's file nor a position`);
   const { log } = past;
   const { index, position, hash } = headOf(path);
   const reason =

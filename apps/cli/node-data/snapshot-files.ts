@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { type Entity, visitSavedEntities } from "@lockstep/cluster/time-travel/entity";
 import {
@@ -10,13 +9,14 @@ import { loadSnapshot, readHead, readSections } from "@lockstep/cluster/snapshot
 import type { SnapshotInfo } from "@lockstep/cluster/snapshots/snapshot-store";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { Application } from "@lockstep/host/application";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { machinesOf } from "./application-machine.ts";
 import { checkDirectory } from "./node-directory.ts";
 
 /** Lists the paths of a node's snapshots, newest first. @throws NoNodeDirectoryError */
 export function snapshotsOf(dataDirectory: string): string[] {
   const directory = snapshotDirectory(dataDirectory);
-  if (existsSync(directory)) return listSnapshotFiles(directory).paths;
+  if (isPresent(directory)) return listSnapshotFiles(directory).paths;
   checkDirectory(dataDirectory); // The node may have no snapshot yet.
   return [];
 }

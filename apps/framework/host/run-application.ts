@@ -1,6 +1,6 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { prepareVerifier } from "@lockstep/cluster/log/recovery/verifier-process";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import type { Application } from "./application.ts";
 import { asOnNode } from "./node/node-application.ts";
 import { readBrand } from "./node/brand.ts";
@@ -64,7 +64,7 @@ export async function runApplication(defined: Application): Promise<void> {
 /** Runs one node and reports its addresses to the terminal, or to the process that started it. */
 async function runNode(application: Application, options: NodeOptions): Promise<Running> {
   endWithStarter();
-  if (existsSync(join(options.data, `node-${options.node}`, "log"))) prepareVerifier();
+  if (isPresent(join(options.data, `node-${options.node}`, "log"))) prepareVerifier();
   // Imported only here, because it takes half a second to load.
   const { startApplicationNode } = await import("./application-node.ts");
   const running = await startApplicationNode(application, options);

@@ -1,10 +1,10 @@
-import { existsSync } from "node:fs";
 import { copyFile, mkdir, readdir, rename, rm, stat, statfs, unlink } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { type ArchiveBound, ArchiveTrimmer } from "./archive-bound.ts";
 import { syncDirectoryLater, syncFileLater } from "./directory.ts";
 import { listSegments, segmentPath, segmentsAmong, unlinkSegment } from "../segment.ts";
 import { StateFile } from "./state-file.ts";
+import { isPresent } from "../../optional-file.ts";
 
 /** Segments to keep when the log no longer needs them: all, none, or the newest ones. */
 export type ArchivePolicy = "keep" | "none" | ArchiveBound;
@@ -138,7 +138,7 @@ export class SegmentArchive {
   private async setAside(number: number): Promise<void> {
     const { from, directory, policy } = this.options;
     const path = segmentPath(from, number);
-    if (!existsSync(path)) return; // An operator has removed the segment to make room.
+    if (!isPresent(path)) return; // An operator has removed the segment to make room.
     if (policy === "none") {
       await unlinkSegment(from, number);
     } else {

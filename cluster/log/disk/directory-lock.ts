@@ -1,11 +1,12 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { closeSync, existsSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
+import { closeSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
 import { type Server, connect, createServer } from "node:net";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { DirectoryInUseError } from "../log-errors.ts";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { isPresent } from "../../optional-file.ts";
 
 const ANSWER_TIMEOUT_MS = 1_000;
 
@@ -51,7 +52,7 @@ export class DirectoryLock {
 
 async function holdFile(directory: string, isReadOnly: boolean): Promise<number | undefined> {
   const path = join(directory, "lock");
-  if (isReadOnly && !existsSync(path)) return undefined; // A running node would have created it.
+  if (isReadOnly && !isPresent(path)) return undefined; // A running node would have created it.
   const descriptor = openSync(path, isReadOnly ? "r" : "a", 0o600);
   try {
     if (!(await lockFile(descriptor))) {

@@ -1,14 +1,4 @@
-import {
-  closeSync,
-  constants,
-  existsSync,
-  fsyncSync,
-  openSync,
-  readSync,
-  renameSync,
-  write,
-  writeSync,
-} from "node:fs";
+import { closeSync, constants, fsyncSync, openSync, readSync, renameSync, write, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import { at, block, constant, listOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { u16, u32, u53 } from "@lockstep/domain/contract/fields";
@@ -19,6 +9,7 @@ import { LogCorruptError, LogWriteError } from "../log-errors.ts";
 import { OtherBuildError } from "../../maintenance/other-build-error.ts";
 import { type DiskIdentity, type HardState, type LogPoint, logPoint, NO_POINT } from "../log-store.ts";
 import type { LogState } from "../stored-log.ts";
+import { isPresent } from "../../optional-file.ts";
 
 /**
  * Facts by which the log is judged, and which are therefore stored beside it. Three slots of 512 bytes, each in a disk
@@ -128,7 +119,7 @@ export class StateFile implements LogState {
   }
 
   static exists(path: string): boolean {
-    return existsSync(path);
+    return isPresent(path);
   }
 
   /** Creates a state file, durable when this returns: it appears whole or not at all. */

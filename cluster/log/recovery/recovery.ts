@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { BATCH_FORMAT } from "../batches/batch.ts";
 import { countingOf } from "./damage.ts";
 import { syncDirectory, syncFile } from "../disk/directory.ts";
@@ -16,6 +15,7 @@ import type { StoredNodeState } from "../disk/state-file.ts";
 import { readTail, tailPath } from "../tail/tail-format.ts";
 import { continueWithTail } from "./tail-recovery.ts";
 import { runVerifier } from "./verifier-process.ts";
+import { isPresent } from "../../optional-file.ts";
 
 /**
  * Verdict on a log directory at start, by the table in docs (durability). "clean": all of it is good. "torn": good up
@@ -73,7 +73,7 @@ export async function recoverLog(directory: string, state: StoredNodeState): Pro
   const numbers = all.filter((number) => number >= state.firstSegment);
   // The last bytes of a killed process may be in the cache only: they are synced before they are trusted.
   for (const number of numbers) syncFile(segmentPath(directory, number));
-  if (existsSync(directory)) syncDirectory(directory);
+  if (isPresent(directory)) syncDirectory(directory);
   const verdicts = await verifySegments(directory, numbers, state, Number.MAX_SAFE_INTEGER);
   const newest = verdicts.findLast((verdict) => beginningOf(verdict) !== undefined);
   if (newest !== undefined) continueWithTail(newest, tail, { clusterId, highWaterIndex: highWater.index });

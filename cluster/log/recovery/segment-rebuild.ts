@@ -1,4 +1,4 @@
-import { existsSync, linkSync, renameSync, rmSync } from "node:fs";
+import { linkSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { syncDirectory, syncFile } from "../disk/directory.ts";
 import { LogWriteError } from "../log-errors.ts";
@@ -12,6 +12,7 @@ import {
   openSegment,
   segmentPath,
 } from "../segment.ts";
+import { isPresent } from "../../optional-file.ts";
 
 /** Temporary name, which no segment has: recovery ignores an unfinished file. */
 const TEMPORARY = "rebuilt.lmdb.tmp";
@@ -94,9 +95,9 @@ function removeRebuild(directory: string): void {
 
 /** Keeps a file for a post-mortem. @returns the new path, or nothing when there is no such file */
 export function keepAside(path: string): string[] {
-  if (!existsSync(path)) return [];
+  if (!isPresent(path)) return [];
   let count = 1;
-  while (existsSync(`${path}.corrupt-${count}`)) count++;
+  while (isPresent(`${path}.corrupt-${count}`)) count++;
   linkSync(path, `${path}.corrupt-${count}`);
   return [`${path}.corrupt-${count}`];
 }

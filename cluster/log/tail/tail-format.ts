@@ -4,6 +4,7 @@ import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
 import { checksum } from "../../checksum.ts";
 import { Batch, BATCH_HEADER_BYTES } from "../batches/batch.ts";
 import { syncFile } from "../disk/directory.ts";
+import { readIfPresent } from "../../optional-file.ts";
 
 /**
  * The write-ahead tail holds the newest batches of the newest segment until LMDB has them. It is a preallocated ring
@@ -85,15 +86,11 @@ interface Frame {
 }
 
 function readFrames(directory: string, tailId: number | undefined): Frame[] | undefined {
-  let file: Buffer;
-  try {
-    syncFile(tailPath(directory)); // The last write of a killed process may be in the cache only.
-    file = readFileSync(tailPath(directory));
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-    throw error;
-  }
-  if (file.length !== TAIL_BYTES) return undefined;
+  const file = readIfPresent(tailPath(directory), (path) => {
+    syncFile(path); // The last write of a killed process may be in the cache only.
+    return readFileSync(path);
+  });
+  if (file?.length !== TAIL_BYTES) return undefined;
   const view = new DataView(file.buffer, file.byteOffset, file.length);
   const id = tailId ?? view.getUint32(8, true);
   const frames: Frame[] = [];

@@ -1,5 +1,5 @@
 import { randomInt } from "node:crypto";
-import { closeSync, existsSync, rmSync, write } from "node:fs";
+import { closeSync, rmSync, write } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import { assert } from "../../assert.ts";
 import { syncDirectory, syncDirectoryLater, syncFileLater } from "../disk/directory.ts";
@@ -14,6 +14,7 @@ import {
   TAIL_PAGE_BYTES,
   tailPath,
 } from "./tail-format.ts";
+import { isPresent } from "../../optional-file.ts";
 
 /** Largest frame. More bytes than this share the cost of an LMDB commit, and are not worth writing twice. */
 const FRAME_BYTES_MAX = 65_536;
@@ -142,7 +143,7 @@ export class WriteAheadTail {
  */
 export async function removeTail(directory: string, state: StateFile): Promise<void> {
   const path = tailPath(directory);
-  if (state.state.tailId === undefined && !existsSync(path)) return;
+  if (state.state.tailId === undefined && !isPresent(path)) return;
   await state.forgetTail();
   rmSync(path, { force: true });
   syncDirectory(directory);

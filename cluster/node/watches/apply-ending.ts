@@ -1,7 +1,8 @@
-import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { syncDirectory, syncFile } from "../../log/disk/directory.ts";
 import { ApplyMark, type ApplyPlace } from "./apply-mark.ts";
+import { textIfPresent } from "../../optional-file.ts";
 
 const FILE = "ended.json";
 
@@ -48,12 +49,8 @@ export function forgetEnding(directory: string): void {
 }
 
 function readEnding(directory: string): ApplyEnding | undefined {
-  try {
-    return JSON.parse(readFileSync(endingPath(directory), "utf8")) as ApplyEnding;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-    throw error;
-  }
+  const text = textIfPresent(endingPath(directory));
+  return text === undefined ? undefined : (JSON.parse(text) as ApplyEnding);
 }
 
 /** Resets the count for another build, or more memory, which gets one more try. */

@@ -1,5 +1,6 @@
 import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
+import { readIfPresent } from "../../optional-file.ts";
 
 /** Name of the file in a node's directory. */
 const FILE = "applying";
@@ -37,14 +38,8 @@ export class ApplyMark {
    * @returns the place that the node's last process was applying when it ended; `undefined` when it was applying none
    */
   static read(directory: string): ApplyPlace | undefined {
-    let bytes: Buffer;
-    try {
-      bytes = readFileSync(join(directory, FILE));
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-      throw error;
-    }
-    if (bytes.length < FIELDS * 8) return undefined;
+    const bytes = readIfPresent(join(directory, FILE), (path) => readFileSync(path));
+    if (bytes === undefined || bytes.length < FIELDS * 8) return undefined;
     const [fromIndex, toIndex, position, step] = new Float64Array(new Uint8Array(bytes).buffer, 0, FIELDS);
     return fromIndex > 0 ? { fromIndex, toIndex, position, step } : undefined;
   }

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import type { Credentials } from "@lockstep/gateway/client";
 import { AccessClient, RejectionCode, Roles } from "@lockstep/domain/access/access-messages";
 import type { SetNaming } from "@lockstep/domain/contract/contract";
@@ -9,6 +9,7 @@ import { DEVELOPER } from "@lockstep/host/node/developer";
 import { roleNamingOf } from "@lockstep/host/node/application-roles";
 import { shellWord } from "@lockstep/host/node/options/command-lines";
 import type { Command } from "commander";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { keyFileText } from "../../connection/credentials.ts";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { limitsText, rightsOf } from "../../connection/key-limits.ts";
@@ -59,7 +60,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .option("--out <file>", "write the key to a new file that only you can read, for use with --key-file")
     .action(async (principalId: number, options: CreateOptions) => {
       const { out } = options;
-      if (out !== undefined && existsSync(out)) throw new Error(`${out} already exists: name a new file`);
+      if (out !== undefined && isPresent(out)) throw new Error(`${out} already exists: name a new file`);
       const secretBox = secretBoxOf(cluster.path);
       const credentials = await askAccess(cluster, (access) =>
         createKey(access, principalId, options, secretBox),

@@ -1,8 +1,8 @@
-import { existsSync } from "node:fs";
 import { startCommandOf, toolCommandOf } from "@lockstep/host/node/options/command-lines";
 import type { Command } from "commander";
 import { acceptAnswers } from "@lockstep/cluster/maintenance/answer-acceptance";
 import { renewNode } from "@lockstep/cluster/maintenance/node-renewal";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { restartNode } from "../../connection/node-restart.ts";
 import { checkDirectory, NoNodeDirectoryError } from "../../node-data/node-directory.ts";
@@ -66,7 +66,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .argument("<node>", "node id", positiveInteger)
     .action(async (nodeId: number) => {
       const directory = await cluster.directoryOfNode(nodeId);
-      if (!existsSync(directory)) throw new NoNodeDirectoryError(directory);
+      if (!isPresent(directory)) throw new NoNodeDirectoryError(directory);
       const aside = await renewNode(directory);
       print(
         `node ${nodeId} is empty; its old data is in ${aside}, which you can delete.\n` +

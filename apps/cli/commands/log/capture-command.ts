@@ -1,4 +1,4 @@
-import { existsSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { writeCapture } from "@lockstep/cluster/time-travel/capture-file";
 import { capture } from "@lockstep/cluster/time-travel/capture";
 import { StoredPast } from "@lockstep/cluster/time-travel/stored-past";
@@ -6,6 +6,7 @@ import type { Application } from "@lockstep/host/application";
 import { buildOf } from "@lockstep/host/node/build";
 import { type Command, InvalidArgumentError } from "commander";
 import { replayableOf } from "@lockstep/host/node/versions/service-versions";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { decodedCommandAt, messageText, senderText } from "../../node-data/decoded-commands.ts";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { type OpenedPast, withPast } from "../../node-data/open-past.ts";
@@ -44,7 +45,7 @@ function captureInto(
   { past, builds, capture: from }: OpenedPast,
   { out, around, before, after }: CaptureOptions,
 ): void {
-  if (existsSync(out)) throw new RangeError(`${out} already exists: name another file, or move this one`);
+  if (isPresent(out)) throw new RangeError(`${out} already exists: name another file, or move this one`);
   const nodeId = past instanceof StoredPast ? past.log.state.nodeId : from!.manifest.nodeId;
   const parts = capture({
     past,

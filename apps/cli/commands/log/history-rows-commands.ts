@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Api } from "@lockstep/gateway/client";
 import { digestOf } from "@lockstep/cluster/history/history-digest";
@@ -19,6 +18,7 @@ import {
 import { remakeRows } from "@lockstep/host/history/rows/remake-rows";
 import { checkBeforeUse, verifyHistory } from "@lockstep/host/history/rows/verify-history";
 import type { Command } from "commander";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { momentOf } from "../../input/moment-option.ts";
 import { pathOf, requestNamed } from "../../input/named-request.ts";
@@ -64,7 +64,7 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
       const directory = await cluster.nodeDirectory();
       checkDirectory(directory);
       const path = join(directory, "history");
-      if (!existsSync(join(path, "data.mdb"))) {
+      if (!isPresent(join(path, "data.mdb"))) {
         throw new Error(`${directory} has no history; a running node creates it`);
       }
       await verifyHistory(path).catch((error: Error) => {

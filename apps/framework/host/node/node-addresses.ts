@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { NodeAddress } from "@lockstep/cluster/client/admin-messages";
+import { isDirectory, textIfPresent } from "@lockstep/cluster/optional-file";
 
 /** Addresses by which tools on the same machine reach a node. */
 export interface NodeAddresses {
@@ -28,9 +29,10 @@ export function writeAddresses(nodeDirectory: string, addresses: NodeAddresses):
 /** @returns undefined if no node has written its addresses there */
 export function readAddresses(nodeDirectory: string): NodeAddresses | undefined {
   const path = join(nodeDirectory, FILE_NAME);
-  if (!existsSync(path)) return undefined;
+  const text = textIfPresent(path);
+  if (text === undefined) return undefined;
   try {
-    return JSON.parse(readFileSync(path, "utf8")) as NodeAddresses;
+    return JSON.parse(text) as NodeAddresses;
   } catch (error) {
     throw new Error(`${path} is damaged; restart its node to write it again: ${(error as Error).message}`);
   }
@@ -38,7 +40,7 @@ export function readAddresses(nodeDirectory: string): NodeAddresses | undefined 
 
 /** Finds the nodes' directories in a cluster's data directory, ordered by node number. */
 export function nodeDirectoriesIn(dataDirectory: string): string[] {
-  if (statSync(dataDirectory, { throwIfNoEntry: false })?.isDirectory() !== true) return [];
+  if (!isDirectory(dataDirectory)) return [];
   return readdirSync(dataDirectory)
     .flatMap((name) => /^node-(\d+)$/.exec(name)?.[1] ?? [])
     .map(Number)

@@ -1,7 +1,7 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { StateFile } from "@lockstep/cluster/log/disk/state-file";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import type { NodeSetup } from "../../feature.ts";
 
 /**
@@ -24,7 +24,7 @@ export function checkEmptyStart(
     "bring the cluster back with lockstep restore. For a new cluster, give --backup a new prefix or directory";
   const directories = members.map(({ nodeId }) => directoryOf(nodeId));
   const mayWait = log !== undefined || members.length === 1;
-  if (!mayWait && directories.every((each) => existsSync(each) && isEmpty(each))) {
+  if (!mayWait && directories.every((each) => isPresent(each) && isEmpty(each))) {
     throw new CodedError("BACKUP_AHEAD", `${facts}: ${advice}`);
   }
   logger.warn(

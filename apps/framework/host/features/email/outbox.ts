@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   addressProblem,
@@ -11,6 +11,7 @@ import {
 import type { PersonalData } from "@lockstep/cluster/personal/personal-data";
 import { identifying, identifyingAs } from "@lockstep/cluster/personal/personal-texts";
 import { IDENTITY_KEY } from "@lockstep/domain/access/personal-texts";
+import { readIfPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 
 /** An email in the outbox. */
 export interface StoredEmail extends Email {
@@ -90,8 +91,7 @@ export class EmailOutbox implements Mailer {
 
   /** Names of the emails, the newest first. */
   names(): string[] {
-    if (!existsSync(this.#directory)) return [];
-    return readdirSync(this.#directory)
+    return (readIfPresent(this.#directory, (path) => readdirSync(path)) ?? [])
       .filter((name) => NAME.test(name))
       .toSorted()
       .toReversed();
@@ -100,13 +100,8 @@ export class EmailOutbox implements Mailer {
   read(name: string): StoredEmail | undefined {
     const path = join(this.#directory, name);
     if (!NAME.test(name)) return undefined;
-    try {
-      return JSON.parse(readFileSync(path, "utf8")) as StoredEmail;
-    } catch (error) {
-      // Another node may delete the file at any moment.
-      if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-      throw error;
-    }
+    const text = textIfPresent(path); // Another node may delete the file at any moment.
+    return text === undefined ? undefined : (JSON.parse(text) as StoredEmail);
   }
 
   close(): void {}

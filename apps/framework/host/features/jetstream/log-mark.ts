@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { syncDirectory } from "@lockstep/cluster/log/disk/directory";
 import type { LogMove } from "@lockstep/cluster/shared-log/log-move";
+import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 import { type LogAddress, parseLogAddress } from "./log-address.ts";
 
 /** File in a node's directory with the address of its log, if the log is not on the nodes' own disks. */
@@ -43,8 +44,8 @@ export function markSuperseded(directory: string, successorId: number): void {
 
 /** @throws OtherLogError if an import has marked the directory */
 export function checkNotSuperseded(directory: string): void {
-  const path = join(directory, SUCCESSOR);
-  if (existsSync(path)) throw supersededError(directory, Number(readFileSync(path, "utf8")));
+  const successor = textIfPresent(join(directory, SUCCESSOR));
+  if (successor !== undefined) throw supersededError(directory, Number(successor));
 }
 
 export function supersededError(directory: string, successorId: number): OtherLogError {
@@ -53,12 +54,12 @@ export function supersededError(directory: string, successorId: number): OtherLo
   );
 }
 
-export const hasAddress = (directory: string): boolean => existsSync(join(directory, ADDRESS));
+export const hasAddress = (directory: string): boolean => isPresent(join(directory, ADDRESS));
 
 /** Returns the latest move that the node has joined; generation 0 while its log is on the nodes' own disks. */
 export function joinedMoveOf(directory: string): JoinedMove {
-  const path = join(directory, MOVE);
-  if (existsSync(path)) return JSON.parse(readFileSync(path, "utf8")) as JoinedMove;
+  const text = textIfPresent(join(directory, MOVE));
+  if (text !== undefined) return JSON.parse(text) as JoinedMove;
   return hasAddress(directory) ? FIRST_LOG : { id: "", generation: 0 };
 }
 
@@ -75,10 +76,10 @@ export function checkNoOtherLog(directory: string): void {
 }
 
 export function markedAddressOf(directory: string): string {
-  const path = join(directory, ADDRESS);
-  if (!existsSync(path)) return "nats://…";
+  const text = textIfPresent(join(directory, ADDRESS));
+  if (text === undefined) return "nats://…";
   // Earlier builds stored the password too.
-  return addressText(parseLogAddress(readFileSync(path, "utf8"), ""));
+  return addressText(parseLogAddress(text, ""));
 }
 
 /** Writes an address without its login. */
@@ -88,7 +89,7 @@ export function addressText({ isTls, servers, name }: LogAddress): string {
 
 function replace(directory: string, name: string, text: string): void {
   const [path, line] = [join(directory, name), `${text}\n`];
-  if (existsSync(path) && readFileSync(path, "utf8") === line) return;
+  if (textIfPresent(path) === line) return;
   writeFileSync(`${path}.new`, line, { flush: true });
   renameSync(`${path}.new`, path);
   syncDirectory(directory);

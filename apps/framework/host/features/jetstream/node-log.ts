@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { DirectoryInUseError, LogCorruptError } from "@lockstep/cluster/log/log-errors";
@@ -10,6 +9,7 @@ import {
   type RetirementFindings,
 } from "@lockstep/cluster/node/administration/retirement";
 import { listSnapshotFiles, snapshotDirectory } from "@lockstep/cluster/snapshots/snapshot-file";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { loginRefusalOf } from "../nats-connection.ts";
 import { checkNotImported } from "./imported-check.ts";
 import { JetStreamLog } from "./jetstream-log.ts";
@@ -166,14 +166,17 @@ export class SnapshotKeeper {
     const { log, copies, directory, isWriter, logger } = this.options;
     const folder = snapshotDirectory(directory);
     if (!isWriter()) this.problem = undefined;
-    if (this.isBusy || !isWriter() || !existsSync(folder)) return;
-    const [path, olderPath] = listSnapshotFiles(folder).paths;
-    const [index, olderIndex] = [indexOf(path), indexOf(olderPath)];
-    // Of two snapshots in quick succession, only the second would be copied.
-    const isOlderWanted = this.wantedIndex > 0 && olderIndex > this.wantedIndex;
-    if (index <= this.copiedIndex && !isOlderWanted) return;
+    if (this.isBusy || !isWriter()) return;
     this.isBusy = true;
+    let index = 0;
     try {
+      if (!isPresent(folder)) return;
+      const [path, olderPath] = listSnapshotFiles(folder).paths;
+      index = indexOf(path);
+      const olderIndex = indexOf(olderPath);
+      // Of two snapshots in quick succession, only the second would be copied.
+      const isOlderWanted = this.wantedIndex > 0 && olderIndex > this.wantedIndex;
+      if (index <= this.copiedIndex && !isOlderWanted) return;
       let there = await copies.list();
       if (isOlderWanted && !there.includes(olderIndex)) there = await copies.save(olderIndex, olderPath!);
       const kept = there.includes(index) ? there : await copies.save(index, path!);

@@ -1,15 +1,16 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
 import type { EventCursor } from "@lockstep/domain/contract/projection";
+import { textIfPresent } from "@lockstep/cluster/optional-file";
 
 const NAME = "published";
 
 /** Reads the place of the last published event, which a node notes for a stream that drops old messages. */
 export function readPublished(directory: string): EventCursor {
-  const path = join(directory, NAME);
-  if (!existsSync(path)) return { position: 0, step: LAST_STEP };
-  return JSON.parse(readFileSync(path, "utf8")) as EventCursor;
+  const text = textIfPresent(join(directory, NAME));
+  if (text === undefined) return { position: 0, step: LAST_STEP };
+  return JSON.parse(text) as EventCursor;
 }
 
 export function notePublished(directory: string, place: EventCursor): void {

@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
+import { mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { LogReader } from "@lockstep/cluster/log/log-reader";
 import { positionsOf } from "@lockstep/cluster/time-travel/past";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { emptyHistoryDirectory, hasRowsOf } from "./history-directory.ts";
 import { type RemakeOptions, remakeRows } from "./remake-rows.ts";
 import { verifyHistory } from "./verify-history.ts";
@@ -38,7 +39,7 @@ export async function copyFromBackup(options: BackupCopyOptions): Promise<boolea
 
 async function rollForward(fetched: string, options: BackupCopyOptions): Promise<boolean> {
   const making = join(fetched, "history");
-  if (existsSync(join(making, "data.mdb")) && hasRowsOf(making, options.application)) {
+  if (isPresent(join(making, "data.mdb")) && hasRowsOf(making, options.application)) {
     await verifyHistory(making);
   } else emptyHistoryDirectory(making, options.application);
   const log = await LogReader.open(fetched, { archive: false });

@@ -1,8 +1,9 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { History } from "@lockstep/cluster/history/history";
 import { syncDirectory, syncFile } from "@lockstep/cluster/log/disk/directory";
 import type { CarriedData } from "@lockstep/cluster/maintenance/carried-data";
+import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 import { type Application, historyOf } from "../../application.ts";
 import { threadPort } from "../thread-port.ts";
 import { emptyHistoryDirectory, hasRowsOf, restoreNote } from "./history-directory.ts";
@@ -30,12 +31,12 @@ export class CarriedRows implements CarriedData {
 
   async copy(from: string, into: string): Promise<number> {
     const rows = join(from, "history");
-    if (this.application.projections === undefined || !existsSync(join(rows, "data.mdb"))) return 0;
+    if (this.application.projections === undefined || !isPresent(join(rows, "data.mdb"))) return 0;
     const copy = emptyHistoryDirectory(join(into, "history"), this.application);
     // Rows of another projection version are copied, too. The node rebuilds them at its start if its log still allows
     // that.
     const note = join(rows, "projections");
-    writeFileSync(join(copy, "projections"), existsSync(note) ? readFileSync(note) : "");
+    writeFileSync(join(copy, "projections"), textIfPresent(note) ?? "");
     await verifyHistory(rows, copy);
     await restoreNote(copy, this.application);
     if (!hasRowsOf(copy, this.application)) emptyHistoryDirectory(copy, this.application);
@@ -65,7 +66,7 @@ export class CarriedRows implements CarriedData {
       });
       this.reach = (await reachOfRows(making, this.application)) ?? { position: 0, completeSince: 0 };
     }
-    if (!existsSync(join(making, "data.mdb"))) return; // No event has happened yet.
+    if (!isPresent(join(making, "data.mdb"))) return; // No event has happened yet.
     rmSync(join(making, "lock.mdb"), { force: true });
     syncFile(join(making, "data.mdb"));
     syncDirectory(making);
@@ -83,7 +84,7 @@ export async function reachOfRows(
   directory: string,
   application: Application,
 ): Promise<RowsReach | undefined> {
-  if (!existsSync(join(directory, "data.mdb"))) return undefined;
+  if (!isPresent(join(directory, "data.mdb"))) return undefined;
   const store = threadPort.openStore(directory);
   const { position, completeSince } = new History(store, historyOf(application), () => {});
   await store.close();

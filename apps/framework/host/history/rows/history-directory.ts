@@ -1,8 +1,9 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { HistoryStore } from "@lockstep/cluster/history/history-store";
 import { syncDirectory, syncFile } from "@lockstep/cluster/log/disk/directory";
 import type { Projection } from "@lockstep/domain/contract/projection";
+import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 import type { Application } from "../../application.ts";
 import { threadPort } from "../thread-port.ts";
 
@@ -67,7 +68,7 @@ export function takeOver(nodeDirectory: string, made: string): void {
   for (const name of readdirSync(made)) if (name !== "lock.mdb") syncFile(join(made, name));
   syncDirectory(made);
   rmSync(old, { recursive: true, force: true });
-  if (existsSync(answering)) renameSync(answering, old); // A crash must not leave half of it in place.
+  if (isPresent(answering)) renameSync(answering, old); // A crash must not leave half of it in place.
   renameSync(made, answering);
   syncDirectory(nodeDirectory);
   rmSync(old, { recursive: true, force: true });
@@ -126,7 +127,7 @@ function withRows({ projections = [] }: Projections): Projection[] {
 
 function noteIn(directory: string): string | undefined {
   const path = join(directory, "projections");
-  return existsSync(path) ? readFileSync(path, "utf8") : undefined;
+  return textIfPresent(path);
 }
 
 /**

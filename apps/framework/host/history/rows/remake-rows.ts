@@ -1,8 +1,8 @@
-import { existsSync } from "node:fs";
 import { History } from "@lockstep/cluster/history/history";
 import type { HistoryFormat } from "@lockstep/cluster/history/history-store";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { type Application, compiled, historyOf } from "../../application.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
 import { historyFormatOf } from "../history-format.ts";
@@ -85,7 +85,7 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
       return "differs";
     }
     await options.copy();
-    if (!existsSync(making)) emptyHistoryDirectory(making, application); // A failed copy removes the directory.
+    if (!isPresent(making)) emptyHistoryDirectory(making, application); // A failed copy removes the directory.
     leaveOutThrough = options.leaveOutThrough;
   }
   if (machine.halt === undefined) return "made";

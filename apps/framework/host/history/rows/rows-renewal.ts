@@ -1,10 +1,11 @@
-import { existsSync, renameSync, rmSync } from "node:fs";
+import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { EventCount } from "@lockstep/cluster/history/event-count";
 import { History } from "@lockstep/cluster/history/history";
 import type { HistoryFormat } from "@lockstep/cluster/history/history-store";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { type Application, compiled, historyOf } from "../../application.ts";
 import { replayableOf } from "../../node/versions/service-versions.ts";
 import { threadPort } from "../thread-port.ts";
@@ -59,7 +60,7 @@ export class RowsRenewal {
     notice(
       "rebuilding the rows of the history for new projection versions; the old rows answer queries meanwhile",
     );
-    if (existsSync(join(making, "data.mdb"))) {
+    if (isPresent(join(making, "data.mdb"))) {
       const { damage } = await threadPort.checkFile({ directory: making });
       if (damage !== undefined) emptyHistoryDirectory(making, application);
     }

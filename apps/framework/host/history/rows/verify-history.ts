@@ -1,7 +1,8 @@
-import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { FileVerdict } from "@lockstep/cluster/history/store/file-check";
 import { HistoryDamagedError } from "@lockstep/cluster/history/store/history-damage";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import type { Application } from "../../application.ts";
 import { threadPort } from "../thread-port.ts";
 import { restoreNote } from "./history-directory.ts";
@@ -27,8 +28,8 @@ export async function verifyHistory(directory: string, copyTo?: string): Promise
  */
 export async function checkBeforeUse(nodeDirectory: string, application: Application): Promise<FileVerdict> {
   const directory = join(nodeDirectory, "history");
-  if (!existsSync(join(directory, "data.mdb"))) return {};
-  const mark = UNVERIFIED_RUNS.map((name) => join(directory, name)).find((path) => !existsSync(path));
+  if (!isPresent(join(directory, "data.mdb"))) return {};
+  const mark = UNVERIFIED_RUNS.map((name) => join(directory, name)).find((path) => !isPresent(path));
   const verdict = await threadPort.checkFile({ directory, isBeforeUse: true, isBrief: mark !== undefined });
   if (verdict.isPartial === true) writeFileSync(mark!, "");
   else if (verdict.damage === undefined) forgetUnverifiedRuns(nodeDirectory);

@@ -1,5 +1,6 @@
-import { chownSync, existsSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { chownSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { textIfPresent } from "@lockstep/cluster/optional-file";
 
 const noteIn = (directory: string): string => join(directory, "last-backup");
 
@@ -25,7 +26,6 @@ export function noteBackup(directory: string): boolean {
 
 /** @returns the time of the node's last backup, in seconds since 1970; 0 before the first one */
 export function lastBackupSeconds(directory: string): number {
-  const note = noteIn(directory);
-  const timeMs = existsSync(note) ? Date.parse(readFileSync(note, "utf8").trim()) : 0;
+  const timeMs = Date.parse(textIfPresent(noteIn(directory))?.trim() ?? "");
   return Number.isNaN(timeMs) ? 0 : timeMs / 1_000;
 }

@@ -1,12 +1,4 @@
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  writeFileSync,
-} from "node:fs";
+import { accessSync, constants, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { checkSpace } from "@lockstep/cluster/log/disk/disk-space";
 import { keepFilesPrivate } from "@lockstep/cluster/log/disk/private-files";
@@ -18,6 +10,7 @@ import { checkEdits, checkNumbers } from "../versions/edit-check.ts";
 import type { Application } from "../../application.ts";
 import { checkContracts, ContractChangedError } from "../versions/contract-editions.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 
 /** File that names the application whose logs lie in the folders beside it. */
 export const OWNER_FILE = "application";
@@ -99,7 +92,7 @@ function makeDirectory(directory: string): void {
     mkdirSync(directory, { recursive: true });
   } catch (error) {
     let parent = dirname(resolve(directory));
-    while (!existsSync(parent)) parent = dirname(parent);
+    while (!isPresent(parent)) parent = dirname(parent);
     accessSync(parent, constants.W_OK);
     throw error;
   }
@@ -109,5 +102,5 @@ function makeDirectory(directory: string): void {
 export function ownerOf(directory: string): string | undefined {
   const path = join(directory, OWNER_FILE);
   // An empty file is one that a node which starts at the same time is still writing.
-  return (existsSync(path) && readFileSync(path, "utf8").trim()) || undefined;
+  return textIfPresent(path)?.trim() || undefined;
 }

@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { seedOf } from "@lockstep/cluster/members/cluster-id";
+import { textIfPresent } from "@lockstep/cluster/optional-file";
 import { nodeDirectoriesIn } from "../node-addresses.ts";
 
 /** File in each directory that `log import` has made, with the id that it gave the cluster. */
@@ -18,8 +19,7 @@ export function noteImport(nodeDirectory: string, clusterId: number): void {
  */
 export function clusterIdIn(data: string, given: number): number {
   const imported = nodeDirectoriesIn(data)
-    .map((directory) => join(directory, FILE))
-    .filter((path) => existsSync(path))
-    .map((path) => Number(readFileSync(path, "utf8")));
+    .flatMap((directory) => textIfPresent(join(directory, FILE)) ?? [])
+    .map(Number);
   return imported.find((id) => seedOf(id) === seedOf(given)) ?? given;
 }

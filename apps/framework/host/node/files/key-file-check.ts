@@ -1,6 +1,6 @@
-import { existsSync } from "node:fs";
 import type { SharedSetting } from "@lockstep/cluster/consistency/shared-settings";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { openSecretBox, secretBoxPath } from "./key-file.ts";
 import { fingerprintNotesIn, fingerprintOf, hasNodeData, KEY_FILE, KEY_LOSS } from "./key-fingerprint.ts";
 
@@ -16,7 +16,7 @@ export function checkKeyFile(data: string): SharedSetting {
   const remedy =
     "Copy the cluster's file there, from another node or a backup. If it is permanently lost, " +
     `run lockstep init for a new one${noted.map((node) => ` and delete ${node.path}`).join("")}: ${KEY_LOSS}`;
-  if (!existsSync(path) && hasNodeData(data)) {
+  if (!isPresent(path) && hasNodeData(data)) {
     throw new CodedError("SECRET_MISSING", `${data} has data of a cluster, but no ${KEY_FILE}. ${remedy}`);
   }
   const fingerprint = fingerprintOf(openSecretBox(data));

@@ -1,8 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { FileConfirmedSettings } from "@lockstep/cluster/consistency/confirmed-settings";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { SecretBox } from "@lockstep/gateway/access/secret-box";
+import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 import { nodeDirectoriesIn } from "../node-addresses.ts";
 
 /*
@@ -25,7 +25,7 @@ export function fingerprintOf(box: SecretBox): string {
  */
 export function fingerprintIn(directory: string): string | undefined {
   const path = join(directory, KEY_FILE);
-  const text = existsSync(path) ? readFileSync(path, "utf8").trim() : "";
+  const text = textIfPresent(path)?.trim() ?? "";
   return /^[\da-f]{64}$/i.test(text) ? fingerprintOf(new SecretBox(Buffer.from(text, "hex"))) : undefined;
 }
 
@@ -37,7 +37,7 @@ export function fingerprintNotesIn(data: string): FileConfirmedSettings[] {
 }
 
 export function hasNodeData(data: string): boolean {
-  return nodeDirectoriesIn(data).some((node) => existsSync(join(node, "state")));
+  return nodeDirectoriesIn(data).some((node) => isPresent(join(node, "state")));
 }
 
 /** Refuses to back up a data directory with a wrong file: no node could start from the copy. @throws CodedError SECRET_DIFFERS */

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 import { KEY_FILE } from "./key-fingerprint.ts";
 
 /** Secret files that all nodes of a cluster share. `lockstep init` creates them. */
@@ -7,8 +8,8 @@ export const SECRET_FILES: readonly string[] = ["client-secret", KEY_FILE];
 
 /** Reads those that a directory has, by name. */
 export function readSecrets(directory: string): Record<string, string> {
-  const names = SECRET_FILES.filter((name) => existsSync(join(directory, name)));
-  return Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name), "utf8")]));
+  const files = SECRET_FILES.map((name) => [name, textIfPresent(join(directory, name))]);
+  return Object.fromEntries(files.filter(([, text]) => text !== undefined));
 }
 
 /**
@@ -18,7 +19,7 @@ export function readSecrets(directory: string): Record<string, string> {
  * @returns a function that removes them again
  */
 export function undoOfNewSecrets(directory: string): () => void {
-  const missing = SECRET_FILES.map((name) => join(directory, name)).filter((path) => !existsSync(path));
+  const missing = SECRET_FILES.map((name) => join(directory, name)).filter((path) => !isPresent(path));
   return () => missing.forEach((path) => rmSync(path, { force: true }));
 }
 

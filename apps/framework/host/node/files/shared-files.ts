@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 import { OWNER_FILE } from "./data-owner.ts";
 import { SECRET_FILES, differingSecrets } from "./secret-files.ts";
 
@@ -9,8 +10,8 @@ const SHARED_FILES = [...SECRET_FILES, OWNER_FILE, "contracts.jsonl"];
 
 /** Reads those of a data directory, by name. */
 export function readSharedFiles(directory: string): Record<string, string> {
-  const names = SHARED_FILES.filter((name) => existsSync(join(directory, name)));
-  return Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name), "utf8")]));
+  const files = SHARED_FILES.map((name) => [name, textIfPresent(join(directory, name))]);
+  return Object.fromEntries(files.filter(([, text]) => text !== undefined));
 }
 
 /**
@@ -34,7 +35,7 @@ export function writeSharedFiles(directory: string, files: Readonly<Record<strin
   checkNoOtherSecrets(directory, files);
   for (const name of SHARED_FILES.filter((each) => each in files)) {
     const path = join(directory, name);
-    if (SECRET_FILES.includes(name) && existsSync(path)) continue;
+    if (SECRET_FILES.includes(name) && isPresent(path)) continue;
     writeFileSync(path, files[name], { mode: 0o600, flush: true });
   }
 }

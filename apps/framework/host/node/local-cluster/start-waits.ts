@@ -1,5 +1,6 @@
-import { createReadStream, existsSync, statSync } from "node:fs";
+import { createReadStream, statSync } from "node:fs";
 import { text } from "node:stream/consumers";
+import { isPresent } from "@lockstep/cluster/optional-file";
 
 const LOOK_MS = 1_000;
 const WAITING = /"msg":"([^"]{1,1000}; waiting)"/g;
@@ -11,7 +12,7 @@ const WAITING = /"msg":"([^"]{1,1000}; waiting)"/g;
  * @returns a function that stops it
  */
 export function printWaits(logPath: string): () => void {
-  const sizeOf = (): number => (existsSync(logPath) ? statSync(logPath).size : 0);
+  const sizeOf = (): number => (isPresent(logPath) ? statSync(logPath).size : 0);
   let start = sizeOf();
   const look = async (): Promise<void> => {
     const [from, size] = [start, sizeOf()];

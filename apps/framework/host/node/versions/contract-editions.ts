@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { appendFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { readBuildNotes } from "@lockstep/cluster/maintenance/build-notes";
 import { NOT_ADDED } from "@lockstep/cluster/state-machine/services/service-versions";
@@ -6,6 +6,7 @@ import type { Contract, MessageDefinition } from "@lockstep/domain/contract/cont
 import { type ContractChange, contractChanges } from "@lockstep/domain/contract/wire/schema/contract-changes";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { AnyFork } from "@lockstep/domain/contract/services/forks/fork";
+import { textIfPresent } from "@lockstep/cluster/optional-file";
 import { type Application, serviceVersionOf, versionOf } from "../../application.ts";
 import { fingerprintOf, shapeOf } from "./contract-fingerprint.ts";
 import { declaredServicesOf } from "./declared-services.ts";
@@ -165,7 +166,7 @@ function asOfVersion(contract: Contract, version: number): Contract {
 /** Reads the editions, oldest first. @param directory holds the nodes' directories */
 export function readEditions(directory: string): ContractEdition[] {
   const path = join(directory, EDITIONS_FILE);
-  const lines = existsSync(path) ? readFileSync(path, "utf8").split("\n") : [];
+  const lines = textIfPresent(path)?.split("\n") ?? [];
   const noted = lines.flatMap((line): ContractEdition[] => {
     try {
       const edition = JSON.parse(line) as ContractEdition;

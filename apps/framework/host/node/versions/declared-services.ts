@@ -1,8 +1,9 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { AnyDeclaration } from "@lockstep/domain/contract/services/declaration/any-declaration";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
+import { textIfPresent } from "@lockstep/cluster/optional-file";
 
 /** File in a node's directory with the declared services of the build that ran last. */
 export const DECLARED_FILE = "declared-services.json";
@@ -83,7 +84,7 @@ export function noteOf({ name, numbers, released, declaration }: DeclaredService
 export function writeServiceNotes(directory: string, application: WithNumbers): void {
   const notes = declaredServicesOf(application).map(noteOf);
   const [path, text] = [join(directory, DECLARED_FILE), `${JSON.stringify(notes)}\n`];
-  if (existsSync(path) ? readFileSync(path, "utf8") === text : notes.length === 0) return;
+  if ((textIfPresent(path) ?? "[]\n") === text) return;
   writeFileSync(`${path}.new`, text, { flush: true });
   renameSync(`${path}.new`, path);
 }
@@ -91,8 +92,8 @@ export function writeServiceNotes(directory: string, application: WithNumbers): 
 /** @returns undefined for a node that is new, restored, or of an earlier release @throws CodedError FILE_DAMAGED */
 export function readServiceNotes(directory: string): ServiceNote[] | undefined {
   const path = join(directory, DECLARED_FILE);
-  if (!existsSync(path)) return undefined;
-  const text = readFileSync(path, "utf8");
+  const text = textIfPresent(path);
+  if (text === undefined) return undefined;
   try {
     const notes = JSON.parse(text) as ServiceNote[];
     if (notes.every(({ numbers, accepted }) => numbers.outline && Array.isArray(accepted))) return notes;

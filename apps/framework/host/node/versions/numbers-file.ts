@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Contract } from "@lockstep/domain/contract/contract";
@@ -11,6 +11,7 @@ import { QUERY_ROWS_MAX } from "@lockstep/domain/contract/services/declaration/r
 import { withWidenings } from "@lockstep/domain/contract/services/declaration/widenings";
 import { contractShape } from "@lockstep/domain/contract/wire/schema/contract-shape";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 import type { Application } from "../../application.ts";
 import { fingerprintOf } from "./contract-fingerprint.ts";
 import { type DeclaredService, declaredServicesOf, isDraft, statedVersionOf } from "./declared-services.ts";
@@ -41,13 +42,13 @@ export function sourceFolderOf(folder: string): string {
   if (root !== undefined) return join(dist, root, ...parts.slice(at + 1));
   if (basename(folder) === "dist") return dirname(folder);
   const source = parts.toSpliced(at, 1).join(sep);
-  return at >= 0 && existsSync(source) ? source : folder;
+  return at >= 0 && isPresent(source) ? source : folder;
 }
 
 /** Reads the path from `dist` to the folder that it mirrors, which `lockstep dev` notes if that is not its parent. */
 function sourceRootOf(dist: string): string | undefined {
   const path = join(dist, "package.json");
-  if (!existsSync(path)) return undefined;
+  if (!isPresent(path)) return undefined;
   return (JSON.parse(readFileSync(path, "utf8")) as { readonly sourceRoot?: string }).sourceRoot;
 }
 
@@ -58,7 +59,7 @@ function sourceRootOf(dist: string): string | undefined {
 export function releasedPathOf(path: string, { renamedFrom }: Pick<AnyDeclaration, "renamedFrom">): string {
   if (renamedFrom === undefined || readNumbers(path)?.formerNames?.at(-1) === renamedFrom) return path;
   const former = join(dirname(path), renamedFrom + ENDING);
-  return existsSync(former) ? former : path;
+  return isPresent(former) ? former : path;
 }
 
 /** Contract of a declared service, with its numbers and the file that should have them. */
@@ -99,8 +100,8 @@ export function releasedNumbers(path: string): Numbers {
 
 /** @throws CodedError NUMBERS_CONFLICT */
 export function readNumbers(path: string): Numbers | undefined {
-  if (!existsSync(path)) return undefined;
-  const text = readFileSync(path, "utf8");
+  const text = textIfPresent(path);
+  if (text === undefined) return undefined;
   if (/^<{7}/m.test(text)) throw conflictError(path, text);
   return JSON.parse(text) as Numbers;
 }
@@ -179,7 +180,7 @@ function keepFile(
   { path, text, service }: NonNullable<Application["numbers"]>,
   isProduction: boolean,
 ): boolean {
-  if (existsSync(path) && readFileSync(path, "utf8") === text) return false;
+  if (textIfPresent(path) === text) return false;
   const hasDraft = service !== undefined && isDraft(service);
   if (!isProduction) {
     if (hasDraft) releaseNumbers(service, service.numbers, statedVersionOf(service.declaration));
@@ -228,7 +229,7 @@ function writeWhole(path: string, text: string): void {
 }
 
 function nextSchemaId(folder: string): number {
-  const files = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith(ENDING)) : [];
+  const files = isPresent(folder) ? readdirSync(folder).filter((name) => name.endsWith(ENDING)) : [];
   const taken = files.map((name) => readNumbers(join(folder, name))!.schemaId);
   return Math.max(SCHEMA_ID_MIN - 1, ...taken) + 1;
 }

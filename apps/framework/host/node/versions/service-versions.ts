@@ -1,10 +1,10 @@
-import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { SupportedVersion } from "@lockstep/cluster/state-machine/services/service-versions";
 import { Capture } from "@lockstep/cluster/time-travel/capture-file";
 import type { Past, Replayable } from "@lockstep/cluster/time-travel/past";
 import { StoredPast } from "@lockstep/cluster/time-travel/stored-past";
 import type { Contract } from "@lockstep/domain/contract/contract";
+import { isPresent } from "@lockstep/cluster/optional-file";
 import { type Application, serviceVersionOf, versionOf } from "../../application.ts";
 import {
   type ContractEdition,
@@ -44,7 +44,7 @@ function versionsIn(application: Application, place: string | Past): SupportedVe
  * @param data directory of the nodes' directories, with notes of their builds; undefined if unknown
  */
 export function serviceVersionsOf(application: Application, data?: string): SupportedVersion[] {
-  const editions = data === undefined || !existsSync(data) ? [] : readEditions(data);
+  const editions = data === undefined || !isPresent(data) ? [] : readEditions(data);
   return application.protocols.map(({ contract }) => ({
     schemaId: contract.schemaId,
     version: serviceVersionOf(application, contract),

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { textIfPresent } from "@lockstep/cluster/optional-file";
 import type { Application } from "../../application.ts";
 import { declaredServicesOf, type ServiceNote } from "../../node/versions/declared-services.ts";
 import { NEW_EFFECTS, type NewEffects } from "../../node/versions/dev-service.ts";
@@ -19,7 +20,7 @@ export function newEffectsOf(
   lastPosition: number,
 ): NewEffects {
   const path = join(data, FILE);
-  const known = (existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : {}) as NewEffects;
+  const known = JSON.parse(textIfPresent(path) ?? "{}") as NewEffects;
   const positions: Record<string, number> = {};
   for (const { name: service, declaration } of declaredServicesOf(application)) {
     const { outline } = notes.find(({ name }) => name === service)?.numbers ?? {};

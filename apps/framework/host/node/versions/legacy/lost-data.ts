@@ -1,8 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { lostFields } from "@lockstep/domain/contract/services/declaration/lost-fields";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
+import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
 import type { Application } from "../../../application.ts";
 import { contractVersionIn, readEditions } from "../contract-editions.ts";
 import { declaredServicesOf } from "../declared-services.ts";
@@ -19,7 +19,7 @@ type Filled = Readonly<Record<number, readonly string[]>>;
  * @throws CodedError DATA_WOULD_BE_LOST, FILE_DAMAGED
  */
 export function checkLostData(application: Application, directory: string): void {
-  if (!existsSync(directory)) return;
+  if (!isPresent(directory)) return;
   for (const { name, declaration, numbers } of declaredServicesOf(application)) {
     const candidates = lostFields(declaration, numbers).filter(({ isDropped }) => !isDropped);
     if (candidates.length === 0) continue;
@@ -47,8 +47,8 @@ function isNewVersion({ schemaId, version }: Numbers, data: string): boolean {
 }
 
 function readFilled(path: string): Filled {
-  if (!existsSync(path)) return {};
-  const text = readFileSync(path, "utf8");
+  const text = textIfPresent(path);
+  if (text === undefined) return {};
   try {
     const { services } = JSON.parse(text) as { readonly services: Filled };
     if (Object.values(services).every(Array.isArray)) return services;
