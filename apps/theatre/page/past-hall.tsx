@@ -9,6 +9,7 @@ import { hallOf, seatsOf } from "./box-office/hall/hall.ts";
 import { SeatMap } from "./box-office/hall/seat-map.tsx";
 import { ShowFeed, type ShowSummary } from "./box-office/show-feed.ts";
 import "./box-office/box-office.css";
+import { showingFailure, unlessRefused } from "@lockstep/web/page/session/failed-loads.ts";
 
 const shows: Signal<readonly ShowSummary[]> = signal([]);
 const hall: Signal<ShowFeed | undefined> = signal();
@@ -25,7 +26,7 @@ export const pastHall: PastView = {
 };
 
 function PastHall({ id, position }: PastStateProps): JSX.Element | null {
-  useEffect(() => void loadHall(position, id), [position, id]);
+  useEffect(() => void showingFailure("the hall at this moment", loadHall(position, id)), [position, id]);
   return hall.value === undefined ? null : <SeatMap feed={hall.value} />;
 }
 
@@ -44,7 +45,7 @@ async function loadHall(position: number, showId: number): Promise<void> {
       }),
     );
     if (moment.peek()?.position === position) hall.value = built;
-  } catch {
-    hall.value = undefined; // The show was not announced yet.
+  } catch (error) {
+    hall.value = unlessRefused(error); // The show was not announced yet.
   }
 }

@@ -6,6 +6,8 @@ import { oncePerFrame } from "@lockstep/web/page/session/frame.ts";
 import { accountId } from "@lockstep/web/page/session/reference-data.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { keepTrying } from "@lockstep/web/page/session/keep-trying.ts";
+import { unlessRefused } from "@lockstep/web/page/session/failed-loads.ts";
 
 /** Closed order, from the history or, if it closes while the page is open, from its events. */
 export type ClosedOrder = Pick<
@@ -68,16 +70,18 @@ export function followOwnAccount(): void {
   // Loaded with every connection, because after a long interruption some events are missing.
   effect(() => {
     const [from, id] = [client.value, accountId.value];
-    if (isOnline.value && from !== undefined && id !== 0) void loadHistory(from, id);
+    if (!isOnline.value || from === undefined || id === 0) return;
+    void keepTrying(from, () => loadHistory(from, id), "your fills and closed orders");
   });
 }
 
 /** Loads the orders and fills from before the page was opened; none if the cluster keeps no history. */
 async function loadHistory(from: LockstepClient, account: number): Promise<void> {
+  if (accountId.peek() !== account) return;
   const fields = { accountId: account };
   const [filled, closed] = await Promise.all([
-    from.query("exchange.fills", fields).catch(() => undefined),
-    from.query("exchange.closed-orders", fields).catch(() => undefined),
+    from.query("exchange.fills", fields).catch(unlessRefused),
+    from.query("exchange.closed-orders", fields).catch(unlessRefused),
   ]);
   if (accountId.peek() !== account) return;
   fills.value = joined(

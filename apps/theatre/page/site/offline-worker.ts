@@ -38,7 +38,7 @@ async function orKept(request: Request, path: string, waitMs?: number): Promise<
   if (waitMs === 0) return kept;
   const asked = fetch(request).then(
     (response) => (response.status >= 500 ? kept : response),
-    () => kept,
+    () => kept, // The network is down, which is what the copy is for.
   );
   if (waitMs === undefined) return asked;
   return Promise.race([asked, new Promise<Response>((resolve) => setTimeout(resolve, waitMs, kept))]);

@@ -31,6 +31,7 @@ export function makePlanInteractive(form: HTMLFormElement): void {
     const part = new FormData(form).get("part");
     const address = form.action.replace(/\/\w+$/, `/taken${part === null ? "" : `?part=${part as string}`}`);
     if (!document.hidden) {
+      // The next round asks again, and holding a seat that is taken is rejected.
       const answer = await fetch(address).catch(() => undefined);
       if (answer?.ok === true) markTaken(seats, new Set((await answer.json()) as number[]));
       sum();

@@ -7,6 +7,7 @@ import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { act } from "../tickets/office.ts";
 import { readPercent } from "./price-rows.ts";
 
@@ -20,7 +21,7 @@ export function SeriesForm(): JSX.Element {
   const load = async (): Promise<void> => {
     series.value = (await client.peek()!.query("ticketing.series-list", {})).series;
   };
-  useEffect(() => void load().catch(() => undefined), [isOnline.value]); // Without an answer, the list stays as it is.
+  useEffect(() => void showingFailure("the series", load()), [isOnline.value]);
   const toggle = (showId: number): void => {
     const next = new Set(chosen.peek());
     if (!next.delete(showId)) next.add(showId);

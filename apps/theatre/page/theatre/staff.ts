@@ -3,6 +3,7 @@ import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 
 export type Member = Reply<"access.principals">["principals"][number];
 
@@ -28,6 +29,9 @@ export async function loadStaff(from: LockstepClient): Promise<void> {
 
 /** Loads the staff for a form. For other people than operators, the list stays empty. */
 export function useStaff(): readonly Member[] {
-  useEffect(() => void (client.peek() && loadStaff(client.peek()!).catch(() => undefined)), [isOnline.value]);
+  useEffect(
+    () => void (client.peek() && showingFailure("the staff", loadStaff(client.peek()!))),
+    [isOnline.value],
+  );
   return staff.value;
 }

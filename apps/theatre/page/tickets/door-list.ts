@@ -128,6 +128,6 @@ function bytesOf(text: string): Uint8Array<ArrayBuffer> | undefined {
     const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
     return Uint8Array.from(binary, (character) => character.charCodeAt(0));
   } catch {
-    return undefined;
+    return undefined; // No base64 text has this length.
   }
 }

@@ -12,6 +12,7 @@ import { moneyText } from "../box-office/purchase/money.ts";
 import type { ShowFeed } from "../box-office/show-feed.ts";
 import { type Answer, answered } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { showingFailure, unlessRefused } from "@lockstep/web/page/session/failed-loads.ts";
 import { partsOf, refundText } from "../orders/refund-text.ts";
 
 export type OfficeTicket = ticketing.ShowTicketList["tickets"][number] & {
@@ -46,9 +47,9 @@ export function restoreOffer(): () => void {
     const from = client.value;
     const holdId = sessionStorage.getItem(KEPT_OFFER);
     if (from === undefined || !isOnline.value || holdId === null || offer.peek() !== undefined) return;
-    from.query("ticketing.hold", { holdId }).then(
-      (hold) => keepOffer(hold.status === "pending" ? hold : undefined),
-      () => undefined, // The hold ended long ago.
+    // A hold that ended long ago is unknown.
+    void showingFailure("the held seats", from.query("ticketing.hold", { holdId })).then(
+      (hold) => hold && keepOffer(hold.status === "pending" ? hold : undefined),
     );
   });
 }
@@ -190,7 +191,10 @@ function ticketsNow(): readonly OfficeTicket[] {
 export async function loadTickets(showId: number): Promise<void> {
   const from = client.peek();
   if (from === undefined || !isOnline.peek() || showId === 0) return;
-  tickets.value = await ticketsOf(from, showId).catch(() => "refused");
+  const asked = ticketsOf(from, showId).catch(
+    (error: unknown) => unlessRefused(error) ?? ("refused" as const),
+  );
+  tickets.value = (await showingFailure("the tickets", asked)) ?? "loading";
 }
 
 async function ticketsOf(from: LockstepClient, showId: number): Promise<OfficeTicket[]> {

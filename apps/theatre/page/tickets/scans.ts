@@ -180,6 +180,7 @@ export function followDoor(): () => void {
 /** Loads the hall of a show. @returns undefined if the show or the network is away */
 async function hallAt(showId: number): Promise<Hall | undefined> {
   const chartId = shows.peek().find((show) => show.showId === showId)?.chartId;
+  // The door also works offline, where a scan then names no seat.
   return chartId === undefined ? undefined : hallOf(client.peek()!, chartId).catch(() => undefined);
 }
 

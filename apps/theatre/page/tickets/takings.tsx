@@ -7,6 +7,7 @@ import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { tickets } from "./office.ts";
 import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 
 type Report = Reply<"ticketing.show-report">;
 
@@ -30,7 +31,7 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
       ?.query("ticketing.price-bands", { showId })
       .then(
         (reply) => (bands.value = reply.bands),
-        () => (bands.value = []), // Bands have no names before version 5.
+        () => (bands.value = []), // Bands then go by their numbers, as they do before version 5.
       );
   }, [showId]);
   const now = report.value;
@@ -86,5 +87,6 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
 
 async function loadReport(showId: number): Promise<void> {
   const from = client.peek();
-  report.value = await from?.query("ticketing.show-report", { showId }).catch(() => undefined);
+  report.value =
+    from && (await showingFailure("the takings", from.query("ticketing.show-report", { showId })));
 }

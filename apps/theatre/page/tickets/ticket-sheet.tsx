@@ -6,6 +6,7 @@ import { http } from "@lockstep/web/page/session/http.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { brand } from "@lockstep/web/page/shell/features.ts";
 import { isUnanswered } from "@lockstep/web/page/session/unanswered.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 
 /** A ticket with the details for its holder. */
 export interface PrintableTicket {
@@ -91,7 +92,7 @@ export async function printSheet(sections: JSX.Element[]): Promise<void> {
 async function priceOf({ ticketId, showId }: PrintableTicket): Promise<string> {
   const [from, feed] = [client.peek()!, showFeed.peek()];
   if (feed?.show.showId !== showId || !isOnline.peek()) return "";
-  const ticket = await from.query("ticketing.ticket", { ticketId }).catch(() => undefined);
+  const ticket = await showingFailure("the ticket’s price", from.query("ticketing.ticket", { ticketId }));
   if (ticket?.priceType === undefined) return "";
   const { price, priceType, feeAmount = 0, taxAmount = 0 } = ticket;
   const { prices, taxPpm = 0 } = feed.show;

@@ -101,7 +101,7 @@ function sizesOf(baseAsset: Asset | undefined, quoteAsset: Asset | undefined): S
     const tickSize = (readTypedAmount(quoteAsset, step.value) * lotSize) / 10 ** baseAsset.decimals;
     if (lotSize > 0 && tickSize > 0 && Number.isInteger(tickSize)) return { lotSize, tickSize };
   } catch {
-    return "Enter a lot size and a tick size, such as 0.01.";
+    return "Enter a lot size and a tick size, such as 0.01."; // One of the fields has no amount.
   }
   return `Lot size × tick size must be a multiple of the smallest unit of ${quoteAsset.code}: increase one of them.`;
 }

@@ -16,6 +16,7 @@ import { type Market, markets } from "../markets.ts";
 import { TradeMarks, TradeSteps } from "./trade-marks.tsx";
 import "../trade/book.css";
 import "./past-book.css";
+import { showingFailure, unlessRefused } from "@lockstep/web/page/session/failed-loads.ts";
 
 /** Order books in the time machine. */
 export const pastBook: PastView = {
@@ -39,7 +40,7 @@ const book: Signal<Reply<"exchange.book"> | "loading" | undefined> = signal("loa
 const marketOf = (id: unknown): Market | undefined => markets.value.find(({ marketId }) => marketId === id);
 
 function PastMarket({ id, position }: PastStateProps): JSX.Element | null {
-  useEffect(() => void loadBook(position, id), [position, id]);
+  useEffect(() => void showingFailure("the book at this moment", loadBook(position, id)), [position, id]);
   const market = marketOf(id);
   return market === undefined ? null : <PastBook market={market} />;
 }
@@ -69,7 +70,7 @@ function PastBook({ market: { marketId, units } }: { readonly market: Market }):
 }
 
 async function loadBook(position: number, marketId: number): Promise<void> {
-  const found = await queryPast(position, "exchange.book", { marketId }).catch(() => undefined);
+  const found = await queryPast(position, "exchange.book", { marketId }).catch(unlessRefused);
   if (moment.peek()?.position === position && shownSubject.peek().id === marketId) book.value = found;
 }
 

@@ -6,6 +6,7 @@ import { fills } from "../own-account.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { goTo, position, range } from "@lockstep/web/page/time-machine/moment.ts";
 import { shownSubject } from "@lockstep/web/page/time-machine/past-view.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 
 const TRADES_MAX = 1_000;
 
@@ -64,7 +65,7 @@ async function loadTrades(market: number): Promise<void> {
     return;
   }
   const fields = { marketId: market, pageSize: TRADES_MAX };
-  const list = await from.query("exchange.trades", fields).catch(() => undefined);
+  const list = await showingFailure("the trades", from.query("exchange.trades", fields));
   if (marketId.peek() !== market) return;
   trades.value = (list?.trades ?? []).flatMap((trade) => trade.position ?? []).toReversed();
 }

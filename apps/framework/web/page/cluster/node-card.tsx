@@ -87,12 +87,12 @@ function AppliedFact({ report: { appliedPosition } }: { readonly report: NodeRep
   );
 }
 
-function logText(bytes: number, snapshotPosition: number | undefined): string {
+function logText(bytes: number | null, snapshotPosition: number | undefined): string {
   const snapshot =
     snapshotPosition === undefined
       ? "no snapshot yet"
       : `snapshot at ${snapshotPosition.toLocaleString("en")}`;
-  return `${bytesText(bytes)} · ${snapshot}`;
+  return `${bytes === null ? "unreadable" : bytesText(bytes)} · ${snapshot}`;
 }
 
 function NodeActions({ node }: { readonly node: NodeView }): JSX.Element | null {

@@ -16,7 +16,7 @@ function storedLook(): Look {
   try {
     return { ...usual, ...(JSON.parse(localStorage.getItem(STORED) ?? "{}") as Partial<Look>) };
   } catch {
-    return usual;
+    return usual; // The browser forbids storage, or the text is damaged: only the theme is lost.
   }
 }
 

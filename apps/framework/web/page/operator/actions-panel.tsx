@@ -9,6 +9,7 @@ import { hasScreen } from "../shell/shell.tsx";
 import { askPast } from "../time-machine/ask-past.ts";
 import { dateText } from "../units/time.ts";
 import { answer } from "./operate.ts";
+import { showingFailure } from "../session/failed-loads.ts";
 
 interface Action {
   readonly position: number;
@@ -41,7 +42,7 @@ async function load(before?: number): Promise<void> {
 export function ActionsPanel({ labels = {} }: { readonly labels?: Labels }): JSX.Element {
   const before = next.value;
   // Each action on this screen adds a command.
-  useEffect(() => void load().catch(() => undefined), [answer.value, isOnline.value]);
+  useEffect(() => void showingFailure("the audit trail", load()), [answer.value, isOnline.value]);
   return (
     <section aria-label="Audit trail">
       <PanelHead title="Audit trail" />

@@ -15,6 +15,7 @@ import { client, isOnline } from "../session/session.ts";
 import type { Labels } from "../shell/features.ts";
 import { dateText } from "../units/time.ts";
 import { operate } from "./operate.ts";
+import { showingFailure } from "../session/failed-loads.ts";
 
 type Key = Reply<"access.api-keys">["keys"][number];
 
@@ -51,7 +52,7 @@ interface KeysPanelProps {
 /** API keys of a person or program: lists, makes, limits and revokes them. */
 export function KeysPanel({ labels = {} }: KeysPanelProps): JSX.Element {
   const principalId = owner.value;
-  useEffect(() => void load(principalId).catch(() => undefined), [principalId, isOnline.value]);
+  useEffect(() => void showingFailure("the API keys", load(principalId)), [principalId, isOnline.value]);
   const rights = RIGHTS.flatMap(([right, , isGiven]) => (isGiven.value ? [right] : []));
   const limits = { rights, accounts: accounts.value, addresses: addresses.value };
   const make = (): void => {

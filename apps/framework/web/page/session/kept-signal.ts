@@ -11,7 +11,7 @@ export function keptSignal<Value>(name: string, initial: Value): Signal<Value> {
     try {
       return text === null ? initial : (JSON.parse(text) as Value);
     } catch {
-      return initial;
+      return initial; // The stored text is damaged, and the next change replaces it.
     }
   };
   const kept = signal(read(localStorage.getItem(key)));

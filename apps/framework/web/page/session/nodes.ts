@@ -21,7 +21,8 @@ export interface NodeReport {
   readonly agreedIndex: number;
   readonly appliedIndex: number;
   readonly outputDigest: string;
-  readonly logBytes: number;
+  /** Null if the node cannot read its directory. */
+  readonly logBytes: number | null;
   readonly snapshot?: { readonly position: number };
   readonly members: readonly { readonly nodeId: number; readonly gatewayUrl?: string }[];
   /** Latencies of the commands that this node has processed as leader. */

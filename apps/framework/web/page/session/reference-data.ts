@@ -4,6 +4,7 @@ import { features } from "../shell/features.ts";
 import { person } from "./person.ts";
 import { isUnanswered } from "./unanswered.ts";
 import { allAssets } from "@lockstep/gateway/client/units/all-rows";
+import { unlessRefused } from "./failed-loads.ts";
 
 export const assets: Signal<ReadonlyMap<number, Asset>> = signal(new Map());
 /** Accounts of the signed-in principal. */
@@ -65,7 +66,7 @@ async function loadRoles(client: LockstepClient, account: number): Promise<reado
   try {
     const { ownerPrincipalId: principalId } = await client.query("accounts.account", { accountId: account });
     return (await client.query("access.principal", { principalId })).roles;
-  } catch {
-    return undefined; // A cluster without principals has no roles.
+  } catch (error) {
+    return unlessRefused(error); // A cluster without principals has no roles.
   }
 }

@@ -9,6 +9,7 @@ import { computed, type ReadonlySignal, type Signal, signal } from "@preact/sign
 import { findNodeUrls, lookAtNodes, watchNodes } from "./nodes.ts";
 import { findPerson, leave, person } from "./person.ts";
 import { forgetAccounts } from "./reference-data.ts";
+import { forgetFailedLoads } from "./failed-loads.ts";
 
 /** Development key, which opens everything from the node's own machine, as from a terminal there. */
 const DEVELOPMENT_KEY = "dev";
@@ -84,11 +85,16 @@ export function signIn({ key, secret }: Credentials): void {
 
 export function signOut(isEverywhere = false): void {
   sessionStorage.removeItem(STORED);
-  if (person.peek() !== undefined) void leave(isEverywhere).catch(() => undefined); // The session ends in some hours.
+  if (person.peek() !== undefined) {
+    leave(isEverywhere).catch(({ message }: Error) => {
+      refusal.value = `You may still be signed in. Reload the page and sign out again. ${message}`;
+    });
+  }
   client.peek()?.close();
   client.value = undefined;
   clientState.value = "refused";
   forgetAccounts();
+  forgetFailedLoads();
 }
 
 /** Finds out why a client was refused: each of its requests fails with the reason. */

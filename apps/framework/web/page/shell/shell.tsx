@@ -9,6 +9,7 @@ import { SettingsMenu } from "./settings-menu.tsx";
 import { ConnectionNotice, StatusLine } from "./status-line.tsx";
 import { firstScreen, isCustomer, seesCluster, workplace } from "./visible-features.ts";
 import "./shell.css";
+import { forgetFailedLoads, showingFailure } from "../session/failed-loads.ts";
 
 const SignIn = later(import("./sign-in.tsx").then((form) => form.SignIn));
 
@@ -79,7 +80,7 @@ export function openScreens(all: readonly Screen[]): void {
     const screen = current.value;
     if (screen === undefined) return;
     document.title = `${screen.title} · ${brand.value?.name ?? applicationName}`;
-    loadScreen(screen).catch(() => undefined); // No node answers, and the notice says so.
+    void showingFailure("the page’s code", loadScreen(screen));
   });
   clientState.subscribe((state) => {
     if (state === "online") setTimeout(() => void loadOtherScreens(), IDLE_MS);
@@ -88,10 +89,11 @@ export function openScreens(all: readonly Screen[]): void {
 
 function readAddress(): void {
   const [name = "", rest = ""] = location.hash.slice(1).split("/", 2);
+  if (name !== wantedName.peek()) forgetFailedLoads();
   wantedName.value = name;
   place.value = rest;
   // Opening a screen again retries a load that has failed.
-  if (current.peek() !== undefined) loadScreen(current.peek()!).catch(() => undefined);
+  if (current.peek() !== undefined) void showingFailure("the page’s code", loadScreen(current.peek()!));
 }
 
 async function loadScreen({ name, load }: Screen): Promise<void> {

@@ -6,6 +6,7 @@ import { person, signInMethods } from "../session/person.ts";
 import type { Reply } from "../session/reply.ts";
 import { client } from "../session/session.ts";
 import { addPasskey } from "../session/sign-in-steps.ts";
+import { showingFailure } from "../session/failed-loads.ts";
 
 type Identity = Reply<"access.identities">["identities"][number];
 
@@ -32,7 +33,9 @@ async function change(step: () => Promise<unknown>): Promise<void> {
 /** Part of the menu for a person: name, and the passkeys that open the page. */
 export function SignedIn(): JSX.Element | null {
   useSignalEffect(() => {
-    if (client.value !== undefined && person.value !== undefined) load().catch(() => undefined); // The list stays empty.
+    if (client.value !== undefined && person.value !== undefined) {
+      void showingFailure("your passkeys", load());
+    }
   });
   if (person.value === undefined) return null;
   const { name, identity, kind } = person.value;

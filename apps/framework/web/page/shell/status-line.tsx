@@ -3,6 +3,7 @@ import { Sparkline } from "../controls/sparkline.tsx";
 import { clusterPosition, isEqual, isWithoutMajority, leaderId, nodes } from "../session/nodes.ts";
 import { client, clientState, roundTrips } from "../session/session.ts";
 import { seesCluster } from "./visible-features.ts";
+import { failedLoads } from "../session/failed-loads.ts";
 
 /** State of the cluster, shown on every screen. */
 export function StatusLine(): JSX.Element {
@@ -51,9 +52,11 @@ function noticeText(): string | undefined {
   if (isWithoutMajority.value && !seesCluster.value) {
     return "The service is down. Nothing you send takes effect until it is back.";
   }
-  return isWithoutMajority.value
-    ? "The cluster has no quorum. Nothing you send takes effect until another node is up."
-    : undefined;
+  if (isWithoutMajority.value) {
+    return "The cluster has no quorum. Nothing you send takes effect until another node is up.";
+  }
+  const [what, reason] = [...failedLoads.value].at(-1) ?? [];
+  return what && `Could not load ${what}, so this screen may be incomplete. ${reason}`;
 }
 
 let hasBeenOnline = false;

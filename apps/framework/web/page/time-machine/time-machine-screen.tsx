@@ -122,7 +122,7 @@ async function copyText(text: string): Promise<boolean> {
   if (clipboard !== undefined) {
     return clipboard.writeText(text).then(
       () => true,
-      () => false,
+      () => false, // The browser denies access, and the caller says that nothing was copied.
     );
   }
   const before = document.activeElement as HTMLElement | null;

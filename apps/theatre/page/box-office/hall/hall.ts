@@ -111,7 +111,7 @@ function remember<Key, Value>(
   let found = known.get(key);
   if (found === undefined) {
     found = load();
-    found.catch(() => known.delete(key));
+    found.catch(() => known.delete(key)); // The caller gets the error.
     known.set(key, found);
   }
   return found;

@@ -11,6 +11,7 @@ import { Tick } from "@lockstep/web/page/controls/tick.tsx";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { act } from "../../tickets/office.ts";
 import { readCount } from "@lockstep/web/page/controls/typed-number.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { readPercent } from "../price-rows.ts";
 
 type Voucher = ticketing.VoucherList["vouchers"][number];
@@ -25,7 +26,7 @@ export function Codes({ feed }: { readonly feed: ShowFeed }): JSX.Element {
     const list = await client.peek()!.query("ticketing.vouchers", { showId });
     vouchers.value = list.vouchers.filter(({ isWithdrawn }) => !isWithdrawn);
   };
-  useEffect(() => void load().catch(() => undefined), [showId]); // Without an answer, the list stays as it is.
+  useEffect(() => void showingFailure("the codes", load()), [showId]);
   const submit = (): void =>
     void act(async () => {
       const discountPpm = readPercent(discount.peek());

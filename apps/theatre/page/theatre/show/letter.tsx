@@ -9,6 +9,7 @@ import { TextArea } from "../text-area.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { act } from "../../tickets/office.ts";
 
 /** Writes an email to all guests of a show, and lists the emails that did not arrive. */
@@ -19,7 +20,7 @@ export function Letter({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const load = async (): Promise<void> => {
     undelivered.value = (await client.peek()!.query("ticketing.mails", { showId })).undelivered;
   };
-  useEffect(() => void load().catch(() => undefined), [showId]); // Without an answer, the list stays as it is.
+  useEffect(() => void showingFailure("the undelivered emails", load()), [showId]);
   const submit = (): void =>
     void act(async () => {
       const letter = { showId, subject: subject.peek().trim(), text: text.peek().trim() };

@@ -10,6 +10,7 @@ import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { assets } from "@lockstep/web/page/session/reference-data.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { act } from "../../tickets/office.ts";
 import { chosenHallTime } from "../../hall-time.ts";
 import { hallDateText } from "../../hall-date.ts";
@@ -26,7 +27,7 @@ export function Prices({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const from = useSignal("");
   const steps: Signal<readonly Step[]> = useSignal([]);
   const load = async (): Promise<void> => void (steps.value = await stepsOf(client.peek()!, showId));
-  useEffect(() => void load().catch(() => undefined), [feed]); // Without an answer, the list stays as it is.
+  useEffect(() => void showingFailure("the price changes", load()), [feed]);
   const categories = [...new Set(prices.map(({ category }) => category))];
   const submit = (): void =>
     void act(async () => {

@@ -10,6 +10,7 @@ import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { act } from "../../tickets/office.ts";
 import { chosenHallTime } from "../../hall-time.ts";
 import { readCount } from "@lockstep/web/page/controls/typed-number.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { hallDateText } from "../../hall-date.ts";
 
 const MINUTE_US = 60_000_000;
@@ -20,10 +21,10 @@ export function WaitingRoom({ feed }: { readonly feed: ShowFeed }): JSX.Element 
   const [draw, rate, minutes] = [useSignal(""), useSignal("5"), useSignal("10")];
   const queue: Signal<Reply<"ticketing.queue"> | undefined> = useSignal(undefined);
   const load = async (): Promise<void> => {
-    queue.value = await client
-      .peek()!
-      .query("ticketing.queue", { showId })
-      .catch(() => undefined); // There is none.
+    queue.value = await showingFailure(
+      "the waiting room",
+      client.peek()!.query("ticketing.queue", { showId }),
+    );
   };
   useEffect(() => void load(), [showId]);
   const timeZone = zoneOf(feed);

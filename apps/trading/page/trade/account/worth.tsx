@@ -14,6 +14,7 @@ import { client } from "@lockstep/web/page/session/session.ts";
 import { amountText } from "@lockstep/web/page/units/decimal.ts";
 import { momentText } from "@lockstep/web/page/units/time.ts";
 import "./worth.css";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 
 type Worth = Reply<"exchange.worth">;
 
@@ -80,9 +81,7 @@ async function load(account: number, assetId: number | undefined): Promise<void>
   const interval = stretch.peek();
   if (account === 0 || assetId === undefined) return;
   const fields = { accountId: account, assetId, interval, pageSize: STRETCHES[interval].count };
-  const answer = await client
-    .peek()
-    ?.query("exchange.worth", fields, { consistency: "local" })
-    .catch(() => undefined); // The cluster keeps no history.
+  const asked = client.peek()?.query("exchange.worth", fields, { consistency: "local" });
+  const answer = asked && (await showingFailure("the account’s value", asked));
   if (accountId.peek() === account && stretch.peek() === interval) loaded.value = answer;
 }

@@ -1,6 +1,7 @@
 import type { exchange, LockstepClient } from "../../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
 import { client } from "@lockstep/web/page/session/session.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { selectedMarketId } from "./market-feed.ts";
 import { phases } from "./market-list.tsx";
 
@@ -41,7 +42,7 @@ export function followMarketDay(): void {
 }
 
 async function loadHours(from: LockstepClient, marketId: number): Promise<void> {
-  const list = await from.query("exchange.trading-hours", { marketId }).catch(() => undefined);
+  const list = await showingFailure("the trading hours", from.query("exchange.trading-hours", { marketId }));
   if (selectedMarketId.peek() === marketId) hasHours.value = (list?.hours.length ?? 0) > 0;
 }
 

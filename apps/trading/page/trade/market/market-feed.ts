@@ -9,6 +9,7 @@ import { effect, type Signal, signal } from "@preact/signals";
 import { oncePerFrame } from "@lockstep/web/page/session/frame.ts";
 import { type Market, markets } from "../../markets.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import type { Candle, CandleInterval } from "../chart/candles.ts";
 
 export interface Trade {
@@ -147,7 +148,9 @@ class MarketHistory {
 
 /** Returns the rows that a history has if it is behind; undefined if there are none. */
 async function knownRows<Reply>(ask: (options?: QueryOptions) => Promise<Reply>): Promise<Reply | undefined> {
-  return ask().catch(({ code }: LockstepError) =>
-    code === "HISTORY_BEHIND" ? ask({ consistency: "local" }).catch(() => undefined) : undefined,
-  );
+  const rows = ask().catch((error: LockstepError) => {
+    if (error.code !== "HISTORY_BEHIND") throw error;
+    return ask({ consistency: "local" });
+  });
+  return showingFailure("the market’s history", rows);
 }

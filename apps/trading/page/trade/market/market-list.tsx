@@ -11,6 +11,7 @@ import { feed, selectedMarketId, tradeFrame } from "./market-feed.ts";
 import { favourites, search } from "./market-filter.ts";
 import { draft } from "../ticket/order-draft.ts";
 import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 
 type Ticker = Reply<"exchange.tickers">["tickers"][number];
 
@@ -85,7 +86,10 @@ async function loadPhases(from: LockstepClient): Promise<exchange.MarketState[]>
 }
 
 async function loadTickers(from: LockstepClient): Promise<void> {
-  const list = await from.query("exchange.tickers", {}, { consistency: "local" }).catch(() => undefined);
+  const list = await showingFailure(
+    "the markets’ prices",
+    from.query("exchange.tickers", {}, { consistency: "local" }),
+  );
   if (list === undefined) return;
   tickers.value = new Map(list.tickers.map((ticker) => [ticker.marketId, ticker]));
   leaveQuietMarket();

@@ -286,7 +286,7 @@ export function PrincipalName({ principalId }: { readonly principalId: number })
     () =>
       void query("access.principal", { principalId }).then(
         (found) => setName(found.name),
-        () => setName("Principal"),
+        () => setName("Principal"), // The id beside it identifies the person.
       ),
     [],
   );
