@@ -1,5 +1,5 @@
 import type { Consistency, Fields } from "@lockstep/gateway/http/field-forms";
-import { RejectedError } from "@lockstep/gateway/problem";
+import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { andThen, type Awaitable } from "@lockstep/gateway/requests/awaitable";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { ReadOptions } from "@lockstep/gateway/requests/requests";
@@ -52,7 +52,8 @@ export class ReferenceData {
     this.#all = new CachedList(
       cluster,
       async () => {
-        this.#formerList = await this.#former();
+        // Trading must not wait for a history. A name that this list then lacks is looked up by `#delisted`.
+        this.#formerList = await this.#former().catch(() => ({}));
         return this.#load();
       },
       "exchange.markets",
@@ -145,7 +146,11 @@ export class ReferenceData {
   ): Promise<Partial<exchangeHistory.FormerMarketList>> {
     const { body } = await this.#cluster
       .query(ANONYMOUS, "exchange.former-markets", page, LOCAL)
-      .catch(() => ({ body: {} }));
+      .catch((error: unknown) => {
+        // A history that cannot be asked may well know the market.
+        if (error instanceof Problem && error.statusCode >= 500) throw error;
+        return { body: {} };
+      });
     return body;
   }
 

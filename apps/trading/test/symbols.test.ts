@@ -1,9 +1,11 @@
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { TestGateway } from "../../../gateway/test/test-gateway.ts";
 import { connect, type Message, type TestClient } from "../../../gateway/test/websocket-client.ts";
 import { Outcome } from "@lockstep/gateway/cluster-port";
+import { Problem } from "@lockstep/gateway/problem";
 import { MARKET_RULES } from "../testing/busy-market.ts";
 import { type ExchangeInMemory, OPERATOR, startExchangeInMemory } from "./exchange-in-memory.ts";
+import { ReferenceData } from "../markets/reference-data.ts";
 
 let exchange: ExchangeInMemory;
 let client: TestClient;
@@ -55,6 +57,19 @@ test("an unsubscribe does not overtake its subscription by symbol", async () => 
 test("a subscription to an unknown symbol is told the known ones", async () => {
   const { error } = await client.ask({ id: 1, subscribe: book("DOGE-USD") });
   expect(error).toMatchObject({ code: "UNKNOWN_MARKET", detail: expect.stringContaining("BTC-USD") });
+});
+
+test("a symbol is not called unknown while the history, which may know it, does not answer", async () => {
+  const { cluster } = exchange.gateway.app;
+  const query = cluster.query.bind(cluster);
+  vi.spyOn(cluster, "query").mockImplementation((caller, name, ...rest) =>
+    name === "exchange.former-markets"
+      ? Promise.reject(new Problem("TIMED_OUT", "No answer."))
+      : query(caller, name, ...rest),
+  );
+  const markets = new ReferenceData(cluster);
+  await expect(markets.market("DOGE-USD")).rejects.toMatchObject({ code: "TIMED_OUT" });
+  expect(await markets.market("BTC-USD")).toMatchObject({ marketId: 1 });
 });
 
 test("a book that resumes by symbol begins anew, because the symbol may have passed to another market", async () => {
