@@ -25,6 +25,7 @@ export async function poll(
   intervalMs: number = POLL_MS,
 ): Promise<void> {
   let isFailing = false;
+  // The delay fails only when the signal ends the polling.
   while (await delay(intervalMs, true, { signal }).catch(() => false)) {
     try {
       const isDone = isActive() && !(await step());

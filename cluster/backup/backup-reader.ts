@@ -149,6 +149,7 @@ async function* inOrder<Item, Result>(
   items: readonly Item[],
   read: (item: Item) => Promise<Result>,
 ): AsyncGenerator<Result> {
+  // A read that fails early is thrown when its turn comes.
   const begin = (item: Item): Promise<[PromiseSettledResult<Result>]> => Promise.allSettled([read(item)]);
   const pending = items.slice(0, READ_AHEAD).map(begin);
   for (let next = READ_AHEAD; pending.length > 0; next++) {

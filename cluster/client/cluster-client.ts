@@ -356,6 +356,7 @@ export class ClusterClient implements ClusterPort {
     try {
       value = JSON.parse(answer.text) as AdminReply;
     } catch {
+      // The parser's message would add nothing to this.
       pending.reject(new NoAnswerError("the node's response is not JSON"));
       return;
     }

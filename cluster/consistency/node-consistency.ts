@@ -179,8 +179,13 @@ export class NodeConsistency {
     if (index < 1 || index > applier.machine.appliedIndex) return undefined;
     try {
       if (this.replayed?.index !== index) this.replayed = this.replay(index);
-    } catch {
-      return undefined; // Neither log nor snapshots reach back so far.
+    } catch (error) {
+      // Usually, neither log nor snapshots reach back so far.
+      this.parts.logger.info(
+        { index, error: String(error) },
+        "cannot replay a batch for a member that differs",
+      );
+      return undefined;
     }
     if (!this.replayed.isDone) return "not yet";
     const { firstPosition, lastPosition } = this.replayed;

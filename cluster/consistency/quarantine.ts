@@ -46,7 +46,10 @@ export class FileQuarantineMark implements QuarantineMark {
   private retryTimer: NodeJS.Timeout | undefined;
 
   /** @throws CodedError FILE_DAMAGED or FILE_UNREADABLE */
-  constructor(dataDirectory: string) {
+  constructor(
+    dataDirectory: string,
+    private readonly notice: (message: string) => void = () => {},
+  ) {
     this.path = join(dataDirectory, QUARANTINE_NAME);
     const text = textIfPresent(this.path);
     if (text === undefined) return;
@@ -67,7 +70,12 @@ export class FileQuarantineMark implements QuarantineMark {
     clearTimeout(this.retryTimer);
     try {
       this.write(quarantine);
-    } catch {
+    } catch (error) {
+      if (this.retryTimer === undefined) {
+        this.notice(
+          `cannot write ${this.path}, so a restart would end the quarantine; retrying: ${String(error)}`,
+        );
+      }
       this.retryTimer = setTimeout(() => this.save(quarantine), RETRY_MS).unref();
     }
   }

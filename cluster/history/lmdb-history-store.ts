@@ -93,6 +93,7 @@ export class LmdbHistoryStore implements HistoryFile {
   async copyTo(directory: string): Promise<void> {
     mkdirSync(directory, { recursive: true });
     const copy = this.root.backup(directory, true);
+    // This only waits for the copies. Their callers get any error.
     this.copies = Promise.allSettled([this.copies, copy]).then(() => {});
     await copy.catch((error: unknown) => Promise.reject(fromLmdb(error)));
   }

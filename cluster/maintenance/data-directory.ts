@@ -112,7 +112,7 @@ export class NewDataDirectory {
   }
 
   async abandon(): Promise<void> {
-    await this.log.close().catch(() => {});
+    await this.log.close().catch(() => {}); // The log is deleted, and the caller throws the first error.
     remove(this.unfinished, this.made);
   }
 

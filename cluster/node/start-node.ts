@@ -183,7 +183,7 @@ async function startOn(
       logger.warn({}, message),
     ),
     build: options.build,
-    quarantine: new FileQuarantineMark(options.dataDirectory),
+    quarantine: new FileQuarantineMark(options.dataDirectory, (message) => logger.error({}, message)),
     repairedBatches,
     personal: messages.schemas === 0 ? undefined : { messages, directory: options.dataDirectory, courier },
     gatekeeper: new SecretGatekeeper({ secret, nodeId, clusterId }),

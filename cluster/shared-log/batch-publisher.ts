@@ -122,6 +122,7 @@ export class BatchPublisher {
     const { round, parts } = this;
     let held: LogEnd;
     for (;;) {
+      // The servers cannot be asked: this repeats until they can, or the node stops leading.
       held = await this.lastHeld().catch(() => "unknown");
       if (round !== this.round) return;
       if (held !== "unknown" || !parts.isLeader()) break;

@@ -19,7 +19,7 @@ export function readProcessUsage(pid: number): ProcessUsage | undefined {
       diskBytes: readDiskBytes(pid),
     };
   } catch {
-    return undefined;
+    return undefined; // There is no /proc, or the process has ended.
   }
 }
 

@@ -30,6 +30,7 @@ export async function findGateway(origins: readonly string[]): Promise<FoundGate
   const hangUp = new AbortController();
   const timeout = setTimeout(() => hangUp.abort(new Error("silent")), ANSWER_MS_MAX);
   const probes = origins.map((origin) => probe(origin, hangUp.signal));
+  // If none is ready, the first that answers is used. If none answers, the error below names each.
   const ready = Promise.any(probes.map(readyOne)).catch(() => undefined);
   try {
     const first = await Promise.any(probes);

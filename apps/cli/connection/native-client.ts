@@ -79,6 +79,7 @@ export async function askLeader(
   try {
     return await client.ask(request, "leader", timeoutMs);
   } catch (error) {
+    // This only looks for a better explanation. Without one, the first error is thrown.
     const near = await client.ask({ ask: "status" }, "near", CONNECT_MS_MAX).catch(() => undefined);
     if (near !== undefined && "status" in near && near.status.leaderId === 0) {
       throw new CodedError(

@@ -136,10 +136,12 @@ class Members {
       obstacles: [{ text, endedBy: "operator" }],
     });
     const reply = await askMember(member, this.cluster.secret(), request, ANSWER_MS_MAX).catch(
-      () => undefined,
+      (error: Error) => error,
     );
-    if (reply === undefined) {
-      return stuck(`it does not answer at ${member.clientAddress}. Start it, or remove it from the members`);
+    if (reply instanceof Error) {
+      return stuck(
+        `it does not answer at ${member.clientAddress}. Start it, or remove it from the members (${reply.message})`,
+      );
     }
     if (!("error" in reply)) return replyWith("retirement", reply).retirement;
     const isEarlier = reply.error.code === "BAD_REQUEST";

@@ -27,7 +27,7 @@ export async function isAlive(origin: string): Promise<boolean> {
     await response.text();
     return true;
   } catch {
-    return false;
+    return false; // No answer is what the caller asks about.
   }
 }
 

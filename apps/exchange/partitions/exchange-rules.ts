@@ -185,6 +185,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
 function copied(register: Pick<Register, "copy">): Way {
   return async (request) => {
     const answer = await request.send(1);
+    // The register's timer repeats the copy, and logs a failure.
     await Promise.race([register.copy().catch(() => undefined), waitFor()]);
     return answer;
   };

@@ -77,7 +77,7 @@ export function startLocalPartitions(options: PartitionsOptions): LocalPartition
     );
   });
   const ended = Promise.race(failures);
-  ended.catch(() => {});
+  ended.catch(() => {}); // The error reaches the callers that await it.
   return {
     links,
     ended,

@@ -82,6 +82,7 @@ export class PartitionClient extends ClusterClient implements PastEvents {
     let behind: ForwardedAnswer | undefined;
     if (this.#gatewayUrls.length === 0) await this.#findGateways();
     for (const url of this.#gatewayUrls) {
+      // The next node is asked. If none answers, the caller learns that the query was not answered.
       const answer = await forwardQuery(url, this.#secret, caller, message, options).catch(() => undefined);
       if (answer?.outcome === Outcome.Replied) return answer;
       if (answer?.outcome === Outcome.HistoryBehind) behind ??= answer;
@@ -91,6 +92,7 @@ export class PartitionClient extends ClusterClient implements PastEvents {
   }
 
   async #findGateways(): Promise<void> {
+    // Without addresses, this query goes unanswered, and the next one looks again.
     const answer = await this.ask({ ask: "status" }, "near").catch(() => undefined);
     if (answer === undefined || !("status" in answer)) return;
     this.#gatewayUrls = answer.status.members.flatMap(({ gatewayUrl }) => gatewayUrl ?? []);

@@ -237,7 +237,7 @@ async function startClusterNode(
       ? undefined
       : answerWhileStarting(options.host, options.port, longStartMs, setup.brand?.name);
   const loading = Promise.all([starting, import("@lockstep/gateway/gateway")]);
-  await Promise.allSettled([loading]);
+  await Promise.allSettled([loading]); // The start page closes before an error is thrown below.
   await closeStartPage?.();
   const [node, { createGateway }] = await loading;
   return { node, createGateway };

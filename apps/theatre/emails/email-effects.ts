@@ -57,6 +57,7 @@ export function provideEmailEffects(app: FastifyInstance, site: Site, formerSend
   async function inTurn(address: string, begin: () => Promise<void>): Promise<void> {
     for (let earlier = sending.get(address); earlier !== undefined; earlier = sending.get(address)) {
       const isLate = delay(TURN_MS, true, { ref: false });
+      // The earlier attempt reports its own failure.
       if ((await Promise.race([Promise.allSettled([earlier]), isLate])) === true) {
         throw new EffectPostponed("an earlier email to the address is under way", { delayMs: TURN_PAUSE_MS });
       }

@@ -30,7 +30,7 @@ export async function moneyFacts(
   // A clerk who has just taken money must see it in the drawer's total. A linearizable query makes the history catch up.
   if (hasHistory) {
     await Promise.race([
-      Promise.allSettled([office.query("ticketing.payees", {})]),
+      Promise.allSettled([office.query("ticketing.payees", {})]), // If it fails, the rows that are there are shown.
       delay(CATCH_UP_MS_MAX, undefined, { ref: false }),
     ]);
   }

@@ -68,7 +68,7 @@ export class FeedReader {
       socket.send(JSON.stringify({ id: "login", login }));
     };
     socket.on("open", () => void logIn());
-    socket.on("error", () => socket.terminate());
+    socket.on("error", () => socket.terminate()); // `close` follows, and reconnects.
     socket.on("close", () => {
       clearTimeout(silence);
       setTimeout(() => isCurrent() && this.#connect(), RECONNECT_MS).unref();

@@ -124,7 +124,7 @@ function askHolder(name: string): Promise<string | undefined> {
     const socket = connect(name);
     socket.setTimeout(ANSWER_TIMEOUT_MS, () => socket.destroy());
     socket.on("data", (bytes) => (answer += bytes.toString("latin1")));
-    socket.on("error", () => {});
+    socket.on("error", () => {}); // `close` follows. The pid only adds detail to the caller's error.
     socket.on("close", () => resolve(answer === "" ? undefined : answer));
   });
 }

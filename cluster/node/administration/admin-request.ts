@@ -11,7 +11,7 @@ export function parseAdminRequest(json: string): AdminRequest | undefined {
   try {
     value = JSON.parse(json);
   } catch {
-    return undefined;
+    return undefined; // The caller answers BAD_REQUEST.
   }
   if (typeof value !== "object" || value === null || !("ask" in value)) return undefined;
   const { ask } = value;

@@ -6,6 +6,6 @@ export function mainThreadSeconds(pid: number): number {
   try {
     return parseCpuSeconds(readFileSync(`/proc/${pid}/task/${pid}/stat`, "utf8"));
   } catch {
-    return NaN;
+    return NaN; // There is no /proc, or the process has ended.
   }
 }

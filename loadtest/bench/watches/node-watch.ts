@@ -84,8 +84,10 @@ export function metricOf(text: string, name: string): number {
 /** Measures the size of a directory's files; files that disappear meanwhile do not count. */
 export async function sizeOf(directory: string): Promise<number> {
   let bytes = 0;
+  // A node makes some directories only when it needs them.
   for (const entry of await readdir(directory, { recursive: true, withFileTypes: true }).catch(() => [])) {
     if (!entry.isFile()) continue;
+    // The node may have deleted it since.
     const found = await stat(join(entry.parentPath, entry.name)).catch(() => undefined);
     bytes += (found?.blocks ?? 0) * 512;
   }

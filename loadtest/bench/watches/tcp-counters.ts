@@ -22,7 +22,7 @@ export function readTcpCounters(): TcpCounters | undefined {
       pruned: counters.get("TcpExt:PruneCalled") ?? 0,
     };
   } catch {
-    return undefined;
+    return undefined; // Only Linux has the files.
   }
 }
 

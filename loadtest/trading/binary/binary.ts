@@ -335,6 +335,7 @@ const ATTEMPTS_MAX = 12;
  */
 export async function readPosition(client: ClusterClient): Promise<{ position: number; atMs: number }> {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    // The last failure ends in the error below.
     const answer = await client.ask({ ask: "status" }, "leader").catch(() => undefined);
     if (answer === undefined || !("status" in answer)) continue;
     return { position: answer.status.commitPosition, atMs: performance.now() };

@@ -96,7 +96,7 @@ export class EtcdPeer implements Peer {
       te: "trailers",
     });
     stream.on("trailers", (trailers) => answer(trailers["grpc-status"] === "0"));
-    stream.on("error", () => answer(false));
+    stream.on("error", () => answer(false)); // The run counts the failure.
     stream.on("close", () => answer(false));
     stream.setTimeout(CALL_MS_MAX, () => stream.close());
     stream.resume();
@@ -113,7 +113,7 @@ export class EtcdPeer implements Peer {
 
   private connect(member: Member): void {
     const session = connect(member.url);
-    session.on("error", () => {});
+    session.on("error", () => {}); // `close` follows, and reconnects.
     session.on("connect", () => (member.session = session));
     session.on("close", () => {
       member.session = undefined;

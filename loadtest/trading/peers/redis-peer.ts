@@ -34,7 +34,7 @@ export class RedisPeer implements Peer {
       RESP: 3,
       url: `redis://127.0.0.1:${port}`,
     });
-    client.on("error", () => {});
+    client.on("error", () => {}); // The commands under way fail, too.
     await client.connect();
     return new RedisPeer(server, client);
   }
@@ -45,7 +45,7 @@ export class RedisPeer implements Peer {
     );
     Promise.all(sets).then(
       () => onAnswer(true),
-      () => onAnswer(false),
+      () => onAnswer(false), // The run counts the failure.
     );
   }
 

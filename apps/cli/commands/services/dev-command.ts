@@ -30,7 +30,7 @@ export function addCommands(program: Command): void {
           if (isOver) return isYes; // Without a terminal, the newest code runs unless it loses data.
           const answer = await terminal
             .question(`${question} ${isYes ? "[Y/n]" : "[y/N]"} `, { signal })
-            .catch(() => "no");
+            .catch(() => "no"); // The question was interrupted.
           return isYes ? !/^n/i.test(answer.trim()) : /^y/i.test(answer.trim());
         },
       });

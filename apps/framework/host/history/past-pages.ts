@@ -77,5 +77,6 @@ export function pagesOf(gatewayUrl: string, secret: Uint8Array, { channel, key }
     const bytes = new Uint8Array(await response.arrayBuffer());
     return response.status === 200 ? (deserialize(bytes) as PastPage) : undefined;
   };
+  // A member that fails is like one that lacks the page: the subscriber gets it elsewhere, or is told of the gap.
   return (after, onPage) => void read(after).then(onPage, () => onPage(undefined));
 }

@@ -225,11 +225,13 @@ export class ClusterProcesses {
 
   /** @returns undefined if it does not answer in time */
   async status(nodeId: number): Promise<NodeStatus | undefined> {
+    // Tests kill and pause nodes, and poll until one answers.
     const answer = await this.ask(nodeId, { ask: "status" }, ASK_MS_MAX).catch(() => undefined);
     return answer !== undefined && "status" in answer ? answer.status : undefined;
   }
 
   async digest(nodeId: number): Promise<StateDigest | undefined> {
+    // As for `status`.
     const answer = await this.ask(nodeId, { ask: "stateHash" }, 5 * ASK_MS_MAX).catch(() => undefined);
     return answer !== undefined && "stateHash" in answer ? answer : undefined;
   }

@@ -53,8 +53,8 @@ export class S3Server {
       program.checkRunning();
       return fetch(url, init).then(
         ({ status }) => status,
-        () => 0,
-      ); // It does not listen yet.
+        () => 0, // It does not listen yet.
+      );
     };
     await until(async () => (await statusOf(`http://127.0.0.1:${ports[0]}/`)) > 0, "SeaweedFS listens");
     // A bucket is a folder of the filer, and its first file makes its volumes.

@@ -45,8 +45,9 @@ export class TestWebhookReceiver<Message = unknown> {
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    // The sender may go in the middle of its request.
     const body = await text(request).catch(() => undefined);
-    if (body === undefined) return; // The sender has gone in the middle of its request.
+    if (body === undefined) return;
     const { secret, faults } = this;
     const headers = request.headers as Record<string, string>;
     const [id, atMs] = [headers["webhook-id"]!, Date.now()];

@@ -106,6 +106,7 @@ function troubleSeconds(minutes: number, count: number): number {
 }
 
 async function versions(): Promise<[string, string][]> {
+  // An installed package has no repository.
   const commit = await run("git", ["-C", repositoryRoot, "describe", "--always", "--dirty"]).catch(
     () => "unknown",
   );

@@ -33,7 +33,7 @@ export async function missingNeeds(): Promise<Set<Need>> {
       faketimeLibrary() === undefined ? Promise.reject(new Error("no library")) : Promise.resolve(),
   };
   for (const [need, probe] of Object.entries(probes) as [Need, () => Promise<unknown>][]) {
-    await probe().catch(() => missing.add(need));
+    await probe().catch(() => missing.add(need)); // The report names what is missing.
   }
   return missing;
 }

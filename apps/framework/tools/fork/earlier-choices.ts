@@ -48,6 +48,6 @@ function git(cwd: string, ...args: readonly string[]): string {
   try {
     return execFileSync("git", args, { cwd, encoding: "utf8", stdio: "pipe" });
   } catch {
-    return "";
+    return ""; // Git's failure is its answer that there is none.
   }
 }

@@ -98,8 +98,9 @@ export class TestStripeServer extends StripeAccount {
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     this.requestCount++;
+    // The client may go in the middle of its request.
     const form = await text(request).catch(() => undefined);
-    if (form === undefined) return; // The client has gone in the middle of its request.
+    if (form === undefined) return;
     const { status, body, isReplayed = false } = await this.#answer(request, form);
     if (this.#fails(0.05)) return void response.destroy();
     response.writeHead(status, {

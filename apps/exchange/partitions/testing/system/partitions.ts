@@ -189,7 +189,7 @@ class User {
       body,
     })
       .then(async (answer) => ((await answer.json()) as { code?: string }).code)
-      .catch(() => "OUTCOME_UNKNOWN");
+      .catch(() => "OUTCOME_UNKNOWN"); // The gateway is down, or cut off.
     for (const [at, { operator }] of code === "OUTCOME_UNKNOWN" ? [] : clusters.entries()) {
       const isApplied = (await operator.query("exchange.account-terms", { accountId })).groupId === groupId;
       if (code === undefined) {

@@ -33,7 +33,7 @@ export async function checkNotImported(
     try {
       successorId = await successorAt(present, source);
     } catch {
-      return addressText(present);
+      return addressText(present); // The caller warns that these servers could not be asked.
     }
   }
   if (successorId !== undefined) throw supersededError(directory, successorId);

@@ -167,7 +167,7 @@ export class KeptRows implements EventTaker {
     this.hasLeftOut = false;
     this.history = this.openFile(made);
     takeOver(this.nodeDirectory, made);
-    await Promise.allSettled(this.digests);
+    await Promise.allSettled(this.digests); // They read the old file, and their callers get any error.
     await before?.close();
   }
 

@@ -20,7 +20,7 @@ export function noteBackup(directory: string): boolean {
     renameSync(unfinished, note);
     return true;
   } catch {
-    return false;
+    return false; // The backup itself is complete, and the caller warns.
   }
 }
 

@@ -78,7 +78,7 @@ async function activeVersionsIn(
         ? Math.max(NOT_ADDED, ...versions.flatMap((activated) => activated.get(schemaId) ?? []))
         : Math.max(1, ...versions.map((activated) => activated.get(schemaId) ?? activated.get(0) ?? 1));
   } catch {
-    return undefined;
+    return undefined; // The caller then refuses the start with its own error.
   }
 }
 

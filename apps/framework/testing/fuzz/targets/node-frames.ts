@@ -102,7 +102,7 @@ export function nodeFrames(): Target {
         listener,
         2,
       );
-      client.ask({ ask: "status" }, "near").catch(() => {});
+      client.ask({ ask: "status" }, "near").catch(() => {}); // Random input is rarely an answer.
       world.tick();
       for (const gateway of dialled.splice(0)) gateway.onBytes(input.slice());
       const { lastError } = client;

@@ -116,7 +116,7 @@ export class SimulatedClient implements AnswerListener {
   request(request: AdminRequest): void {
     void this.client.ask(request, "leader").then(
       () => {},
-      () => {},
+      () => {}, // Faults may keep any request from its answer.
     );
   }
 

@@ -46,6 +46,7 @@ export function erasureScenario(application: Application): SystemScenario {
         const client = cluster.connect(await cluster.addUser(principalId, [role]));
         return async () => {
           const guest = { guestId: 0, isWelcome, email: `${random.below(1e9)}@example.org`, name: "Eve" };
+          // Some callers lack the role on purpose.
           await client.command("guests.register", guest).catch(() => world.count("commands refused"));
           await world.sleep(random.exponential(400));
         };

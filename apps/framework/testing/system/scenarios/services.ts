@@ -77,7 +77,7 @@ function drawRequest(protocol: Protocol, random: Random): Request | undefined {
   try {
     message.encode(new AnyRequest(protocol.contract).of(undefined, name, random), buffer);
   } catch {
-    return undefined;
+    return undefined; // A drawn value does not fit its field.
   }
   const bytes = buffer.copy();
   const fields = message.toJson(new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength), 0);

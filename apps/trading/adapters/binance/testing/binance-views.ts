@@ -102,7 +102,7 @@ class Connection {
     const socket = (this.#socket = new WebSocket(`${url.replace("http", "ws")}/ws-api/v3`));
     this.#opened = new Promise((resolve) => socket.once("open", resolve));
     this.closed = new Promise((resolve) => socket.once("close", () => resolve()));
-    socket.on("error", () => socket.terminate());
+    socket.on("error", () => socket.terminate()); // Nodes are killed on purpose, and `closed` follows.
     socket.on("message", (data: Buffer) => {
       const answer = JSON.parse(data.toString()) as Answer;
       if (answer.event !== undefined) this.onEvent(answer.event);

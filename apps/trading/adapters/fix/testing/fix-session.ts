@@ -34,7 +34,7 @@ export class FixSession {
       .on("data", (bytes) => {
         for (const text of reader.push(bytes)) this.#receive(FixMessage.parse(text));
       })
-      .on("error", () => this.close())
+      .on("error", () => this.close()) // Nodes are killed on purpose, and `onClose` follows.
       .on("close", onClose);
     this.#send(MsgType.Logon, [
       [Tag.EncryptMethod, "0"],

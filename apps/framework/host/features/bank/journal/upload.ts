@@ -174,7 +174,7 @@ export async function inBatches<Item, Result>(
   const results: Result[] = [];
   for (let at = 0; at < items.length; at += IN_FLIGHT_MAX) {
     const batch = items.slice(at, at + IN_FLIGHT_MAX).map(request);
-    await Promise.allSettled(batch);
+    await Promise.allSettled(batch); // The next line throws the first error, once no request is under way.
     results.push(...(await Promise.all(batch)));
   }
   return results;

@@ -47,7 +47,7 @@ const binanceBot = defineActor({
       };
       await fetch(`${random.pick(urls)}/api/v3/order?${query}&signature=${signature}`, request).then(
         ({ ok }) => ok && confirmed.push(name),
-        () => world.count("Binance's answers lost"),
+        () => world.count("Binance's answers lost"), // Nodes are killed on purpose.
       );
       await world.sleep(random.exponential(400));
     };

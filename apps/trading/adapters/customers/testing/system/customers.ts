@@ -232,7 +232,7 @@ class Business {
     if (++this.#visitCount > 4) return; // The limit of codes for one address.
     await this.mailbox
       .signIn(random.pick(this.venue.cluster.urls), "dee@example.org", "dee")
-      .catch(() => this.#world.count("sign-ups interrupted"));
+      .catch(() => this.#world.count("sign-ups interrupted")); // Nodes are killed on purpose.
   }
 
   /** Delivers everything that is under way, and decides what waits for staff by the bank's and the provider's books. */
