@@ -64,6 +64,8 @@ export class NodeLink {
   private nextEndpoint = 0;
   private leaderAddress = "";
   private nodeId = 0;
+  /** Node that last named another as the leader; 0 once a leader is found. */
+  private redirectedBy = 0;
   private attempts = 0;
   private dialAtMs = 0;
   private receivedAtMs = 0;
@@ -271,6 +273,7 @@ export class NodeLink {
   private becomeReady(): void {
     this.isReady = true;
     this.wasReady = true;
+    this.redirectedBy = 0;
     this.attempts = 0;
     this.owner.onReady();
   }
@@ -292,7 +295,10 @@ export class NodeLink {
     }
     if (leader.leaderAddress !== "") {
       this.leaderAddress = leader.leaderAddress;
-      this.drop(`node ${leader.leaderId} leads, at ${leader.leaderAddress}`);
+      // While leaders change, two nodes may name each other.
+      const isCircle = leader.leaderId === this.redirectedBy;
+      this.redirectedBy = this.nodeId;
+      this.drop(`node ${leader.leaderId} leads, at ${leader.leaderAddress}`, isCircle ? BACKOFF_MS_MIN : 0);
     } else {
       // No leader is known. Wait here: the node announces the next leader, and may still reply to earlier requests.
       this.isReady = false;
