@@ -10,6 +10,7 @@ import type { TransferMessage } from "../snapshots/transfer/transfer-messages.ts
 import { EACH_ITS_OWN } from "../state-machine/services/service-versions.ts";
 import { VersionUnsupportedError } from "../state-machine/version-unsupported-error.ts";
 import type { Introduction, ServiceBuild } from "./ports.ts";
+import { isClockNote } from "./watches/clock-watch.ts";
 
 /** Ticks after which a follower campaigns when its leader's connection closed, for each member before it. */
 const TICKS_PER_RANK = 2;
@@ -36,7 +37,7 @@ export class MemberInbox {
 
   onMessage(message: Message, wallUs: number): void {
     this.onClock(message.from, wallUs);
-    if (this.parts.tryShortTurn(message)) return;
+    if (isClockNote(message) || this.parts.tryShortTurn(message)) return;
     this.messages.push(message);
     this.parts.wake();
   }

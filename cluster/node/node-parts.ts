@@ -28,6 +28,7 @@ import { Applier } from "../state-machine/applier.ts";
 import type { Halt } from "../state-machine/state-machine-halt.ts";
 import type { Outputs } from "../state-machine/tables/outputs.ts";
 import { AdminRequests } from "./administration/admin-requests.ts";
+import { ClockWatch } from "./watches/clock-watch.ts";
 import { logElections } from "./watches/election-log.ts";
 import { LeaderTasks } from "./leader-tasks.ts";
 import { LeadershipTransfer } from "./leadership-transfer.ts";
@@ -41,6 +42,7 @@ import { SteadyLoad } from "./steady-load.ts";
 import { stateQueries } from "./state-queries.ts";
 import { SlowTurns } from "./watches/slow-turns.ts";
 import { StageWatch } from "./watches/stage-watch.ts";
+import { SyncWatch } from "./watches/sync-watch.ts";
 import { KeyAssignment } from "../personal/key-assignment.ts";
 import { KeyringKeeper } from "../personal/keyring-keeper.ts";
 import { KeyringRequests } from "../personal/keyring-requests.ts";
@@ -74,6 +76,8 @@ export interface NodeParts extends NodeCore {
   readonly members: NodeMembership;
   readonly activation: Activation;
   readonly majority: MajorityWatch;
+  readonly clockWatch: ClockWatch;
+  readonly syncWatch: SyncWatch;
   readonly consistency: NodeConsistency;
   readonly leaderTasks: LeaderTasks;
   readonly leadershipTransfer: LeadershipTransfer;
@@ -347,7 +351,8 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     tryShortTurn: (message) => loop.tryShortTurn(message),
     wake,
   });
-  const reported = { nodeState, members, ingress, majority, snapshots, links, effects };
+  const clockWatch = new ClockWatch({ ...core, isConnected });
+  const reported = { nodeState, members, ingress, majority, clockWatch, snapshots, links, effects };
   const report = new NodeReport({ ...core, ...reported, personal, options });
   const asked = { nodeState, members, activation, leadershipTransfer, snapshots, stages, report, effects };
   const admin = new AdminRequests({ ...core, ...asked, keyring, wake });
@@ -371,6 +376,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     leaderTasks,
     snapshotTransfer,
     slowTurns,
+    syncWatch: new SyncWatch(log, logger),
     steady: new SteadyLoad({ ...core, ingress, queries }, options.steadyBatches),
   };
 

@@ -104,7 +104,7 @@ export class NodeState {
     return time.followedUs;
   }
 
-  /** Clock of this machine minus the median of the voters' clocks; `undefined` until those of a majority are known. */
+  /** Clock of this machine minus the time of the majority of the voters; `undefined` until those of a majority are known. */
   get clockOffsetMs(): number | undefined {
     const offsetUs = this.parts.time.offsetOf(this.nodeId);
     return offsetUs === undefined ? undefined : Math.round(offsetUs / 1_000);

@@ -27,9 +27,6 @@ const KEPT_FOR_FOLLOWERS = 256;
 /** More than one turn replays of a log while a state is rebuilt: a batch has at least 100 bytes. */
 const REBUILD_BATCHES = 10_486;
 
-/** Signed requests are accepted within some seconds of the right time. */
-const CLOCK_OFFSET_MS_MAX = 2_000;
-
 interface IncomingState {
   readonly snapshot: SnapshotInfo;
   readonly machine: StateMachine;
@@ -51,7 +48,6 @@ export class Node {
   private readonly idle: IdleWatch;
   /** Snapshot that the core is about to install, and the state from it. */
   private incoming: IncomingState | undefined;
-  private isClockOff = false;
   private isPollDue = false;
   private isInTurn = false;
   private isStopped = false;
@@ -271,31 +267,16 @@ export class Node {
   }
 
   private tick(monotonicUs: number, raftTicks: number): void {
-    this.time.observeWall(this.nodeId, this.options.clock.wallUs(), monotonicUs);
-    this.time.follow(monotonicUs);
+    this.clockWatch.look(monotonicUs, this.wasLeader && this.nodeState.isLeader);
     this.nodeState.compareSettings();
     this.raft.isBarredFromLead = this.nodeState.isUnfitToLead || this.nodeState.shortage !== undefined;
     this.steady.tick();
     for (let count = 0; count < raftTicks; count++) this.raft.tick();
     this.majority.look(this.raft.leader !== 0, this.nodeState.nowMs);
-    this.watchWallClock();
+    this.syncWatch.look(this.nodeState.nowMs);
     if (!mayReturnToBuildWithoutTail(this.applier.machine.services)) void this.log.useTail?.();
     this.leadershipTransfer.watchDisk(this.log.durableIndex);
     this.leadershipTransfer.watchSpace(this.nodeState.shortage !== undefined, this.nodeState.nowMs);
-  }
-
-  /**
-   * Warns when this machine's clock is wrong. Cluster time follows the median of the members' clocks, so it stays
-   * right.
-   */
-  private watchWallClock(): void {
-    const offsetMs = this.nodeState.clockOffsetMs ?? 0;
-    const isOff = Math.abs(offsetMs) > CLOCK_OFFSET_MS_MAX;
-    if (isOff === this.isClockOff) return;
-    this.isClockOff = isOff;
-    if (isOff) {
-      this.options.logger.warn({ offsetMs }, "this machine's clock is wrong: check its time synchronisation");
-    } else this.options.logger.info({ offsetMs }, "this machine's clock is right again");
   }
 
   private sequence(): void {

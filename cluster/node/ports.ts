@@ -22,6 +22,8 @@ export interface Scheduler {
 export interface PeerTransport {
   /** Why this node gets no batches, although it may hear from a leader. Only a shared log has such faults. */
   readonly problem?: string | undefined;
+  /** Why the servers of a shared log do not take what this node writes. */
+  readonly writeProblem?: string | undefined;
   /**
    * @param message message whose entries' bytes are reused later: the transport copies those that it keeps beyond the
    *   call

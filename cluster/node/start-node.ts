@@ -229,7 +229,7 @@ async function startOn(
   tasks.watch("effects", () => node.effects.problem);
   tasks.watch("hooks", () => failures.problem(Date.now()));
   tasks.watch("scrub", () => scrub.problem);
-  tasks.watch("disk", () => space.problem);
+  tasks.watch("disk", () => space.problem ?? node.syncWatch.problem);
   tasks.watch("certificates", () => peers?.certificateProblem);
   tasks.watch("peers", () => peers?.otherLogProblem);
   tasks.watch("reply-digests", () => answers.problem);

@@ -1,3 +1,4 @@
+import { LOG_SERVERS } from "../log/batches/member-clocks.ts";
 import type { LogStore } from "../log/log-store.ts";
 import { incarnationOf, memberOf } from "../members/member-id.ts";
 import type { Introduction, Logger, PeerMember, PeerTransport } from "../node/ports.ts";
@@ -23,6 +24,8 @@ export function withoutPromises(introduction: Introduction): Introduction {
 const RENEW_MS = 150;
 const FENCED = "this node was fenced: another one writes the log, and this one follows it";
 const OUTDATED = "this node was fenced: a member has a later term";
+const NOT_STORED = "the log's servers have not stored a batch: commands wait, and it is sent again";
+const NOT_RENEWED = "cannot renew the lease; this node stops writing if that continues";
 const LOST = "the log's servers have lost batches: a node that has them appends them again";
 
 export interface SharedLogPeersOptions {
@@ -38,7 +41,7 @@ export interface SharedLogPeersOptions {
   readonly deliver: (message: Message) => void;
   /** Called with a message of a member and its clock. */
   readonly onMessage: (message: Message, wallUs: number) => void;
-  /** Called with the clock of a member, from a message that the core does not get. */
+  /** Called with the clock of `LOG_SERVERS`, or of a member from a message that the core does not get. */
   readonly onClock: (raftId: number, wallUs: number) => void;
   /** Returns true if the clocks of a majority are known. */
   readonly hasClocks: () => boolean;
@@ -63,7 +66,10 @@ export class SharedLogPeers implements PeerTransport {
   private readonly sent = new Map<number, number>();
   private heartbeats: Message[] = [];
   private isRenewing = false;
-  private lastTrouble = "";
+  /** Why the last append failed; cleared when a batch is stored. */
+  private appendTrouble: string | undefined;
+  /** Why this node could not claim or renew the lease; cleared when any node has written it. */
+  private leaseTrouble: string | undefined;
   /** Last term in which this node was fenced, and logged it. */
   private fencedTerm = 0;
 
@@ -81,22 +87,23 @@ export class SharedLogPeers implements PeerTransport {
       onWriter: (storedIndex) => {
         this.follower.stop();
         this.sent.clear();
+        this.appendTrouble = undefined;
         this.publisher.begin(storedIndex);
       },
       deliver,
-      report: (text, error) => this.report(text, error),
+      report: (text, error) => (this.leaseTrouble = this.report(this.leaseTrouble, text, error)),
     });
     this.publisher = new BatchPublisher({
       log: shared,
       world,
       isLeader: () => raft().isLeader,
       onStored: () => {
+        this.appendTrouble = undefined;
         for (const id of this.sent.keys()) this.acknowledge(id);
       },
       onFenced: () => this.stepDown(this.keeper.otherWriter),
       onLost: () => this.stepDown(undefined, LOST),
-      onTrouble: (error) =>
-        this.report("the log's servers have not stored a batch: commands wait, and it is sent again", error),
+      onTrouble: (error) => (this.appendTrouble = this.report(this.appendTrouble, NOT_STORED, error)),
     });
   }
 
@@ -107,6 +114,10 @@ export class SharedLogPeers implements PeerTransport {
     const awaited = this.keeper.lease?.holder === 0 ? awaitedBy(move) : undefined;
     if (awaited === undefined || awaited.length === 0) return this.follower.problem;
     return `the log was exported, and more members must confirm that it is complete: start node ${awaited.map(memberOf).join(" and node ")} with --log, on the data that they had`;
+  }
+
+  get writeProblem(): string | undefined {
+    return (this.options.raft().isLeader ? this.appendTrouble : undefined) ?? this.leaseTrouble;
   }
 
   /** Begins to follow the log. */
@@ -247,6 +258,7 @@ export class SharedLogPeers implements PeerTransport {
     const { raft, world } = this.options;
     try {
       while (this.heartbeats.length > 0) {
+        await Promise.resolve(); // The core sends to all members in one turn, and needs the replies of a majority.
         const heartbeats = this.heartbeats.splice(0);
         const isRead = heartbeats.some(({ context }) => context !== 0);
         if (!isRead && world.nowMs() - this.keeper.renewedMs < RENEW_MS) continue;
@@ -259,9 +271,8 @@ export class SharedLogPeers implements PeerTransport {
           }
         } else this.stepDown(this.keeper.lease);
       }
-      this.lastTrouble = "";
     } catch (error) {
-      this.report("cannot renew the lease; this node stops writing if that continues", error);
+      this.leaseTrouble = this.report(this.leaseTrouble, NOT_RENEWED, error);
     } finally {
       this.isRenewing = false;
     }
@@ -270,6 +281,8 @@ export class SharedLogPeers implements PeerTransport {
   private onLease(stored: StoredLease): void {
     const { raft } = this.options;
     this.keeper.see(stored);
+    this.leaseTrouble = undefined;
+    if (stored.writtenAtUs !== undefined) this.options.onClock(LOG_SERVERS, stored.writtenAtUs);
     const { id, term, isLeader } = raft();
     const writer = this.keeper.otherWriter;
     if (writer === undefined || writer.term < term || incarnationOf(id) === 0) return;
@@ -286,11 +299,11 @@ export class SharedLogPeers implements PeerTransport {
     this.follower.onCommit(writer.commitIndex, writer.term);
   }
 
-  private report(text: string, error: unknown): void {
-    const facts =
-      error === undefined ? {} : { error: error instanceof Error ? error.message : JSON.stringify(error) };
-    if (text !== this.lastTrouble) this.options.logger.warn(facts, text);
-    this.lastTrouble = text;
+  /** Logs a trouble, unless it is the one from before. @returns its text with the cause */
+  private report(before: string | undefined, text: string, error: unknown): string {
+    const cause = error instanceof Error ? error.message : JSON.stringify(error);
+    if (before?.startsWith(text) !== true) this.options.logger.warn({ error: cause }, text);
+    return error === undefined ? text : `${text} (${cause})`;
   }
 
   /**

@@ -66,6 +66,8 @@ export interface WriterLease {
 export interface StoredLease {
   readonly lease: WriterLease;
   readonly revision: number;
+  /** Wall clock of the log's servers when they stored it, in microseconds since 1970. Only `watchLease` reports it. */
+  readonly writtenAtUs?: number;
 }
 
 /** Clock and timer of the process, as the parts of a node on a shared log use them. */

@@ -27,7 +27,7 @@ import { StateMachine } from "../state-machine/state-machine.ts";
 import { decodeRejected } from "../state-machine/system-messages.ts";
 import type { Dialer } from "../transport/connection.ts";
 import { PipeDialer } from "../transport/pipe.ts";
-import type { MemorySharedLog } from "./memory-shared-log.ts";
+import type { MemorySharedLog } from "@lockstep/test-kit/memory/memory-shared-log";
 import { Notes } from "./state-machine-notes.ts";
 
 export const CLUSTER_ID = 77;

@@ -4,6 +4,8 @@ import { raftIdOf } from "../members/member-id.ts";
 import { Ear, Rig } from "./node-rig.ts";
 import { Note, note } from "./state-machine-notes.ts";
 
+const caller = { principalId: 5, roles: 1 };
+
 function ledRig(): Rig {
   const rig = new Rig({ nodes: 3 });
   rig.runUntil(() => rig.leader !== undefined, "a leader");
@@ -44,11 +46,54 @@ test("a majority whose disks are empty again is named with restore and recovery"
 test("a clock that is wrong is measured against the others, and reported", () => {
   const rig = ledRig();
   rig.wallErrorsUs.set(2, 600_000_000);
-  rig.run(500);
+  rig.run(2_500);
   const offsets = [1, 2, 3].map((nodeId) => rig.node(nodeId).report.status().clockOffsetMs!);
   expect(offsets.map((offset) => Math.round(offset / 1_000))).toEqual([0, 600, 0]);
   expect(rig.nodes.get(2)!.lines.join()).toContain("this machine's clock is wrong");
   expect(rig.nodes.get(1)!.lines.join()).not.toContain("this machine's clock is wrong");
+});
+
+const problemOf = (rig: Rig, name: string): string | undefined =>
+  rig.leader!.report.status().failingTasks!.find(({ task }) => task === name)?.problem;
+
+test("a slow clock on the leader is blamed on the leader, also by the followers", () => {
+  const rig = ledRig();
+  rig.wallErrorsUs.set(1, -600_000_000);
+  rig.run(5_000);
+  const offsets = [1, 2, 3].map((nodeId) => rig.node(nodeId).report.status().clockOffsetMs);
+  expect(offsets).toEqual([-600_000, 0, 0]);
+  expect(problemOf(rig, "clock")).toBeUndefined();
+});
+
+test("a single node that once ran with next year's date says that cluster time is ahead", () => {
+  const rig = new Rig();
+  rig.wallErrorsUs.set(1, 365 * 86_400_000_000);
+  rig.runUntil(() => rig.leader !== undefined, "a leader");
+  rig.run(100);
+  rig.client().submit(caller, note(Note.Write, 1, 1), { timeoutMs: 1_000 }, new Ear(), 1);
+  rig.run(100);
+  expect(problemOf(rig, "clock")).toBeUndefined();
+  rig.crash(1);
+  rig.wallErrorsUs.clear();
+  rig.start(1);
+  rig.run(100);
+  expect(problemOf(rig, "clock")).toMatch(/cluster time is ahead .* node 1 is 365 days behind/);
+});
+
+test("a disk that needs 300 ms for each sync is named until it is quick again", () => {
+  const rig = ledRig();
+  const client = rig.client();
+  const write = (syncMs: number): string | undefined => {
+    rig.stuckDisks.add(1);
+    client.submit(caller, note(Note.Write, 1, 1), { timeoutMs: 9_000 }, new Ear(), 1);
+    rig.run(syncMs);
+    rig.stuckDisks.clear();
+    rig.run(1_000);
+    return rig.node(1).syncWatch.problem;
+  };
+  expect([write(5), write(300)]).toEqual([undefined, undefined]);
+  expect(write(300)).toMatch(/the disk is slow: a write of the log waited [23]\d0 ms/);
+  expect(write(5)).toBeUndefined();
 });
 
 test("no healthy member is ever called silent, whenever the leader checks its quorum", () => {

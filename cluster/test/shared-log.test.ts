@@ -7,7 +7,7 @@ import { BatchFollower } from "../shared-log/batch-follower.ts";
 import { BatchPublisher } from "../shared-log/batch-publisher.ts";
 import { LeaseKeeper } from "../shared-log/lease-keeper.ts";
 import type { SharedLogWorld } from "../shared-log/shared-log.ts";
-import { MemorySharedLog } from "./memory-shared-log.ts";
+import { MemorySharedLog } from "@lockstep/test-kit/memory/memory-shared-log";
 import { Ear, Rig } from "./node-rig.ts";
 import { Note, note } from "./state-machine-notes.ts";
 
@@ -82,6 +82,26 @@ test("the time of a new log is that of the members' clocks from its first comman
   const { rig, log } = await threeNodes();
   const firstUs = new Batch(log.batches[1]).clusterTimeUs;
   expect(Math.abs(rig.world.wallUs() - firstUs)).toBeLessThan(1_000_000);
+});
+
+test("the writer of five idle nodes keeps its term", async () => {
+  const rig = new Rig({ nodes: 5, sharedLog: new MemorySharedLog() });
+  await rig.runAsyncUntil(() => rig.leader !== undefined, "a writer");
+  const { term } = rig.leader!.raft;
+  await rig.runAsync(3_000);
+  expect(rig.leader?.raft.term).toBe(term);
+});
+
+test("a writer whose batches are refused names the cause, until one is stored", async () => {
+  const { rig, log, write } = await threeNodes();
+  log.latencyMs = 5;
+  log.fateOf = () => "lost";
+  const written = write();
+  await rig.runAsync(100);
+  expect(rig.leader!.peers.writeProblem).toMatch(/have not stored a batch.*no acknowledgement/);
+  log.fateOf = () => "stored";
+  await written;
+  expect(rig.leader!.peers.writeProblem).toBeUndefined();
 });
 
 test("one node of three goes on alone, and the others follow when they are back", async () => {

@@ -262,7 +262,7 @@ export interface ClusterStatus {
   readonly olderVersions?: Readonly<Record<number, number>> | undefined;
   /** Number of batches that this node had lost, and got from others when it started. */
   readonly repairedBatches: number;
-  /** Clock of this machine minus the median of the voters' clocks; absent while it is unknown. */
+  /** Clock of this machine minus the time of the majority of the voters; absent while it is unknown. */
   readonly clockOffsetMs?: number | undefined;
   /** Reason why no leader can be elected, and advice; absent while one can. */
   readonly majorityLoss?: string | undefined;

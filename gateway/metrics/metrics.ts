@@ -139,7 +139,7 @@ function addNodeGauges(registry: Registry, port: ClusterPort): void {
       of(({ repairedBatches }) => repairedBatches),
     ],
     clock_offset_seconds: [
-      "The machine's clock minus the median of the voters' clocks.",
+      "The machine's clock minus the time of the majority of the voters.",
       of(({ clockOffsetMs = 0 }) => clockOffsetMs / 1_000),
     ],
   });

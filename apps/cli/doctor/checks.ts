@@ -55,7 +55,7 @@ const CHECKS: Readonly<Record<string, readonly Rule[]>> = {
   production: [eachDeployment(production)],
   tls: [eachNode(peerTls), eachDeployment(publicTls)],
   "public-url": [eachDeployment(publicAddress)],
-  clocks: [eachNode(clock)],
+  clocks: [eachNode(clusterTime), eachNode(clock)],
   "file-limit": [eachDeployment(fileLimit)],
   "disk-space": [eachDeployment(diskSpace)],
   "disk-sync": [eachDeployment(diskSync)],
@@ -120,10 +120,12 @@ function health(node: ExaminedNode): Finding | undefined {
 function failingTasks({ nodes }: Examination): Finding[] {
   const fix = "see docs/operating/monitoring.md#background-tasks";
   return nodes.flatMap((node) =>
-    otherFailingTasks(node).map(({ task, problem }) => ({
-      ...error(`the task "${task}" fails: ${problem}`, fix),
-      nodeIds: [node.nodeId],
-    })),
+    otherFailingTasks(node)
+      .filter(({ task }) => task !== "clock")
+      .map(({ task, problem }) => ({
+        ...error(`the task "${task}" fails: ${problem}`, fix),
+        nodeIds: [node.nodeId],
+      })),
   );
 }
 
@@ -187,6 +189,11 @@ function publicAddress({ publicUrl, trustsProxy }: TimedDeployment): Finding | u
     "no proxy is trusted, so anonymous clients behind one share a rate limit",
     "restart with --trust-proxy and the load balancer's address",
   );
+}
+
+function clusterTime({ failingTasks: failures = [] }: ExaminedNode): Finding | undefined {
+  const failure = failures.find(({ task }) => task === "clock");
+  return failure && error(failure.problem, "see docs/operating/troubleshooting.md#cluster-time-is-wrong");
 }
 
 function clock({ clockOffsetMs = 0, deployment }: ExaminedNode): Finding | undefined {

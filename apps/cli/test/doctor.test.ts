@@ -73,6 +73,10 @@ test.each<[string, Partial<ExaminedNode>]>([
   ["warning public-url [2] there is no", deployed({ publicUrl: undefined })],
   ["warning public-url [2] no proxy", deployed({ trustsProxy: false })],
   ["error clocks [2] its clock is 1.5 s behind the cluster's", { clockOffsetMs: -1_500 }],
+  [
+    "error clocks [2] cluster time is ahead",
+    { failingTasks: [{ task: "clock", problem: "cluster time is ahead of the clocks" }] },
+  ],
   ["warning clocks [2] its clock is 3.0 s ahead of this machine's", deployed({ aheadMs: 3_000 })],
   ["warning file-limit [2] a limit of 1024", deployed({ openFilesMax: 1_024 })],
   ["warning disk-space [2] 3072 MiB", deployed({ diskFreeBytes: 3 * 2 ** 30 })],

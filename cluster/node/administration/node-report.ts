@@ -19,7 +19,10 @@ const roleNames = {
 interface NodeReportParts
   extends
     NodeCore,
-    Pick<NodeParts, "nodeState" | "members" | "majority" | "ingress" | "snapshots" | "links" | "personal"> {
+    Pick<
+      NodeParts,
+      "nodeState" | "members" | "majority" | "clockWatch" | "ingress" | "snapshots" | "links" | "personal"
+    > {
   readonly options: NodeOptions;
 }
 
@@ -38,6 +41,7 @@ export class NodeReport {
 
   constructor(private readonly parts: NodeReportParts) {
     const { tasks } = this;
+    tasks.watch("clock", () => parts.clockWatch.problem);
     tasks.watch("snapshots", () => parts.snapshots?.problem);
     tasks.watch("keyring", () => parts.personal?.keeper.status?.problem);
     tasks.watch("links", () => {

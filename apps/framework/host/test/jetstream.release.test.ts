@@ -1,8 +1,9 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { jetstreamManager } from "@nats-io/jetstream";
 import { afterEach, expect, test } from "vitest";
 import { streamsOfLog } from "../features/jetstream/log-stream.ts";
-import { openWhenReady, untilServersHaveMet } from "./nats-logs.ts";
+import { connectTo, openWhenReady, untilServersHaveMet } from "./nats-logs.ts";
 import { BatchMaker } from "@lockstep/test-kit/drawing/batch-maker";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
@@ -286,6 +287,26 @@ test.skipIf(natsMissing !== undefined)(
     const again = new ClusterProcesses(cluster.network, cluster.members, { data: into, inProcess: "all" });
     await again.startNodes(...again.members);
     expect((await again.equalDigests()).length).toBe(3);
+  },
+);
+
+test.skipIf(natsMissing !== undefined)(
+  "status names a full stream, and commands go on when it has room",
+  { timeout },
+  async () => {
+    const trial = await begin(await NatsServers.start(1));
+    const { cluster, servers } = trial;
+    const { streams } = await jetstreamManager(await connectTo(servers));
+    const [name] = streamsOfLog("testing");
+    const native = ["--data", cluster.data, "--client", cluster.addressOf(1)];
+    const status = async (): Promise<string> => (await lockstep("status", ...native)).stdout;
+    await goesOn(trial);
+    await streams.update(name, { max_bytes: (await streams.info(name)).state.bytes + 20_000 });
+    await until(async () => (await status()).includes(`stream ${name} is full`), "status names the stream");
+    await streams.update(name, { max_bytes: -1 });
+    await goesOn(trial);
+    expect(await status()).not.toContain("is full");
+    expect(await problemsOf(trial)).toEqual([]);
   },
 );
 

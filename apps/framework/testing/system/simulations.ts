@@ -12,6 +12,7 @@ import { servicesScenario } from "./scenarios/services.ts";
 import { secretsScenario } from "./scenarios/secrets.ts";
 import { statements } from "./scenarios/statements.ts";
 import { tablesScenario } from "./scenarios/tables.ts";
+import { TIME_MUTANTS, timeScenario } from "./scenarios/time.ts";
 import { SWARM, swarmScenarios } from "./swarm.ts";
 
 export interface LoadedSimulation extends SystemSimulation {
@@ -49,6 +50,7 @@ export async function loadSimulation(applicationUrl: string | undefined): Promis
     // Its receivers need a library that projects do not have.
     (await import("./scenarios/effects.ts")).effectsSimulation,
     { scenarios: [erasureScenario(accountsOnly)], mutants: ERASURE_MUTANTS },
+    { scenarios: [timeScenario], mutants: TIME_MUTANTS },
     extensionsSimulation,
     (await import("./operators/index.ts")).operators,
     ...(await fromProducts<SystemSimulation>("testing/system/index", "system")),

@@ -6,7 +6,7 @@ import type { LogBounds, SharedLog, StoredLease, WriterLease } from "@lockstep/c
 import { type ConsumerMessages, DeliverPolicy } from "@nats-io/jetstream";
 import { closeNats } from "../nats-connection.ts";
 import type { LogConnection } from "./log-connection.ts";
-import { codeOf, isWrongSequence } from "./log-stream.ts";
+import { codeOf, isWrongSequence, namingFullStream, streamsOfLog } from "./log-stream.ts";
 
 const NO_MESSAGE = 10_037;
 const WRONG_LAST_ID = 10_070;
@@ -78,7 +78,7 @@ export class JetStreamLog implements SharedLog {
       return true;
     } catch (error) {
       if (isWrongSequence(error) || codeOf(error) === WRONG_LAST_ID) return false;
-      throw error;
+      throw namingFullStream(error, stream);
     } finally {
       if (this.underWay.get(index) === msgID) this.underWay.delete(index);
     }
@@ -143,7 +143,7 @@ export class JetStreamLog implements SharedLog {
       return await leases.update(LEASE_KEY, text, revision, APPEND_MS_MAX);
     } catch (error) {
       if (isWrongSequence(error)) return undefined;
-      throw error;
+      throw namingFullStream(error, streamsOfLog(this.name)[1]);
     }
   }
 
@@ -152,7 +152,8 @@ export class JetStreamLog implements SharedLog {
       const entries = await this.log.leases.watch({ key: LEASE_KEY });
       setMessages(entries);
       for await (const entry of entries) {
-        onLease({ lease: entry.json<WriterLease>(), revision: entry.revision });
+        const writtenAtUs = entry.created.getTime() * 1_000;
+        onLease({ lease: entry.json<WriterLease>(), revision: entry.revision, writtenAtUs });
       }
     });
   }

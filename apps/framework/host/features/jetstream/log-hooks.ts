@@ -20,7 +20,10 @@ export async function logHooks({ application, options, directory, logger }: Node
     sharedLog: log.shared,
     onStarted({ node }) {
       log.keepSnapshots(() => node.nodeState.isLeader);
-      node.report.tasks.watch("jetstream", () => log.refusal() ?? node.nodeState.logProblem ?? log.problem());
+      node.report.tasks.watch(
+        "jetstream",
+        () => log.refusal() ?? node.nodeState.logProblem ?? node.peers.writeProblem ?? log.problem(),
+      );
       node.report.retirementChecks.push(log.checkRetirement);
     },
     addRoutes: (app) => app.register(logMetrics(log.servers)),

@@ -8,6 +8,8 @@ const SERVER_ALONE = 10_074;
 const TOO_FEW_SERVERS = 10_005;
 /** Error codes: the account or the server has too little storage. */
 const NO_ROOM = new Set([10_002, 10_047]);
+const NO_RESOURCES = 10_023;
+const NOT_STORED = 10_077;
 const WRONG_SEQUENCE = new Set([10_071, 10_164]);
 /** Replicas of the log: it survives the loss of one server. */
 export const REPLICAS = 3;
@@ -103,6 +105,17 @@ export function codeOf(error: unknown): number {
 /** Whether a conditional write was refused because another one came first. */
 export function isWrongSequence(error: unknown): boolean {
   return WRONG_SEQUENCE.has(codeOf(error));
+}
+
+/** Gives the refusal of a message for lack of room a text that says so. @returns any other error as it is */
+export function namingFullStream(error: unknown, stream: string): unknown {
+  const code = codeOf(error);
+  const isAtOwnLimit = code === NOT_STORED && /maximum (bytes|messages)/.test((error as Error).message);
+  if (!isAtOwnLimit && code !== NO_RESOURCES && !NO_ROOM.has(code)) return error;
+  const limit = isAtOwnLimit ? "its max_bytes or max_msgs" : "max_file_store, or the account's storage limit";
+  return new Error(`the NATS stream ${stream} is full, ${(error as Error).message}: raise ${limit}`, {
+    cause: error,
+  });
 }
 
 /** Whether a stream was not created because its limit exceeds the free storage. A NATS cluster then finds no servers. */

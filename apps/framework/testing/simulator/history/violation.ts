@@ -60,6 +60,8 @@ export type Invariant =
   | "a command means the same with partitions"
   | "what is reported as backed up restores"
   | "no stored byte is trusted"
+  | "cluster time is right, or reported"
+  | "one wrong clock changes nothing"
   | "good means that everything works"
   | "the history equals the replies"
   | "an extension's hooks take effect"

@@ -22,6 +22,8 @@ export class VirtualProcess {
   isDead = false;
   /** Difference of its wall clock from the true time. */
   clockOffsetMs = 0;
+  /** Time for which its machine has slept, which its monotonic clock does not count. */
+  sleptUs = 0;
   /** Listeners that its code has given to `process.on`. */
   readonly listeners: EventEmitter = new EventEmitter();
   /** Functions that release what it has opened. */

@@ -99,7 +99,7 @@ function waitFor(delayMs: number | undefined, value: unknown, signal?: AbortSign
 
 function replaceClocks(): void {
   // A monotonic clock is above 0 when a program's first line runs.
-  const monotonicUs = (): number => current!.loop.events.now + 1_000_000;
+  const monotonicUs = (): number => current!.loop.events.now - current!.sleptUs + 1_000_000;
   replace(performance, "now", () => monotonicUs() / 1_000);
   const bigint = process.hrtime.bigint.bind(process.hrtime);
   replace(process, "hrtime", ([seconds, nanoseconds]: [number, number] = [0, 0]) => {

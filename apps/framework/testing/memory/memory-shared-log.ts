@@ -1,5 +1,5 @@
-import { Batch } from "../log/batches/batch.ts";
-import type { LogBounds, SharedLog, StoredLease, WriterLease } from "../shared-log/shared-log.ts";
+import { Batch } from "@lockstep/cluster/log/batches/batch";
+import type { LogBounds, SharedLog, StoredLease, WriterLease } from "@lockstep/cluster/shared-log/shared-log";
 
 /** Fate of an append: its batch does not arrive, or its acknowledgement does not. */
 export type AppendFate = "stored" | "lost" | "unacknowledged";
@@ -14,6 +14,8 @@ export class MemorySharedLog implements SharedLog {
   readonly cut: Set<number> = new Set();
   /** Time that each request takes. */
   latencyMs = 0;
+  /** Clock of its servers. */
+  wallUs: (() => number) | undefined;
   private readonly followers = new Set<() => void>();
   private readonly leaseWatchers = new Set<(stored: StoredLease) => void>();
 
@@ -68,7 +70,7 @@ export class MemorySharedLog implements SharedLog {
 
   async replaceLease(lease: WriterLease, revision: number): Promise<number | undefined> {
     if (revision !== (this.stored?.revision ?? 0)) return undefined;
-    this.stored = { lease, revision: revision + 1 };
+    this.stored = { lease, revision: revision + 1, ...(this.wallUs && { writtenAtUs: this.wallUs() }) };
     for (const watch of this.leaseWatchers) watch(this.stored);
     return revision + 1;
   }
