@@ -253,10 +253,10 @@ describe("introductions", () => {
 describe("a connection that ends", () => {
   test("is a signal at once, without waiting for a silence", async () => {
     const [one, other] = await two();
-    const beginMs = performance.now();
     const closing = other.close();
     await until(() => one.closed.length > 0);
-    expect(performance.now() - beginMs).toBeLessThan(500); // Two seconds would be a silence.
+    expect(one.text).toContain("lost connection to the peer");
+    expect(one.text).not.toContain("the peer is silent");
     expect(one.closed).toEqual([2]);
     await closing;
     await until(() => one.unreachable.length > 0);

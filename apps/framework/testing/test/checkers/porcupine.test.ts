@@ -19,11 +19,9 @@ const otherFolder = process.env["PORCUPINE_TESTDATA"];
 const folder = otherFolder ?? join(repository, "../shared/conformance/porcupine");
 const histories = existsSync(folder) ? listHistories(folder) : [];
 
+/** A longer search has no verdict. */
 const STEPS_MAX = 20_000_000;
-/** Time limit for each history; a longer search has no verdict. */
-const SECONDS_MAX = 60;
 let agreed = 0;
-let longestSeconds = 0;
 
 // Stands in for the tests below when their data is absent.
 test.for(histories.length === 0 ? [folder] : [])(
@@ -44,19 +42,15 @@ afterAll(() => {
   if (histories.length === 0) return;
   const wrong = histories.length - agreed;
   console.log(
-    `porcupine: ${histories.length} histories, ${agreed} verdicts agree, ${wrong} are wrong or timed out at ` +
-      `${SECONDS_MAX} s each (the longest took ${longestSeconds.toFixed(1)} s)`,
+    `porcupine: ${histories.length} histories, ${agreed} verdicts agree, ${wrong} are wrong or undecided`,
   );
 });
 
 function judge(history: RecordedHistory): Verdict {
-  const start = performance.now();
-  const secondsSince = (): number => (performance.now() - start) / 1_000;
-  const bounds = { stepsMax: STEPS_MAX, isOver: () => secondsSince() > SECONDS_MAX };
+  const bounds = { stepsMax: STEPS_MAX };
   const report =
     history.kind === "register"
       ? checkLinearizability(toSequential(registerModel), readRegisterHistory(history.path), bounds)
       : checkLinearizability(toSequential(keyValueModel), readKeyValueHistory(history.path), bounds);
-  longestSeconds = Math.max(longestSeconds, secondsSince());
   return report.verdict;
 }

@@ -80,13 +80,13 @@ describe("a garbled message is skipped, and the next one is read", () => {
   });
 });
 
-test("10 MB without a separator take little time, and no memory", () => {
+test("of 10 MB without a separator, no chunk leaves more than a few bytes to keep and to read again", () => {
   const reader = new FrameReader();
   const chunk = bytesOf("8=FIX.4.4".repeat(7_000));
-  const beganMs = performance.now();
-  for (let bytes = 0; bytes < 10_000_000; bytes += chunk.length) reader.push(chunk);
-  expect(performance.now() - beganMs).toBeLessThan(10_000);
-  expect(reader.waitingBytes).toBeLessThan(100);
+  for (let bytes = 0; bytes < 10_000_000; bytes += chunk.length) {
+    reader.push(chunk);
+    expect(reader.waitingBytes).toBeLessThan(100);
+  }
   expect(reader.push(bytesOf(heartbeat))).toEqual([heartbeat]);
 });
 
