@@ -1,7 +1,9 @@
 import { accessSync, constants, mkdtempSync, readdirSync, rmSync, statfsSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { defineConfig } from "vitest/config";
+import { TEST_SEED } from "./apps/framework/testing/seed.ts";
 import { SHORT_RUN_OPTIONS } from "./apps/framework/testing/v8-options.ts";
 import { compiledModules } from "./apps/framework/testing/test/compiled-modules.ts";
 import { CostReporter } from "./apps/framework/testing/test/cost-reporter.ts";
@@ -17,6 +19,10 @@ type Tier = (typeof TIERS)[number];
 /** Logs are synced some ten thousand times: on a memory disk that takes no time. Machines without one use their own. */
 const MEMORY_DISK = "/dev/shm";
 const MEMORY_DISK_BYTES_MIN = 4 * 2 ** 30;
+
+const LATE_HISTORY = pathToFileURL(join(import.meta.dirname, "apps/framework/testing/test/late-history.mjs"));
+/** Node's options for the workers, and for the programs that tests start. */
+const NODE_FLAGS = [...SHORT_RUN_OPTIONS, `--import=${LATE_HISTORY.href}?seed=${TEST_SEED}`];
 
 export default defineConfig(({ mode }) => {
   const tiers = tiersOf(mode);
@@ -38,7 +44,7 @@ export default defineConfig(({ mode }) => {
       env: {
         TMPDIR: temporaryDirectory(),
         MALLOC_MMAP_THRESHOLD_: `${2 ** 17}`,
-        TEST_NODE_FLAGS: SHORT_RUN_OPTIONS.join(" "),
+        TEST_NODE_FLAGS: NODE_FLAGS.join(" "),
         ...(isSlowRun && { SLOW_TESTS: "1" }),
       },
       reporters: [
@@ -57,7 +63,7 @@ export default defineConfig(({ mode }) => {
         sequence: { sequencer: LongestFirst },
       }),
       pool: "forks",
-      execArgv: [...SHORT_RUN_OPTIONS],
+      execArgv: NODE_FLAGS,
       // Compiled sources are kept in node_modules from one run to the next, by their content.
       experimental: { fsModuleCache: true },
       // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.

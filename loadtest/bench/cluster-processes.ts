@@ -86,6 +86,7 @@ export async function startCluster(
   const cluster = await ClusterProcesses.start(nodes, {
     data: mkdtempSync(join(workplace.directory, "cluster-")),
     program,
+    isAsDeployed: true,
     nodeFlags: new Map(Array.from({ length: nodes }, (_, at) => [at + 1, nodeFlags])),
     processOptions: () => ({
       workingDirectory: workplace.directory, // The runtime writes its profiles there.

@@ -39,20 +39,14 @@ async function endedCluster(
   const cluster = await ClusterProcesses.start(3, { nodeFlags, args: ["--no-history"] });
   const leaderId = await cluster.leader();
   const { position } = await cluster.command(leaderId, "accounts/create-asset", { code: "EUR", decimals: 2 });
-  await cluster.command(leaderId, "accounts/create-asset", { code: "GREED", decimals: 2 }).catch(() => {});
+  await cluster.rawCommand(leaderId, "accounts/create-asset", { code: "GREED", decimals: 2 }).catch(() => {});
   await until(() => cluster.runningIds.length === 1, "two nodes have ended", 120);
   await cluster.kill(...cluster.runningIds);
   return { cluster, leaderId, position: position + 1 };
 }
 
 async function isServed(cluster: ClusterProcesses): Promise<void> {
-  await until(async () => {
-    const answer = cluster.command(await cluster.leader(), "accounts/create-asset", {
-      code: "USD",
-      decimals: 2,
-    });
-    return (await answer.catch(() => undefined))?.status === 200;
-  }, "the cluster takes commands again");
+  await cluster.command(await cluster.leader(), "accounts/create-asset", { code: "USD", decimals: 2 });
 }
 
 test("a command that ends every node is skipped while they are stopped", { timeout: 600_000 }, async () => {

@@ -4,7 +4,7 @@ import { Catalog } from "@lockstep/gateway/catalog";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { InProcessNode } from "@lockstep/test-kit/processes/in-process-node";
-import { until } from "@lockstep/test-kit/until";
+import { untilReady } from "@lockstep/test-kit/processes/node-start";
 import { contractText } from "@lockstep/cli/commands/services/contract-commands";
 import { requestNamed } from "@lockstep/cli/input/named-request";
 
@@ -27,7 +27,7 @@ beforeAll(async () => {
     "error",
   ];
   const node = new InProcessNode("apps/examples/auction/dist/main.js", options);
-  await until(() => node.stdout.includes("Ctrl-C"), "the auction is up");
+  await untilReady(node);
   http = ["--app", "auction", "--url", /HTTP and WebSocket +(\S+)\/v1/.exec(node.stdout)![1]!];
   native = ["--client", /native protocol +(\S+)/.exec(node.stdout)![1]!, "--data", `${data}/node-1`];
 });

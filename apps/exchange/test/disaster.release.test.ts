@@ -128,7 +128,7 @@ async function answersOf(node: NodeProcess): Promise<Record<string, unknown>> {
         paths = paths.flatMap((path) => choices.map((value) => `${path}${name}=${String(value)}&`));
       }
       for (const path of paths) {
-        const { status, body } = await node.query(path);
+        const { status, body } = await node.rawQuery(path);
         expect(status < 500 && status !== 400, `${path}: ${String(body["detail"])}`).toBe(true);
         delete body["isRestored"]; // Marks the payments that staff must reconcile.
         if (query === "Worth") delete (body["values"] as { timeUs?: number }[])[0]?.timeUs; // The time of the query.
@@ -143,8 +143,7 @@ async function answersOf(node: NodeProcess): Promise<Record<string, unknown>> {
 async function pastOf(node: NodeProcess, afterPosition: number): Promise<object> {
   const all = (await node.query("past/actions")).body["actions"] as { position: number }[];
   const actions = all.filter(({ position }) => position > afterPosition);
-  const { status, body } = await node.query(`past/${actions.at(-1)!.position}`);
-  expect(status).toBe(200);
+  const { body } = await node.query(`past/${actions.at(-1)!.position}`);
   return { actions, command: body["command"], reply: body["reply"], changes: body["changes"] };
 }
 

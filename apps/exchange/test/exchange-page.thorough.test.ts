@@ -1,14 +1,14 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import { type ApplicationNode } from "@lockstep/host/application-node";
 import { beforeEach, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { type Snippet, snippetsOf } from "../../../docs/test/page-snippets.ts";
 import { application } from "../application.ts";
 import { request } from "@lockstep/test-kit/processes/node-request";
-import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
-import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
+import { stopProcesses } from "@lockstep/test-kit/processes/program";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 
 /** Reads the requests of a page, with their answers. @param heading selects the section below it */
 function requestsOf(name: string, heading?: string): Snippet[] {
@@ -20,17 +20,7 @@ function requestsOf(name: string, heading?: string): Snippet[] {
 let node: ApplicationNode;
 
 beforeEach(async () => {
-  node = await startApplicationNode(application, {
-    node: 1,
-    cluster: 1,
-    data: makeDirectory(),
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: false,
-    production: false,
-    logLevel: "silent",
-  });
+  node = await startNodeInProcess(application, { demo: false });
   return async () => {
     await node.stop();
     await stopProcesses();

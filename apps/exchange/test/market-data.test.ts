@@ -3,7 +3,7 @@ import { afterEach, beforeAll, expect, test } from "vitest";
 import type { Message, TestClient } from "../../../gateway/test/websocket-client.ts";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { order } from "../../trading/test/demo-order.ts";
-import { request } from "@lockstep/test-kit/processes/node-request";
+import { command as send, query as ask, request } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import {
   DEVELOPMENT_KEY,
@@ -35,19 +35,9 @@ async function listen(): Promise<TestClient> {
   return client;
 }
 
-async function command(path: string, body: object): Promise<Record<string, unknown>> {
-  const headers = { "x-lockstep-key": DEVELOPMENT_KEY, "content-type": "application/json" };
-  const answer = await request(`${node.url}/v1/${path}`, {
-    method: "POST",
-    headers,
-    body: JSON.stringify(body),
-  });
-  expect(answer).toMatchObject({ status: 200 });
-  return answer.body;
-}
-
-const query = async (path: string): Promise<Message> =>
-  (await request(`${node.url}/v1/${path}`, { headers: { "x-lockstep-key": DEVELOPMENT_KEY } })).body;
+const command = async (path: string, body: object): Promise<Message> =>
+  (await send(node.url, path, body)).body;
+const query = async (path: string): Promise<Message> => (await ask(node.url, path)).body;
 const place = (fields: object) => command("exchange/place-order", order(fields));
 
 async function subscribe(channel: string, key: string, more: object = {}): Promise<void> {

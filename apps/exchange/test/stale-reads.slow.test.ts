@@ -3,7 +3,6 @@ import { Catalog, type RequestEntry } from "@lockstep/gateway/catalog";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
-import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
@@ -90,7 +89,6 @@ test.each([0, 1])(
     const followers = cluster.nodeIds.filter((nodeId) => nodeId !== leader);
     const url = cluster.urlOf(leader);
     const paths = [...queries.map(pathOf), ...OTHER_PATHS];
-    await historyCaughtUp(url);
     const refused = async (): Promise<unknown[]> =>
       Object.entries(await statusesOf(url, OTHER_PATHS)).filter(([, status]) => status !== 200);
     await expect.poll(refused, { interval: 500 }).toEqual([]);
@@ -104,7 +102,7 @@ test.each([0, 1])(
     // If the node's refusal comes late, the gateway has given up on it as overloaded.
     expect(Object.entries(codes).filter(([, code]) => !/^(NO_LEADER|OVERLOADED)$/.test(code))).toEqual([]);
     expect(queries.filter(({ isOfHistory }) => isOfHistory).length).toBeGreaterThan(15);
-    expect((await cluster.query(leader, "exchange/trades?marketId=2&consistency=local")).status).toBe(200);
+    expect((await cluster.rawQuery(leader, "exchange/trades?marketId=2&consistency=local")).status).toBe(200);
     console.log(
       `${queries.length} queries over HTTP and WebSocket, and ${OTHER_PATHS.length} other reads: all refused`,
     );

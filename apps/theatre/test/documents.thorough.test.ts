@@ -4,7 +4,6 @@ import { Activation } from "@lockstep/cluster/members/activation";
 import { Role } from "@lockstep/domain/contract/context";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import type { NodeOptions } from "@lockstep/host/node/options/options";
-import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test, vi } from "vitest";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
@@ -26,7 +25,6 @@ afterEach(async () => {
 async function start(options: Partial<NodeOptions>): Promise<void> {
   node = await startNodeInProcess(application, { demo: false, ...options });
   office = officeFor(node.gateway.app.cluster, { principalId: 1, roles: Role.Operator });
-  if (options.history !== false) await historyCaughtUp(node.url);
 }
 
 function folder(settings: object, terms: string): string {

@@ -4,7 +4,6 @@ import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { allProtocolsOf, type Application } from "@lockstep/host/application";
 import { editionOf, noteEdition } from "@lockstep/host/node/versions/contract-editions";
 import { filesWith } from "@lockstep/test-kit/files-with";
-import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
@@ -25,7 +24,6 @@ async function theatre(served: Application = application, data = makeDirectory()
   let stopped: Promise<void> | undefined;
   const stop = (): Promise<void> => (stopped ??= (client.close(), node.stop()));
   onTestFinished(stop);
-  await historyCaughtUp(node.url);
   const firstPosition = node.node.status().appliedPosition;
   const { app } = node.gateway;
   const get = async (url: string): Promise<string> => {

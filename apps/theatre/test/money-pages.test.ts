@@ -2,13 +2,13 @@ import { createHmac } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LockstepClient } from "../client/index.ts";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import { type ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import type { LightMyRequestResponse } from "fastify";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
-import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 
 const venue = 2;
 const HOUR_MS = 3_600_000;
@@ -28,22 +28,8 @@ beforeAll(async () => {
     JSON.stringify({ name: "Old Town Theatre", timeZone: "Asia/Tokyo" }),
   );
   writeFileSync(join(site, "invoice.txt"), "Account DE02 1203 0000 0000 2020 51");
-  node = await startApplicationNode(application, {
-    site,
-    node: 1,
-    cluster: 1,
-    data: makeDirectory(),
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: true,
-    production: false,
-    logLevel: "silent",
-  });
+  node = await startNodeInProcess(application, { site });
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
-  // The thread of the history begins after the node.
-  const isThere = (): Promise<unknown> => client.query("ticketing.receipts", { accountId: venue });
-  await vi.waitFor(isThere, { timeout: START_MS_MAX, interval: 200 });
   ({ accountId } = await client.command("accounts.open-account", { ownerPrincipalId: 2 }));
 }, START_MS_MAX);
 afterAll(async () => {

@@ -1,16 +1,16 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { request } from "@lockstep/test-kit/processes/node-request";
-import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
-import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, test } from "vitest";
 import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
+import { startApplication } from "@lockstep/test-kit/processes/node-start";
 import { LockstepClient } from "../client/index.ts";
 
 /** The service makes 250 emails at a time, so this takes two portions. `GUESTS=2000` fills the hall. */
 const GUEST_COUNT = Number(process.env["GUESTS"] ?? 300);
 /** A measurement has the default election timeout; among other tests, the machine alone would cause elections. */
-const ELECTIONS = process.env["GUESTS"] === undefined ? [LONG_ELECTION_TIMEOUT] : [];
+const ELECTIONS = process.env["GUESTS"] === undefined ? [] : ["--election-timeout-ms=500"];
 const BUYERS_AT_A_TIME = 8;
 const showId = 90;
 const DAY_US = 86_400_000_000;
@@ -65,8 +65,12 @@ test(
     const ports = ["--port", `${gateway}`, "--client-port", `${native}`, "--peer-port", `${peer}`];
     const mail = ["--mail", `smtp://127.0.0.1:${server.port}`, "--mail-from", "tickets@theatre.example"];
     const site = ["--data", makeDirectory(), "--site", makeDirectory()];
-    const program = new Program("apps/theatre/dist/main.js", [...site, ...mail, ...ports, ...ELECTIONS]);
-    await program.prints(/Ctrl-C/);
+    const program = await startApplication("apps/theatre/dist/main.js", [
+      ...site,
+      ...mail,
+      ...ports,
+      ...ELECTIONS,
+    ]);
     const urls = [0, 1, 2].map((nth) => `http://127.0.0.1:${gateway! + nth}`);
     const client = new LockstepClient({ urls, key: "dev" });
     await sellOut(client);

@@ -2,11 +2,11 @@ import { setTimeout as delay } from "node:timers/promises";
 import { LockstepClient } from "../client/index.ts";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { request } from "@lockstep/test-kit/processes/node-request";
-import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
-import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, expect, test } from "vitest";
 import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
+import { startApplication } from "@lockstep/test-kit/processes/node-start";
 
 afterAll(stopProcesses);
 
@@ -16,14 +16,12 @@ test("a guest's tickets come once, although the leader is killed before the mail
   const ports = ["--port", `${gateway}`, "--client-port", `${native}`, "--peer-port", `${peer}`];
   const mail = ["--mail", `smtp://127.0.0.1:${server.port}`, "--mail-from", "tickets@theatre.example"];
   const site = ["--data", makeDirectory(), "--site", makeDirectory()];
-  const program = new Program("apps/theatre/dist/main.js", [
+  const program = await startApplication("apps/theatre/dist/main.js", [
     ...site,
     ...mail,
     ...ports,
     "--no-history",
-    LONG_ELECTION_TIMEOUT,
   ]);
-  await program.prints(/Ctrl-C/);
   const urls = [0, 1, 2].map((nth) => `http://127.0.0.1:${gateway! + nth}`);
   const client = new LockstepClient({ urls, key: "dev" });
 

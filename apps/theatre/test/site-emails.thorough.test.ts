@@ -1,12 +1,12 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LockstepClient } from "../client/index.ts";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import { type ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
 import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
-import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 
 /** Time for a node to start, with its demo, on a busy machine. */
 const START_MS_MAX = 300_000;
@@ -25,18 +25,7 @@ beforeAll(async () => {
     terms: { en: "No entry after the gong.", de: "Kein Einlass nach dem Gong." },
   };
   writeFileSync(join(folder, "site.json"), JSON.stringify(settings));
-  node = await startApplicationNode(application, {
-    site: folder,
-    node: 1,
-    cluster: 1,
-    data,
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: true,
-    production: false,
-    logLevel: "silent",
-  });
+  node = await startNodeInProcess(application, { site: folder, data });
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
   outbox = new EmailOutbox(join(data, "outbox"));
   await client.command("ticketing.set-time-zone", { chartId: 1, timeZone: "Asia/Tokyo" });

@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import { type ApplicationNode } from "@lockstep/host/application-node";
 import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 import { LockstepClient } from "../client/index.ts";
 import { announceSeason, openVenue, type SeasonVenue } from "../testing/season.ts";
@@ -20,9 +20,7 @@ let outbox: EmailOutbox;
 let venue: SeasonVenue;
 beforeAll(async () => {
   const [site, data] = [makeDirectory(), makeDirectory()];
-  const network = { host: "127.0.0.1", port: 0, clientPort: 0 };
-  const options = { node: 1, cluster: 1, site, data, demo: false, production: false };
-  node = await startApplicationNode(application, { ...options, ...network, logLevel: "silent" });
+  node = await startNodeInProcess(application, { site, data, demo: false });
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
   outbox = new EmailOutbox(join(data, "outbox"));
   venue = await openVenue(client);

@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LockstepClient } from "../client/index.ts";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import { type ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
-import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { SiteVisitor } from "./site-visitor.ts";
 
 const [FIRST, SECOND, TINY] = [1, 2, 3];
@@ -20,18 +20,7 @@ let client: LockstepClient;
 beforeAll(async () => {
   const folder = makeDirectory();
   writeFileSync(join(folder, "site.json"), '{"returns": {"untilHours": 48, "fee": 2.5}, "timeZone": "UTC"}');
-  node = await startApplicationNode(application, {
-    site: folder,
-    node: 1,
-    cluster: 1,
-    data: makeDirectory(),
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: false,
-    production: false,
-    logLevel: "silent",
-  });
+  node = await startNodeInProcess(application, { site: folder, demo: false });
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
   const { assetId } = await client.command("accounts.create-asset", { code: "EUR", decimals: 2 });
   const { accountId: payeeAccountId } = await client.command("accounts.open-account", {

@@ -3,12 +3,12 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { LockstepClient } from "../client/index.ts";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import { type ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { buildPage } from "@lockstep/web/page-build";
 import { application } from "../application.ts";
-import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { SiteVisitor } from "./site-visitor.ts";
 
 const SHOW = "/shows/1";
@@ -30,18 +30,7 @@ beforeAll(async () => {
   writeFileSync(join(folder, "site.json"), JSON.stringify(settings));
   mkdirSync(join(folder, "shows"));
   writeFileSync(join(folder, "shows/a-midsummer-night-s-dream.txt"), "Four lovers & a <wood>.");
-  node = await startApplicationNode(application, {
-    site: folder,
-    node: 1,
-    cluster: 1,
-    data: makeDirectory(),
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: true,
-    production: false,
-    logLevel: "silent",
-  });
+  node = await startNodeInProcess(application, { site: folder });
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
   await client.command("ticketing.set-time-zone", { chartId: 1, timeZone: "Asia/Tokyo" });
 }, START_MS_MAX);

@@ -2,12 +2,12 @@ import { join } from "node:path";
 import { inflateSync } from "node:zlib";
 import jsQR from "jsqr";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import { type ApplicationNode } from "@lockstep/host/application-node";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { NodeEffects } from "@lockstep/host/features/effects/node-effects";
 import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { DEVELOPMENT_KEY } from "../../framework/host/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 import { transferDetails } from "../books/transfer-details.ts";
 import { LockstepClient } from "../client/index.ts";
@@ -25,17 +25,7 @@ let outbox: EmailOutbox;
 let venue: SeasonVenue;
 beforeAll(async () => {
   const data = makeDirectory();
-  const ports = { host: "127.0.0.1", port: 0, clientPort: 0 };
-  node = await startApplicationNode(application, {
-    ...ports,
-    site: makeDirectory(),
-    node: 1,
-    cluster: 1,
-    data,
-    demo: false,
-    production: false,
-    logLevel: "silent",
-  });
+  node = await startNodeInProcess(application, { site: makeDirectory(), data, demo: false });
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
   outbox = new EmailOutbox(join(data, "outbox"));
   await node.filled;
@@ -44,7 +34,6 @@ beforeAll(async () => {
     iban: "de89 3704 0044 0532 0130 00",
     holder: "Bühne & Co",
   });
-  await vi.waitFor(() => client.query("ticketing.payees", {}), { timeout: 50_000 });
 });
 afterAll(async () => {
   client.close();

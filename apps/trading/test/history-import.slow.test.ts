@@ -5,7 +5,6 @@ import { afterEach, expect, test } from "vitest";
 import { naiveTrades } from "./cli/order-flow.ts";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
-import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { until } from "@lockstep/test-kit/until";
 import { application } from "../application.ts";
 
@@ -28,7 +27,7 @@ test("an hour of AAPL: rows are the naive book's, and the same on nodes that wer
   skip,
 }) => {
   skip(!existsSync(hour), `no test data in ${hour}`);
-  cluster = await ClusterProcesses.start(3, { application, demo: true, args: [LONG_ELECTION_TIMEOUT] });
+  cluster = await ClusterProcesses.start(3, { application, demo: true });
   const addresses = cluster.nodeIds.map((nodeId) => cluster!.addressOf(nodeId)).join(",");
   const native = ["--client", addresses, "--data", cluster.data];
   const rate = ["--rate", "2000"]; // The import lasts until all nodes were killed, unless the machine is very busy.

@@ -1,14 +1,16 @@
 import { beforeAll, expect, test } from "vitest";
-import { command, query } from "@lockstep/test-kit/processes/node-request";
+import { command, query, rawQuery } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { type AskedNode, buy, history, type Row } from "./history-rows.ts";
 import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
 
 let node: AskedNode;
+let url: string;
 beforeAll(async () => {
   const running = await startNodeInProcess(application);
   await running.filled;
+  ({ url } = running);
   node = {
     command: (path, body) => command(running.url, path, body),
     query: (path) => query(running.url, path),
@@ -54,7 +56,7 @@ test("an order that the service has forgotten is told with all of its terms", as
     status: 200,
     body: { orderId, quoteAmount, feeAmount, ...terms },
   });
-  const unknown = await node.query("exchange/order?accountId=1&orderId=12345");
+  const unknown = await rawQuery(url, "exchange/order?accountId=1&orderId=12345");
   expect(unknown.body).toMatchObject({ code: "UNKNOWN_ORDER" });
 });
 
@@ -70,7 +72,7 @@ test("pages lead from the newest row to the oldest, and only an account's owner 
   }
   expect(tradeIds).toEqual(["5", "4", "3", "2", "1"]);
 
-  const refused = async (path: string): Promise<unknown> => (await node.query(path)).body["code"];
+  const refused = async (path: string): Promise<unknown> => (await rawQuery(url, path)).body["code"];
   expect(await refused("exchange/trades?marketId=2&cursor=here")).toBe("BAD_CURSOR");
   expect(await refused("exchange/trades?marketId=2&pageSize=1001")).toBe("BAD_LIMIT");
   expect(await refused("exchange/fills?accountId=77")).toBe("UNKNOWN_ACCOUNT");

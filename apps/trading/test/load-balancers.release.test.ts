@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { LoadBalancer } from "@lockstep/test-kit/processes/load-balancer";
-import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
 import { BALANCED, BalancedTrading, createKey, type Key, signedHeaders } from "./balanced-trading.ts";
@@ -36,7 +35,7 @@ async function expectTrueAddresses(
 test("behind HAProxy and nginx, with and without gateway processes, no request fails in a rolling restart and no client forges its address", async () => {
   const cluster = await ClusterProcesses.start(3, {
     application,
-    args: [...BALANCED, LONG_ELECTION_TIMEOUT],
+    args: [...BALANCED],
     processOptions: (nodeId) => ({
       at: ({ command, args }) => ({ command, args: [...args, "--gateways", `${nodeId % 2}`] }),
     }),

@@ -1,5 +1,4 @@
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import { Role } from "@lockstep/domain/contract/context";
 import { ExchangeClient, Side } from "@lockstep/domain/exchange/exchange-messages";
@@ -15,6 +14,7 @@ import {
   stopProcesses,
 } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
+import { type NodeAnswer } from "@lockstep/test-kit/processes/node-request";
 import { afterEach, expect, test } from "vitest";
 import { resultOf } from "./plain-position.ts";
 import { order, rules } from "./share-market.ts";
@@ -45,9 +45,7 @@ interface Balance {
   readonly held: number;
 }
 
-type Query = (
-  path: string,
-) => Promise<{ readonly status: number; readonly body: Readonly<Record<string, unknown>> }>;
+type Query = (path: string) => Promise<NodeAnswer>;
 
 test("after a killed leader, busted trades and a restore, 1,000 accounts have the profit that their fills come to", async () => {
   cluster = await ClusterProcesses.start(3, { application, inProcess: [2, 3] });
@@ -136,9 +134,9 @@ test("after a killed leader, busted trades and a restore, 1,000 accounts have th
 /** Queries the positions, and compares each with the account's fills. */
 function resultsOf(accountIds: readonly number[], marketId: number, query: Query): Promise<Position[]> {
   return inGroups(accountIds, async (accountId) => {
-    const [list, page] = await Promise.all([
-      rowsOf(`exchange/fills?accountId=${accountId}&marketId=${marketId}&pageSize=1000`, query),
-      rowsOf(`exchange/positions?accountId=${accountId}`, query),
+    const [{ body: list }, { body: page }] = await Promise.all([
+      query(`exchange/fills?accountId=${accountId}&marketId=${marketId}&pageSize=1000`),
+      query(`exchange/positions?accountId=${accountId}`),
     ]);
     const standing = (list["fills"] as readonly Fill[])
       .filter(({ bustedAtUs }) => bustedAtUs === undefined)
@@ -148,16 +146,6 @@ function resultsOf(accountIds: readonly number[], marketId: number, query: Query
     expect(position).toMatchObject(result);
     return result;
   });
-}
-
-/** Queries the history, and again while it is behind or, on a busy machine, unavailable. */
-async function rowsOf(path: string, query: Query): Promise<Readonly<Record<string, unknown>>> {
-  for (;;) {
-    const { status, body } = await query(path);
-    if (status === 200) return body;
-    if (status < 503 && body["code"] !== "HISTORY_BEHIND") throw new Error(JSON.stringify(body));
-    await sleep(100);
-  }
 }
 
 /** Does something for each account, and for some of them at a time. */

@@ -42,7 +42,7 @@ test("a node answers how its state was after any command, and what the command c
   expect(coming.body).toMatchObject({ position: position + 2, command: { fields: { quantityLots: 1 } } });
 
   const answerTo = async (path: string): Promise<unknown[]> => {
-    const { status, body: problem } = await node.query(path);
+    const { status, body: problem } = await node.rawQuery(path);
     return [status, problem["code"]];
   };
   expect(await answerTo("past/999999")).toEqual([404, "NOT_FOUND"]);

@@ -347,7 +347,6 @@ export async function readPosition(client: ClusterClient): Promise<{ position: n
 async function keepDailyLimit(cluster: ClusterProcesses): Promise<void> {
   const leaderId = await cluster.leader();
   const limit = { limit: Number.MAX_SAFE_INTEGER };
-  const { status, body } = await cluster.command(leaderId, "daily-limit/set-daily-limit", limit);
-  if (status !== 200) throw new Error(`the daily limit is not raised: ${JSON.stringify(body)}`);
+  await cluster.command(leaderId, "daily-limit/set-daily-limit", limit);
   await keepExtension(cluster, "daily-limit");
 }

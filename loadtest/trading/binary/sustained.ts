@@ -1,7 +1,7 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
-import { query } from "@lockstep/test-kit/processes/node-request";
+import { rawQuery } from "@lockstep/test-kit/processes/node-request";
 import { pause } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
 import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
@@ -180,7 +180,7 @@ async function askHistories({ cluster, flow }: Stage): Promise<SustainedReport["
   for (const path of paths) {
     for (const nodeId of cluster.nodeIds) {
       const beganMs = performance.now();
-      const { status, body } = await query(cluster.urlOf(nodeId), path);
+      const { status, body } = await rawQuery(cluster.urlOf(nodeId), path);
       const us = 1_000 * (performance.now() - beganMs);
       if (status !== 200) throw new Error(`node ${nodeId} answers ${path} with ${JSON.stringify(body)}`);
       if (us > slowest.us) slowest = { path, us };

@@ -1,24 +1,15 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type ApplicationNode, startApplicationNode } from "lockstep";
+import { type ApplicationNode } from "lockstep";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { application } from "../lobby.ts";
+import { startNodeInProcess } from "../../../framework/host/test/node-in-process.ts";
 
 const data = mkdtempSync(join(tmpdir(), "lockstep-lobby-"));
 let node: ApplicationNode;
 beforeAll(async () => {
-  node = await startApplicationNode(application, {
-    node: 1,
-    cluster: 1,
-    data,
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: false,
-    production: false,
-    logLevel: "silent",
-  });
+  node = await startNodeInProcess(application, { data, demo: false });
 });
 afterAll(async () => {
   await node.stop();

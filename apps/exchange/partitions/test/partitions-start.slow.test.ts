@@ -1,7 +1,8 @@
 import { type Api, LockstepClient } from "@lockstep/gateway/client";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
-import { command, query } from "@lockstep/test-kit/processes/node-request";
-import { lockstep, makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { command, query, rawQuery } from "@lockstep/test-kit/processes/node-request";
+import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { startApplication } from "@lockstep/test-kit/processes/node-start";
 import { afterEach, expect, onTestFinished, test } from "vitest";
 
 const MARKET = { baseAssetId: 2, quoteAssetId: 1, feeAccountId: 1, lotSize: 1, tickSize: 1, minimumQuantityLots: 1, maximumQuantityLots: 100, maximumNotional: 100_000, referencePriceTicks: 0, priceBandPpm: 0, minimumNotional: 0, openOrdersMax: 10, makerFeePpm: 0, takerFeePpm: 0 }; // prettier-ignore
@@ -11,8 +12,7 @@ afterEach(stopProcesses);
 test("the gateway of partitions starts with the plugins of all features, and the nodes answer a withdrawal", async () => {
   const [gateway, client] = await firstOfFreePorts(2, 30);
   const options = [`--data=${makeDirectory()}`, `--port=${gateway}`, `--client-port=${client}`];
-  const program = new Program("apps/exchange/dist/main.js", ["--partitions=2", "--no-demo", ...options]);
-  await program.prints(/2 partitions are ready/);
+  await startApplication("apps/exchange/dist/main.js", ["--partitions=2", "--no-demo", ...options]);
   const url = `http://127.0.0.1:${gateway}`;
   const money = { accountId: 1, assetId: 1, amount: 100 };
   await command(url, "accounts/create-asset", { code: "USD", decimals: 2 });
@@ -38,8 +38,7 @@ test("an extension is activated in each partition, keeps a state in each, and is
     `--client-port=${native}`,
   ];
   const url = `http://127.0.0.1:${gateway}`;
-  const plain = new Program("apps/trading/dist/main.js", options);
-  await plain.prints(/2 partitions are ready/);
+  const plain = await startApplication("apps/trading/dist/main.js", options);
   for (const code of ["USD", "BTC"]) await command(url, "accounts/create-asset", { code, decimals: 2 });
   await command(url, "accounts/open-account", { ownerPrincipalId: 1 });
   const money = { accountId: 1, assetId: 1, amount: 1_000 };
@@ -50,7 +49,7 @@ test("an extension is activated in each partition, keeps a state in each, and is
   await expect.poll(transfers).toMatchObject({ transfers: [{ status: "arrived" }] });
   await plain.stop();
 
-  await new Program("apps/exchange/partitions/test/tally-node.mjs", options).prints(/2 partitions are ready/);
+  await startApplication("apps/exchange/partitions/test/tally-node.mjs", options);
   const client = new LockstepClient<Api>({ urls: url, key: "dev" });
   onTestFinished(() => client.close());
   const activate = async (partition: number): Promise<void> => {
@@ -66,7 +65,9 @@ test("an extension is activated in each partition, keeps a state in each, and is
   };
   await activate(2);
   expect((await query(url, "tally/of-partition?partition=2")).status).toBe(200);
-  expect((await query(url, "tally/of-partition?partition=1")).body).toMatchObject({ code: "UNKNOWN_SCHEMA" });
+  expect((await rawQuery(url, "tally/of-partition?partition=1")).body).toMatchObject({
+    code: "UNKNOWN_SCHEMA",
+  });
   await activate(1);
   await client.command("tally.limit", { lots: 5 });
   await client.command("tally.limit-first", { lots: 2 });

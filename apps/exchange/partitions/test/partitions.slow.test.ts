@@ -2,12 +2,19 @@ import { once } from "node:events";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
-import { command, DEVELOPMENT_KEY, type NodeAnswer, query } from "@lockstep/test-kit/processes/node-request";
-import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
+import {
+  command,
+  DEVELOPMENT_KEY,
+  type NodeAnswer,
+  query,
+  rawCommand,
+  rawQuery,
+} from "@lockstep/test-kit/processes/node-request";
 import { natsMissing, NatsServers } from "@lockstep/test-kit/processes/nats-servers";
-import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { until } from "@lockstep/test-kit/until";
+import { startApplication } from "@lockstep/test-kit/processes/node-start";
 import { afterEach, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { type Message, TestClient } from "../../../../gateway/test/websocket-client.ts";
@@ -38,14 +45,9 @@ async function tradeAndTransfer(...options: readonly string[]): Promise<unknown>
   const data = makeDirectory();
   const [gateway, client, peer] = await firstOfFreePorts(3, 30);
   const ports = [`--port=${gateway}`, `--client-port=${client}`, `--peer-port=${peer}`];
-  const program = new Program("apps/exchange/dist/main.js", ["--partitions=2", "--nodes=3", `--data=${data}`, "--no-demo", "--no-history", LONG_ELECTION_TIMEOUT, ...ports, ...options]); // prettier-ignore
-  await program.prints(/2 partitions are ready/);
+  await startApplication("apps/exchange/dist/main.js", ["--partitions=2", "--nodes=3", `--data=${data}`, "--no-demo", "--no-history", ...ports, ...options]); // prettier-ignore
   const url = `http://127.0.0.1:${gateway}`;
-  const done = async (path: string, body: object): Promise<Record<string, unknown>> => {
-    const answer = await command(url, path, body);
-    expect([path, answer.status, answer.body]).toEqual([path, 200, expect.anything()]);
-    return answer.body;
-  };
+  const done = async (path: string, body: object): Promise<object> => (await command(url, path, body)).body;
   const accountId = 1;
   for (const code of ["USD", "BTC"]) await done("accounts/create-asset", { code, decimals: 2 });
   await done("accounts/open-account", { ownerPrincipalId: 1 });
@@ -83,16 +85,14 @@ async function tradeAndTransfer(...options: readonly string[]): Promise<unknown>
   for (let transfer = 0; transfer < TRANSFERS; transfer++) {
     const fromPartition = 1 + chance.below(2);
     const places = { fromPartition, toPartition: 3 - fromPartition };
-    const idempotency = { "idempotency-key": `transfer-${transfer}` };
     const body = { accountId, assetId: USD, amount: 1 + chance.below(100), ...places };
-    sent.push(untilKnown(() => command(url, "partitions/send-money", body, idempotency)));
+    sent.push(command(url, "partitions/send-money", body));
     if (transfer % (TRANSFERS / KILLS) === 10) {
       await killLeader(gateway! + 10 * (1 + (kills++ % 2)));
     }
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
   const answers = await Promise.all(sent);
-  expect(answers.filter(({ status }) => status !== 200).map(({ body }) => body)).toEqual([]);
   expect(new Set(answers.map(({ body }) => body["transferId"])).size).toBe(TRANSFERS);
   await until(isMoved, "all money has arrived");
   expect(kills).toBe(KILLS);
@@ -112,20 +112,11 @@ async function readFeed(url: string, subscribe: object, count: number): Promise<
   return messages;
 }
 
-/** Repeats a command until its outcome is known; its key ensures that it is applied once. */
-async function untilKnown(send: () => Promise<NodeAnswer>): Promise<NodeAnswer> {
-  for (;;) {
-    const answer = await send().catch(() => undefined); // The connection may end without an answer.
-    if (answer !== undefined && answer.status < 500) return answer;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-}
-
 /** Kills the leader with kill -9, as the page of its cluster does, and restarts it. @param port of node 1's gateway */
 async function killLeader(port: number): Promise<void> {
   const urls = [port, port + 1, port + 2].map((each) => `http://127.0.0.1:${each}`);
   const roleAt = async (url: string): Promise<unknown> => {
-    const answer = await query(url, "cluster").catch(() => undefined);
+    const answer = await rawQuery(url, "cluster").catch(() => undefined);
     return answer?.body["role"];
   };
   let leader = -1;
@@ -135,7 +126,7 @@ async function killLeader(port: number): Promise<void> {
     return leader >= 0 && !roles.includes(undefined);
   }, "all nodes are up, and one leads");
   const tell = (action: string): Promise<NodeAnswer> =>
-    command(urls[(leader + 1) % 3]!, `cluster/nodes/${leader + 1}/${action}`, {});
+    rawCommand(urls[(leader + 1) % 3]!, `cluster/nodes/${leader + 1}/${action}`, {});
   expect(await tell("kill")).toMatchObject({ status: 202 });
   await until(async () => (await roleAt(urls[leader]!)) === undefined, "it is gone");
   const isUp = async (): Promise<boolean> => {

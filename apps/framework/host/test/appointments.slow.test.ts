@@ -60,7 +60,7 @@ test("the appointment service runs in production on three nodes, and reminds a p
   const leader = await cluster.makeLeader(1);
   const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
   const url = cluster.urlOf(leader);
-  expect((await cluster.query(leader, "appointments/upcoming")).status).toBe(401);
+  expect((await cluster.rawQuery(leader, "appointments/upcoming")).status).toBe(401);
 
   const keyOf = async (...words: string[]): Promise<{ key: string; secret: string }> => {
     const native = ["--client", cluster.addressOf(leader), "--data", cluster.directoryOf(leader)];

@@ -5,7 +5,6 @@ import { afterEach, expect, test } from "vitest";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
-import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { until } from "@lockstep/test-kit/until";
 import { SHORT_LOG, trimLog } from "./short-log.ts";
 
@@ -72,7 +71,7 @@ function rotSnapshots(three: ClusterProcesses, nodeId: number): void {
 }
 
 test("a node behind whose trimmed log no snapshot loads gets one from the others, whether anybody leads or not", async () => {
-  cluster = await ClusterProcesses.start(3, { args: [...SHORT_LOG, "--no-history", LONG_ELECTION_TIMEOUT] });
+  cluster = await ClusterProcesses.start(3, { args: [...SHORT_LOG, "--no-history"] });
   const deposits = await DepositLedger.open(cluster.client());
   await trimLog(cluster, deposits, () => cluster!.nodeIds.every((nodeId) => hasTrimmed(cluster!, nodeId)));
   const [leader, away, other] = [await cluster.makeLeader(1), 2, 3];

@@ -37,7 +37,7 @@ async function start(
 }
 
 const add = async (cluster: ClusterProcesses, amount: number) => {
-  const { status, body } = await cluster.command(await cluster.leader(), "template/add", { amount });
+  const { status, body } = await cluster.rawCommand(await cluster.leader(), "template/add", { amount });
   return [status, body["total"] ?? body["code"]];
 };
 

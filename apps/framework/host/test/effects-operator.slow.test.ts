@@ -1,6 +1,7 @@
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { endProcesses, lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { command, query } from "@lockstep/test-kit/processes/node-request";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
 
@@ -24,19 +25,10 @@ describe.skipIf(!hasBrowser)("an operator of three nodes", () => {
     return stdout + stderr;
   }
 
-  async function http(path: string, body?: object): Promise<unknown> {
-    const headers = { "x-lockstep-key": "dev", "content-type": "application/json" };
-    const posted = body && {
-      method: "POST",
-      headers: { ...headers, "idempotency-key": path },
-      body: JSON.stringify(body),
-    };
-    return (await fetch(`${cluster.url}/v1/${path}`, { headers, ...posted })).json();
-  }
+  const http = async (path: string): Promise<unknown> => (await query(cluster.url, path)).body;
 
   test("finds an unknown outcome, retries it in the CLI, and abandons it in the web UI of a follower", async () => {
-    // New nodes on a busy machine may be electing a leader again.
-    await expect.poll(() => http("spinner/compute", { milliseconds: 60_000 })).not.toHaveProperty("code");
+    await command(cluster.url, "spinner/compute", { milliseconds: 60_000 });
     await expect
       .poll(() => tool("status"), { timeout: 30_000 })
       .toContain("effect spinner.Spin: 1 waiting, 1 with an unknown outcome");

@@ -31,7 +31,7 @@ test("the only node of a members list waits beside its backup when it has lost i
   rmSync(cluster.data, { recursive: true });
   await cluster.startNodes(1);
   expect(cluster.outputOf(1)).toContain("bring the cluster back with lockstep restore");
-  expect((await cluster.command(1, "accounts/open-account", { ownerPrincipalId: 1 })).status).toBe(503);
+  expect((await cluster.rawCommand(1, "accounts/open-account", { ownerPrincipalId: 1 })).status).toBe(503);
 });
 
 test.for([1, 3])(

@@ -3,7 +3,6 @@ import { LockstepClient } from "@lockstep/gateway/client";
 import { signRequest } from "@lockstep/gateway/access/request-signature";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { command, DEVELOPMENT_KEY, query, request } from "@lockstep/test-kit/processes/node-request";
-import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
@@ -20,7 +19,7 @@ const assetId = 1;
 
 function start(nodes: number, ...args: readonly string[]): Promise<ClusterProcesses> {
   return ClusterProcesses.start(nodes, {
-    args: ["--log-level", "warn", "--no-history", LONG_ELECTION_TIMEOUT, ...args],
+    args: ["--log-level", "warn", "--no-history", ...args],
   });
 }
 

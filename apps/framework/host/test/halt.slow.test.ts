@@ -2,13 +2,14 @@ import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import { decoders } from "@lockstep/domain/accounts/accounts-messages";
 import { afterEach, expect, test } from "vitest";
 import type { Application } from "../application.ts";
-import { type ApplicationNode, startApplicationNode } from "../application-node.ts";
+import { type ApplicationNode } from "../application-node.ts";
 import type { Service } from "@lockstep/domain/contract/context";
 import { DEMO_BALANCE, deposit } from "@lockstep/test-kit/processes/deposits";
 import { application } from "@lockstep/test-kit/application";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
+import { startNodeInProcess } from "./node-in-process.ts";
 
 let node: ApplicationNode | undefined;
 afterEach(async () => {
@@ -37,17 +38,7 @@ function faultyServices(): Service[] {
 async function start(data: string, build: Application = application): Promise<ApplicationNode> {
   await node?.stop();
   node = undefined; // Prevents a second stop after a failed start.
-  node = await startApplicationNode(build, {
-    node: 1,
-    cluster: 1,
-    data,
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: true,
-    production: false,
-    logLevel: "silent",
-  });
+  node = await startNodeInProcess(build, { data });
   return node;
 }
 
@@ -116,10 +107,7 @@ test("a handler that throws halts the apply, also after a restart, until its com
   await start(data, faulty); // The skip is in the log.
   expect(await deposited()).toBe(3);
 
-  // All rows exist, once the history's thread has started.
-  await expect
-    .poll(async () => (await read("/v1/accounts/statement?accountId=1&assetId=1")).body["changes"])
-    .toHaveLength(3); // With the deposit of the demo.
+  expect((await read("/v1/accounts/statement?accountId=1&assetId=1")).body["changes"]).toHaveLength(3); // With the deposit of the demo.
   await node!.stop();
   node = undefined;
   const rows = async (): Promise<string> => {

@@ -41,11 +41,7 @@ const failingTasks = async (): Promise<string[]> =>
 
 /** Waits for the statement, whose first answer must be right. */
 async function isWhole(): Promise<void> {
-  let answer = await cluster.query(1, statement);
-  const isAnswered = async (): Promise<boolean> =>
-    answer.status === 200 || (answer = await cluster.query(1, statement)).status === 200;
-  await until(isAnswered, () => `the statement is answered: ${cluster.outputOf(1)}`);
-  expect(answer.body["changes"]).toMatchObject([{ change: AMOUNT }]);
+  expect((await cluster.query(1, statement)).body["changes"]).toMatchObject([{ change: AMOUNT }]);
   await until(async () => !(await failingTasks()).includes("history"), "the history works");
 }
 
@@ -123,7 +119,7 @@ test("without the log, damage is an error and is reported, until the backup repa
   const restart = async (change: () => unknown): Promise<void> => {
     await cluster.terminate(1);
     await change();
-    await cluster.startNodes(1);
+    await cluster.rawStartNodes(1);
   };
 
   args.length = 0;
@@ -132,7 +128,7 @@ test("without the log, damage is an error and is reported, until the backup repa
 
   await restart(flipAmount);
   await cluster.nodeOf(1).prints(/the history cannot be repaired/);
-  expect(await cluster.query(1, statement)).toMatchObject({ status: 503 });
+  expect(await cluster.rawQuery(1, statement)).toMatchObject({ status: 503 });
   expect(await failingTasks()).toEqual(["history"]);
   const copy = await lockstep(
     "backup",

@@ -100,7 +100,7 @@ test.skipIf(natsMissing !== undefined)(
       await goesOn(trial);
       const least = ledger.acknowledgedAmount;
       // The query arrives before the node can know that another node writes.
-      const asked = cluster.query(writer, `accounts/balances?accountId=${ledger.accountId}`);
+      const asked = cluster.rawQuery(writer, `accounts/balances?accountId=${ledger.accountId}`);
       cluster.signal(writer, "SIGCONT");
       const { status, body } = await asked;
       expect(status === 200 ? balanceIn(body) : least).toBeGreaterThanOrEqual(least); // The node may refuse.

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { LoopbackPorts } from "@lockstep/test-kit/processes/node-network";
-import { command, query } from "@lockstep/test-kit/processes/node-request";
+import { query, rawCommand } from "@lockstep/test-kit/processes/node-request";
 import { type Ended, lockstep, makeDirectory } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { NODE_IDS } from "./move-orders.ts";
@@ -140,11 +140,8 @@ export class MovingMachines {
   /** Waits until every running node answers. @returns their balances */
   async balances(): Promise<number[]> {
     const balanceAt = async (nodeId: number): Promise<number> => {
-      let balances: unknown;
-      await until(async () => {
-        ({ balances } = (await query(this.network.gatewayUrl(nodeId), "accounts/balances?accountId=1")).body);
-        return balances !== undefined;
-      }, `node ${nodeId} answers`);
+      const { balances } = (await query(this.network.gatewayUrl(nodeId), "accounts/balances?accountId=1"))
+        .body;
       return (balances as readonly { readonly free: number }[])[0]?.free ?? 0;
     };
     return Promise.all(this.runningIds.map(balanceAt));
@@ -168,7 +165,7 @@ export class MovingMachines {
     await until(async () => {
       for (const nodeId of this.runningIds) {
         if ((await this.node(nodeId).status(nodeId))?.role !== "leader") continue;
-        const { status } = await command(this.network.gatewayUrl(nodeId), path, body, {
+        const { status } = await rawCommand(this.network.gatewayUrl(nodeId), path, body, {
           "idempotency-key": key,
         });
         if (status === 200) return true;

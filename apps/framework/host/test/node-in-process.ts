@@ -4,16 +4,17 @@ import { type ApplicationNode, type NodeParts, startApplicationNode } from "../a
 import type { NodeOptions } from "../node/options/options.ts";
 import type { Application } from "../application.ts";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
+import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 
 export const DEVELOPMENT_KEY = "dev";
 
-/** Starts a single node with the demo in this process: log on the disk, native port and gateway on free ports. */
-export function startNodeInProcess(
+/** Starts a single node with the demo in this process: log on the disk, native port and gateway on free ports. Waits for its history. */
+export async function startNodeInProcess(
   application: Application,
   options: Partial<NodeOptions> = {},
   parts: NodeParts = {},
 ): Promise<ApplicationNode> {
-  return startApplicationNode(
+  const node = await startApplicationNode(
     application,
     {
       node: 1,
@@ -29,6 +30,8 @@ export function startNodeInProcess(
     },
     parts,
   );
+  await historyCaughtUp(node.url);
+  return node;
 }
 
 /** Opens a WebSocket to the node's gateway. */

@@ -1,10 +1,10 @@
 import { application as account } from "@lockstep/account/application";
 import { application as auction } from "@lockstep/auction/application";
 import { application as betting } from "@lockstep/betting/application";
-import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterEach, describe, expect, test } from "vitest";
 import type { Application } from "../application.ts";
-import { type ApplicationNode, startApplicationNode } from "../application-node.ts";
+import { type ApplicationNode } from "../application-node.ts";
+import { startNodeInProcess } from "./node-in-process.ts";
 
 let node: ApplicationNode;
 afterEach(() => node.stop());
@@ -13,9 +13,7 @@ type Ask = (path: string, body?: object | string) => Promise<Record<string, unkn
 
 /** Starts the application without its demo, and returns a function for its HTTP routes. */
 async function served(application: Application): Promise<Ask> {
-  const local = { host: "127.0.0.1", port: 0, clientPort: 0, logLevel: "silent" };
-  const options = { node: 1, cluster: 1, data: makeDirectory(), demo: false, production: false, ...local };
-  node = await startApplicationNode(application, options);
+  node = await startNodeInProcess(application, { demo: false });
   return async (path, body) => {
     const headers = { "x-lockstep-key": "dev", "content-type": "application/json" };
     const text = typeof body === "string" ? body : JSON.stringify(body);

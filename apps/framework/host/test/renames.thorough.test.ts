@@ -113,7 +113,7 @@ async function filled() {
   const first = commit(build(desk()));
   const stay = { roomId: 7, guest: "Ada", bags: [{ label: "red" }], note: "" };
   const snapshot = await running(first, data, async ({ url, node }) => {
-    expect((await command(url, "desk/check-in", stay)).status).toBe(200);
+    await command(url, "desk/check-in", stay);
     return sectionOf(node);
   });
   return { build, commit, data, snapshot };

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { natsMissing, NatsServers } from "@lockstep/test-kit/processes/nats-servers";
 import { LoopbackPorts } from "@lockstep/test-kit/processes/node-network";
-import { LONG_ELECTION_TIMEOUT, nodeProgram } from "@lockstep/test-kit/processes/node-program";
+import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
 import { parseLogAddress } from "../features/jetstream/log-address.ts";
@@ -48,10 +48,10 @@ function build(members: string, share: string, before?: string): string {
 /** A cluster that has run version 1 and then version 2, and the build without the branch of version 1. */
 async function changedCluster(nodes: number, ...args: string[]) {
   let folder = build("", "20");
-  const program = nodeProgram(() => join(folder, "main.js"), LONG_ELECTION_TIMEOUT, ...args);
+  const program = nodeProgram(() => join(folder, "main.js"), ...args);
   const cluster = await ClusterProcesses.start(nodes, { program });
-  const post = async (path: string, body: object = {}): Promise<void> =>
-    expect(await cluster.command(await cluster.leader(), path, body)).toMatchObject({ status: 200 });
+  const post = async (path: string, body: object = {}): Promise<unknown> =>
+    cluster.command(await cluster.leader(), path, body);
   const cli = async (...words: string[]): Promise<string> => {
     const named = ["--app", "venue", "--data", cluster.data];
     const { stdout, stderr } = await new Program(join(folder, "cli.js"), [...named, ...words]).ended;
@@ -64,7 +64,7 @@ async function changedCluster(nodes: number, ...args: string[]) {
     await cluster.caughtUp(nodeId);
   };
   // The first leader adds the extension when it has met all voters.
-  await expect.poll(async () => (await cluster.query(1, "referral/owed")).status, POLL).toBe(200);
+  await expect.poll(async () => (await cluster.rawQuery(1, "referral/owed")).status, POLL).toBe(200);
   await post("referral/charge");
   await post("accounts/create-asset", { code: "EUR", decimals: 2 });
   await post("accounts/open-account", { ownerPrincipalId: 1 });
@@ -93,10 +93,10 @@ async function changedCluster(nodes: number, ...args: string[]) {
 
 async function expectWholePast(cluster: ClusterProcesses, nodeId: number, owed: number): Promise<void> {
   const bodyOf = async (path: string): Promise<object> => (await cluster.query(nodeId, path)).body;
-  await expect.poll(() => bodyOf("referral/owed"), POLL).toEqual({ owed });
-  await expect
-    .poll(() => bodyOf("accounts/statement?accountId=1&assetId=1"), POLL)
-    .toMatchObject({ changes: [{ change: 500 }] });
+  expect(await bodyOf("referral/owed")).toEqual({ owed });
+  expect(await bodyOf("accounts/statement?accountId=1&assetId=1")).toMatchObject({
+    changes: [{ change: 500 }],
+  });
 }
 
 test("a build without the old branch runs after the retirement, through a restart, a lost disk and a restore", async () => {
@@ -169,7 +169,7 @@ test.skipIf(natsMissing !== undefined)(
     await cluster.kill(1);
     rmSync(cluster.directoryOf(1), { recursive: true });
     await cluster.startNodes(1);
-    await expect.poll(async () => (await cluster.query(1, "referral/owed")).body, POLL).toEqual({ owed: 30 });
+    expect((await cluster.query(1, "referral/owed")).body).toEqual({ owed: 30 });
   },
   120_000,
 );

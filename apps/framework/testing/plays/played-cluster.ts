@@ -44,7 +44,7 @@ export class PlayedCluster extends ClusterProcesses {
     network: LoopbackPorts,
   ) {
     const links = calls.flatMap(({ link }) => ["--link", linkText(link)]);
-    super(network, network.nodeIds, { application, data, args: links });
+    super(network, network.nodeIds, { application, data, args: links, isAsDeployed: true });
   }
 
   /** Address for clusters that call its services. */

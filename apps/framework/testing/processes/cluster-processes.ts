@@ -18,7 +18,8 @@ import { application as accountsOnly } from "../application.ts";
 import { until } from "../until.ts";
 import { LoopbackPorts, type NodeNetwork } from "./node-network.ts";
 import { LONG_ELECTION_TIMEOUT, mainOf, type NodeProgram, nodeProgram } from "./node-program.ts";
-import { command, type NodeAnswer, query } from "./node-request.ts";
+import { command, historyCaughtUp, type NodeAnswer, query, rawCommand, rawQuery } from "./node-request.ts";
+import { firstLeaderOf } from "./node-start.ts";
 import { type Ended, makeDirectory, Program, type ProgramOptions } from "./program.ts";
 import { InProcessNode, processOf } from "./in-process-node.ts";
 
@@ -38,13 +39,12 @@ export interface ClusterOptions {
   readonly args?: readonly string[];
   /** Further arguments for one node. */
   readonly argsOf?: (nodeId: number) => readonly string[];
-  /**
-   * Nodes that run in the test's process, which is cheaper; they cannot be killed or paused. With this option all nodes
-   * have a long election timeout, because the test's own work delays some.
-   */
+  /** Nodes that run in the test's process, which is cheaper; they cannot be killed or paused. */
   readonly inProcess?: "all" | readonly number[];
   /** Options for a node's runtime by node number, for example to simulate another build. */
   readonly nodeFlags?: ReadonlyMap<number, readonly string[]>;
+  /** Leaves elections and the history to the nodes, with their own timeouts: for load tests, torture and examples. */
+  readonly isAsDeployed?: boolean;
   readonly processOptions?: (nodeId: number) => ProgramOptions;
 }
 
@@ -71,13 +71,16 @@ export class ClusterProcesses {
     this.secret = openClientSecret(this.data); // One secret for all nodes, created before one of them does so.
   }
 
-  /** Starts a cluster with empty logs and waits for its leader; with the demo, until the demo is complete. */
+  /** Starts a cluster with empty logs, and waits for the demo, the leader that the seed chooses, and the histories. */
   static async start(nodes: number, options: ClusterOptions = {}): Promise<ClusterProcesses> {
     const network = await LoopbackPorts.take(nodes);
     const cluster = new ClusterProcesses(network, network.nodeIds, options);
     await cluster.startNodes(...cluster.members);
     await cluster.leader();
     if (options.demo === true) await cluster.awaitDemo();
+    if (options.isAsDeployed === true) return cluster;
+    await cluster.makeLeader(firstLeaderOf(cluster.members));
+    await cluster.awaitHistories(cluster.members);
     return cluster;
   }
 
@@ -131,8 +134,14 @@ export class ClusterProcesses {
     return program;
   }
 
-  /** Starts the nodes that do not run, with their present directories, and waits until they are up. */
+  /** Starts the nodes that do not run, with their present directories, and waits for them and their histories. */
   async startNodes(...nodeIds: readonly number[]): Promise<void> {
+    await this.rawStartNodes(...nodeIds);
+    await this.awaitHistories(nodeIds);
+  }
+
+  /** As `startNodes`, but does not wait for the histories: for tests in which one cannot catch up. */
+  async rawStartNodes(...nodeIds: readonly number[]): Promise<void> {
     const { runningIds } = this;
     const { ready, readySeconds } = this.program;
     const stopped = nodeIds.filter((nodeId) => !runningIds.includes(nodeId));
@@ -147,6 +156,7 @@ export class ClusterProcesses {
   async startInProcess(...nodeIds: readonly number[]): Promise<void> {
     const { ready, readySeconds } = this.program;
     await Promise.all(nodeIds.map((nodeId) => this.host(nodeId).prints(ready, readySeconds)));
+    await this.awaitHistories(nodeIds);
   }
 
   /** Starts a node that is expected to fail. */
@@ -342,6 +352,19 @@ export class ClusterProcesses {
     return query(this.urlOf(nodeId), path);
   }
 
+  rawCommand(nodeId: number, path: string, body: object): Promise<NodeAnswer> {
+    return rawCommand(this.urlOf(nodeId), path, body);
+  }
+
+  rawQuery(nodeId: number, path: string): Promise<NodeAnswer> {
+    return rawQuery(this.urlOf(nodeId), path);
+  }
+
+  private async awaitHistories(nodeIds: readonly number[]): Promise<void> {
+    if (this.options.isAsDeployed === true) return;
+    await Promise.all(nodeIds.map((nodeId) => historyCaughtUp(this.urlOf(nodeId))));
+  }
+
   private async awaitDemo(): Promise<void> {
     const { demo, protocols } = this.application;
     const port = this.client();
@@ -374,13 +397,13 @@ export class ClusterProcesses {
   }
 
   private argumentsOf(nodeId: number): string[] {
-    const { demo = false, inProcess, args = [], argsOf } = this.options;
+    const { demo = false, isAsDeployed = false, args = [], argsOf } = this.options;
     return [
+      ...(isAsDeployed ? [] : [LONG_ELECTION_TIMEOUT]), // First, so that a test of elections can give another.
       ...this.program.args.filter((arg) => !demo || arg !== "--no-demo"),
       `--node=${nodeId}`,
       `--members=${this.network.membersFor(nodeId, this.members)}`,
       `--data=${this.data}`,
-      ...(inProcess === undefined ? [] : [LONG_ELECTION_TIMEOUT]),
       ...args,
       ...(argsOf?.(nodeId) ?? []),
     ];

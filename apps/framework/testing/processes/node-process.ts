@@ -2,7 +2,8 @@ import { join } from "node:path";
 import type { Application } from "@lockstep/host/application";
 import { application as accountsOnly } from "../application.ts";
 import { mainOf } from "./node-program.ts";
-import { command, type NodeAnswer, query, request } from "./node-request.ts";
+import { command, type NodeAnswer, query, rawCommand, rawQuery, request } from "./node-request.ts";
+import { untilReady } from "./node-start.ts";
 import { type Ended, lockstep, makeDirectory, Program } from "./program.ts";
 import { InProcessNode, processOf } from "./in-process-node.ts";
 
@@ -37,7 +38,7 @@ export class NodeProcess {
   static async start(options: StartOptions = {}): Promise<NodeProcess> {
     const data = options.data ?? makeDirectory();
     const program = run(data, options);
-    await program.prints(/Ctrl-C/);
+    await untilReady(program);
     return new NodeProcess(program, data, options.application);
   }
 
@@ -45,7 +46,7 @@ export class NodeProcess {
   static async startInProcess(options: Omit<StartOptions, "openFilesMax"> = {}): Promise<NodeProcess> {
     const { application = accountsOnly, data = makeDirectory() } = options;
     const node = new InProcessNode(application, argumentsOf(data, options));
-    await node.prints(/Ctrl-C/);
+    await untilReady(node);
     return new NodeProcess(node, data, application);
   }
 
@@ -98,6 +99,14 @@ export class NodeProcess {
 
   query(path: string): Promise<NodeAnswer> {
     return query(this.url, path);
+  }
+
+  rawCommand(path: string, body: object): Promise<NodeAnswer> {
+    return rawCommand(this.url, path, body);
+  }
+
+  rawQuery(path: string): Promise<NodeAnswer> {
+    return rawQuery(this.url, path);
   }
 
   readiness(): Promise<NodeAnswer> {

@@ -1,3 +1,5 @@
+import { randomUUID } from "node:crypto";
+import { isTransient, LockstepError } from "@lockstep/gateway/client/lockstep-error";
 import { until } from "../until.ts";
 
 /** Development key, which gives all roles on the loopback address. */
@@ -9,6 +11,45 @@ export interface NodeAnswer {
   readonly body: Record<string, unknown>;
 }
 
+type Headers = Readonly<Record<string, string>>;
+
+/**
+ * Sends a command, and repeats it under one idempotency key as the client library does.
+ *
+ * @param url of a node's gateway
+ * @param path such as "accounts/deposit"
+ * @throws LockstepError if it is rejected
+ */
+export function command(url: string, path: string, body: object, headers: Headers = {}): Promise<NodeAnswer> {
+  const keyed = { "idempotency-key": randomUUID(), ...headers };
+  return untilAnswered(path, () => rawCommand(url, path, body, keyed));
+}
+
+/** Sends a query, and repeats it as the client library does, and also while the history is behind. @throws LockstepError */
+export function query(url: string, path: string): Promise<NodeAnswer> {
+  return untilAnswered(path, () => rawQuery(url, path));
+}
+
+/** Sends a command once, and returns an error like any other answer: for tests of failures. */
+export function rawCommand(
+  url: string,
+  path: string,
+  body: object,
+  headers: Headers = {},
+): Promise<NodeAnswer> {
+  return request(`${url}/v1/${path}`, {
+    method: "POST",
+    headers: { ...headers, "x-lockstep-key": DEVELOPMENT_KEY, "content-type": "application/json" },
+    body: JSON.stringify(body),
+  });
+}
+
+/** Sends a query once, and returns an error like any other answer: for tests of failures. */
+export function rawQuery(url: string, path: string): Promise<NodeAnswer> {
+  return request(`${url}/v1/${path}`, { headers: { "x-lockstep-key": DEVELOPMENT_KEY } });
+}
+
+/** Sends any request once, without a key. */
 export async function request(url: string, init: RequestInit): Promise<NodeAnswer> {
   const response = await fetch(url, init);
   return {
@@ -18,32 +59,38 @@ export async function request(url: string, init: RequestInit): Promise<NodeAnswe
   };
 }
 
-/** @param url of a node's gateway @param path such as "accounts/deposit" */
-export function command(
-  url: string,
-  path: string,
-  body: object,
-  headers: Readonly<Record<string, string>> = {},
-): Promise<NodeAnswer> {
-  return request(`${url}/v1/${path}`, {
-    method: "POST",
-    headers: { ...headers, "x-lockstep-key": DEVELOPMENT_KEY, "content-type": "application/json" },
-    body: JSON.stringify(body),
-  });
-}
-
-export function query(url: string, path: string): Promise<NodeAnswer> {
-  return request(`${url}/v1/${path}`, { headers: { "x-lockstep-key": DEVELOPMENT_KEY } });
-}
-
 /**
- * Waits until a node's history, if it has one, has the rows of all applied commands. A node is ready before its history's
- * thread has started, and on a busy machine a query times out meanwhile.
+ * Waits until a node's history, if it has one, has started and has the rows of all applied commands. A node is ready before
+ * that, and on a busy machine a query times out meanwhile.
  */
 export async function historyCaughtUp(url: string): Promise<void> {
   const isCaughtUp = async (): Promise<boolean> => {
-    const metrics = await (await fetch(`${url}/metrics`)).text();
-    return !/^lockstep_history_lag_commands\S* [1-9]/m.test(metrics);
+    const response = await fetch(`${url}/metrics`);
+    const metrics = await response.text();
+    // The thread's first report has the size of its file.
+    return response.ok && !/^lockstep_history_(lag_commands\S* [1-9]|bytes\S* 0$)/m.test(metrics);
   };
   await until(isCaughtUp, `the history of ${url} has caught up`);
+}
+
+async function untilAnswered(path: string, send: () => Promise<NodeAnswer>): Promise<NodeAnswer> {
+  let answer: NodeAnswer | undefined;
+  let failure = "";
+  const isAnswered = async (): Promise<boolean> => {
+    try {
+      answer = await send();
+    } catch (error) {
+      // `fetch` reports a refused or broken connection so.
+      if (!(error instanceof TypeError && error.cause instanceof Error)) throw error;
+      failure = error.cause.message;
+      return false;
+    }
+    if (answer.status < 300) return true;
+    const code = String(answer.body["code"]);
+    failure = JSON.stringify(answer.body);
+    if (isTransient(code) || code === "HISTORY_BEHIND") return false;
+    throw new LockstepError(code, `${path} is answered with ${failure}`, answer.body);
+  };
+  await until(isAnswered, () => `${path} succeeds; the last failure: ${failure}`);
+  return answer!;
 }

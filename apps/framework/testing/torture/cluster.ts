@@ -32,6 +32,7 @@ export class Cluster extends ClusterProcesses {
     super(network, members, {
       data: directory,
       application,
+      isAsDeployed: true,
       program: { ...nodeProgram(mainOf(application)), args },
       processOptions: (nodeId) => ({
         environment: environmentOf(nodeId),

@@ -2,10 +2,9 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { onTestFailed } from "vitest";
 import { hasChromium, launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
-import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
-import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
-import { makeDirectory, Program } from "@lockstep/test-kit/processes/program";
+import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { InProcessNode } from "@lockstep/test-kit/processes/in-process-node";
+import { startApplication, untilReady } from "@lockstep/test-kit/processes/node-start";
 import { buildPage } from "../page-build.ts";
 
 export const hasBrowser: boolean = hasChromium;
@@ -50,24 +49,22 @@ export class PageInBrowser {
    * @param script the application's compiled `main.js`, from the repository's root
    */
   static start(script: string, args: readonly string[] = []): Promise<PageInBrowser> {
-    return PageInBrowser.inFrontOf((own) => new InProcessNode(script, [...own, "--nodes=1", ...args]));
+    return PageInBrowser.inFrontOf((own) =>
+      untilReady(new InProcessNode(script, [...own, "--nodes=1", ...args])),
+    );
   }
 
   /** Starts three nodes in processes of their own, and the demo's bots, as `npm start` does. */
   static startCluster(script: string, args: readonly string[] = []): Promise<PageInBrowser> {
-    return PageInBrowser.inFrontOf((own) => new Program(script, [...own, LONG_ELECTION_TIMEOUT, ...args]));
+    return PageInBrowser.inFrontOf((own) => startApplication(script, [...own, ...args]));
   }
 
-  private static async inFrontOf(
-    run: (args: readonly string[]) => Program | InProcessNode,
-  ): Promise<PageInBrowser> {
+  private static async inFrontOf(run: (args: readonly string[]) => Promise<unknown>): Promise<PageInBrowser> {
     const browser = await sharedBrowser();
     const [gateway, client, peer] = await firstOfFreePorts(3, 3);
     const ports = ["--port", `${gateway}`, "--client-port", `${client}`, "--peer-port", `${peer}`];
-    await run(["--data", makeDirectory(), ...ports]).prints(/Ctrl-C/);
-    const url = `http://127.0.0.1:${gateway}`;
-    await historyCaughtUp(url);
-    return new PageInBrowser(url, browser);
+    await run(["--data", makeDirectory(), ...ports]);
+    return new PageInBrowser(`http://127.0.0.1:${gateway}`, browser);
   }
 
   /** Opens a new page and closes the previous one. */

@@ -1,5 +1,6 @@
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
-import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { startApplication } from "@lockstep/test-kit/processes/node-start";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { violations } from "../../../framework/web/test/accessibility.ts";
 import { hasBrowser, sharedBrowser } from "../../../framework/web/test/browser.ts";
@@ -22,8 +23,7 @@ test.skipIf(!hasBrowser)(
       makeDirectory(),
       ...ports,
     ];
-    const node = new Program("apps/theatre/dist/main.js", args);
-    await node.prints(/Ctrl-C/);
+    const node = await startApplication("apps/theatre/dist/main.js", args);
     const [address, link] = /http\S+#sign-in-setup\/(\S+)/.exec(node.output)!;
     const claim = async (text: string): Promise<number> => {
       const body = JSON.stringify({ link: text, name: "Eve", mail: "eve@example.org" });

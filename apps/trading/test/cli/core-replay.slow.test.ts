@@ -20,7 +20,7 @@ beforeAll(async () => {
   const selling = { ...resting, accountId: 2, side: "sell", quantityLots: 3 };
   await node.command("exchange/place-order", resting);
   traded = (await node.command("exchange/place-order", selling)).position;
-  refused = (await node.command("exchange/place-order", { ...selling, postOnly: true })).position;
+  refused = (await node.rawCommand("exchange/place-order", { ...selling, postOnly: true })).position;
   await node.terminate();
 });
 afterAll(stopProcesses);

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
-import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { askNode } from "@lockstep/cli/connection/cluster-status";
@@ -17,7 +16,6 @@ const NOBODY = "127.0.0.1:2";
 
 beforeAll(async () => {
   node = await NodeProcess.startInProcess({ application });
-  await historyCaughtUp(node.url); // `cancel` asks it.
   http = ["--url", node.url];
   orders = join(makeDirectory(), "orders.csv");
   writeFileSync(orders, "34200.1,1,17,10,1000000,1\n");

@@ -40,7 +40,7 @@ test("an extension is added by a rolling upgrade, outlives its leader, and leave
       quantity: "2",
       timeInForce: "immediateOrCancel",
     };
-    const { body } = await cluster.command(await cluster.leader(), "exchange/place-order", order);
+    const { body } = await cluster.rawCommand(await cluster.leader(), "exchange/place-order", order);
     return body["code"] ?? "accepted";
   };
   const activation = { ask: "activateVersion", service: "daily-limit", version: 1 } as const;

@@ -7,7 +7,6 @@ import { join } from "node:path";
 import { LogReader } from "@lockstep/cluster/log/log-reader";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
-import type { NodeAnswer } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
@@ -94,13 +93,7 @@ class Venue {
   }
 
   async statement(nodeId: number): Promise<string> {
-    let answer!: NodeAnswer;
-    await until(async () => {
-      answer = await this.cluster.query(nodeId, "accounts/statement?accountId=2&assetId=1");
-      return answer.body["code"] !== "HISTORY_BEHIND";
-    }, "the history has caught up");
-    const { status, body } = answer;
-    expect(status, JSON.stringify(body)).toBe(200);
+    const { body } = await this.cluster.query(nodeId, "accounts/statement?accountId=2&assetId=1");
     const paid = (body["changes"] as { change: number }[]).map(({ change }) => change);
     if (paid.length === 0 && body["completeSinceUs"] !== undefined) return "lacks it";
     expect(paid).toEqual([400]);
@@ -112,9 +105,7 @@ class Venue {
   }
 
   private async send(path: string, fields: object): Promise<number> {
-    const { status, body, position } = await this.cluster.command(await this.cluster.leader(), path, fields);
-    expect(status, JSON.stringify(body)).toBe(200);
-    return position;
+    return (await this.cluster.command(await this.cluster.leader(), path, fields)).position;
   }
 }
 
@@ -150,7 +141,7 @@ test.for([
     const [venue, position] = await Venue.open(1);
     const { cluster } = venue;
     await (log === "whole" ? venue.snapshot() : venue.archive());
-    expect(await venue.statement(1)).toBe("has it"); // A node does not wait long for a history that is still starting.
+    expect(await venue.statement(1)).toBe("has it");
     await cluster.terminate(1);
     const [directory, kept] = [cluster.directoryOf(1), makeDirectory()];
     for (const name of lost) rmSync(join(directory, name), { recursive: true });
@@ -166,7 +157,7 @@ test.for([
         continue;
       }
       await cluster.startNodes(1);
-      const { status, body } = await cluster.query(1, `past/${position}`);
+      const { status, body } = await cluster.rawQuery(1, `past/${position}`);
       expect(JSON.stringify(body)).not.toMatch(/"amount":-?200\b/);
       found.push(`${await venue.statement(1)}, ${status === 200 ? "shown" : "not shown"}`);
       await cluster.terminate(1);

@@ -23,7 +23,6 @@ async function subscribed(cluster: ClusterProcesses, subscribe: object): Promise
 
 test("a restarted node has the same order events in its history, with the state of a forgotten order in its bust", async () => {
   const cluster = await ClusterProcesses.start(1, { application, demo: true });
-  await historyCaughtUp(cluster.urlOf(1));
   const orders = { channel: "orders", accountId: 1 };
   const reader = await subscribed(cluster, orders);
   const { cursor } = await reader.next();

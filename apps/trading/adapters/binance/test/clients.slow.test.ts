@@ -44,9 +44,7 @@ afterAll(async () => {
 });
 
 async function send(path: string, body: object): Promise<Record<string, unknown>> {
-  const answer = await cluster.command(await cluster.leader(), path, body);
-  if (answer.status !== 200) throw new Error(`${path}: ${JSON.stringify(answer.body)}`);
-  return answer.body as Record<string, unknown>;
+  return (await cluster.command(await cluster.leader(), path, body)).body;
 }
 
 /** Opens a market with an offer at 65,000 that is large enough for all purchases. */

@@ -6,6 +6,7 @@ import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/proce
 import { InProcessNode } from "@lockstep/test-kit/processes/in-process-node";
 import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 import { until } from "@lockstep/test-kit/until";
+import { untilReady } from "@lockstep/test-kit/processes/node-start";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFailed, test } from "vitest";
 import { violations } from "../../../../framework/web/test/accessibility.ts";
@@ -27,15 +28,17 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     browser = await sharedBrowser();
     const [port, client, peer] = await firstOfFreePorts(3, 3);
     const ports = `--port ${port} --client-port ${client} --peer-port ${peer}`.split(" ");
-    await new InProcessNode("apps/trading/dist/main.js", [
-      "--data",
-      data,
-      ...ports,
-      "--nodes",
-      "1",
-      "--production",
-      "--sign-up",
-    ]).prints(/Ctrl-C/);
+    await untilReady(
+      new InProcessNode("apps/trading/dist/main.js", [
+        "--data",
+        data,
+        ...ports,
+        "--nodes",
+        "1",
+        "--production",
+        "--sign-up",
+      ]),
+    );
     home = `http://localhost:${port}`;
     const keyFile = join(data, "operator.key");
     expect((await lockstep("create-key", "1", "--out", keyFile, "--data", data)).stdout).toContain(

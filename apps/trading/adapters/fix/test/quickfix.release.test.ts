@@ -1,7 +1,6 @@
 import { join } from "node:path";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
-import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -28,7 +27,7 @@ beforeAll(async () => {
   [fixPort] = (await firstOfFreePorts(1, 3)) as [number];
   cluster = await ClusterProcesses.start(3, {
     application,
-    args: ["--activate", "auto", "--fix-port", `${fixPort}`, LONG_ELECTION_TIMEOUT],
+    args: ["--activate", "auto", "--fix-port", `${fixPort}`],
   });
   await fill();
 });
@@ -39,8 +38,7 @@ afterAll(async () => {
 });
 
 async function send(path: string, body: object): Promise<void> {
-  const answer = await cluster.command(await cluster.leader(), path, body);
-  if (answer.status !== 200) throw new Error(`${path}: ${JSON.stringify(answer.body)}`);
+  await cluster.command(await cluster.leader(), path, body);
 }
 
 /** Opens a market, and an account with money for the development key. */
