@@ -3,7 +3,8 @@ import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, test } from "vitest";
 import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
-import { addCustomers, sweep } from "../testing/request-sweep.ts";
+import { addCustomers } from "../testing/large-venue.ts";
+import { operatorOf, sweep } from "../testing/request-sweep.ts";
 import { countRows } from "./row-meter.ts";
 
 afterAll(stopProcesses);
@@ -23,7 +24,12 @@ const LIMITED: Readonly<Record<string, string>> = {
 async function rowsWith(customerCount: number): Promise<Map<string, number>> {
   const node = await startNodeInProcess(application, { history: false });
   try {
-    return await sweep(node, application.protocols, await addCustomers(node, customerCount), countRows);
+    return await sweep(
+      node,
+      application.protocols,
+      await addCustomers(operatorOf(node), customerCount),
+      countRows,
+    );
   } finally {
     await node.stop();
   }
