@@ -166,8 +166,9 @@ export class ReferenceData {
   currentMarket(name: string | number, consistency: Consistency = "linearizable"): Awaitable<Market> {
     const orLater = (found: Market): Awaitable<Market> =>
       this.#goneIds.has(found.marketId) && String(found.marketId) !== String(name)
-        ? this.#delisted(name).then((last) =>
-            last !== undefined && last.marketId > found.marketId ? last : found,
+        ? this.#delisted(name).then(
+            (last) => (last !== undefined && last.marketId > found.marketId ? last : found),
+            () => found, // Without the history, this is the last market of the symbol that the node knows.
           )
         : found;
     const market = this.listedMarket(name, consistency);
