@@ -6,7 +6,7 @@ import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { syncDirectoryLater, syncFile } from "../log/disk/directory.ts";
 import { OWNER } from "./backup-records.ts";
 import type { ListRange, ObjectStore } from "./object-store.ts";
-import { textIfPresent } from "../optional-file.ts";
+import { statIfPresent, textIfPresent } from "../optional-file.ts";
 
 /** Folder of the files that are being written. */
 const UNFINISHED = "unfinished";
@@ -99,6 +99,7 @@ export class DirectoryStore implements ObjectStore {
         `${root} is no longer the backup's directory: mount its volume. To begin a new backup there, ${forget}restart the node`,
       );
     }
+    if (owner === undefined) statIfPresent(join(root, OWNER)); // It throws if the root is a dangling link.
     if (owner !== undefined && places.join() !== this.mounted?.join()) this.note(places);
     this.mounted = owner && places;
     return owner;

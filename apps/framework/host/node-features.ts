@@ -14,6 +14,7 @@ import { checkedBy, diskSize, integer } from "./node/options/node-option.ts";
 import type { NodeOptions } from "./node/options/options.ts";
 import { parseOrigins } from "./node/options/origins.ts";
 import { isOfPackage } from "./node/versions/package-contracts.ts";
+import { checkSiteMounted } from "./node/files/site-note.ts";
 
 /** Lists the features of an application's nodes. The host's core reaches features only through this file. */
 export function featuresOf(application: Application): Feature[] {
@@ -127,8 +128,11 @@ const site = (application: Application): Feature => ({
       check: () => (application.site ? undefined : `${application.name} has no public site: omit --site`),
     },
   ],
-  start: async ({ options }) =>
-    options.site === undefined ? {} : { plugins: application.site?.(options.site) ?? [] },
+  start: async ({ options, directory, logger }) => {
+    if (options.site === undefined) return {};
+    checkSiteMounted(options.site, directory, (message) => logger.warn({}, message));
+    return { plugins: application.site?.(options.site) ?? [] };
+  },
 });
 
 const mail = ({ name, mailer }: Application): Feature => ({
