@@ -25,6 +25,8 @@ declare module "fastify" {
     openLocalLink: OpenLink;
     /** Checks key and signature as a `preValidation` hook, and sets `request.principal`. `config.access` adds it. */
     authenticate: AuthenticationHook;
+    /** Checks all that `authenticate` does except the signature itself, before a large body is read. */
+    checkKey: AuthenticationHook;
     /** Makes such a hook for requests that prove their key in another way, such as those of another API. */
     authenticateWith: (
       check: (request: FastifyRequest) => Principal | Promise<Principal>,

@@ -4,6 +4,7 @@ import { keyFactory, keyRoute } from "./access/access-keys.ts";
 import { answerHeaders } from "./http/answer-headers.ts";
 import { authenticationPlugin } from "./access/authentication-plugin.ts";
 import type { DevelopmentKey } from "./access/authenticator.ts";
+import { bodyAdmission } from "./access/body-admission.ts";
 import type { ServedBrand } from "./brand.ts";
 import { API_PREFIX } from "./catalog.ts";
 import { clusterPlugin } from "./requests/cluster-plugin.ts";
@@ -13,6 +14,7 @@ import { type FieldForms, fieldFormsPlugin } from "./http/field-forms.ts";
 import type { GatewayCluster } from "./requests/gateway-cluster.ts";
 import { OwnGuard, type PortGuard } from "./access/port-guard.ts";
 import type { GatewayPlugin } from "./gateway-plugin.ts";
+import { connectionAdmission } from "./http/connections.ts";
 import { gracefulClose } from "./http/graceful-close.ts";
 import { healthRoutes } from "./http/health-routes.ts";
 import { contractRoutes } from "./http/http-routes.ts";
@@ -100,6 +102,7 @@ export async function createGateway(given: GatewayOptions): Promise<Gateway> {
   app.decorate("brand", given.brand);
 
   // Plugins for all routes.
+  await app.register(connectionAdmission, options);
   await app.register(pageAccess, options);
   await app.register(gracefulClose, options);
   await app.register(clusterPlugin, options);
@@ -109,6 +112,7 @@ export async function createGateway(given: GatewayOptions): Promise<Gateway> {
   await app.register(loadLimits, options);
   await app.register(authenticationPlugin, options);
   await app.register(routeAccess, options);
+  await app.register(bodyAdmission, options);
   if (options.documentation !== false) await app.register(documentation, options);
 
   const forms = options.forms?.(app.cluster);

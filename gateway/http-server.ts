@@ -52,7 +52,6 @@ export function createHttpServer({ limits, logger, trustProxy }: HttpServerOptio
     frameworkErrors: (error, request, reply): void =>
       sendUnrouted(app, request as FastifyRequest, reply as FastifyReply, toProblem(error, logger)),
   });
-  app.server.maxConnections = limits.connectionsMax;
   app.decorateRequest("rawBody", undefined);
   acceptJson(app);
   answerErrorsWithProblems(app);

@@ -4,6 +4,13 @@ import { readFileSync } from "node:fs";
 export interface GatewayLimits {
   /** A JSON body. A command is at most 64 KiB encoded; its JSON form is longer. */
   readonly bodyBytesMax: number;
+  /**
+   * A body on a public route that sets no `bodyLimit`. On other routes, a longer one is read only if the headers name a valid
+   * key or session.
+   */
+  readonly anonymousBodyBytesMax: number;
+  /** Requests under way whose body may exceed `bodyBytesMax`, such as bank statements. Each is held in memory whole. */
+  readonly uploadsMax: number;
   /** Longest time for a request to arrive, and longest silence of a new connection. */
   readonly requestArrivalMs: number;
   /** Requests to the cluster without an answer, of all users together; at most 65,536. */
@@ -25,13 +32,15 @@ export interface GatewayLimits {
 
   /**
    * Connections of all clients, silent ones too. The bound leaves files for the node's log: a node that can open none
-   * ends.
+   * ends. At the bound, a new connection replaces an anonymous one.
    */
   readonly connectionsMax: number;
-  /** WebSockets. */
+  /** WebSockets of one API. They never take the last sixteenth of `connectionsMax`. */
   readonly clientsMax: number;
   /** A WebSocket message. */
   readonly frameBytesMax: number;
+  /** A WebSocket message before the login. It holds a subscription to `clientStreamsMax` symbols with their cursors. */
+  readonly anonymousFrameBytesMax: number;
   /** Commands and queries in one binary message. */
   readonly frameItemsMax: number;
   /** Requests of one WebSocket without an answer. */
@@ -63,6 +72,8 @@ export interface GatewayLimits {
 
 export const defaultLimits: GatewayLimits = {
   bodyBytesMax: 256 * 1024,
+  anonymousBodyBytesMax: 64 * 1024,
+  uploadsMax: 8,
   requestArrivalMs: 30_000,
   requestsInFlightMax: 20_000,
   requestTimeoutMs: 5_000,
@@ -77,6 +88,7 @@ export const defaultLimits: GatewayLimits = {
   connectionsMax: Math.min(16_384, Math.floor(openFilesMax() / 2)),
   clientsMax: 12_000,
   frameBytesMax: 1024 * 1024,
+  anonymousFrameBytesMax: 128 * 1024,
   frameItemsMax: 1_024,
   clientRequestsInFlightMax: 4_096,
   clientSubscriptionsMax: 96,

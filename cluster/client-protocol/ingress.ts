@@ -94,11 +94,10 @@ export class Ingress implements Acceptor {
     const reader = new FrameReader(this.sinkOf(client, nonce), () =>
       client.proven ? limits.frameBytesMax : limits.frameBytesMaxUnproven,
     );
-    const isFull =
-      this.clients.size >= limits.connectionsMax || this.strangers.size >= limits.connectionsUnprovenMax;
+    // The port bounds the strangers, and evicts one of them for a newcomer.
+    const isFull = this.clients.size - this.strangers.size >= limits.connectionsMax;
     if (this.stopping || isFull) {
-      const { size } = this.strangers;
-      const full = `${this.clients.size} connections are open, ${size} of them unauthenticated, which is the limit`;
+      const full = `${limits.connectionsMax} connections are open, which is the limit`;
       this.hangUp(
         client,
         this.stopping ? ErrorCode.Stopping : ErrorCode.TooManyConnections,
@@ -274,6 +273,7 @@ export class Ingress implements Acceptor {
       return;
     }
     client.proven = true;
+    client.connection.authenticate?.();
     this.strangers.delete(client);
     client.send(frames.Welcome.encode(this.nodeState.welcome()));
   }

@@ -356,8 +356,7 @@ test("a stranger that proves nothing is hung up on in time, and many of them lea
   const rig = new Rig();
   rig.run(50);
   const strangers = Array.from({ length: limits.connectionsUnprovenMax }, () => new RawClient(rig, false));
-  const late = new RawClient(rig, false);
-  expect(late.error).toMatchObject({ code: ErrorCode.TooManyConnections });
+  expect(new RawClient(rig, false).types).toEqual([FrameType.Challenge]);
   rig.run(limits.proofTimeoutMs - 100);
   expect(strangers.filter(({ isEnded }) => isEnded)).toEqual([]);
   const proof = new Uint8Array(32).fill(1);

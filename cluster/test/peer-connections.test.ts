@@ -437,12 +437,14 @@ describe("time, as ticks tell it", () => {
   test("a stranger that does not greet is hung up on, and many of them do not keep members away", async () => {
     const { node, hand, tick } = await ticking();
     const strangers = Array.from({ length: 80 }, () => Hand.dial(node.address));
-    await until(() => strangers.filter(({ isEnded }) => isEnded).length >= 16);
-    expect(hand.isEnded).toBe(false);
-    await tick(121);
-    await until(() => strangers.every(({ isEnded }) => isEnded) && hand.isEnded);
+    await until(() => strangers.filter(({ isEnded }) => isEnded).length >= 16 && hand.isEnded);
     const member = Hand.dial(node.address);
     member.socket.write(helloBy());
     await until(() => member.welcomes.length === 1);
+    const later = Array.from({ length: 80 }, () => Hand.dial(node.address));
+    await until(() => later.filter(({ isEnded }) => isEnded).length >= 16);
+    expect(member.isEnded).toBe(false);
+    await tick(121);
+    await until(() => [...strangers, ...later].every(({ isEnded }) => isEnded));
   });
 });

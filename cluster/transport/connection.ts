@@ -23,6 +23,8 @@ export interface Connection {
   /** Reads nothing more until `resume`; bytes that were read already are still delivered. */
   pause(): void;
   resume(): void;
+  /** Notes that the client has proven the secret. Until then, a full port may close the connection for a newer one. */
+  authenticate?(): void;
   /** Sends the written bytes and closes. `onClose` is called later, not from within. */
   end(): void;
   /** Closes at once; bytes that were not sent are lost. `onClose` is called later, not from within. */

@@ -9,6 +9,7 @@ import {
 import { limits } from "../limits.ts";
 import type { Acceptor, Connection, ConnectionListener, Dialer } from "./connection.ts";
 import { writeDirectly } from "./direct-write.ts";
+import { ListenerAdmission } from "@lockstep/domain/contract/values/listener-admission";
 import { readFileSync } from "node:fs";
 
 /** Address without a server, so that dialling an invalid endpoint fails like any other attempt. */
@@ -28,6 +29,7 @@ class TcpConnection implements Connection {
   constructor(
     private readonly socket: Socket,
     readonly peer: string,
+    private readonly admission?: ListenerAdmission,
   ) {
     let reason = "closed by the other end";
     socket.setNoDelay(true);
@@ -67,6 +69,10 @@ class TcpConnection implements Connection {
     this.socket.resume();
   }
 
+  authenticate(): void {
+    this.admission?.authenticate(this.socket);
+  }
+
   end(): void {
     this.flush();
     this.socket.end();
@@ -95,13 +101,17 @@ export class TcpListener {
     const { host, port } = parseAddress(address);
     const server = createServer({ pauseOnConnect: true });
     // The log, snapshots and the gateway need files too: silent connections must not take the last one.
-    server.maxConnections = Math.min(limits.connectionsMax, Math.ceil(openFilesMax() / 4));
+    const admission = new ListenerAdmission(
+      Math.min(limits.connectionsMax, Math.ceil(openFilesMax() / 4)),
+      Math.min(limits.connectionsUnprovenMax, Math.ceil(openFilesMax() / 16)),
+    );
     const listener = new TcpListener(server);
     server.on("connection", (accepted) => {
       const socket = withReadBuffer(accepted, (bytes) => connection.listener.onBytes(bytes));
+      if (!admission.add(socket)) return;
       listener.sockets.add(socket);
       socket.on("close", () => listener.sockets.delete(socket));
-      const connection = new TcpConnection(socket, `${socket.remoteAddress}:${socket.remotePort}`);
+      const connection = new TcpConnection(socket, `${socket.remoteAddress}:${socket.remotePort}`, admission);
       connection.listener = acceptor.accept(connection, false);
     });
     await new Promise<void>((resolve, reject) => {

@@ -4,6 +4,8 @@ import { Authenticator, type DevelopmentKey, type Principal } from "./authentica
 import { BrowserSessions } from "./browser-sessions.ts";
 import type { GatewayCluster } from "../requests/gateway-cluster.ts";
 import { KeyCache, type KeySource } from "./key-cache.ts";
+import type { AuthenticationHook } from "../gateway-plugin.ts";
+import type {} from "../http/connections.ts"; // app.connections
 import type { GatewayLimits } from "../limits.ts";
 import type { PortGuard } from "./port-guard.ts";
 import { Problem } from "../problem.ts";
@@ -95,29 +97,34 @@ export const authenticationPlugin: FastifyPluginAsync<AuthenticationOptions> = s
 
     app.decorateRequest("principal", undefined);
     app.decorate("authenticator", authenticator);
-    app.decorate("authenticateWith", (check) => (request, _reply, done) => {
-      const admit = (found: Principal): void => {
-        request.principal = found;
-        done();
+    const hookOf =
+      (check: Check, isProof: boolean): AuthenticationHook =>
+      (request, _reply, done) => {
+        const admit = (found: Principal): void => {
+          request.principal = found;
+          if (isProof) app.connections.identify(request.raw.socket, found.principalId);
+          done();
+        };
+        const principal = identify(request, check);
+        if (principal instanceof Promise) principal.then(admit, done);
+        else admit(principal);
       };
-      const principal = identify(request, check);
-      if (principal instanceof Promise) principal.then(admit, done);
-      else admit(principal);
-    });
+    app.decorate("authenticateWith", (check) => hookOf(check, true));
     const { secretBox } = options;
     const hasPeople = app.cluster.catalog.services.some(({ name }) => name === "access");
     const sessions =
       secretBox !== undefined && hasPeople ? new BrowserSessions(app.cluster, secretBox) : undefined;
     app.decorate("browserSessions", sessions);
+    const ofCookie = (request: FastifyRequest): Promise<Principal> | undefined => {
+      const sessionId = hasKeyHeader(request.headers) ? undefined : sessions?.idOf(request);
+      if (sessionId === undefined) return undefined;
+      if (isOfOtherSite(request)) throw otherSite();
+      return authenticator.ofSession(sessionId);
+    };
     const checkHeaders: Check = (request) => {
       const { method, url: path, rawBody: body, headers } = request;
-      if (!hasKeyHeader(headers)) {
-        const sessionId = sessions?.idOf(request);
-        if (sessionId !== undefined) {
-          if (isOfOtherSite(request)) throw otherSite();
-          return authenticator.ofSession(sessionId);
-        }
-      }
+      const ofSession = ofCookie(request);
+      if (ofSession !== undefined) return ofSession;
       if (body === undefined && request.body !== undefined && headers[SIGNATURE_HEADER] !== undefined) {
         throw new Problem("SIGNATURE_MISMATCH", UNSIGNED_BODY);
       }
@@ -127,6 +134,8 @@ export const authenticationPlugin: FastifyPluginAsync<AuthenticationOptions> = s
       return authenticator.authenticate(headers, parts, isSignedWrite);
     };
     app.decorate("authenticate", app.authenticateWith(checkHeaders));
+    const checkClaim: Check = (request) => ofCookie(request) ?? authenticator.claimedBy(request.headers);
+    app.decorate("checkKey", hookOf(checkClaim, false));
     app.decorate("principalOf", async (request: FastifyRequest) => identify(request, checkHeaders));
   },
 );

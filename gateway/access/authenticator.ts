@@ -104,12 +104,18 @@ export class Authenticator {
     parts: SignedParts,
     isWrite: boolean,
   ): Principal | Promise<Principal> {
-    const keyId = headers[KEY_HEADER] ?? bearer(headers.authorization);
-    if (typeof keyId !== "string" || keyId === "") {
-      throw new Problem("UNAUTHENTICATED", `Send the key in the header ${KEY_HEADER}.`);
-    }
-    const signed = { keyId, timestamp: headers[TIMESTAMP_HEADER], signature: headers[SIGNATURE_HEADER] };
-    return this.check(signed, parts, isWrite);
+    return this.check(proofIn(headers), parts, isWrite);
+  }
+
+  /** Checks the key and timestamp of a request whose body has not arrived. @returns the principal that it claims to be */
+  async claimedBy(headers: IncomingHttpHeaders): Promise<Principal> {
+    const given = proofIn(headers);
+    const development = this.#findDevelopment(given.keyId);
+    if (development !== undefined) return development;
+    const key = await this.#options.keys.get(given.keyId);
+    if (key === undefined) throw unknownKey();
+    this.#checkForm(given, this.#options.windowMs);
+    return key.principal;
   }
 
   /** Returns the principal of a browser's session, whose cookie was checked. */
@@ -200,15 +206,9 @@ export class Authenticator {
     signed: Signed,
     isWrite: boolean,
   ): Principal | Promise<Principal> {
+    if (key === undefined) throw unknownKey();
+    this.#checkForm(given, windowMs);
     const { timestamp, signature } = given;
-    if (key === undefined) throw new Problem("UNKNOWN_KEY", "The key is unknown or disabled.");
-    if (typeof timestamp !== "string" || typeof signature !== "string") {
-      throw new Problem(
-        "SIGNATURE_MISSING",
-        `Send the headers ${TIMESTAMP_HEADER} and ${SIGNATURE_HEADER} too.`,
-      );
-    }
-    this.#checkTimestamp(timestamp, windowMs);
     if (!isSigned(key, timestamp, signature, signed)) {
       throw new Problem(
         "SIGNATURE_MISMATCH",
@@ -221,7 +221,17 @@ export class Authenticator {
     return admitted(key.principal, verdict);
   }
 
-  #checkTimestamp(timestamp: string, windowMs: number): void {
+  #checkForm(
+    given: Proof,
+    windowMs: number,
+  ): asserts given is Proof & { timestamp: string; signature: string } {
+    const { timestamp, signature } = given;
+    if (typeof timestamp !== "string" || typeof signature !== "string") {
+      throw new Problem(
+        "SIGNATURE_MISSING",
+        `Send the headers ${TIMESTAMP_HEADER} and ${SIGNATURE_HEADER} too.`,
+      );
+    }
     if (!/^\d{10,16}$/.test(timestamp)) {
       throw new Problem(
         "TIMESTAMP_INVALID",
@@ -247,6 +257,18 @@ export class Authenticator {
 
 const ONLY_DIRECT =
   "The development key works only at the node's own address, not through a proxy. Start the nodes with --production, and create an API key.";
+
+function proofIn(headers: IncomingHttpHeaders): Proof {
+  const keyId = headers[KEY_HEADER] ?? bearer(headers.authorization);
+  if (typeof keyId !== "string" || keyId === "") {
+    throw new Problem("UNAUTHENTICATED", `Send the key in the header ${KEY_HEADER}.`);
+  }
+  return { keyId, timestamp: headers[TIMESTAMP_HEADER], signature: headers[SIGNATURE_HEADER] };
+}
+
+function unknownKey(): Problem {
+  return new Problem("UNKNOWN_KEY", "The key is unknown or disabled.");
+}
 
 function isSigned({ publicKey, secret }: ApiKey, timestamp: string, given: string, signed: Signed): boolean {
   if (publicKey !== undefined) {

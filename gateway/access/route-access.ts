@@ -15,7 +15,7 @@ import { KEY_HEADER } from "./request-signature.ts";
  * - `"internal"`: all that connect directly. In production, a request through a proxy needs a key that may read.
  * - `"caller"`: any credential. The handler sends every request as `request.principal`, so that the cluster applies the
  *   caller's roles and the limits of its key.
- * - `{ verifiedBy }`: the handler checks a proof of its own.
+ * - `{ verifiedBy }`: the handler checks a proof of its own, before it reads `request.body`.
  * - `{ right, roles }`: for a handler that does more than pass requests on.
  */
 export type RouteAccess = "public" | "internal" | "caller" | OwnProof | Requirement;
@@ -52,6 +52,8 @@ declare module "fastify" {
     access?: RouteAccess;
     /** Checks the credential in place of `app.authenticate`; `app.authenticateWith` makes such a hook. */
     authenticate?: AuthenticationHook;
+    /** Stands in for `app.checkKey` on a route with its own `authenticate`. Without it, such a route reads any body up to its limit. */
+    checkKey?: AuthenticationHook;
   }
   interface FastifyInstance {
     /** All routes, in the order of their registration. */
@@ -122,16 +124,22 @@ function lackOfRead({ limits }: Principal): Problem | undefined {
 }
 
 function refusalOf(requirement: Requirement, request: FastifyRequest): Problem | undefined {
-  const reason = reasonAgainst(requirement, request);
+  const refusal = lackOfRole(requirement, request.principal!);
+  if (refusal !== undefined) return refusal;
+  const reason = lackOfRight(requirement, request);
   return reason === undefined ? undefined : new Problem("FORBIDDEN", reason);
 }
 
-function reasonAgainst(
-  { right, roles = 0, refusal = "The caller has none of the roles for this route.", accountOf }: Requirement,
-  request: FastifyRequest,
-): string | undefined {
-  const { keyId, limits, roles: ownRoles } = request.principal!;
-  if (roles !== 0 && ((limits?.roles ?? ownRoles) & roles) === 0) return refusal;
+export function lackOfRole(
+  { roles = 0, refusal = "The caller has none of the roles for this route." }: Requirement,
+  { limits, roles: ownRoles }: Principal,
+): Problem | undefined {
+  const hasRole = roles === 0 || ((limits?.roles ?? ownRoles) & roles) !== 0;
+  return hasRole ? undefined : new Problem("FORBIDDEN", refusal);
+}
+
+function lackOfRight({ right, accountOf }: Requirement, request: FastifyRequest): string | undefined {
+  const { keyId, limits } = request.principal!;
   if (right === "session") {
     const isApiKey = !isSessionId(keyId) && keyId !== DEVELOPMENT_KEY_ID;
     return isApiKey ? "Only a signed-in user may do this, not an API key." : undefined;

@@ -1,23 +1,47 @@
 import { TextDecoder } from "node:util";
 import { gunzipSync } from "node:zlib";
 import { parseJson } from "@lockstep/domain/contract/wire/json/parse-json";
-import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { FastifyInstance, FastifyRequest, preValidationHookHandler } from "fastify";
 import { Problem } from "../problem.ts";
 import { decodeText } from "./decode-text.ts";
 
-/** Lets the server take JSON bodies, and keeps the received bytes for the signature. */
+/**
+ * Lets the server take JSON bodies. It keeps the received bytes for the signature, and parses them when `request.body` is
+ * first read. Nothing that checks a credential reads it, so a stranger's body is never parsed.
+ */
 export function acceptJson(app: FastifyInstance): void {
   const bytesMax = app.initialConfig.bodyLimit ?? Infinity;
+  const lazyBody: PropertyDescriptor & ThisType<FastifyRequest & { [BODY]: unknown }> = {
+    get(): unknown {
+      if (this[BODY] === UNPARSED) this[BODY] = readBody(this, this.rawBody as Buffer, bytesMax);
+      return this[BODY];
+    },
+    set(value: unknown): void {
+      this[BODY] = value;
+    },
+  };
+  app.decorateRequest(BODY, undefined);
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/json", { parseAs: "buffer" }, (request, body, done) => {
     request.rawBody = body as Buffer;
-    try {
-      done(null, body.length === 0 ? undefined : readBody(request, body as Buffer, bytesMax));
-    } catch (error) {
-      done(error as Error);
-    }
+    if (body.length === 0) return done(null);
+    Object.defineProperty(request, "body", lazyBody);
+    done(null, UNPARSED);
   });
 }
+
+/** Hook that parses the body, so that a malformed one is refused before the handler runs. */
+export const parseBody: preValidationHookHandler = (request, _reply, done) => {
+  try {
+    void request.body;
+  } catch (error) {
+    return done(error as Problem);
+  }
+  done();
+};
+
+const BODY = Symbol("body");
+const UNPARSED = Symbol("unparsed");
 
 /**
  * Reads JSON from outside, and refuses text that decoding would alter or drop.
@@ -55,7 +79,8 @@ function readBody(request: FastifyRequest, body: Buffer, bytesMax: number): unkn
   const { "content-encoding": packing = "identity", "content-type": type = "" } = request.headers;
   const charset = /;\s*charset\s*=\s*"?([^";\s]+)/i.exec(type)?.[1];
   const decoder = charset === undefined || /^utf-?8$/i.test(charset) ? undefined : decoderOf(charset);
-  return readJson(packing === "identity" ? body : unpack(body, packing, bytesMax), "body", decoder);
+  if (packing === "identity") return readJson(body, "body", decoder);
+  return readJson(unpack(body, packing, Math.min(bytesMax, request.routeOptions.bodyLimit)), "body", decoder);
 }
 
 function decoderOf(charset: string): TextDecoder {

@@ -11,7 +11,7 @@ import { toProblem } from "../requests/to-problem.ts";
 import { AnswerFrame, AnswerKind, FLAG_SEQUENCE, RequestItem, RequestKind } from "./binary-frame.ts";
 import { type ClientSocket, CloseCode, type TurnEnd } from "./client-socket.ts";
 import { checkSession } from "./command-sequences.ts";
-import { tooLarge, webSocketUrl } from "./json-session.ts";
+import { webSocketUrl } from "./json-session.ts";
 import {
   ClientSession,
   type WebSocketPrincipal,
@@ -43,11 +43,10 @@ export class BinarySession extends ClientSession implements WebSocketSession {
     const item = this.#item;
     let id = 0;
     try {
-      const { frameBytesMax } = this.services.limits;
       if (!isBinary) {
         throw new Problem("UNKNOWN_TYPE", "A text frame arrived on a connection that uses lockstep.sbe.v1.");
       }
-      if (data.byteLength > frameBytesMax) throw tooLarge(data.byteLength, frameBytesMax);
+      this.checkSize(data);
       if (data.byteLength === 0) {
         throw new Problem("MALFORMED_FRAME", "The frame is empty; it takes at least one item.");
       }

@@ -14,6 +14,8 @@ export const CloseCode = {
   SlowReader: 4003,
   /** The gateway shuts down; any other node serves as well. */
   GoingAway: 1001,
+  /** A message is far above the limit. */
+  TooLarge: 1009,
 } as const;
 
 /**
@@ -54,6 +56,8 @@ export interface SessionSocket extends Pick<
 > {
   /** Takes the events of a private channel as they are; only a client in this process can. */
   sendEvents?(channel: string, key: string, events: readonly DecodedEvent[]): void;
+  /** Stops reading from the network. @returns a function that resumes it */
+  holdInput?(): () => void;
 }
 
 /** Sending half of one WebSocket, with a bounded queue in the operating system and this process. */
@@ -70,6 +74,7 @@ export class ClientSocket implements AtTurnEnd {
   #isCorked = false;
   #isClosed = false;
   #isPaused = false;
+  #holds = 0;
   /** Time at which the oldest ping without an answer was sent. */
   #pingedAtMs: number | undefined;
   #slowSinceMs: number | undefined;
@@ -137,6 +142,14 @@ export class ClientSocket implements AtTurnEnd {
     this.#writeTexts();
     this.#webSocket.send(message, BINARY);
     this.#checkQueue();
+  }
+
+  holdInput(): () => void {
+    this.#holds++;
+    this.#webSocket.pause();
+    return () => {
+      if (--this.#holds === 0 && !this.#isPaused) this.#webSocket.resume();
+    };
   }
 
   /** Disconnects the client if it has been slow for too long. Called now and then. */
@@ -224,7 +237,7 @@ export class ClientSocket implements AtTurnEnd {
     this.#slowSinceMs = undefined; // A client that catches up has a full queue at every look, but it does read.
     if (!this.#isPaused) return;
     this.#isPaused = false;
-    this.#webSocket.resume();
+    if (this.#holds === 0) this.#webSocket.resume();
   }
 }
 

@@ -1,21 +1,32 @@
+import type { Socket } from "node:net";
+import { ConnectionTable } from "@lockstep/domain/contract/values/connection-table";
 import { Holdings, isWithinShare } from "@lockstep/domain/contract/values/shares";
 import type { WebSocket } from "@fastify/websocket";
 import type { FastifyRequest } from "fastify";
 import { connectionOf } from "../http/connection-of.ts";
+import type { Connections } from "../http/connections.ts";
 import type { GatewayLimits } from "../limits.ts";
 import { ClientSocket, CloseCode, TurnEnd } from "./client-socket.ts";
 
-/** WebSockets of one API, each with its client: bounded in number, pinged, and closed together. Each principal has a share of them; before a login, each address has. */
+/**
+ * WebSockets of one API, each with its client: bounded in number, pinged, and closed together. Each principal has a share of
+ * them. Those without a login make room for newcomers.
+ */
 export class ClientSockets<Client extends { readonly socket: ClientSocket }> {
   readonly turnEnd: TurnEnd = new TurnEnd();
   isClosing = false;
   readonly #limits: GatewayLimits;
-  readonly #clients = new Map<Client, Holder>();
-  readonly #held = new Holdings<Holder>();
+  readonly #max: number;
+  readonly #clients = new Map<Client, Entry>();
+  readonly #table: ConnectionTable<Socket>;
+  readonly #held = new Holdings();
   readonly #ping: NodeJS.Timeout;
 
   constructor(limits: GatewayLimits) {
+    const { clientsMax, connectionsMax } = limits;
     this.#limits = limits;
+    this.#max = Math.min(clientsMax, connectionsMax - Math.floor(connectionsMax / 16));
+    this.#table = new ConnectionTable(this.#max, (socket) => socket.destroy());
     this.#ping = setInterval(() => {
       for (const { socket } of this) socket.ping(performance.now());
     }, limits.pingIntervalMs).unref();
@@ -25,25 +36,37 @@ export class ClientSockets<Client extends { readonly socket: ClientSocket }> {
     return this.#clients.size;
   }
 
-  hasRoomFor(request: FastifyRequest): boolean {
-    return !this.isClosing && this.#isWithinShare(holderOf(request), this.count);
+  hasRoomFor({ principal }: FastifyRequest): boolean {
+    if (this.isClosing) return false;
+    if (principal === undefined) return this.#table.authenticatedCount < this.#max;
+    return this.#isWithinShare(principal.principalId);
   }
 
   /** @param open makes the client; it is removed when its socket closes */
   add(webSocket: WebSocket, request: FastifyRequest, open: (socket: ClientSocket) => Client): Client {
-    const client = open(new ClientSocket(webSocket, request.raw.socket, this.turnEnd, this.#limits));
-    this.#hold(client, holderOf(request));
+    const { principal, server, raw } = request;
+    const client = open(new ClientSocket(webSocket, raw.socket, this.turnEnd, this.#limits));
+    this.#clients.set(client, {
+      socket: raw.socket,
+      connections: server.connections,
+      principalId: undefined,
+    });
+    this.#table.add(raw.socket, connectionOf(request));
+    if (principal !== undefined) this.assign(client, principal.principalId);
     webSocket.on("close", () => this.#release(client));
     return client;
   }
 
-  /** Counts a client for the principal that has logged in. @returns false if its share is used up */
+  /** Counts a client for the first principal that it logs in as. @returns false if that one's share is used up */
   assign(client: Client, principalId: number): boolean {
-    const holder = this.#clients.get(client);
-    if (holder === undefined || holder === principalId) return true;
-    if (!this.#isWithinShare(principalId, this.count - 1)) return false;
-    this.#held.add(holder, -1);
-    this.#hold(client, principalId);
+    const entry = this.#clients.get(client);
+    if (entry === undefined || entry.principalId !== undefined) return true;
+    if (!this.#isWithinShare(principalId)) return false;
+    entry.principalId = principalId;
+    this.#held.add(principalId, 1);
+    this.#table.authenticate(entry.socket);
+    entry.connections.identify(entry.socket, principalId);
+    entry.connections.onLogin(entry.socket, principalId);
     return true;
   }
 
@@ -62,24 +85,21 @@ export class ClientSockets<Client extends { readonly socket: ClientSocket }> {
     for (const { socket } of this) socket.close(CloseCode.GoingAway, "SHUTTING_DOWN");
   }
 
-  #isWithinShare(holder: Holder, count: number): boolean {
-    return isWithinShare(this.#held.of(holder), count, this.#limits.clientsMax);
-  }
-
-  #hold(client: Client, holder: Holder): void {
-    this.#clients.set(client, holder);
-    this.#held.add(holder, 1);
+  #isWithinShare(principalId: number): boolean {
+    return isWithinShare(this.#held.of(principalId), this.#table.authenticatedCount, this.#max);
   }
 
   #release(client: Client): void {
-    this.#held.add(this.#clients.get(client)!, -1);
+    const { socket, principalId } = this.#clients.get(client)!;
+    if (principalId !== undefined) this.#held.add(principalId, -1);
+    this.#table.delete(socket);
     this.#clients.delete(client);
   }
 }
 
-/** A principal, or an address. */
-type Holder = number | string;
-
-function holderOf(request: FastifyRequest): Holder {
-  return request.principal?.principalId ?? connectionOf(request);
+interface Entry {
+  readonly socket: Socket;
+  /** All connections of the port, of which this is one. */
+  readonly connections: Connections;
+  principalId: number | undefined;
 }

@@ -65,7 +65,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
 
   onMessage(data: Buffer, isBinary: boolean): void {
     if (this.socket.isClosed) return; // A client that can get no answer is not served.
-    const { frameBytesMax, frameItemsMax } = this.services.limits;
+    const { frameItemsMax } = this.services.limits;
     try {
       if (isBinary && data[4] !== RequestKind.Session) {
         throw new Problem(
@@ -73,7 +73,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
           "A binary frame arrived on a connection that uses JSON; begin it with a session item, or connect with the subprotocol lockstep.sbe.v1.",
         );
       }
-      if (data.byteLength > frameBytesMax) throw tooLarge(data.byteLength, frameBytesMax);
+      this.checkSize(data);
       if (isBinary) return this.#takeItems(new DataView(data.buffer, data.byteOffset, data.byteLength));
       if (!isBatch(data)) return this.#take(data);
       const messages = messagesIn(data, frameItemsMax);
@@ -520,12 +520,7 @@ function replyText(
   return JSON.stringify({ ...translation.answer({ reply: name, ...body }), reply: undefined }); // The message names it.
 }
 
-export function tooLarge(bytes: number, bytesMax: number): Problem {
-  return new Problem(
-    "BODY_TOO_LARGE",
-    `The frame has ${bytes} bytes; it takes at most ${bytesMax}. Nothing was applied.`,
-  );
-}
+export { tooLarge } from "./websocket-session.ts";
 
 /** Converts the address of a gateway, `http://host:port`, to that of its WebSocket. */
 export function webSocketUrl(gatewayUrl: string): string {

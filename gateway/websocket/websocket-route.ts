@@ -8,6 +8,7 @@ import { UNLIMITED } from "../http/load-limits.ts";
 import type { GatewayMetrics } from "../metrics/metrics.ts";
 import { Problem } from "../problem.ts";
 import { hasKeyHeader } from "../access/request-signature.ts";
+import { boundUnfinishedMessage } from "./anonymous-input.ts";
 import { BinarySession } from "./binary-session.ts";
 import { SUBPROTOCOL } from "./binary-frame.ts";
 import { ClientRounds } from "./client-rounds.ts";
@@ -112,6 +113,7 @@ export class WebSocketClients {
     const { limits, monotonicNow } = this.services;
     const admit = (principalId: number): void => {
       if (!this.#clients.assign(client, principalId)) throw tooManyWebSockets();
+      liftBound?.();
     };
     const client: Client = this.#clients.add(webSocket, request, (socket) => {
       const principal = new WebSocketPrincipal(this.services, socket, request, admit);
@@ -124,6 +126,10 @@ export class WebSocketClients {
         heartbeatDueMs: monotonicNow() + limits.heartbeatIntervalMs,
       };
     });
+    const liftBound =
+      request.principal === undefined
+        ? boundUnfinishedMessage(webSocket, request.raw.socket, client.socket, limits.anonymousFrameBytesMax)
+        : undefined;
     this.#rounds.resume();
     const { session } = client;
     request.raw.socket.on("drain", () => session.flush(monotonicNow()));

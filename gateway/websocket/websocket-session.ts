@@ -62,6 +62,15 @@ export abstract class ClientSession {
     this.lastCommands.send();
   }
 
+  /** @throws Problem if a message is too large to be read */
+  protected checkSize({ byteLength }: Buffer): void {
+    const { frameBytesMax, anonymousFrameBytesMax } = this.services.limits;
+    if (byteLength > frameBytesMax) throw tooLarge(byteLength, frameBytesMax);
+    if (byteLength > anonymousFrameBytesMax && !this.login.isLoggedIn) {
+      throw tooLarge(byteLength, anonymousFrameBytesMax, " before the login");
+    }
+  }
+
   protected hasRoomFor(count: number): boolean {
     return this.inFlight + count <= this.services.limits.clientRequestsInFlightMax;
   }
@@ -124,6 +133,10 @@ export class WebSocketPrincipal {
     this.#timeout.unref();
   }
 
+  get isLoggedIn(): boolean {
+    return this.#principal !== undefined;
+  }
+
   /** @throws Problem before the login */
   get principal(): Principal {
     if (this.#principal === undefined) {
@@ -143,7 +156,15 @@ export class WebSocketPrincipal {
     const { key, timestamp, signature } = checkLogin(login);
     const parts = { method: "GET", path: this.#path };
     // Accepted once, like a write: a copy would open a session that lasts.
-    const principal = await this.#authenticator.check({ keyId: key, timestamp, signature }, parts, true);
+    const checked = this.#authenticator.check({ keyId: key, timestamp, signature }, parts, true);
+    // A large message behind the login must not meet the limit of an anonymous client.
+    const resume = this.#principal === undefined ? this.#socket.holdInput?.() : undefined;
+    let principal: Principal;
+    try {
+      principal = await checked;
+    } finally {
+      resume?.(); // Bytes arrive in a later tick.
+    }
     this.#authenticator.checkClient(principal, this.#request);
     const { keyId, principalId } = this.#principal ?? principal;
     if (keyId !== principal.keyId || principalId !== principal.principalId) {
@@ -179,6 +200,13 @@ export class WebSocketPrincipal {
       this.#socket.close(CloseCode.Unauthenticated, "KEY_CHANGED"),
     );
   }
+}
+
+export function tooLarge(bytes: number, bytesMax: number, when = ""): Problem {
+  return new Problem(
+    "BODY_TOO_LARGE",
+    `The frame has ${bytes} bytes; it takes at most ${bytesMax}${when}. Nothing was applied.`,
+  );
 }
 
 function checkLogin(login: unknown): Login {

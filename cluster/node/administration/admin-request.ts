@@ -1,3 +1,4 @@
+import { parseJson } from "@lockstep/domain/contract/wire/json/parse-json";
 import type { AdminRequest, MovedMember, NewMember, RetirementRequest } from "../../client/admin-messages.ts";
 import type { EffectFilter } from "../../effects/effect-listing.ts";
 import { MEMBER_NUMBER_MAX } from "../../members/member-id.ts";
@@ -9,7 +10,7 @@ const ADDRESS_LENGTH_MAX = 256;
 export function parseAdminRequest(json: string): AdminRequest | undefined {
   let value: unknown;
   try {
-    value = JSON.parse(json);
+    value = parseJson(json);
   } catch {
     return undefined; // The caller answers BAD_REQUEST.
   }

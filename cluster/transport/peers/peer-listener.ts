@@ -2,12 +2,14 @@ import { createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, type Server as TlsServer } from "node:tls";
 import type { PeerCertificates } from "./peer-certificates.ts";
 import type { PeerSocket } from "./peer-wire.ts";
-import { parseAddress } from "../tcp.ts";
+import { ListenerAdmission } from "@lockstep/domain/contract/values/listener-admission";
+import { openFilesMax, parseAddress } from "../tcp.ts";
 
 /** Longest TLS handshake. A connection that never finishes it has no connection object yet. */
 const HANDSHAKE_TIMEOUT_MS = 3_000;
 /** Most connections: members, and strangers until they have greeted. */
 const CONNECTIONS_MAX = 128;
+const STRANGERS_MAX = 64;
 
 /** Callbacks of a listener to its owner. */
 export interface PeerListenerOwner {
@@ -21,6 +23,10 @@ export class PeerListener {
   private readonly endpoint: { host: string; port: number };
   private readonly server: Server | TlsServer;
   private readonly sockets = new Set<Socket>();
+  private readonly admission = new ListenerAdmission(
+    CONNECTIONS_MAX,
+    Math.min(STRANGERS_MAX, Math.ceil(openFilesMax() / 16)),
+  );
 
   /** @throws RangeError when `listen` is no address */
   constructor(listen: string, certificates: PeerCertificates | undefined, owner: PeerListenerOwner) {
@@ -32,7 +38,7 @@ export class PeerListener {
     };
     if (certificates === undefined) {
       this.server = createServer(accept);
-      this.server.maxConnections = CONNECTIONS_MAX;
+      this.admission.guard(this.server);
       return;
     }
     const server = createTlsServer(
@@ -44,7 +50,7 @@ export class PeerListener {
       },
       accept,
     );
-    server.maxConnections = CONNECTIONS_MAX;
+    this.admission.guard(server);
     server.on("tlsClientError", (error, socket) => {
       owner.onStranger(`${socket.remoteAddress}:${socket.remotePort}`, error.message);
       socket.destroy();
@@ -70,6 +76,10 @@ export class PeerListener {
     const bound = this.server.address();
     if (bound === null || typeof bound === "string") return "";
     return bound.family === "IPv6" ? `[${bound.address}]:${bound.port}` : `${bound.address}:${bound.port}`;
+  }
+
+  authenticate(socket: PeerSocket): void {
+    this.admission.authenticate(socket);
   }
 
   /** Closes the port and every connection that came through it. */

@@ -43,7 +43,12 @@ export class PeerOutlet implements PeerStreamOwner {
   /** Number of the peer; 0 before it has greeted. */
   nodeId = 0;
 
-  constructor(host: PeerOutletHost, socket: PeerSocket, chunks: PeerChunks, queueBytesMax: number) {
+  constructor(
+    host: PeerOutletHost,
+    readonly socket: PeerSocket,
+    chunks: PeerChunks,
+    queueBytesMax: number,
+  ) {
     this.host = host;
     this.remote = `${socket.remoteAddress}:${socket.remotePort}`;
     this.outbox = new PeerOutbox(socket, chunks, queueBytesMax);

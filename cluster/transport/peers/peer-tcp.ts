@@ -45,9 +45,6 @@ import { parseAddress } from "../tcp.ts";
 /** Ticks that are counted at once while all peers are connected: only time-outs of half a second or more run then. */
 const TICKS_PER_REST = 4;
 
-/** Most connections without a greeting; further ones are cut at once. */
-const STRANGERS_MAX = 64;
-
 export interface TcpPeersOptions {
   readonly nodeId: number;
   readonly clusterId: number;
@@ -396,9 +393,7 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
   }
 
   onSocket(socket: PeerSocket): void {
-    let strangers = 0;
-    for (const { nodeId } of this.outlets) if (nodeId === 0) strangers++;
-    if (this.isAlone || strangers >= STRANGERS_MAX) socket.destroy();
+    if (this.isAlone) socket.destroy();
     else this.outlets.add(new PeerOutlet(this, socket, this.chunks, this.queueBytesMax));
   }
 
@@ -412,6 +407,7 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
     const version = acceptHello(this.greeting, hello);
     const peer = this.peers.get(hello.nodeId)!;
     this.remember(peer, hello, version);
+    this.port.authenticate?.(outlet.socket);
     const before = peer.outlet;
     peer.outlet = outlet;
     before?.drop("the peer reconnected");

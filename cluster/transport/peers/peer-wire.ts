@@ -36,6 +36,8 @@ export interface PeerPort {
   open(): Promise<void>;
   /** Address with the number that was taken; empty before `open`. */
   readonly address: string;
+  /** Notes that a member has greeted. Until then, a full port may close the connection for a newer one. */
+  authenticate?(socket: PeerSocket): void;
   /** Closes the port and every connection that came through it. */
   close(): Promise<void>;
 }

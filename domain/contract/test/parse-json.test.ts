@@ -1,5 +1,11 @@
-import { expect, test } from "vitest";
-import { parseJson, parseWithDecimals, writtenDecimal } from "../wire/json/parse-json.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import {
+  JSON_DEPTH_MAX,
+  JSON_VALUES_MAX,
+  parseJson,
+  parseWithDecimals,
+  writtenDecimal,
+} from "../wire/json/parse-json.ts";
 
 test.each([
   '{"a":1,"b":{"a":2,"c":[{"a":3},{"a":4}]},"d":"a:\\"b\\":"}',
@@ -29,9 +35,37 @@ test("a number with a point is a number, and its text is known", () => {
   expect(parseWithDecimals('{"a":45.00,"b":45}')).toEqual({ a: "45.00", b: 45 });
 });
 
-test("nesting may be deeper than the call stack", () => {
-  const text = "[".repeat(100_000) + "]".repeat(100_000);
-  expect(Array.isArray(parseJson(text))).toBe(true);
+const nested = (depth: number): string => "[".repeat(depth) + "]".repeat(depth);
+const zeros = (count: number): string => JSON.stringify(Array.from({ length: count }, () => 0));
+
+test("text at the limits is read, and brackets and commas in strings do not count", () => {
+  const quoted = JSON.stringify(['"\\', "[{,.".repeat(JSON_VALUES_MAX)]);
+  for (const text of [nested(JSON_DEPTH_MAX), zeros(JSON_VALUES_MAX), quoted]) {
+    expect(parseJson(text)).toEqual(JSON.parse(text));
+  }
+});
+
+test.each([
+  ["too deep", nested(JSON_DEPTH_MAX + 1), "nested more than 64 levels"],
+  ["too deep and unfinished", '{"a":'.repeat(JSON_DEPTH_MAX + 1), "nested more than 64 levels"],
+  ["too wide", zeros(JSON_VALUES_MAX + 1), "more than 65536 values"],
+  ["only points", ".".repeat(JSON_VALUES_MAX + 1), "more than 65536 values"],
+])("text that is %s is refused before it is parsed", (_name, text, cause) => {
+  const parse = vi.spyOn(JSON, "parse");
+  onTestFinished(() => parse.mockRestore());
+  expect(() => parseJson(text)).toThrow(cause);
+  expect(parse).not.toHaveBeenCalled();
+});
+
+test("a number with a point keeps its sign and exponent as written, also in a list", () => {
+  expect(parseWithDecimals('[-1.50E+3,true,2.5e-1,1e3,"4.0"]')).toEqual([
+    "-1.50E+3",
+    true,
+    "2.5e-1",
+    1000,
+    "4.0",
+  ]);
+  expect(writtenDecimal(parseJson("[1,2.50]") as object, "1")).toBe("2.50");
 });
 
 test.each([

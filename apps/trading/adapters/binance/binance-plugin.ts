@@ -41,6 +41,8 @@ declare module "fastify" {
 
 const KEY_HEADER = "x-mbx-apikey";
 const TIME_UNIT_HEADER = "x-mbx-time-unit";
+/** The signature is one of the parameters, so a form is read before its sender is known. A URL has the same limit. */
+const FORM_BYTES_MAX = 16_384;
 /** Hides a route from `/docs`, which lists only the exchange's own API. */
 const UNLISTED: object = { hide: true };
 
@@ -85,6 +87,7 @@ function addRoute(
     method,
     url: `/${path}`,
     schema: UNLISTED,
+    bodyLimit: FORM_BYTES_MAX,
     config: { access: access === "public" ? "public" : "caller", authenticate, isWrite },
     handler: async (request, reply) => {
       const { principal, signedForm } = request;

@@ -24,7 +24,7 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
 ) => {
   const { authenticator, log: logger } = app;
   const { limits } = exchange.cluster;
-  const clients = new ClientSockets<{ readonly socket: ClientSocket; readonly session: Session }>(limits);
+  const clients = new ClientSockets<Client>(limits);
   const pace = setInterval(() => {
     for (const { socket } of clients) socket.checkPace(performance.now());
   }, PACE_INTERVAL_MS).unref();
@@ -32,7 +32,8 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
     options: {
       // The gateway's own WebSockets listen to the server and pass every upgrade to the router.
       server: new http.Server(),
-      maxPayload: limits.frameBytesMax,
+      // Streams have no login, and a request of the WebSocket API carries its own signature.
+      maxPayload: Math.min(limits.frameBytesMax, limits.anonymousFrameBytesMax),
       perMessageDeflate: false,
     },
     errorHandler: () => undefined, // `ws` has already sent a close frame with the reason.
@@ -48,7 +49,7 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
     const answer = toBinanceError(error, logger);
     reply.code(answer.status).send(answer.body());
   });
-  const addRoute = (url: string, open: (socket: ClientSocket, request: FastifyRequest) => Session): void => {
+  const addRoute = (url: string, open: OpenSession): void => {
     app.route({
       method: "GET",
       url,
@@ -57,10 +58,12 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
       preValidation: (request, _reply, done) =>
         done(clients.hasRoomFor(request) ? timeUnitRefusal(request) : FULL),
       handler: (webSocket, request) => {
-        const { session } = clients.add(webSocket, request, (socket) => ({
+        const client: Client = clients.add(webSocket, request, (socket) => ({
           socket,
-          session: open(socket, request),
+          // Beyond its principal's share, the connection stays anonymous.
+          session: open(socket, request, (principalId) => void clients.assign(client, principalId)),
         }));
+        const { session } = client;
         webSocket.on("message", (data) => session.onMessage((data as Buffer).toString()));
         webSocket.on("close", () => session.onClose());
       },
@@ -92,7 +95,7 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
   addStreamRoute("/stream", inQuery, true);
   addStreamRoute("/stream/ws/*", inPath);
 
-  addRoute("/ws-api/v3", (socket, { ip, raw, query }) => {
+  addRoute("/ws-api/v3", (socket, { ip, raw, query }, onAuthenticated) => {
     const send = (message: object): void => socket.sendText(JSON.stringify(message));
     const returnRateLimits = !/^false$/i.test(
       String((query as { returnRateLimits?: unknown }).returnRateLimits),
@@ -104,9 +107,21 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
       logger,
       client: { ip, raw },
       returnRateLimits,
+      onAuthenticated,
     });
   });
 };
+
+interface Client {
+  readonly socket: ClientSocket;
+  readonly session: Session;
+}
+
+type OpenSession = (
+  socket: ClientSocket,
+  request: FastifyRequest,
+  onAuthenticated: (principalId: number) => void,
+) => Session;
 
 /** A connection for market data or requests. */
 interface Session {

@@ -2,7 +2,9 @@ import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import { createServer as createTlsServer } from "node:tls";
+import { ListenerAdmission } from "@lockstep/domain/contract/values/listener-admission";
 import type { OpenLink } from "@lockstep/gateway/client/requests/connection";
+import { defaultLimits } from "@lockstep/gateway/limits";
 import { Connection } from "./session/connection.ts";
 
 export interface AcceptorOptions {
@@ -30,7 +32,8 @@ export interface AcceptorLogger {
 }
 
 export const COMP_ID = "LOCKSTEP";
-const CONNECTIONS_MAX = 1_000;
+/** A quarter of the HTTP port's connections is an eighth of the open file limit. */
+const CONNECTIONS_MAX = Math.min(1_000, Math.ceil(defaultLimits.connectionsMax / 4));
 
 /** Listens for FIX clients. Each gets a link of its own to a node, with its own key. */
 export class Acceptor {
@@ -46,8 +49,10 @@ export class Acceptor {
 
   static async open({ host, port, compId = COMP_ID, tls, ...shared }: AcceptorOptions): Promise<Acceptor> {
     const connections = new Set<Connection>();
+    const admission = new ListenerAdmission(CONNECTIONS_MAX);
     const accept = (socket: Socket): void => {
-      const connection = new Connection({ ...shared, socket, compId });
+      const onLogon = (): void => admission.authenticate(socket);
+      const connection = new Connection({ ...shared, socket, compId, onLogon });
       connections.add(connection);
       socket.once("close", () => connections.delete(connection));
     };
@@ -58,7 +63,7 @@ export class Acceptor {
             { cert: readFileSync(join(tls, "certificate.pem")), key: readFileSync(join(tls, "key.pem")) },
             accept,
           );
-    server.maxConnections = CONNECTIONS_MAX;
+    admission.guard(server);
     await new Promise<void>((resolve, reject) => {
       server.once("error", reject);
       server.listen(port, host, resolve);

@@ -1,31 +1,41 @@
+/** Deepest nesting of arrays and objects. The contracts' messages have less than ten levels. */
+export const JSON_DEPTH_MAX = 64;
+/** Most array elements and object members in one text: one for each byte of the largest command. */
+export const JSON_VALUES_MAX = 65_536;
+
 /**
- * Reads JSON like `JSON.parse`, and refuses an object that has a member twice, of which `JSON.parse` silently
- * keeps the last. Every request passes here, so the function only counts members, and compares names if some
- * are missing.
+ * Reads JSON from outside. Unlike `JSON.parse`, it refuses an object that has a member twice, and text that is too deep or has
+ * too many values: 13 MB of brackets become a gigabyte of arrays. One scan finds that out before anything is allocated.
  *
  * @throws SyntaxError that also names syntax which other languages have and JSON lacks
  */
 export function parseJson(text: string): unknown {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch (error) {
-    const found = foreignIn(text);
-    throw found === undefined ? error : new SyntaxError(`${found} (${(error as Error).message})`);
-  }
-  const members = membersOf(value);
-  if (colonsAnywhereIn(text) === members || colonsIn(text) === members) {
-    if (DECIMAL.test(text)) noteDecimals(value, withDecimalsAsText(text));
-    return value;
-  }
-  const name = JSON.stringify(repeatedName(text).slice(0, SHOWN_MAX));
-  throw new SyntaxError(`member ${name} appears twice in one object`);
+  const outline = outlineOf(text, JSON_VALUES_MAX);
+  const value = parseOutlined(text, outline);
+  if (outline.decimals !== undefined) noteDecimals(value, withDecimalsAsText(text, outline.decimals));
+  return value;
 }
 
-/** Reads JSON like `parseJson`, and returns numbers with a point as text: `45.00` stays `45.00`. */
+/** Reads a JSON object from outside. @returns undefined for any other text; the caller's refusal shows the expected form */
+export function parseJsonObject(text: string): Readonly<Record<string, unknown>> | undefined {
+  try {
+    const value = parseJson(text);
+    const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
+    return isObject ? (value as Record<string, unknown>) : undefined;
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Reads the user's own JSON like `parseJson`, with any number of values, and returns numbers with a point as text: `45.00`
+ * stays `45.00`.
+ */
 export function parseWithDecimals(text: string): unknown {
-  const value = parseJson(text);
-  return DECIMAL.test(text) ? withDecimalsAsText(text) : value;
+  const outline = outlineOf(text, Infinity);
+  const value = parseOutlined(text, outline);
+  return outline.decimals === undefined ? value : withDecimalsAsText(text, outline.decimals);
 }
 
 /**
@@ -45,15 +55,72 @@ export function keepDecimals(from: object, to: object): void {
 }
 
 const decimals = new WeakMap<object, Map<string, string>>();
-/** Matches a number with a point, probably outside of a string: most requests have none. */
-const DECIMAL = /[\s:,[]-?\d+\.\d/;
 
-function withDecimalsAsText(text: string): unknown {
-  // The pattern finds every string and number whole, so that each character is scanned once.
-  const marked = text.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?/gs, (found) =>
-    found.startsWith('"') || !found.includes(".") ? found : `"${found}"`,
-  );
-  return JSON.parse(marked);
+/** What a text has outside of its strings, if it is well-formed. */
+interface Outline {
+  /** Members of all objects. */
+  readonly members: number;
+  /** Places of the decimal points; undefined if there is none, as in most requests. */
+  readonly decimals: readonly number[] | undefined;
+}
+
+/** Scans a text that may be malformed. Every request passes here. @throws SyntaxError beyond a limit */
+function outlineOf(text: string, valuesMax: number): Outline {
+  let depth = 0;
+  let values = 0;
+  let members = 0;
+  let points: number[] | undefined;
+  for (let at = 0; at < text.length; at++) {
+    const code = text.charCodeAt(at);
+    if (code === QUOTE) at = endOfString(text, at);
+    else if (code === COLON) members++;
+    else if (code === CLOSING_BRACE || code === CLOSING_BRACKET) depth--;
+    else if (code === POINT) {
+      if ((points ??= []).push(at) > valuesMax) throw tooMany(valuesMax);
+    } else if (code === COMMA || code === OPENING_BRACE || code === OPENING_BRACKET) {
+      if (++values > valuesMax) throw tooMany(valuesMax);
+      if (code !== COMMA && ++depth > JSON_DEPTH_MAX) {
+        throw new SyntaxError(`it is nested more than ${JSON_DEPTH_MAX} levels deep`);
+      }
+    }
+  }
+  return { members, decimals: points };
+}
+
+function tooMany(valuesMax: number): SyntaxError {
+  return new SyntaxError(`it has more than ${valuesMax} values`);
+}
+
+/** `JSON.parse` silently keeps the last of two equal members. Their names are compared only if some are missing. */
+function parseOutlined(text: string, { members }: Outline): unknown {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch (error) {
+    const found = foreignIn(text.slice(0, EXPLAINED_LENGTH_MAX));
+    throw found === undefined ? error : new SyntaxError(`${found} (${(error as Error).message})`);
+  }
+  if (membersOf(value) === members) return value;
+  const name = JSON.stringify(repeatedName(text).slice(0, SHOWN_MAX));
+  throw new SyntaxError(`member ${name} appears twice in one object`);
+}
+
+/** @param points places of the decimal points in well-formed JSON */
+function withDecimalsAsText(text: string, points: readonly number[]): unknown {
+  let [marked, end] = ["", 0];
+  for (const point of points) {
+    let begin = point;
+    while (isOfNumber(text.charCodeAt(begin - 1))) begin--;
+    marked += text.slice(end, begin);
+    for (end = point + 1; isOfNumber(text.charCodeAt(end));) end++;
+    marked += `"${text.slice(begin, end)}"`;
+  }
+  return JSON.parse(marked + text.slice(end));
+}
+
+/** True for a digit, a sign, `e` and `E`. */
+function isOfNumber(code: number): boolean {
+  return (code >= 0x30 && code <= 0x39) || code === 0x2d || code === 0x2b || code === 0x65 || code === 0x45;
 }
 
 /**
@@ -65,17 +132,21 @@ function noteDecimals(value: unknown, marked: unknown): void {
   while (waiting.length > 0) {
     const [holder, alike] = waiting.pop() as [object, object];
     if (typeof holder !== "object" || holder === null) continue;
-    for (const [name, text] of Object.entries(alike)) {
+    let written: Map<string, string> | undefined;
+    for (const name of Array.isArray(alike) ? alike.keys() : Object.keys(alike)) {
       const part = (holder as Readonly<Record<string, unknown>>)[name];
+      const text = (alike as Readonly<Record<string, unknown>>)[name];
       if (typeof part === "object") waiting.push([part, text]);
       if (typeof part !== "number" || typeof text !== "string") continue;
-      const written = decimals.get(holder) ?? new Map<string, string>();
-      decimals.set(holder, written.set(name, text));
+      (written ??= new Map()).set(String(name), text);
     }
+    if (written !== undefined) decimals.set(holder, written);
   }
 }
 
 const SHOWN_MAX = 60;
+/** Part of a malformed text that is searched for foreign syntax. */
+const EXPLAINED_LENGTH_MAX = 65_536;
 
 /**
  * Syntax of JavaScript, Python, settings files and word processors that JSON lacks, by its look outside of
@@ -108,31 +179,7 @@ function foreignIn(text: string): string | undefined {
   return found.sort((one, other) => one.at - other.at)[0]?.what;
 }
 
-/** Counts all colons, also those in strings. This is much faster, and most requests have none in strings. */
-function colonsAnywhereIn(text: string): number {
-  let count = 0;
-  for (let at = text.indexOf(":"); at >= 0; at = text.indexOf(":", at + 1)) count++;
-  return count;
-}
-
-/**
- * Counts the colons outside of strings: one for each member.
- * @param text well-formed JSON
- */
-function colonsIn(text: string): number {
-  let count = 0;
-  for (let at = 0; at < text.length; at++) {
-    const code = text.charCodeAt(at);
-    if (code === COLON) count++;
-    else if (code === QUOTE) at = endOfString(text, at);
-  }
-  return count;
-}
-
-/**
- * Counts the members of all nested objects. Not recursive, because JSON may be nested deeper than the call
- * stack.
- */
+/** Counts the members of all nested objects. */
 function membersOf(value: unknown): number {
   let count = 0;
   const waiting = [value];
@@ -172,6 +219,9 @@ function repeatedName(text: string): string {
  * none
  */
 function endOfString(text: string, at: number): number {
+  const quote = text.indexOf('"', at + 1);
+  if (quote < 0) return text.length;
+  if (text.charCodeAt(quote - 1) !== BACKSLASH) return quote;
   let end = at + 1;
   for (; end < text.length && text.charCodeAt(end) !== QUOTE; end++) {
     if (text.charCodeAt(end) === BACKSLASH) end++;
@@ -180,5 +230,11 @@ function endOfString(text: string, at: number): number {
 }
 
 const QUOTE = 0x22;
+const COMMA = 0x2c;
+const POINT = 0x2e;
 const COLON = 0x3a;
+const OPENING_BRACKET = 0x5b;
+const CLOSING_BRACKET = 0x5d;
+const OPENING_BRACE = 0x7b;
+const CLOSING_BRACE = 0x7d;
 const BACKSLASH = 0x5c;

@@ -31,6 +31,10 @@ const PARSER_OPTIONS: X2jOptions = {
   htmlEntities: true, // For references to characters by number.
 };
 
+const DEPTH_MAX = 64;
+/** Elements and attributes. Those of a statement take 20 bytes or more on average, and a file has at most 20 MB. */
+const NODES_MAX = 1_000_000;
+
 /** Message and list of entries in each format. */
 const MESSAGES = [
   ["camt.052", "BkToCstmrAcctRpt", "Rpt"],
@@ -52,6 +56,7 @@ interface Booking {
 
 /** Reads an ISO 20022 account report, statement or notification. @throws BankFileError */
 export function rowsInCamt(text: string): Rows {
+  checkOutline(text);
   const fault = XMLValidator.validate(text.trimStart());
   if (fault !== true) throw new BankFileError(`This is not a complete XML file: ${fault.err.msg}`);
   const documents = at(new XMLParser(PARSER_OPTIONS).parse(text) as Node, "Document");
@@ -70,6 +75,22 @@ export function rowsInCamt(text: string): Rows {
       linesOf({ entry, number, statement, ownAccount: accounts[statement]!.name }),
     );
   return { lines, skipped: [], accounts };
+}
+
+/** Refuses XML whose tree would not fit in memory, before it is parsed. @throws BankFileError */
+function checkOutline(text: string): void {
+  let [depth, nodes] = [0, 0];
+  for (const [mark] of text.matchAll(/<[/?!]?|\/>|=\s*["']/g)) {
+    if (mark === "<") depth++;
+    if (mark === "</" || mark === "/>") depth--;
+    else nodes++;
+    if (depth > DEPTH_MAX) {
+      throw new BankFileError(`This XML file is nested more than ${DEPTH_MAX} levels deep.`);
+    }
+    if (nodes > NODES_MAX) {
+      throw new BankFileError(`This XML file has more than ${NODES_MAX} elements. Upload a shorter period.`);
+    }
+  }
 }
 
 export const linesInCamt = (text: string): StatementLine[] => [...rowsInCamt(text).lines];

@@ -28,12 +28,15 @@ export function staffPages(app: FastifyInstance): (access: Requirement) => objec
     const key = { [KEY_HEADER]: password === "" ? WELL_KNOWN_KEY : password };
     return app.authenticator.authenticate(key, { method, path }, false);
   });
-  const authenticate: AuthenticationHook = (request, reply, done) => {
-    const { headers } = request;
-    const hasCredential = hasKeyHeader(headers) || app.browserSessions?.idOf(request) !== undefined;
-    const hasPassword = headers[KEY_HEADER] === undefined && /^Basic /i.test(headers.authorization ?? "");
-    (hasCredential && !hasPassword ? app.authenticate : withPassword)(request, reply, done);
-  };
+  const orPassword =
+    (check: AuthenticationHook): AuthenticationHook =>
+    (request, reply, done) => {
+      const { headers } = request;
+      const hasCredential = hasKeyHeader(headers) || app.browserSessions?.idOf(request) !== undefined;
+      const hasPassword = headers[KEY_HEADER] === undefined && /^Basic /i.test(headers.authorization ?? "");
+      (hasCredential && !hasPassword ? check : withPassword)(request, reply, done);
+    };
+  const [authenticate, checkKey] = [orPassword(app.authenticate), orPassword(app.checkKey)];
   app.addHook("onSend", async ({ headers }, reply) => {
     // A screen of the web UI signs each request, so it follows a redirect itself, and needs no password.
     const isOfScreen = headers["x-staff-screen"] !== undefined;
@@ -44,7 +47,7 @@ export function staffPages(app: FastifyInstance): (access: Requirement) => objec
   });
   return (access) => {
     const { config, schema } = unlistedRoute(access);
-    return { schema, config: { ...config, authenticate } };
+    return { schema, config: { ...config, authenticate, checkKey } };
   };
 }
 

@@ -11,7 +11,7 @@ import { withImpliedFeatures } from "../../node-features.ts";
 import { notationOf } from "../notation/notation.ts";
 import type { FromGateway, GatewaySettings, GuardAnswers, ToGateways } from "./messages.ts";
 import { NodePort } from "./node-port.ts";
-import { passToNode } from "./passed-requests.ts";
+import { passToNode, PROCESS_CONNECTIONS_MAX } from "./passed-requests.ts";
 import { SharedGuard } from "./shared-guard.ts";
 import { RELEASE } from "../release.ts";
 
@@ -27,6 +27,7 @@ const guard = new SharedGuard(send);
 let port: NodePort | undefined;
 let nodeStatus: ClusterStatus;
 let gateway: Gateway | undefined;
+let onLogin: ReturnType<typeof passToNode> | undefined;
 let logFile: LogFile | undefined;
 /** Servers at further addresses of the host. */
 const otherServers: Server[] = [];
@@ -58,13 +59,17 @@ async function open(settings: GatewaySettings): Promise<void> {
     forms: notationOf(whole.units),
     feed: feedOf(whole),
     documentation: false,
-    ...(settings.rateLimit === undefined ? {} : { limits: { requestsPerSecondMax: settings.rateLimit } }),
+    limits: {
+      connectionsMax: PROCESS_CONNECTIONS_MAX,
+      ...(settings.rateLimit === undefined ? {} : { requestsPerSecondMax: settings.rateLimit }),
+    },
   });
   const { app } = gateway;
-  passToNode(
+  onLogin = passToNode(
     app.server,
     new Set([...app.cluster.catalog.requests.map(({ url }) => url), "/v1/ws"]),
     settings,
+    app.connections,
   );
   setInterval(() => void app.metrics.counts().then((counts) => send({ kind: "counts", counts })), COUNTS_MS);
   send({ kind: "listening", url: await listen(gateway, settings) });
@@ -104,6 +109,8 @@ process.on("message", (message: ToGateways | GuardAnswers) => {
       return;
     case "answers":
       return guard.settle(message.answers);
+    case "login":
+      return onLogin?.(message.port, message.principalId);
     case "reopen log":
       return logFile?.reopen();
     case "stop accepting":

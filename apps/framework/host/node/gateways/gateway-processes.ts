@@ -76,7 +76,9 @@ export class GatewayProcesses {
    */
   async open(gateway: Gateway, settings: Omit<GatewaySettings, "nodePort" | "passKey">): Promise<string> {
     const passKey = randomBytes(16).toString("hex");
-    const { server, metrics } = gateway.app;
+    const { server, metrics, connections } = gateway.app;
+    connections.onLogin = ({ remotePort: port = 0 }, principalId) =>
+      this.#post({ kind: "login", port, principalId });
     trustPassedOnly(server, passKey);
     metrics.addCountsOf(() => this.#count());
     const nodePort = Number(new URL(await gateway.listen({ host: LOOPBACK, port: 0 })).port);

@@ -35,6 +35,8 @@ export interface GatewaySettings extends Pick<
 export type ToGateways =
   | { readonly kind: "open"; readonly settings: GatewaySettings; readonly status: ClusterStatus }
   | { readonly kind: "status"; readonly status: ClusterStatus }
+  /** The client of a WebSocket that was passed on from this port of the loopback address has proven its key. */
+  | { readonly kind: "login"; readonly port: number; readonly principalId: number }
   | { readonly kind: "reopen log" }
   | { readonly kind: "stop accepting" }
   | { readonly kind: "stop" };

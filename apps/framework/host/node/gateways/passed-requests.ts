@@ -1,11 +1,20 @@
 import type { Agent, IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from "node:http";
 import { connect, type Socket } from "node:net";
 import { pipeline } from "node:stream";
+import { openFilesMax } from "@lockstep/cluster/transport/tcp";
+import type { Connections } from "@lockstep/gateway/http/connections";
+import { defaultLimits } from "@lockstep/gateway/limits";
 import { http } from "@lockstep/gateway/http/node-http";
 import proxyAddr from "@fastify/proxy-addr";
 import { isProxied, markDirect } from "@lockstep/gateway/http/proxied-request";
 import { Problem, PROBLEM_MEDIA_TYPE } from "@lockstep/gateway/problem";
 import type { GatewaySettings } from "./messages.ts";
+
+/** Connections of a gateway process. One that is passed on takes two files, so they get two fifths of the file limit. */
+export const PROCESS_CONNECTIONS_MAX: number = Math.min(
+  defaultLimits.connectionsMax,
+  Math.floor(openFilesMax() * 0.4),
+);
 
 /** Header by which a node knows requests that its gateway processes pass on. */
 const PASS_HEADER = "x-lockstep-passed";
@@ -23,21 +32,48 @@ interface Place extends Settings {
   readonly isTrusted: (address: string, hop: number) => boolean;
 }
 
-/** Lets the node's own gateway answer all requests for other paths than these. */
-export function passToNode(server: Server, ownPaths: ReadonlySet<string>, settings: Settings): void {
+/**
+ * Lets the node's own gateway answer all requests for other paths than these.
+ *
+ * @returns a function for the node's news that the client of a passed WebSocket has proven its key
+ */
+export function passToNode(
+  server: Server,
+  ownPaths: ReadonlySet<string>,
+  settings: Settings,
+  connections?: Connections,
+): (port: number, principalId: number) => void {
   const place = { ...settings, isTrusted: proxyAddr.compile([...(settings.trustProxy ?? [])]) };
-  const agent = new http.Agent({ keepAlive: true });
+  const agent = new http.Agent({
+    keepAlive: true,
+    maxFreeSockets: Math.min(256, PROCESS_CONNECTIONS_MAX >> 3),
+  });
+  /** Clients of passed WebSockets, by the port from which this process has connected to the node for them. */
+  const upgraded = new Map<number, Socket>();
   const isOwn = ({ url = "" }: IncomingMessage): boolean => ownPaths.has(url.split("?", 1)[0]!);
+  const note = (message: IncomingMessage): void =>
+    connections?.noteRequest(message.socket, proxyAddr(message, place.isTrusted));
   const requests = taken(server, "request");
   server.on("request", (message, response) => {
-    if (isOwn(message)) requests(message, response);
-    else passRequest(message, response, place, agent);
+    if (isOwn(message)) return requests(message, response);
+    note(message);
+    passRequest(message, response, place, agent);
   });
   const upgrades = taken(server, "upgrade");
   server.on("upgrade", (message: IncomingMessage, socket: Socket, head: Buffer) => {
-    if (isOwn(message)) upgrades(message, socket, head);
-    else passUpgrade(message, socket, head, place);
+    if (isOwn(message)) return upgrades(message, socket, head);
+    note(message);
+    const node = passUpgrade(message, socket, head, place);
+    node.once("connect", () => {
+      const port = node.localPort!;
+      upgraded.set(port, socket);
+      node.once("close", () => upgraded.get(port) === socket && upgraded.delete(port));
+    });
   });
+  return (port, principalId) => {
+    const socket = upgraded.get(port);
+    if (socket !== undefined) connections?.identify(socket, principalId);
+  };
 }
 
 /** Takes the server's listeners away. @returns a function that calls them */
@@ -77,7 +113,7 @@ function passRequest(message: IncomingMessage, response: ServerResponse, place: 
   });
   passed.on("response", (answer) => {
     response.writeHead(answer.statusCode!, answer.statusMessage, withoutConnection(answer.rawHeaders));
-    pipeline(answer, response, () => {});
+    pipeline(answer, response, () => {}); // A failure closes the client's connection.
   });
   passed.on("error", (error: NodeJS.ErrnoException) => {
     if (response.headersSent || error.code !== "ECONNREFUSED") return void response.destroy();
@@ -85,18 +121,19 @@ function passRequest(message: IncomingMessage, response: ServerResponse, place: 
     response.end(JSON.stringify(CLOSED.body()));
   });
   response.once("close", () => passed.destroy());
-  pipeline(message, passed, () => {});
+  pipeline(message, passed, () => {}); // The listener above answers a failure.
 }
 
-/** Joins the client's socket with one to the node, which answers the upgrade. */
-function passUpgrade(message: IncomingMessage, socket: Socket, head: Buffer, place: Place): void {
+/** Joins the client's socket with one to the node, which answers the upgrade. @returns the latter */
+function passUpgrade(message: IncomingMessage, socket: Socket, head: Buffer, place: Place): Socket {
   const node = connect(place.nodePort, HOST);
   const lines = Object.entries(passedHeaders(message, place)).flatMap(([name, value]) =>
     [value ?? []].flat().map((each) => `${name}: ${each}`),
   );
   node.write([`${message.method} ${message.url} HTTP/1.1`, ...lines, "", ""].join("\r\n"), "latin1");
   node.write(head);
-  pipeline(socket, node, socket, () => {});
+  pipeline(socket, node, socket, () => {}); // A failure closes both sockets, which is all that either side can be told.
+  return node;
 }
 
 function passedHeaders(message: IncomingMessage, { isTrusted, passKey }: Place): IncomingHttpHeaders {

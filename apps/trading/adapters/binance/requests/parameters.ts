@@ -1,4 +1,4 @@
-import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
+import { parseJson, parseJsonObject } from "@lockstep/domain/contract/wire/json/parse-json";
 import { BinanceError, illegal, missing } from "./binance-error.ts";
 
 /** Greater times are not in milliseconds: this is the year 5138. */
@@ -84,7 +84,7 @@ export class Parameters {
     const value = this.text(name);
     if (value === undefined) return undefined;
     try {
-      const list: unknown = JSON.parse(value);
+      const list = parseJson(value);
       if (Array.isArray(list) && list.every((each) => typeof each === "string")) return list;
     } catch {
       // The error below shows the expected form.
@@ -96,7 +96,7 @@ export class Parameters {
   object(name: string): Readonly<Record<string, unknown>> | undefined {
     const value = this.text(name);
     if (value === undefined) return undefined;
-    const object = parsedObject(value);
+    const object = parseJsonObject(value);
     if (object === undefined) throw illegal(this.nameOf(name), '{"name":"value"}');
     return object;
   }

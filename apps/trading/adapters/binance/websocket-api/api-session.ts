@@ -25,6 +25,8 @@ export interface ApiSessionOptions {
   readonly client: Pick<FastifyRequest, "ip" | "raw">;
   /** Default of the request's parameter: answers include the used part of the limits. */
   readonly returnRateLimits: boolean;
+  /** Called for each request that has proven its key. */
+  readonly onAuthenticated?: (principalId: number) => void;
 }
 
 interface OpenUserStream {
@@ -156,6 +158,7 @@ export class ApiSession {
   async #check(parameters: SignedParameters, isWrite: boolean): Promise<Principal> {
     const principal = await this.#options.authenticator.checkText(parameters.proof(), isWrite);
     this.#options.authenticator.checkClient(principal, this.#options.client);
+    this.#options.onAuthenticated?.(principal.principalId);
     return principal;
   }
 

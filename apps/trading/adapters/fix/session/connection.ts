@@ -25,9 +25,13 @@ interface ConnectionOptions extends Pick<
 > {
   readonly socket: Socket;
   readonly compId: string;
+  /** Called when the client has proven its key. */
+  readonly onLogon?: () => void;
 }
 
 const LOGON_MS_MAX = 10_000;
+/** Bytes that a client may send before its first Logon has succeeded. One with an RSA signature has about 900. */
+const ANONYMOUS_BYTES_MAX = 8_192;
 /** Time in which a client closes its side of the connection after the Logout. */
 const CLOSE_MS_MAX = 2_000;
 /** Bytes that a client has not read, above which its connection is closed. It gets the messages after its next Logon. */
@@ -42,6 +46,8 @@ export class Connection {
   readonly #closed: Promise<void>;
   #client: LockstepClient | undefined;
   #session: FixSession | undefined;
+  /** Bytes received so far; undefined after the first Logon. */
+  #anonymousBytes: number | undefined = 0;
   readonly #warnUnsaved = (error: unknown): void =>
     this.#options.logger.warn({ err: error }, "the last numbers of a FIX session were not saved");
 
@@ -66,6 +72,9 @@ export class Connection {
   }
 
   #receive(bytes: Buffer): void {
+    if (this.#anonymousBytes !== undefined && (this.#anonymousBytes += bytes.length) > ANONYMOUS_BYTES_MAX) {
+      return this.#drop(`more than ${ANONYMOUS_BYTES_MAX} bytes arrived before a Logon succeeded`);
+    }
     // An engine answers the Logout of a refusal.
     const isRefused = this.#session === undefined && this.#options.socket.writableEnded;
     const nowMs = Date.now();
@@ -108,6 +117,8 @@ export class Connection {
       const session = await this.#open(message);
       clearTimeout(this.#deadline);
       this.#session = session;
+      this.#anonymousBytes = undefined;
+      this.#options.onLogon?.();
       if (socket.destroyed) return await this.#close();
       session.begin();
       logger.info({ client: message.get(Tag.SenderCompID), address }, "FIX client logged on");
