@@ -29,7 +29,7 @@ export function openLogFile(path: string): LogFile {
  */
 function openOutput(dest: string | number): LogFile {
   const output = pino.destination({ dest, append: true, sync: true, maxLength: WAITING_CHARACTERS_MAX });
-  output.on("error", () => {});
+  output.on("error", () => {}); // The log is where an error would be reported.
   return output;
 }
 

@@ -60,7 +60,7 @@ async function claimBlock(): Promise<number> {
 function listenOn(port: number): Promise<Server | undefined> {
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy());
-    server.once("error", () => resolve(undefined));
+    server.once("error", () => resolve(undefined)); // The caller tries other ports.
     server.listen(port, "127.0.0.1", () => resolve(server));
   });
 }

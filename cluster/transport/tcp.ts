@@ -192,7 +192,7 @@ export function isAddress(address: string): boolean {
     parseAddress(address);
     return true;
   } catch {
-    return false;
+    return false; // Parsing is the test.
   }
 }
 

@@ -48,7 +48,7 @@ export class FeedSubscriptions {
       }
       return { carryOut: (id: RequestId) => this.#subscribe(id, channel, sources) };
     });
-    this.#turn = Promise.allSettled([checked]);
+    this.#turn = Promise.allSettled([checked]); // The caller gets the error.
     return checked;
   }
 

@@ -94,6 +94,7 @@ export class NodePort extends ClusterClient implements Partial<PastEvents> {
     tag: number,
   ): Promise<void> {
     const asked = forwardQuery(this.#nodeUrl, this.#secret, caller, message, options);
+    // The client gets TIMED_OUT and repeats the query. A node that has ended also ends this gateway.
     const answer = await asked.catch(() => undefined);
     if (answer === undefined) listener.onAnswer(tag, Outcome.Unknown, NOTHING, 0);
     else listener.onAnswer(tag, answer.outcome, answer.bytes, answer.position);

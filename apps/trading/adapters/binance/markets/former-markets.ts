@@ -29,6 +29,7 @@ export class FormerMarkets {
     if (market === undefined) {
       market = this.#read(added);
       this.#found.set(added.marketId, market);
+      // The caller gets the error, and the next one reads again.
       market.catch(() => this.#found.delete(added.marketId));
     }
     return market;

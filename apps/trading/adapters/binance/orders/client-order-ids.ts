@@ -160,7 +160,7 @@ export class ClientOrderIds {
       const { body } = await this.#cluster.query(ANONYMOUS, "exchange.trades", query);
       return (body as unknown as exchangeHistory.TradeList).trades[0]?.position ?? 0;
     } catch {
-      return 0; // This node keeps no history.
+      return 0; // The position only shortens the search: without an answer of the history, it begins at the start.
     }
   }
 

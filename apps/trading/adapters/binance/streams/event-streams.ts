@@ -1,4 +1,5 @@
 import type { exchange as contract } from "@lockstep/trading/client";
+import { RETRY_MS } from "@lockstep/gateway/feed/feed";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import { aggregateBody, isOneTaker } from "../markets/trades.ts";
 import { toMs } from "../orders/order-form.ts";
@@ -44,6 +45,8 @@ export function aggregateStream({ exchange, symbol, market, from, send }: Stream
 export function bookTickerStream({ exchange, symbol, market, send }: StreamOptions): StreamSource {
   const { marketId } = market;
   let state: { readonly u: number } | undefined;
+  let retry: NodeJS.Timeout | undefined;
+  let isClosed = false;
   const tell = (top: contract.TopOfBookState): void => {
     // Image and changes arrive on different ways.
     if (state !== undefined && top.sequence <= state.u) return;
@@ -59,7 +62,13 @@ export function bookTickerStream({ exchange, symbol, market, send }: StreamOptio
     send(best);
   };
   const readImage = (): void => {
-    exchange.query(ANONYMOUS, "exchange.top-of-book", { marketId }).then(tell, () => undefined);
+    clearTimeout(retry);
+    if (isClosed) return;
+    exchange.query(ANONYMOUS, "exchange.top-of-book", { marketId }).then(tell, () => {
+      // As during an election. A quiet market may have no change that would bring its prices. A delisting closes the stream.
+      clearTimeout(retry);
+      retry = setTimeout(readImage, RETRY_MS).unref();
+    });
   };
   const onEvent = ({ body }: EventOf<"exchange.top-of-book">): void => tell(body);
   const feed = new ChannelFeed(exchange.cluster, "exchange.top-of-book", marketId, onEvent, readImage);
@@ -68,6 +77,9 @@ export function bookTickerStream({ exchange, symbol, market, send }: StreamOptio
     get state() {
       return state;
     },
-    close: () => feed.close(),
+    close() {
+      isClosed = true;
+      feed.close();
+    },
   };
 }

@@ -96,7 +96,12 @@ export class UserStream {
     this.#turn = this.#turn
       .then(() => this.#watch.settled())
       .then(step)
-      .catch(() => this.#end());
+      .catch((error: unknown) => {
+        const { logger = console, accountId } = this.#options;
+        if (!this.#isClosed)
+          logger.warn({ err: error, accountId }, "a Binance user data stream has failed, and is terminated");
+        this.#end();
+      });
   }
 
   async #tellOrder(event: EventOf<"exchange.orders">, imagePosition: number): Promise<void> {

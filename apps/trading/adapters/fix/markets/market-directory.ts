@@ -80,6 +80,7 @@ export class MarketDirectory {
 
   async #loadFormer(page: { readonly beforeId?: number } = {}): Promise<void> {
     const { assets } = await this.all();
+    // A cluster without a history refuses the query, and has no former markets to name.
     const former = await this.#client.query("exchange.former-markets", page).catch(unlessUnanswered);
     for (const market of formerMarketsOf(former ?? {}, assets)) {
       if (!this.#byId.has(market.marketId) && market.terms.tickSize > 0) {

@@ -128,6 +128,7 @@ export class AlgoOrders implements ParentOrders {
     const { message } = request;
     const [clientId, originalId] = [message.get(Tag.ClOrdID)!, message.get(Tag.OrigClOrdID)!];
     if (message.is(Tag.PossDupFlag) && ids.orderIdOf(clientId) !== undefined) return request.answer();
+    // Only the order of the two matters: the placement reports its own failure.
     if (this.#placing.has(originalId)) await Promise.allSettled([this.#placing.get(originalId)]);
     const orderId = this.#orderIdOf(message, Tag.OrigClOrdID);
     const [order, progress] = [reports.known(orderId), this.#progressOf(orderId)];
@@ -154,7 +155,7 @@ export class AlgoOrders implements ParentOrders {
 
   async linkOf(orderId: string): Promise<readonly Field[]> {
     const { client, accountId, reports } = this.#account;
-    await Promise.allSettled(this.#placing.values());
+    await Promise.allSettled(this.#placing.values()); // Each placement reports its own failure.
     if (!client.hasSessions) return [];
     try {
       const { workedOrderId } = await client.query("exchange.parent-order", { accountId, orderId });
@@ -166,6 +167,7 @@ export class AlgoOrders implements ParentOrders {
         [Tag.ClOrdLinkID, parent.clientId!],
       ];
     } catch (error) {
+      // The order has no parent, or the cluster cannot name it. Its report goes out without the optional link.
       if (refusalOf(error).reason !== UNKNOWN_ORDER) this.#knowsParents = false;
       return [];
     }

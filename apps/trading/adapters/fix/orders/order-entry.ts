@@ -101,6 +101,7 @@ class NewOrder implements PendingRequest, CommandListener {
   onEnd(isReported: boolean): void {
     const request = this.#request;
     if (isReported || this.#earliestUs === undefined) request.answer();
+    // The status is a courtesy for a repeated order, which was applied. Without the cluster's answer, its reports still follow.
     else tellState(this.#account, request).catch(() => request.answer());
   }
 
