@@ -34,16 +34,13 @@ export const CORE_MUTANTS: readonly NodeMutant[] = [
       else core.step({ ...message, from: core.id, term: core.term });
     };
   }),
-  {
-    foundBy: 14,
-    ...mutant("commits entries of an earlier term by counting", RIVALS, ({ log }) => {
-      log.tryCommit = (index) => {
-        if (index <= log.commitIndex || index > log.lastIndex) return false;
-        log.commitTo(index);
-        return true;
-      };
-    }),
-  },
+  mutant("commits entries of an earlier term by counting", RIVALS, ({ log }) => {
+    log.tryCommit = (index) => {
+      if (index <= log.commitIndex || index > log.lastIndex) return false;
+      log.commitTo(index);
+      return true;
+    };
+  }),
   {
     foundBy: 9,
     ...mutant("answers reads before the first commit of its term", {}, (core) => {

@@ -107,6 +107,14 @@ export class ClusterHistory {
     );
     seen.term = raft.term;
     if (raft.role === Role.Candidate || raft.isLeader) this.vote(raft.id, raft.term, raft.id);
+    if (raft.isLeader && seen.leads?.term === raft.term && raft.commitIndex > this.committedIndex) {
+      // A rival can still replace an entry of an earlier term that a quorum has (Raft, section 5.4.2).
+      demand(
+        "a leader commits by counting only in its own term",
+        raft.termAt(raft.commitIndex) === raft.term,
+        () => `node ${site} commits index ${raft.commitIndex} of an earlier term in term ${raft.term}`,
+      );
+    }
     if (raft.isLeader) this.lookAtLeader(running, seen);
     else seen.leads = undefined;
     if (raft.commitIndex !== seen.commitIndex) this.lookAtCommit(running, seen);

@@ -11,6 +11,7 @@ export type Invariant =
   | "log matching"
   | "commit never goes back"
   | "committed is durable on a quorum"
+  | "a leader commits by counting only in its own term"
   | "one committed history"
   | "votes after durability"
   | "acknowledgements after durability"
