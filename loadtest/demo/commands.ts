@@ -1,10 +1,26 @@
 import { integer } from "../bench/arguments.ts";
+import { limitsText } from "./limits/limits-report.ts";
+import { measureLimits } from "./limits/limits.ts";
 import { partitionsText } from "./partitions-report.ts";
 import { measurePartitions } from "./partitions.ts";
-import { load, timed } from "../bench/program.ts";
+import { load, timed, withNodes } from "../bench/program.ts";
 
 timed(load("partitions", measurePartitions, partitionsText))
   .description("several partitions on this machine under full load at once, and one alone")
   .option("--partitions <n>", "number of partitions", integer(2, 10), 4)
   .option("--markets <n>", "markets per partition", integer(1, 100), 25)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(1, 10_000), 500);
+
+withNodes(
+  load(
+    "limits",
+    measureLimits,
+    limitsText,
+    ({ failures }) => (process.exitCode = Number(failures.length > 0)),
+  ),
+)
+  .description(
+    "one node at the manual's limits: every request, a snapshot, a backup, a restart and bad input",
+  )
+  .option("--percent <n>", "share of a million customers, guests and open orders", integer(1, 100), 100)
+  .option("--commit <id>", "measure the node of that commit");

@@ -6,39 +6,26 @@ export interface VenueOperator {
   query(path: string, fields: object): Promise<unknown>;
 }
 
+export const VENUE_SYMBOL = "SHARE-SWEEP";
 export const FIRST_PRINCIPAL_ID = 1_000;
 const AT_ONCE = 250;
 /** Customers with something unfinished: at most 25,000 withdrawals are open. */
-const OPEN_MAX = 24_000;
+export const OPEN_MAX = 24_000;
 /** The tables have room for 1,000,000 deposits, with the pending ones. */
 const DEPOSITS_MAX = 950_000;
 const SHOW_ID = 900;
 
-/** Gives a node with the demo its customers, each with a sign-in, money, a deposit, a withdrawal, an order and a ticket. */
-export async function addCustomers(operator: VenueOperator, count: number): Promise<Record<string, number>> {
+/** Adds customers, each with a sign-in, money, a deposit, a withdrawal, an order and a ticket. Account 1 must exist. */
+export async function addCustomers(
+  operator: VenueOperator,
+  count: number,
+  openCount: number = OPEN_MAX,
+): Promise<Record<string, number>> {
   const send = async (path: string, fields: object): Promise<Record<string, number>> =>
     (await operator.command(path, fields)) as Record<string, number>;
-  const { assetId } = await send("accounts.create-asset", { code: "SWEEP", decimals: 0 });
-  const { assetId: baseAssetId } = await send("accounts.create-asset", { code: "SHARE", decimals: 0 });
+  const { marketId, assetId } = await addMarket(operator, VENUE_SYMBOL, 100);
   await send("customers.set-funding-method", { assetId, delayS: 0 });
   await send("accounts.set-withdrawal-limit", { assetId, amount: 0 });
-  const { marketId } = await send("exchange.create-market", {
-    symbol: "SHARE-SWEEP",
-    baseAssetId,
-    quoteAssetId: assetId,
-    feeAccountId: 1,
-    lotSize: 1,
-    tickSize: 1,
-    referencePriceTicks: 0,
-    priceBandPpm: 0,
-    minimumQuantityLots: 1,
-    maximumQuantityLots: 1_000,
-    minimumNotional: 0,
-    maximumNotional: 1e9,
-    openOrdersMax: 100,
-    makerFeePpm: 0,
-    takerFeePpm: 0,
-  });
   await send("ticketing.build-chart", { chartId: SHOW_ID, name: "Hall", plan: "Stalls\nA-T: 1-50" });
   const addShow = (showId: number): Promise<object> =>
     send("ticketing.create-show", {
@@ -74,9 +61,10 @@ export async function addCustomers(operator: VenueOperator, count: number): Prom
     const order = { accountId, marketId, side: "buy", type: "limit", quantityLots: 1 };
     await send("exchange.place-order", { ...order, priceTicks: 1 + (nth % 50) });
     const { holdId } = await send("ticketing.hold-best-available", { showId, accountId, seatCount: 1 });
-    if (nth % 2 === 0 || nth >= OPEN_MAX) await send("ticketing.sell-hold", { holdId, guestName: name });
-    if (nth < OPEN_MAX) await send("customers.store-destination", { ...payoutOf(accountId!), holder: name });
-    if (nth < OPEN_MAX) {
+    if (nth % 2 === 0 || nth >= openCount) await send("ticketing.sell-hold", { holdId, guestName: name });
+    await send("ticketing.store-contact", { accountId, name, mail });
+    if (nth < openCount) await send("customers.store-destination", { ...payoutOf(accountId!), holder: name });
+    if (nth < openCount) {
       await send("customers.report-deposit", { ...deposit, reference: `later/${nth}`, status: "pending" });
     }
     return accountId!;
@@ -89,8 +77,38 @@ export async function addCustomers(operator: VenueOperator, count: number): Prom
       addCustomer(from + at, showId),
     );
     const accountIds = await Promise.all(all);
-    if (from < OPEN_MAX) await Promise.all(accountIds.map(withdraw));
+    await Promise.all(accountIds.filter((_id, at) => from + at < openCount).map(withdraw));
     accountId ||= accountIds[0]!;
   }
-  return { accountId, assetId: assetId!, marketId: marketId!, showId: SHOW_ID, chartId: SHOW_ID };
+  return { accountId, assetId, marketId, showId: SHOW_ID, chartId: SHOW_ID };
+}
+
+/** Creates a market and its two assets. @param symbol `BASE-QUOTE` @returns the ids of the market and of its quote asset */
+export async function addMarket(
+  operator: VenueOperator,
+  symbol: string,
+  openOrdersMax: number,
+): Promise<{ marketId: number; assetId: number }> {
+  const addAsset = async (code: string): Promise<number> =>
+    ((await operator.command("accounts.create-asset", { code, decimals: 0 })) as { assetId: number }).assetId;
+  const [base, quote] = symbol.split("-");
+  const assetId = await addAsset(quote!);
+  const created = await operator.command("exchange.create-market", {
+    symbol,
+    baseAssetId: await addAsset(base!),
+    quoteAssetId: assetId,
+    feeAccountId: 1,
+    lotSize: 1,
+    tickSize: 1,
+    referencePriceTicks: 0,
+    priceBandPpm: 0,
+    minimumQuantityLots: 1,
+    maximumQuantityLots: 1_000,
+    minimumNotional: 0,
+    maximumNotional: 1e9,
+    openOrdersMax,
+    makerFeePpm: 0,
+    takerFeePpm: 0,
+  });
+  return { marketId: (created as { marketId: number }).marketId, assetId };
 }

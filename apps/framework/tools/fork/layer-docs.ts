@@ -59,6 +59,7 @@ export const layerDocs: Readonly<Record<string, readonly string[]>> = {
     "operating/scaling.md#Partitions",
     "reference/operations-reference.md#Partition routing",
     "reference/package.md#The client alone",
+    "../loadtest/README.md#A node at its limits",
   ],
   theatre: [
     "building/extensions.md#Issue tickets",

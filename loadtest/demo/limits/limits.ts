@@ -1,0 +1,215 @@
+import { randomBytes, randomUUID } from "node:crypto";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { NodeStatus } from "@lockstep/cluster/client/admin-messages";
+import { freePorts } from "@lockstep/cluster/transport/free-ports";
+import { assetsMax } from "@lockstep/domain/accounts/accounts-limits";
+import { HOLDS_MAX } from "@lockstep/domain/accounts/custody/custody-definitions";
+import {
+  addCustomers,
+  addMarket,
+  FIRST_PRINCIPAL_ID,
+  OPEN_MAX,
+  VENUE_SYMBOL,
+  type VenueOperator,
+} from "@lockstep/exchange/testing/large-venue";
+import { LockstepClient } from "@lockstep/gateway/client/client";
+import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { Program } from "@lockstep/test-kit/processes/program";
+import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
+import { pause, until } from "@lockstep/test-kit/until";
+import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
+import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
+import { residentBytesOf } from "../../bench/process-usage.ts";
+import { buildOf } from "../../trading/against/released-build.ts";
+import { PROJECT } from "../../workplace.ts";
+import { sendBadBytes, sendBadInput } from "./bad-input.ts";
+import { createKey, getRoutes, sendRequests, subscribe } from "./every-request.ts";
+import { fillAccount, type Fullness } from "./full-account.ts";
+import { nativeOperator, preferringGateway } from "./operators.ts";
+import { surfaceOf } from "./surface.ts";
+import { type Failure, Trial, type Turn } from "./trial.ts";
+
+export interface LimitsOptions {
+  /** Share of the large venue's sizes. An account's own limits are always reached. */
+  readonly percent: number;
+  /** Measures the node of that commit. */
+  readonly commit?: string | undefined;
+  readonly nodeFlags: readonly string[];
+}
+
+export interface LimitsReport extends Report<LimitsOptions> {
+  readonly customerCount: number;
+  readonly heapMib: number;
+  readonly fullness: readonly Fullness[];
+  readonly stepCount: number;
+  /** Orders that were placed and cancelled meanwhile. */
+  readonly orderCount: number;
+  /** Wall time of the long steps. */
+  readonly seconds: Readonly<Record<string, number>>;
+  /** Memory after the snapshot, without mapped files. */
+  readonly residentBytes: number;
+  readonly failures: readonly Failure[];
+  readonly turns: readonly Turn[];
+}
+
+/** The large venue of docs/operating/scaling.md, and the heap that it advises. */
+const LARGE_VENUE = { customerCount: 1_000_000, heapMib: 4_096 };
+const HEAP_MIB_MIN = 512;
+const LONG_SECONDS_MAX = 1_800;
+const ORDER_PAUSE_SECONDS = 0.01;
+
+/** Fills one node to the manual's limits, and does everything with it while orders flow. */
+export async function measureLimits(options: LimitsOptions, bench: Bench): Promise<FiguresOf<LimitsReport>> {
+  const { workplace, tell } = bench;
+  const share = (count: number): number => Math.round((count * options.percent) / 100);
+  const customerCount = share(LARGE_VENUE.customerCount);
+  const heapMib = Math.max(HEAP_MIB_MIN, share(LARGE_VENUE.heapMib));
+  const build = options.commit === undefined ? PROJECT : await buildOf(options.commit, tell);
+  const inWorkplace = (name: string): string => join(workplace.directory, name);
+  const [fixPort] = await freePorts(1);
+  for (const name of ["site", "continuous"]) mkdirSync(inWorkplace(name));
+  writeFileSync(inWorkplace("backup.key"), randomBytes(32).toString("hex"));
+  const features = ["--sign-up", `--site=${inWorkplace("site")}`, `--fix-port=${fixPort}`, "--gateways=0"];
+  const backup = [`--backup=${inWorkplace("continuous")}`, `--backup-key-file=${inWorkplace("backup.key")}`];
+  const surface = await surfaceOf(features, inWorkplace("surface"));
+
+  const trial = new Trial(inWorkplace("turns.jsonl"), tell);
+  const node = exchangeNodeOf(build);
+  const program = { ...node, args: [...node.args, ...features, ...backup], readySeconds: LONG_SECONDS_MAX };
+  const flags = [trial.probeFlag, `--max-old-space-size=${heapMib}`, ...options.nodeFlags];
+  const cluster = await startCluster(workplace, 1, flags, program);
+  const url = cluster.urlOf(1);
+  const connect = (): LockstepClient<AnyApi> =>
+    new LockstepClient({ urls: [url], key: "dev", timeoutMs: LONG_SECONDS_MAX * 1_000 });
+  const [client, trader] = [connect(), connect()];
+  const native = nativeOperator(cluster, LONG_SECONDS_MAX * 1_000);
+  const operator = preferringGateway(client, native);
+  const seconds: Record<string, number> = {};
+  const longStep = async (name: string, run: () => Promise<unknown>, isServing = true): Promise<void> => {
+    tell(name);
+    const beganMs = performance.now();
+    await trial.step(name, run, isServing);
+    seconds[name] = (performance.now() - beganMs) / 1_000;
+  };
+  trial.afterStep = async (): Promise<void> => {
+    const { ending, output } = cluster.programOf(1);
+    if (ending === undefined) return;
+    trial.fail(
+      `the node has ended with ${ending}: ${/FATAL ERROR.*/.exec(output)?.[0] ?? output.slice(-500)}`,
+    );
+    await trial.step("start after a crash", () => cluster.startNodes(1), false);
+  };
+
+  try {
+    const stopOrders = await keepOrdersFlowing(trader, trial);
+    let venue: Record<string, number> = {};
+    await longStep(
+      "fill the venue",
+      async () => (venue = await addCustomers(native, customerCount, share(OPEN_MAX))),
+    );
+    tell("fill one account");
+    const account = await fillAccount(trial, native, url, Math.max(2 * HOLDS_MAX, share(assetsMax)));
+    await longStep("the history catches up", () =>
+      untilCaughtUp(cluster, ({ history }) => history?.position),
+    );
+    const subjects = [
+      { ids: venue, symbol: VENUE_SYMBOL, key: await createKey(url, FIRST_PRINCIPAL_ID) },
+      account,
+    ];
+    const readEverything = async (): Promise<void> => {
+      tell("every query, page and channel");
+      for (const subject of subjects) {
+        await sendRequests(trial, operator, "queries", subject);
+        await getRoutes(trial, url, surface, subject);
+        await subscribe(trial, url, surface, subject);
+      }
+    };
+    await readEverything();
+    await longStep("snapshot", () => cluster.ask(1, { ask: "snapshot" }, LONG_SECONDS_MAX * 1_000));
+    const residentBytes = residentBytesOf(cluster.programOf(1).pid, "RssAnon");
+    await longStep("the continuous backup catches up", () =>
+      untilCaughtUp(cluster, (status) => status.backup?.position),
+    );
+    await longStep("one-off backup", () => backUp(build, cluster, inWorkplace("copy")));
+    await longStep("restart", () => cluster.terminate(1).then(() => cluster.startNodes(1)), false);
+    await readEverything(); // A node builds some indexes at their first use.
+    tell("oversized and deeply nested input");
+    await sendBadInput(trial, url, surface);
+    const ports = {
+      native: cluster.addressOf(1),
+      peer: cluster.peerAddressOf(1),
+      FIX: `127.0.0.1:${fixPort}`,
+    };
+    for (const [name, address] of Object.entries(ports)) await sendBadBytes(trial, name, address);
+    tell("every command");
+    for (const subject of subjects.toReversed()) await sendRequests(trial, operator, "commands", subject);
+    await longStep("what the commands have begun", () => pause(5));
+    await trial.step("health", () => checkHealth(cluster));
+    const { stepCount, failures } = trial;
+    const counts = { customerCount, heapMib, stepCount, orderCount: await stopOrders(), residentBytes };
+    return { ...counts, fullness: account.fullness, seconds, failures, turns: trial.turns() };
+  } finally {
+    for (const each of [client, trader]) each.close();
+  }
+}
+
+/** Places and cancels orders in a market of its own. @returns a function that stops, and returns their number */
+async function keepOrdersFlowing(trader: VenueOperator, trial: Trial): Promise<() => Promise<number>> {
+  const open = (): Promise<unknown> => trader.command("accounts.open-account", { ownerPrincipalId: 1 });
+  await open(); // Account 1 takes the fees, and is what sample requests name.
+  const { accountId } = (await open()) as { accountId: number };
+  await addMarket(trader, "FIRST-ONE", 1); // Likewise for the first market and assets.
+  const { marketId, assetId } = await addMarket(trader, "FLOW-TWO", 10);
+  await trader.command("accounts.deposit", { accountId, assetId, amount: 1_000 });
+  let [count, isOver] = [0, false];
+  const trade = async (): Promise<void> => {
+    const order = { accountId, marketId, side: "buy", type: "limit", priceTicks: 1, quantityLots: 1 };
+    const placed = await trader.command("exchange.place-order", { ...order, clientOrderName: randomUUID() });
+    await trader.command("exchange.cancel-order", {
+      accountId,
+      marketId,
+      orderId: (placed as { orderId: number }).orderId,
+    });
+    count++;
+  };
+  const flow = (async (): Promise<void> => {
+    while (!isOver) {
+      await trade().catch((error: Error) => {
+        isOver = true;
+        trial.fail(`the orders have stopped: ${error.message}`);
+      });
+      await pause(ORDER_PAUSE_SECONDS);
+    }
+  })();
+  return async () => {
+    isOver = true;
+    await flow;
+    return count;
+  };
+}
+
+async function untilCaughtUp(
+  cluster: ClusterProcesses,
+  positionOf: (status: NodeStatus) => number | undefined,
+): Promise<void> {
+  const target = await cluster.commitPosition();
+  const isThere = async (): Promise<boolean> => {
+    const status = await cluster.status(1);
+    return status !== undefined && (positionOf(status) ?? 0) >= target;
+  };
+  await until(isThere, `position ${target}`, LONG_SECONDS_MAX);
+}
+
+async function backUp(build: string, cluster: ClusterProcesses, into: string): Promise<void> {
+  const args = ["backup", "--data", cluster.directoryOf(1), "--into", into];
+  const { code, stderr } = await new Program(join(build, "apps/cli/dist/main.js"), args).ended;
+  if (code !== 0) throw new Error(stderr);
+}
+
+async function checkHealth(cluster: ClusterProcesses): Promise<void> {
+  const { status } = (await cluster.ask(1, { ask: "status" })) as { status: NodeStatus };
+  const problem =
+    status.halted ?? status.failingTasks?.map(({ task, problem: why }) => `${task}: ${why}`).join("; ");
+  if (problem) throw new Error(problem);
+}
