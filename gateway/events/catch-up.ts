@@ -1,6 +1,7 @@
 import type { Catalog, ChannelEntry } from "../catalog.ts";
-import type { ClusterPort, EventListener, EventCursor, Subscription } from "../cluster-port.ts";
+import type { ClusterPort, EventCursor, Subscription } from "../cluster-port.ts";
 import { compareCursors, type DecodedEvent, decodeEvent } from "./decoded-event.ts";
+import { type CatchUp, EventScan } from "./event-scan.ts";
 import type { EventStream } from "./event-stream.ts";
 import { STEP_MAX } from "../requests/request-options.ts";
 import type { PastEvents } from "./past-events.ts";
@@ -10,7 +11,10 @@ export interface CatchUpListener {
   /** Position after which no event is needed, wherever the stream is. Infinity: all that the node has now. */
   readonly lastPosition?: number | undefined;
   onEvent(event: DecodedEvent): void;
-  /** Called when it has every event up to the cursor, and no command is incomplete unless it came from the history. */
+  /**
+   * Called when it has every event up to the cursor: after each command with events for it, and before `onCaughtUp`. No command
+   * is incomplete unless it came from the history.
+   */
   onReached?(cursor: EventCursor): void;
   /** Called when some of the missed events are gone. */
   onGap(): void;
@@ -24,19 +28,26 @@ export interface CatchUpListener {
 }
 
 /**
- * Delivers missed events to clients that come back with the cursor of their last event: the node keeps recent events,
- * and each client gets a subscription of its own until it has caught up with the stream.
+ * Delivers missed events to clients that come back with the cursor of their last event. The node keeps recent events in log
+ * order, so finding those of one key means reading all. One scan therefore serves all catch-ups that wait, whatever their
+ * channels and keys. Events that the node no longer has come from the history, which has an index by key.
  */
 export class CatchUps {
   readonly #port: ClusterPort & Partial<PastEvents>;
   readonly #catalog: Catalog;
   readonly #runningMax: number;
-  readonly #running = new Set<CatchUp>();
+  readonly #scans = new Set<EventScan>();
   readonly #waiting = new Set<CatchUp>();
+  readonly #readingPast = new Set<CatchUp>();
+  readonly #waitingForPast = new Set<CatchUp>();
+  /** Counts the catch-ups that were queued, and those that were queued again. */
+  #queuedCount = 0;
+  /** True if the last scan found its events gone. */
+  #wasGone = false;
 
   /**
-   * @param runningMax most catch-ups at a time; further ones wait: a node serves a limited number of subscriptions of
-   *   one connection
+   * @param runningMax most scans at a time, and most reads of the history; further ones wait: a node serves a limited number of
+   *   subscriptions of one connection
    */
   constructor(port: ClusterPort & Partial<PastEvents>, catalog: Catalog, runningMax: number) {
     this.#runningMax = runningMax;
@@ -55,154 +66,165 @@ export class CatchUps {
     from: EventCursor,
     listener: CatchUpListener,
   ): Subscription {
-    const end = (): void => this.#end(catchUp);
-    const readPast = (after: EventCursor): boolean => this.#readPast(catchUp, key, after);
-    const catalog = this.#catalog;
-    const catchUp = new CatchUp({ catalog, stream, channel, key, from, listener, end, readPast });
-    this.#waiting.add(catchUp);
-    this.#startWaiting();
-    return { close: end };
+    const catchUp: CatchUp = {
+      stream,
+      channel,
+      key,
+      listener,
+      from,
+      queuedNumber: 0,
+      scan: undefined,
+      isOver: false,
+    };
+    this.#queue(catchUp);
+    return { close: () => this.#end(catchUp) };
   }
 
   close(): void {
     this.#waiting.clear();
-    for (const catchUp of this.#running) this.#end(catchUp);
+    this.#waitingForPast.clear();
+    for (const catchUp of this.#readingPast) this.#end(catchUp);
+    for (const scan of this.#scans) for (const catchUp of scan.members) this.#end(catchUp);
   }
 
   #end(catchUp: CatchUp): void {
     catchUp.isOver = true;
-    catchUp.subscription?.close();
     this.#waiting.delete(catchUp);
-    if (this.#running.delete(catchUp)) this.#startWaiting();
+    this.#waitingForPast.delete(catchUp);
+    catchUp.scan?.remove(catchUp);
+    if (this.#readingPast.delete(catchUp)) this.#startPastReads();
   }
 
-  #startWaiting(): void {
+  #queue(catchUp: CatchUp): void {
+    catchUp.queuedNumber = ++this.#queuedCount;
+    const scan = this.#scanFor(catchUp);
+    if (scan?.isProven === true) return scan.add(catchUp);
+    this.#waiting.add(catchUp);
+    if (scan === undefined) this.#startScans();
+  }
+
+  /** Returns the running scan that will reach the catch-up's cursor first, if any will. */
+  #scanFor(catchUp: CatchUp): EventScan | undefined {
+    let nearest: EventScan | undefined;
+    for (const scan of this.#scans) {
+      if (!this.#covers(scan, catchUp)) continue;
+      if (nearest === undefined || compareCursors(scan.reached, nearest.reached) > 0) nearest = scan;
+    }
+    return nearest;
+  }
+
+  /** Only the node can tell whether a cursor beyond its log is of another log, and it checks just the one that a scan begins at. */
+  #covers(scan: EventScan, { stream, from }: CatchUp): boolean {
+    if (scan.stream !== stream || scan.hasReachedEnd) return false;
+    const order = compareCursors(from, scan.reached);
+    return order === 0 || (order > 0 && from.position <= this.#port.status().appliedPosition);
+  }
+
+  #startScans(): void {
+    while (this.#scans.size < this.#runningMax) {
+      const first = this.#nextToScan();
+      if (first === undefined) return;
+      this.#waiting.delete(first);
+      const scan: EventScan = new EventScan(this.#catalog, first, this.#queuedCount, {
+        onProven: () => this.#onProven(scan),
+        onEmpty: () => {
+          this.#scans.delete(scan);
+          this.#wasGone = scan.hasFailed;
+          // At its end the scan may still give members back, which the next one must include.
+          if (!scan.isSettling) this.#startScans();
+        },
+        onLeftBehind: (catchUp) => {
+          catchUp.queuedNumber = ++this.#queuedCount;
+          this.#waiting.add(catchUp);
+        },
+        onGone: (catchUp) => this.#onGone(catchUp),
+        onSettled: () => this.#startScans(),
+      });
+      this.#scans.add(scan);
+      scan.start(this.#port);
+    }
+  }
+
+  /**
+   * A scan from the earliest cursor serves all. After one that found its events gone, the longest waiting goes first instead,
+   * so that a flood of ancient cursors cannot keep the others waiting.
+   */
+  #nextToScan(): CatchUp | undefined {
+    let next: CatchUp | undefined;
     for (const catchUp of this.#waiting) {
-      if (this.#running.size >= this.#runningMax) return;
+      if (
+        next !== undefined &&
+        (catchUp.stream !== next.stream || compareCursors(catchUp.from, next.from) >= 0)
+      ) {
+        continue;
+      }
+      if (this.#scanFor(catchUp) !== undefined) continue;
+      next = catchUp;
+      if (this.#wasGone) break;
+    }
+    return next;
+  }
+
+  /** Others join a scan only now, because its first cursor may have been gone while theirs are not. */
+  #onProven(scan: EventScan): void {
+    for (const catchUp of this.#waiting) {
+      if (!this.#covers(scan, catchUp)) continue;
       this.#waiting.delete(catchUp);
-      this.#running.add(catchUp);
-      this.#subscribe(catchUp, catchUp.options.from);
+      scan.add(catchUp);
     }
   }
 
-  #subscribe(catchUp: CatchUp, from: EventCursor): void {
-    const subscription = this.#port.subscribe(from, catchUp, catchUp.options.channel.schemaId);
-    if (catchUp.isOver) subscription.close();
-    else catchUp.subscription = subscription;
+  #onGone(catchUp: CatchUp): void {
+    if (this.#port.readPast === undefined || catchUp.channel.identity !== undefined) {
+      return this.#giveUp(catchUp);
+    }
+    this.#waitingForPast.add(catchUp);
+    this.#startPastReads();
   }
 
-  /** @returns false when the history lacks events that the node no longer has */
-  #readPast(catchUp: CatchUp, key: string, after: EventCursor): boolean {
-    const { channel } = catchUp.options;
-    if (this.#port.readPast === undefined || channel.identity !== undefined) return false;
-    catchUp.subscription?.close();
-    this.#port.readPast(channel, key, after, {
-      get isOver() {
-        return catchUp.isOver;
-      },
-      onEvent: (message, position, step, timeUs) => catchUp.onPastEvent(message, position, step, timeUs),
-      onEnd: (cursor) => {
-        if (!catchUp.isOver) this.#subscribe(catchUp, cursor);
-      },
-      onGap: () => catchUp.giveUp(),
-    });
-    return true;
-  }
-}
-
-interface CatchUpOptions {
-  readonly catalog: Catalog;
-  readonly stream: EventStream;
-  readonly channel: ChannelEntry;
-  readonly key: string;
-  readonly from: EventCursor;
-  readonly listener: CatchUpListener;
-  readonly end: () => void;
-  readonly readPast: (after: EventCursor) => boolean;
-}
-
-class CatchUp implements EventListener {
-  readonly isDated = true;
-  subscription: Subscription | undefined;
-  isOver = false;
-  /** Cursor up to which the client has everything. */
-  #reached: EventCursor;
-
-  constructor(readonly options: CatchUpOptions) {
-    this.#reached = options.from;
-  }
-
-  onPastEvent(message: DataView, position: number, step: number, timeUs: number | undefined): void {
-    // The contract may no longer have this form of the event.
-    if (this.options.catalog.eventAt(message, 0) === undefined) return this.giveUp();
-    if (this.#take(message, 0, position, step, timeUs)) this.options.listener.onReached?.(this.#reached);
-  }
-
-  onEvent(
-    view: DataView,
-    offset: number,
-    _length: number,
-    position: number,
-    step: number,
-    timeUs?: number,
-    hasMore?: boolean,
-  ): void {
-    if (!this.#take(view, offset, position, step, timeUs) || hasMore === true) return;
-    const { listener, stream } = this.options;
-    listener.onReached?.(this.#reached);
-    if (listener.lastPosition === undefined && compareCursors(this.#reached, stream.cursor) >= 0) {
-      this.#finish();
+  #startPastReads(): void {
+    for (const catchUp of this.#waitingForPast) {
+      if (this.#readingPast.size >= this.#runningMax) return;
+      this.#waitingForPast.delete(catchUp);
+      this.#readingPast.add(catchUp);
+      this.#port.readPast!(catchUp.channel, catchUp.key, catchUp.from, {
+        get isOver() {
+          return catchUp.isOver;
+        },
+        onEvent: (message, position, step, timeUs) =>
+          this.#onPastEvent(catchUp, message, { position, step }, timeUs),
+        onEnd: (cursor) => {
+          if (!this.#readingPast.delete(catchUp)) return;
+          catchUp.from = cursor;
+          this.#queue(catchUp);
+          this.#startPastReads();
+        },
+        onGap: () => this.#giveUp(catchUp),
+      });
     }
   }
 
-  onCaughtUp(cursor: EventCursor): void {
-    if (this.isOver) return;
-    const { listener, stream } = this.options;
-    const { lastPosition } = listener;
-    if (lastPosition !== undefined && cursor.position >= lastPosition) return this.#finishAt(lastPosition);
-    this.#reached = cursor;
-    listener.onReached?.(cursor);
-    const isThere =
-      lastPosition === undefined ? compareCursors(cursor, stream.cursor) >= 0 : lastPosition === Infinity;
-    if (isThere) this.#finish();
-  }
-
-  onResync(cursor: EventCursor): void {
-    if (this.isOver) return;
-    if (compareCursors(cursor, this.#reached) < 0) {
-      this.options.end();
-      if (this.options.listener.onOtherLog === undefined) this.options.listener.onGap();
-      else this.options.listener.onOtherLog();
-    } else if (!this.options.readPast(this.#reached)) this.giveUp();
-  }
-
-  giveUp(): void {
-    if (this.isOver) return;
-    this.options.end();
-    this.options.listener.onGap();
-  }
-
-  /** @returns false if the catch-up is over */
-  #take(view: DataView, offset: number, position: number, step: number, timeUs: number | undefined): boolean {
-    const { catalog, channel, key, listener } = this.options;
-    if (position > (listener.lastPosition ?? Infinity)) this.#finishAt(listener.lastPosition!);
-    if (this.isOver) return false;
-    this.#reached = { position, step };
-    const entry = catalog.eventAt(view, offset);
-    if (entry?.channel === channel && entry.readKey(view, offset) === key) {
-      listener.onEvent(decodeEvent(entry, view, offset, position, step, timeUs));
+  #onPastEvent(catchUp: CatchUp, message: DataView, cursor: EventCursor, timeUs: number | undefined): void {
+    if (catchUp.isOver) return;
+    const { channel, key, listener } = catchUp;
+    const entry = this.#catalog.eventAt(message, 0);
+    if (entry === undefined) return this.#giveUp(catchUp); // The contract may no longer have this form of the event.
+    const { lastPosition = Infinity } = listener;
+    if (cursor.position > lastPosition) {
+      listener.onReached?.({ position: lastPosition, step: STEP_MAX });
+      if (catchUp.isOver) return;
+      this.#end(catchUp);
+      return listener.onCaughtUp();
     }
-    return !this.isOver;
+    if (entry.channel === channel && entry.readKey(message, 0) === key) {
+      listener.onEvent(decodeEvent(entry, message, 0, cursor.position, cursor.step, timeUs));
+    }
+    if (!catchUp.isOver) listener.onReached?.(cursor);
   }
 
-  #finishAt(position: number): void {
-    if (!this.isOver) this.options.listener.onReached?.({ position, step: STEP_MAX });
-    this.#finish();
-  }
-
-  #finish(): void {
-    if (this.isOver) return;
-    this.options.end();
-    this.options.listener.onCaughtUp();
+  #giveUp(catchUp: CatchUp): void {
+    if (catchUp.isOver) return;
+    this.#end(catchUp);
+    catchUp.listener.onGap();
   }
 }

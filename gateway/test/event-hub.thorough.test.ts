@@ -99,7 +99,7 @@ test("a subscriber that was cut off while it caught up leaves nothing behind", (
   const hub = new EventHub(node.port, catalog, 10);
   node.position = 5;
   const listeners = Array.from({ length: 20 }, () => new Listener(hub, { position: 1, step: 0 }));
-  expect(node.feeds.size).toBe(5); // The hub's own, and four that catch up; the others wait.
+  expect(node.feeds.size).toBe(2); // The hub's own, and one scan for all.
   for (const { subscription } of listeners.slice(0, 15)) subscription.close();
   node.feedAll();
   expect(node.feeds.size).toBe(1);
