@@ -1,4 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -124,4 +125,30 @@ test.each([
   await client.closed();
   await connected(exchange.other, `LATER-${isLive}`, alice);
   expect(linkCount()).toBe(before);
+});
+
+test("a large message before the Logon ends the connection unanswered", async () => {
+  const client = new FixClient(exchange.acceptor.port, "LARGE");
+  client.send("A", [[Tag.Password, "x".repeat(20_000)]]);
+  await client.closed();
+  expect(client.received).toEqual([]);
+});
+
+test("silent connections beyond the limit neither end a session nor keep a client at their address from logging on", async () => {
+  const { port } = await exchange.open({});
+  const logOn = async (compId: string): Promise<FixClient> => {
+    const client = new FixClient(port, compId);
+    client.logOn(alice);
+    await client.expect("A");
+    return client;
+  };
+  const early = await logOn("EARLY");
+  const silent = [];
+  for (let nth = 0; nth < 1_010; nth++) {
+    silent.push(connect(port, "127.0.0.1").on("error", () => undefined)); // An eviction may reset it.
+    await once(silent[nth]!.resume(), "connect");
+  }
+  await logOn("LATE");
+  expect([silent[0]!.destroyed, early.isClosed]).toEqual([true, false]);
+  for (const socket of silent) socket.destroy();
 });
