@@ -6,11 +6,12 @@ interface Member {
   readonly reader: StreamReader;
   /** True if it has the state that the next update applies to. */
   isInStep: boolean;
-  /** Updates that wait for its turn in the gateway's rounds. */
+  /** Updates that wait for room in its socket, or for its turn in the gateway's rounds. */
   readonly due: TextBytes[];
+  dueBytes: number;
 }
 
-/** More waiting updates than these are replaced by a snapshot. */
+/** More waiting updates than these are replaced by a snapshot, if that is shorter. */
 const DUE_MAX = 32;
 
 /**
@@ -44,8 +45,8 @@ export interface BroadcastState {
 }
 
 /**
- * Sends a conflated stream to all of its readers. Each message is written once. A reader that cannot take
- * an update gets a snapshot as soon as it can.
+ * Sends a conflated stream to all of its readers. Each message is written once. Updates wait for a reader that cannot take
+ * them, until a snapshot is the shorter way to catch up.
  */
 export class Broadcast {
   readonly #members = new Set<Member>();
@@ -53,6 +54,8 @@ export class Broadcast {
   readonly #allowance: Allowance;
   #state: BroadcastState | undefined;
   #snapshot: TextBytes | undefined;
+  /** Size of the last snapshot that was written. */
+  #snapshotBytes = 0;
 
   constructor(
     open: (broadcast: Broadcast) => BroadcastState,
@@ -65,7 +68,7 @@ export class Broadcast {
   }
 
   join(reader: StreamReader): FeedStream {
-    const member = { reader, isInStep: false, due: [] };
+    const member = { reader, isInStep: false, due: [], dueBytes: 0 };
     this.#members.add(member);
     this.#bringInStep(member);
     return {
@@ -93,8 +96,9 @@ export class Broadcast {
     for (const member of this.#members) {
       if (!member.isInStep) continue;
       member.due.push(message);
+      member.dueBytes += message.length;
       if (allowed-- > 0) this.#sendDue(member);
-      else if (member.due.length > DUE_MAX) fallOutOfStep(member);
+      if (member.due.length > DUE_MAX && member.dueBytes > this.#snapshotBytes) fallOutOfStep(member);
     }
   }
 
@@ -112,9 +116,9 @@ export class Broadcast {
   }
 
   #sendDue(member: Member): void {
-    if (!member.reader.isReady) return fallOutOfStep(member);
+    if (!member.reader.isReady) return;
     for (const message of member.due) member.reader.send(message);
-    member.due.length = 0;
+    member.due.length = member.dueBytes = 0;
   }
 
   #bringInStep(member: Member): void {
@@ -123,6 +127,7 @@ export class Broadcast {
       const text = this.#state?.snapshotText();
       if (text === undefined) return;
       this.#snapshot = sharedText(text);
+      this.#snapshotBytes = this.#snapshot.length;
     }
     member.isInStep = true;
     member.reader.send(this.#snapshot);
@@ -131,7 +136,7 @@ export class Broadcast {
 
 function fallOutOfStep(member: Member): void {
   member.isInStep = false;
-  member.due.length = 0;
+  member.due.length = member.dueBytes = 0;
 }
 
 /** Broadcasts by name. Each exists while it has readers. */

@@ -2,6 +2,7 @@ import { Problem, type ProblemBody } from "../problem.ts";
 import type { SessionSocket } from "../websocket/client-socket.ts";
 import type { RequestId } from "../websocket/json-message.ts";
 import type { LookedUp } from "../websocket/request-queue.ts";
+import type { StreamTurns, TurnTaker } from "../websocket/stream-turns.ts";
 import type { WebSocketPrincipal } from "../websocket/websocket-session.ts";
 import type { Feed, FeedChannel, FeedStream, Fields, StreamAddress, StreamSource } from "./feed.ts";
 import { type FeedRequest, tooManyStreams, type WantedStream, wantedStreams } from "./feed-request.ts";
@@ -12,7 +13,7 @@ export interface CheckedRequest extends LookedUp {
   carryOut(id: RequestId): void;
 }
 
-interface Running {
+interface Running extends TurnTaker {
   readonly address: StreamAddress;
   stream: FeedStream | undefined;
 }
@@ -29,6 +30,7 @@ export class FeedSubscriptions {
     private readonly socket: SessionSocket,
     private readonly login: WebSocketPrincipal,
     private readonly streamsMax: number,
+    private readonly turns: StreamTurns,
   ) {}
 
   /** @throws Problem or RejectedError */
@@ -67,10 +69,6 @@ export class FeedSubscriptions {
     }));
   }
 
-  flush(nowMs: number): void {
-    for (const { stream } of this.#running.values()) stream?.flush(nowMs);
-  }
-
   close(): void {
     for (const name of this.#running.keys()) this.#end(name);
   }
@@ -91,9 +89,10 @@ export class FeedSubscriptions {
   }
 
   #start(id: RequestId, name: string, source: StreamSource): void {
-    const { socket, login } = this;
+    const { socket, login, turns } = this;
     const { address } = source;
-    const running: Running = { address, stream: undefined };
+    const running: Running = { address, stream: undefined, flush: (nowMs) => running.stream?.flush(nowMs) };
+    turns.add(running);
     this.#running.set(name, running);
     const fail = (error: ProblemBody): void => {
       if (this.#running.get(name) !== running) return;
@@ -102,7 +101,7 @@ export class FeedSubscriptions {
     };
     running.stream = source.start({
       get isReady() {
-        return !socket.isSlow && !login.isInDoubt;
+        return turns.hasRoom && !login.isInDoubt;
       },
       send: (message) => socket.sendText(message),
       fail,
@@ -131,9 +130,11 @@ export class FeedSubscriptions {
   }
 
   #end(name: string): void {
-    const stream = this.#running.get(name)?.stream;
+    const running = this.#running.get(name);
+    if (running === undefined) return;
     this.#running.delete(name);
-    stream?.close();
+    this.turns.delete(running);
+    running.stream?.close();
   }
 
   #answer(type: string, id: RequestId, { subject }: FeedChannel, addresses: readonly StreamAddress[]): void {

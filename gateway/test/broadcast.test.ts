@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { type Broadcast, Broadcasts } from "../feed/broadcast.ts";
+import { Broadcast, Broadcasts } from "../feed/broadcast.ts";
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["performance"] }));
 afterEach(() => void vi.useRealTimers());
@@ -42,3 +42,28 @@ test("updates of each command never wait", () => {
   broadcast.update("1");
   expect(last.got).toEqual(["snapshot", "1"]);
 });
+
+test.each([
+  ["one update", 1, "x", 1],
+  ["many updates that are shorter than a snapshot", 100, "x", 1],
+  ["many updates that are longer", 100, "x".repeat(100), 2],
+])(
+  "a reader whose socket is full during %s catches up by the shorter way",
+  (_name, count, update, snapshotCount) => {
+    const snapshot = "s".repeat(1_000);
+    const got: string[] = [];
+    const send = (message: string | Uint8Array): void => void got.push(Buffer.from(message).toString());
+    const reader = { isReady: true, send, fail: () => undefined };
+    const broadcast = new Broadcast(() => ({ snapshotText: () => snapshot, close: () => undefined }));
+    const stream = broadcast.join(reader);
+    reader.isReady = false;
+    for (let nth = 0; nth < count; nth++) broadcast.update(update);
+    stream.flush(0);
+    expect(got).toEqual([snapshot]);
+    reader.isReady = true;
+    stream.flush(0);
+    expect(got.slice(1)).toEqual(
+      snapshotCount === 1 ? Array.from({ length: count }, () => update) : [snapshot],
+    );
+  },
+);

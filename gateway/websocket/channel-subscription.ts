@@ -13,6 +13,7 @@ import type { RecentEvents } from "../events/recent-events.ts";
 import type { Join } from "../partitions/partition-rules.ts";
 import type { ProblemBody } from "../problem.ts";
 import type { SessionSocket } from "./client-socket.ts";
+import type { StreamTurns } from "./stream-turns.ts";
 
 interface SubscriberOptions {
   readonly channel: ChannelEntry;
@@ -30,6 +31,8 @@ interface SubscriberOptions {
   /** Cursors of the subscription to the same stream that it replaces: the events until the new snapshot are sent, too. */
   readonly renews?: readonly EventCursor[] | undefined;
   readonly socket: SessionSocket;
+  /** Turns that it shares with the connection's other streams. */
+  readonly turns?: StreamTurns;
   /** No event is sent while the subscriber's key may have lost rights. */
   readonly login?: { readonly isInDoubt: boolean };
   /** Called when the subscription ended by itself: the client has no permission, or there is no snapshot. */
@@ -71,6 +74,8 @@ export class ChannelSubscription implements FollowerListener {
   #lastInterval = 0;
   /** Reason why the first gap is not the default one. */
   #gapReason: string | undefined;
+  /** Snapshot that waits for room: those of many subscriptions would overflow the client's queue. No event passes it. */
+  #waiting: string | undefined;
 
   constructor(options: ChannelSubscriptionOptions | JointSubscriptionOptions) {
     const { channel, key } = options;
@@ -89,6 +94,7 @@ export class ChannelSubscription implements FollowerListener {
 
   /** Last sequence number that was sent, for the heartbeat. */
   get sequence(): number | undefined {
+    if (this.#waiting !== undefined) return undefined;
     return this.#logs.length > 1 ? undefined : (this.#sequence ?? this.#follower.readers[0].joinedSequence);
   }
 
@@ -97,13 +103,18 @@ export class ChannelSubscription implements FollowerListener {
   }
 
   get isReady(): boolean {
-    return !this.#socket.isSlow && this.#options.login?.isInDoubt !== true;
+    return this.#waiting === undefined && this.#hasRoom && this.#options.login?.isInDoubt !== true;
+  }
+
+  get #hasRoom(): boolean {
+    return this.#options.turns?.hasRoom ?? !this.#socket.isSlow;
   }
 
   /** Begins to send. Call it once, after `subscribed` was sent. */
   start(): void {
     const { channel, key, from, logId, renews, wasSameKey } = this.#options;
     const follower = (this.#follower = new ChannelFollower(this.#logs, channel, key, this));
+    this.#options.turns?.add(this);
     const isJoint = this.#logs.length > 1;
     // While the id of this log is unknown, the client's may be another: a snapshot is then safe.
     const isOtherLog = !isJoint && logId !== undefined && logId !== this.#logs[0].hub.logId;
@@ -120,11 +131,22 @@ export class ChannelSubscription implements FollowerListener {
   }
 
   close(): void {
+    this.#options.turns?.delete(this);
     this.#follower.close();
+  }
+
+  /** Sends a snapshot that has waited for room. */
+  sendWaiting(): void {
+    const text = this.#waiting;
+    this.#waiting = undefined;
+    if (text !== undefined) this.#socket.sendText(text);
   }
 
   /** Sends new events when the client can take them. Called several times a second. */
   flush(nowMs: number): void {
+    if (this.#waiting !== undefined && this.#hasRoom && this.#options.login?.isInDoubt !== true) {
+      this.sendWaiting();
+    }
     if (!this.isPrompt) {
       const interval = Math.floor((nowMs + this.#phaseMs) / this.#options.intervalMs);
       if (interval === this.#lastInterval || this.#socket.isSlow) return;
@@ -142,11 +164,11 @@ export class ChannelSubscription implements FollowerListener {
     const body = join?.(bodies, image.replies[0]) ?? bodies[0];
     const sequence = sequenceField === undefined || bodies.length > 1 ? undefined : body[sequenceField];
     if (sequence !== undefined) this.#sequence = Number(sequence);
-    this.#socket.sendText(
+    this.#waiting =
       `{"type":"image",${this.#address},"position":${Math.max(...cursors.map(({ position }) => position))},` +
-        (this.#sequence === undefined ? "" : `"sequence":${this.#sequence},`) +
-        `"image":${JSON.stringify(body)}}`,
-    );
+      (this.#sequence === undefined ? "" : `"sequence":${this.#sequence},`) +
+      `"image":${JSON.stringify(body)}}`;
+    if (this.#hasRoom) this.sendWaiting();
   }
 
   take(events: RecentEvents, after: EventCursor): EventCursor {

@@ -5,6 +5,7 @@ import { channelOf, existedAt, fetchSnapshot } from "./channel-snapshot.ts";
 import { ChannelSubscription } from "./channel-subscription.ts";
 import type { SessionSocket } from "./client-socket.ts";
 import { parseSubscription, type RequestId, type SubscriptionRequest } from "./json-message.ts";
+import type { StreamTurns } from "./stream-turns.ts";
 import type { WebSocketServices } from "./websocket-session.ts";
 
 /** What the subscriptions need of their session. */
@@ -26,10 +27,12 @@ const NUMBER = /^[-+\d.\s]*$/;
 /** One connection's subscriptions to the channels of contracts. Those to the feed are in `FeedSubscriptions`. */
 export class ChannelSubscriptions {
   readonly #session: SubscribingSession;
+  readonly #turns: StreamTurns;
   readonly #subscriptions = new Map<string, ChannelSubscription>();
 
-  constructor(session: SubscribingSession) {
+  constructor(session: SubscribingSession, turns: StreamTurns) {
     this.#session = session;
+    this.#turns = turns;
   }
 
   /** Lists them for the heartbeat. */
@@ -39,10 +42,6 @@ export class ChannelSubscriptions {
       key: shownKey,
       sequence,
     }));
-  }
-
-  flush(nowMs: number): void {
-    for (const subscription of this.#subscriptions.values()) subscription.flush(nowMs);
   }
 
   close(): void {
@@ -81,6 +80,7 @@ export class ChannelSubscriptions {
     }
     const replaced = this.#subscriptions.get(name);
     const renews = replaced?.key === eventKey ? replaced.reached : undefined;
+    replaced?.sendWaiting(); // The renewal continues from that snapshot.
     replaced?.close();
     const options = {
       channel: entry,
@@ -92,6 +92,7 @@ export class ChannelSubscriptions {
       intervalMs,
       socket,
       login,
+      turns: this.#turns,
       onFailed: (failed: ChannelSubscription, problem: ProblemBody) => {
         failed.close();
         this.#subscriptions.delete(name);

@@ -28,6 +28,7 @@ import {
 } from "./json-message.ts";
 import type { Watch } from "../client/requests/watches.ts";
 import { type LookedUp, type QueuedRequest, RequestQueue } from "./request-queue.ts";
+import { StreamTurns } from "./stream-turns.ts";
 import { readFastCommand, type FastCommand } from "./fast-command.ts";
 import {
   ClientSession,
@@ -41,6 +42,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   readonly #channels: ChannelSubscriptions;
   /** Made for the first request that names a channel of the feed. */
   #streams: FeedSubscriptions | undefined;
+  readonly #turns: StreamTurns;
   readonly #queue = new RequestQueue();
   readonly #turnEnd: TurnEnd;
   /** Made when the client asks for layouts. */
@@ -54,13 +56,17 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   ) {
     super(services, socket, principal);
     this.#turnEnd = turnEnd;
-    this.#channels = new ChannelSubscriptions({
-      services,
-      socket,
-      login: this.login,
-      send: (message) => this.#send(message),
-      addInFlight: (change) => void (this.inFlight += change),
-    });
+    this.#turns = new StreamTurns(socket);
+    this.#channels = new ChannelSubscriptions(
+      {
+        services,
+        socket,
+        login: this.login,
+        send: (message) => this.#send(message),
+        addInFlight: (change) => void (this.inFlight += change),
+      },
+      this.#turns,
+    );
   }
 
   onMessage(data: Buffer, isBinary: boolean): void {
@@ -92,8 +98,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   }
 
   flush(nowMs: number): void {
-    this.#channels.flush(nowMs);
-    this.#streams?.flush(nowMs);
+    this.#turns.flush(nowMs);
     this.socket.checkPace(nowMs);
   }
 
@@ -443,6 +448,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       this.socket,
       this.login,
       limits.clientStreamsMax,
+      this.#turns,
     ));
     this.admit();
     const check = (): Promise<CheckedRequest> =>

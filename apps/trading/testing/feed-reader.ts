@@ -38,14 +38,35 @@ export class FeedReader {
   async stall(durationMs: number): Promise<void> {
     const socket = this.#socket;
     if (socket.readyState === socket.OPEN) socket.pause();
-    await new Promise((resolve) => setTimeout(resolve, durationMs));
+    await sleep(durationMs);
     if (socket.isPaused) socket.resume();
+  }
+
+  /**
+   * Stops reading, and asks for so many pongs that its socket is full while `act` runs.
+   *
+   * @returns false if the connection was lost meanwhile
+   */
+  async withFullSocket(act: () => Promise<void>): Promise<boolean> {
+    const socket = this.#socket;
+    if (socket.readyState !== socket.OPEN) return false;
+    socket.pause();
+    const pings = JSON.stringify(Array.from({ length: 1_000 }, () => ({ id: "x".repeat(64), ping: true })));
+    for (let nth = 0; nth < 7; nth++) {
+      socket.send(pings);
+      await sleep(100);
+    }
+    await act();
+    await sleep(500);
+    socket.resume();
+    await sleep(1_000);
+    return this.#socket === socket && socket.readyState === socket.OPEN;
   }
 
   /** Drops the connection, with whatever is on its way, and stays away for a while. */
   async disconnect(durationMs: number): Promise<void> {
     this.close();
-    await new Promise((resolve) => setTimeout(resolve, durationMs));
+    await sleep(durationMs);
     this.#isClosed = false;
     this.#connect();
   }
@@ -67,16 +88,7 @@ export class FeedReader {
       const login = { key: key.key, ...(await new Signer(key).sign({ method: "GET", path: "/v1/ws" })) };
       socket.send(JSON.stringify({ id: "login", login }));
     };
-    socket.on("open", () => void logIn());
-    socket.on("error", () => socket.terminate()); // `close` follows, and reconnects.
-    socket.on("close", () => {
-      clearTimeout(silence);
-      setTimeout(() => isCurrent() && this.#connect(), RECONNECT_MS).unref();
-    });
-    socket.on("message", (data: Buffer) => {
-      if (!isCurrent()) return;
-      silence.refresh();
-      const message = JSON.parse(data.toString()) as FeedMessage;
+    const hear = (message: FeedMessage): void => {
       const { type, streams = [], leaderId, channel } = message;
       for (const each of [message, ...streams]) {
         if (each.cursor !== undefined) this.#cursors.set(each.channel, each.cursor);
@@ -87,15 +99,32 @@ export class FeedReader {
           socket.send(
             JSON.stringify({
               id,
-              subscribe: { ...subscribe, from: this.#cursors.get(subscribe["channel"]) },
+              subscribe: { ...subscribe, from: this.#cursors.get(subscribe["channel"]) ?? subscribe["from"] },
             }),
           );
         }
       } else if (type === "error" || leaderId === 0) socket.terminate();
       else if (channel !== undefined) onMessage(message);
+    };
+    socket.on("open", () => void logIn());
+    socket.on("error", () => socket.terminate()); // `close` follows, and reconnects.
+    socket.on("close", () => {
+      clearTimeout(silence);
+      setTimeout(() => isCurrent() && this.#connect(), RECONNECT_MS).unref();
+    });
+    socket.on("message", (data: Buffer) => {
+      if (!isCurrent()) return;
+      silence.refresh();
+      // A client that has sent a batch gets batches.
+      for (const message of [JSON.parse(data.toString()) as FeedMessage | FeedMessage[]].flat()) {
+        hear(message);
+      }
     });
   }
 }
+
+const sleep = (durationMs: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, durationMs));
 
 type Level = readonly [price: string, quantity: string];
 

@@ -12,6 +12,7 @@ import { BookCopy, type FeedMessage, FeedReader } from "../feed-reader.ts";
 
 const WHOLE_STATES = "a subscriber sees only states between two commands";
 const EXACTLY_ONCE = "a subscriber gets each event once, or is told what it missed";
+const NO_SNAPSHOT = "one update during a full socket costs no snapshot";
 const SYMBOL = "ONYX-CLP";
 
 /**
@@ -71,12 +72,56 @@ export const feedScenario: Actor = defineActor({
       await bot.awaitLastTrade(market);
       await record.judgeTrades(bot.trades);
       await bot.settle(market, isStated);
+      // Other actors' work can make a gateway load its book again.
+      if (bot === bots.at(-1) && world.features.length === 2) {
+        await bot.missOneUpdate(market, () => record.note());
+        await resumeTogether(cluster, bot);
+      }
       bot.reader.close();
       await record.judge(bot);
       world.count("feed: resumes", bot.reader.resumeCount);
     }
   },
 });
+
+/** Clients resume at one node at once, the latest cursor first, so that they share scans that begin elsewhere. */
+async function resumeTogether({ world, urls }: SystemCluster, { trades, key }: Bot): Promise<void> {
+  const random = world.newRandom();
+  const url = random.pick(urls);
+  const textsOf = (messages: readonly FeedMessage[]): string[] =>
+    messages.flatMap(({ type, cursor }) => (type === "update" ? cursor : []));
+  const first = Math.max(trades.findLastIndex(({ type }) => type === "gap") + 1, trades.length - 200);
+  const starts = Array.from({ length: 8 }, () => first + random.below(trades.length - first));
+  const clients = starts
+    .toSorted((one, other) => other - one)
+    .map((at) => {
+      const heard: FeedMessage[] = [];
+      const subscriptions = [{ channel: "trades", symbols: [SYMBOL], from: trades[at]!["cursor"] }];
+      const reader = new FeedReader({
+        urls: [url],
+        random,
+        key,
+        subscriptions,
+        onMessage: (each) => heard.push(each),
+      });
+      return { reader, heard, expected: textsOf(trades.slice(at + 1)) };
+    });
+  for (const { reader, heard, expected } of clients) {
+    const hasGap = (): boolean => heard.some(({ type }) => type === "gap");
+    for (let seconds = 0; seconds < 60 && !hasGap() && textsOf(heard).length < expected.length; seconds++) {
+      await world.sleep(1_000);
+    }
+    reader.close();
+    if (hasGap()) continue;
+    world.check(
+      EXACTLY_ONCE,
+      isDeepStrictEqual(textsOf(heard).slice(0, expected.length), expected),
+      () =>
+        `a client that resumed beside others got ${textsOf(heard).length} trades, or others than its ${expected.length}`,
+    );
+    world.count("feed: joint resumes");
+  }
+}
 
 /** False if the log has begun in a version whose order events do not tell their order's state. */
 async function hasStatedOrders(cluster: SystemCluster): Promise<boolean> {
@@ -97,10 +142,11 @@ class Bot {
   readonly #orders = new Map<string, FeedMessage>();
   readonly #balances = new Map<number, FeedMessage>();
   #marketId = 0;
+  #bookSnapshotCount = 0;
 
   constructor(
     private readonly cluster: SystemCluster,
-    key: Key,
+    readonly key: Key,
     readonly accountId: number,
   ) {
     const random = cluster.world.newRandom();
@@ -139,6 +185,16 @@ class Bot {
       }
       await world.sleep(1_000);
     }
+  }
+
+  /** Lets a quote change the book while its socket is full. */
+  async missOneUpdate(market: BusyMarket, afterQuote: () => Promise<void>): Promise<void> {
+    const { world } = this.cluster;
+    const before = this.#bookSnapshotCount;
+    const hasStayed = await this.reader.withFullSocket(() => market.quote().then(afterQuote));
+    if (!hasStayed) return;
+    world.check(NO_SNAPSHOT, this.#bookSnapshotCount === before, () => "a bot got its whole book again");
+    world.count("feed: full sockets");
   }
 
   /** Waits until its copies equal fresh queries. @param isStated false if order events may have lacked their quantities */
@@ -185,6 +241,7 @@ class Bot {
       this.balanceTexts.add(this.#balanceText());
     } else if (type !== "delisted") {
       const { book } = this;
+      if (type === "snapshot") this.#bookSnapshotCount++;
       this.#marketId = message["marketId"] ?? this.#marketId;
       this.cluster.world.check(
         WHOLE_STATES,

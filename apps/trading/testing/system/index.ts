@@ -107,6 +107,18 @@ export const system: SystemSimulation = {
       edits: [{ module: "/events/event-stream.js", from: "hasMore !== true && ", to: "" }],
     },
     {
+      name: "a feed that sends a snapshot for one update that met a full socket",
+      scenario: "feed",
+      invariant: "one update during a full socket costs no snapshot",
+      edits: [
+        {
+          module: "/feed/broadcast.js",
+          from: "member.due.length > DUE_MAX && member.dueBytes > this.#snapshotBytes",
+          to: "member.due.length > 0 && !member.reader.isReady",
+        },
+      ],
+    },
+    {
       name: "a gateway that skips what a stalled or resuming reader has missed, without a word",
       scenario: "feed",
       invariant: "a subscriber gets each event once, or is told what it missed",
