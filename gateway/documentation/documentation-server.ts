@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import swagger from "@fastify/swagger";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import { rejectionReference } from "@lockstep/domain/contract/errors/rejection-sentence";
@@ -31,6 +32,7 @@ export async function documentationServer(
   forms?: FieldForms,
   feed?: Feed,
 ): Promise<FastifyInstance> {
+  await nextTurn(); // Loading this module has taken one, and commands wait meanwhile.
   const title = brand?.name ?? DEFAULT_NAME;
   const isOpen = developmentKeys.some(({ key }) => key === WELL_KNOWN_KEY);
   const app = Fastify({ exposeHeadRoutes: false });
@@ -62,19 +64,18 @@ export async function documentationServer(
     const entry = entries.get(route.url);
     const schema = entry === undefined ? routeSchema(route) : requestSchema(catalog, entry, forms);
     app.route({ ...route, schema, handler: () => undefined });
+    await nextTurn();
   }
   if (feed !== undefined) {
     const schemasOf = (entry: RequestEntry): RequestSchemas => socketSchemas(entry, forms);
     const sources = { title, version, catalog, feed, problem: PROBLEM_SCHEMA as Schema, schemasOf };
-    const documents = new Map<string | undefined, Promise<object>>();
     const known = [undefined, ...catalog.services.map(({ name }) => name)];
     app.get<{ Querystring: { service?: string } }>(
       "/docs/asyncapi.json",
       { schema: { hide: true } },
       ({ query: { service } }, reply) => {
         if (!known.includes(service)) return reply.callNotFound();
-        if (!documents.has(service)) documents.set(service, asyncApiDocument(sources, service));
-        return documents.get(service);
+        return asyncApiDocument(sources, service);
       },
     );
   }
@@ -95,6 +96,10 @@ export async function documentationServer(
       },
     },
   });
+  await app.ready();
+  await nextTurn();
+  app.swagger(); // It keeps the result.
+  await nextTurn();
   return app;
 }
 

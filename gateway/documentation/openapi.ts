@@ -1,5 +1,12 @@
 import type {} from "@fastify/swagger"; // Adds the package's fields to a route's schema.
-import type { FastifyInstance, FastifyPluginAsync, FastifySchema, RouteOptions } from "fastify";
+import type {
+  FastifyInstance,
+  FastifyPluginAsync,
+  FastifyRequest,
+  LightMyRequestResponse,
+  FastifySchema,
+  RouteOptions,
+} from "fastify";
 import { sharedPlugin } from "../shared-plugin.ts";
 import type { ServedBrand } from "../brand.ts";
 import type { Catalog, RequestEntry } from "../catalog.ts";
@@ -29,22 +36,42 @@ export const documentation: FastifyPluginAsync<DocumentationOptions> = sharedPlu
     const { documentationServer } = await import("./documentation-server.ts");
     return documentationServer(routes, app.cluster.catalog, options, app.fieldForms, app.feed);
   };
-  for (const url of ["/docs", "/docs/*"]) {
+  // Anybody may ask, and making a document takes tens of milliseconds. Few addresses have one.
+  const documents = new Map<string, LightMyRequestResponse>();
+  const answerTo = async (url: string): Promise<LightMyRequestResponse> => {
+    const answer = documents.get(url) ?? (await (await (server ??= makeServer())).inject({ url }));
+    if (answer.statusCode === 200) documents.set(url, answer);
+    return answer;
+  };
+  for (const route of ["/docs", "/docs/*"]) {
     app.get(
-      url,
+      route,
       { config: { ...UNLIMITED, access: "public" }, schema: { hide: true } },
       async (request, reply) => {
-        server ??= makeServer();
-        const answer = await (await server).inject({ url: request.url });
+        const url = documentUrlOf(request);
+        const isYaml = url === "/docs/openapi.yaml";
+        // JSON is YAML, and a YAML writer would hold the node's thread for a third of a second.
+        const answer = await answerTo(isYaml ? "/docs/openapi.json" : url);
         if (answer.statusCode === 404) return reply.callNotFound();
         const origins = (await app.isInternal(request)) ? options.corsOrigins : [];
         const policy = `${DOCUMENTATION_POLICY}; connect-src ${["'self'", ...origins].join(" ")}`;
         reply.code(answer.statusCode).headers(answer.headers).header("content-security-policy", policy);
+        if (isYaml) reply.type("application/yaml").removeHeader("content-disposition");
         return reply.removeHeader("connection").removeHeader("date").send(answer.rawPayload);
       },
     );
   }
 });
+
+/** Returns the one spelling of a request's address, without parameters that select nothing. */
+function documentUrlOf({ params, query }: FastifyRequest): string {
+  const { "*": file } = params as { "*"?: string };
+  const { service } = query as { service?: unknown };
+  if (file === undefined) return "/docs";
+  const isOfService = file === "asyncapi.json" && typeof service === "string";
+  const path = file.split("/").map(encodeURIComponent).join("/");
+  return `/docs/${path}${isOfService ? `?service=${encodeURIComponent(service)}` : ""}`;
+}
 
 export function commandSchema(catalog: Catalog, entry: RequestEntry): FastifySchema {
   return {

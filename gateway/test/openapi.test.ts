@@ -1,6 +1,6 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import fc from "fast-check";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Catalog } from "../catalog.ts";
 import { DEVELOPMENT_KEY, kioskProtocol, startTestGateway, type TestGateway } from "./test-gateway.ts";
 
@@ -181,4 +181,17 @@ test("the answers of a route match its documented schema", async () => {
       errors: null,
     });
   }
+});
+
+test("a document is made once, however its address is written, and also serves as YAML", async () => {
+  const { app } = test_.gateway;
+  const { body } = await app.inject("/docs/openapi.json");
+  const stringify = vi.spyOn(JSON, "stringify");
+  const urls = ["/docs/openapi.json?nth=2", "/docs/%6Fpenapi.json?service=x", "/docs/openapi.yaml"];
+  const answers = await Promise.all(urls.map((url) => app.inject(url)));
+  const made = stringify.mock.calls.filter(([value]) => Object.hasOwn(Object(value), "openapi"));
+  stringify.mockRestore();
+  expect(made).toEqual([]);
+  expect(answers.map((answer) => answer.body === body)).toEqual([true, true, true]);
+  expect(answers[2]!.headers["content-type"]).toBe("application/yaml");
 });
