@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import { ConnectionTable } from "@lockstep/domain/contract/values/connection-table";
 import { Holdings, isWithinShare } from "@lockstep/domain/contract/values/shares";
-import type { FastifyPluginAsync } from "fastify";
+import type { FastifyBaseLogger, FastifyPluginAsync } from "fastify";
 import type { GatewayLimits } from "../limits.ts";
 import { sharedPlugin } from "../shared-plugin.ts";
 import { connectionOf } from "./connection-of.ts";
@@ -12,12 +12,14 @@ declare module "fastify" {
   }
 }
 
+const WARNING_INTERVAL_MS = 60_000;
+
 /** Bounds the connections of the port: silent ones, those with requests, and WebSockets. */
 export const connectionAdmission: FastifyPluginAsync<{
   readonly limits: GatewayLimits;
   readonly trustProxy: readonly string[];
 }> = sharedPlugin(async (app, { limits, trustProxy }) => {
-  const connections = new Connections(limits.connectionsMax);
+  const connections = new Connections(limits.connectionsMax, app.log);
   app.decorate("connections", connections);
   app.server.on("connection", (socket: Socket) => connections.add(socket));
   app.addHook("onRequest", (request, _reply, done) => {
@@ -37,10 +39,25 @@ export class Connections {
   readonly #table: ConnectionTable<Socket>;
   readonly #principals = new Map<Socket, number>();
   readonly #held = new Holdings();
+  readonly #logger: Pick<FastifyBaseLogger, "warn">;
+  #warnedAtMs = -Infinity;
 
-  constructor(max: number) {
+  constructor(max: number, logger: Pick<FastifyBaseLogger, "warn">) {
     this.#max = max;
-    this.#table = new ConnectionTable(max, (socket) => socket.destroy());
+    this.#logger = logger;
+    this.#table = new ConnectionTable(max, (socket, address) => this.evict(socket, address));
+  }
+
+  /** Closes an anonymous connection to make room, and tells the operator now and then. */
+  evict(socket: Socket, address: string): void {
+    socket.destroy();
+    const nowMs = performance.now();
+    if (nowMs - this.#warnedAtMs < WARNING_INTERVAL_MS) return;
+    this.#warnedAtMs = nowMs;
+    this.#logger.warn(
+      { address },
+      "the connection limit is reached: closing connections without a key to make room",
+    );
   }
 
   add(socket: Socket): void {

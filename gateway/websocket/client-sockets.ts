@@ -18,7 +18,7 @@ export class ClientSockets<Client extends { readonly socket: ClientSocket }> {
   readonly #limits: GatewayLimits;
   readonly #max: number;
   readonly #clients = new Map<Client, Entry>();
-  readonly #table: ConnectionTable<Socket>;
+  readonly #table: ConnectionTable<Entry>;
   readonly #held = new Holdings();
   readonly #ping: NodeJS.Timeout;
 
@@ -26,7 +26,9 @@ export class ClientSockets<Client extends { readonly socket: ClientSocket }> {
     const { clientsMax, connectionsMax } = limits;
     this.#limits = limits;
     this.#max = Math.min(clientsMax, connectionsMax - Math.floor(connectionsMax / 16));
-    this.#table = new ConnectionTable(this.#max, (socket) => socket.destroy());
+    this.#table = new ConnectionTable(this.#max, ({ connections, socket }, address) =>
+      connections.evict(socket, address),
+    );
     this.#ping = setInterval(() => {
       for (const { socket } of this) socket.ping(performance.now());
     }, limits.pingIntervalMs).unref();
@@ -46,12 +48,9 @@ export class ClientSockets<Client extends { readonly socket: ClientSocket }> {
   add(webSocket: WebSocket, request: FastifyRequest, open: (socket: ClientSocket) => Client): Client {
     const { principal, server, raw } = request;
     const client = open(new ClientSocket(webSocket, raw.socket, this.turnEnd, this.#limits));
-    this.#clients.set(client, {
-      socket: raw.socket,
-      connections: server.connections,
-      principalId: undefined,
-    });
-    this.#table.add(raw.socket, connectionOf(request));
+    const entry = { socket: raw.socket, connections: server.connections, principalId: undefined };
+    this.#clients.set(client, entry);
+    this.#table.add(entry, connectionOf(request));
     if (principal !== undefined) this.assign(client, principal.principalId);
     webSocket.on("close", () => this.#release(client));
     return client;
@@ -64,7 +63,7 @@ export class ClientSockets<Client extends { readonly socket: ClientSocket }> {
     if (!this.#isWithinShare(principalId)) return false;
     entry.principalId = principalId;
     this.#held.add(principalId, 1);
-    this.#table.authenticate(entry.socket);
+    this.#table.authenticate(entry);
     entry.connections.identify(entry.socket, principalId);
     entry.connections.onLogin(entry.socket, principalId);
     return true;
@@ -90,9 +89,9 @@ export class ClientSockets<Client extends { readonly socket: ClientSocket }> {
   }
 
   #release(client: Client): void {
-    const { socket, principalId } = this.#clients.get(client)!;
-    if (principalId !== undefined) this.#held.add(principalId, -1);
-    this.#table.delete(socket);
+    const entry = this.#clients.get(client)!;
+    if (entry.principalId !== undefined) this.#held.add(entry.principalId, -1);
+    this.#table.delete(entry);
     this.#clients.delete(client);
   }
 }

@@ -112,12 +112,13 @@ test("no route parses JSON that is too deep or too wide, even for an operator", 
 });
 
 test.each([
-  [FORM_TYPE, "a&".repeat(1_000_000)],
+  [FORM_TYPE, "a&".repeat(10_000)],
+  [FORM_TYPE, `a=${"%41".repeat(1_000_000)}`],
   [
     "multipart/form-data; boundary=b",
     '--b\r\ncontent-disposition: form-data; name="a"\r\n\r\n\r\n'.repeat(10_000),
   ],
-])("an upload as %s with very many fields is not parsed", async (type, body) => {
+])("an upload as %s with very many fields or escapes is not parsed", async (type, body) => {
   const hasParsed = watchParsers();
   const sent = { method: "POST", path: "/staff/money/bank", headers: { "content-type": type }, body };
   expect((await node.send({ key: node.operator }, sent)).statusCode).toBe(413);

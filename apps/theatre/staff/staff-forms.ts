@@ -5,6 +5,8 @@ import { Problem } from "@lockstep/gateway/problem";
 
 const FORM_TYPES = ["application/x-www-form-urlencoded", "multipart/form-data"];
 const FIELDS_MAX = 5_000;
+/** Escapes are decoded one by one, at about 10 MB a second. */
+const URL_ENCODED_BYTES_MAX = 524_288;
 
 /** Options of a route whose body is `FormData`. Its plugin calls `acceptForms`. */
 export const FORM_ROUTE: object = { onRequest: refuseOtherSites, preHandler: readForm };
@@ -20,6 +22,12 @@ export function acceptForms(app: FastifyInstance): void {
 /** @throws Problem */
 async function readForm(request: FastifyRequest): Promise<void> {
   const headers = { "content-type": request.headers["content-type"] ?? "" };
+  if (!isMultipart(headers["content-type"]) && (request.rawBody?.length ?? 0) > URL_ENCODED_BYTES_MAX) {
+    throw new Problem(
+      "BODY_TOO_LARGE",
+      `Send a form of more than ${URL_ENCODED_BYTES_MAX} bytes as multipart/form-data.`,
+    );
+  }
   if (hasTooManyFields(request.rawBody as Buffer | undefined, headers["content-type"])) {
     throw new Problem("BODY_TOO_LARGE", `A form has at most ${FIELDS_MAX} fields.`);
   }
@@ -30,11 +38,13 @@ async function readForm(request: FastifyRequest): Promise<void> {
   }
 }
 
+const isMultipart = (type: string): boolean => /^\s*multipart/i.test(type);
+
 /** Counts the separators, because a parsed field takes a hundred times the memory of an empty one in the body. */
 function hasTooManyFields(body: Buffer | undefined, type: string): boolean {
   // Parsers take the first boundary that a type names, so each one counts.
   const boundaries = [...type.matchAll(/boundary="?([^";\\]*)/gi)].map(([, name]) => `--${name!.trim()}`);
-  return (/^\s*multipart/i.test(type) ? boundaries : ["&"]).some((separator) => {
+  return (isMultipart(type) ? boundaries : ["&"]).some((separator) => {
     let count = 0;
     for (let at = body?.indexOf(separator) ?? -1; at >= 0; at = body!.indexOf(separator, at + 1)) {
       if (++count > FIELDS_MAX) return true;

@@ -93,7 +93,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/contract/wire/json/fast-json-values.ts": "a30997573f2d 95b32d964cfe",
   "domain/contract/wire/json/json-schema.ts": "ef1643e560fb 8005c57e080b",
   "domain/contract/wire/json/json.ts": "cddabcbd2960 1714b2b0ddb3",
-  "domain/contract/wire/json/parse-json.ts": "ce2f1d72b062 955ea4edc0bb",
+  "domain/contract/wire/json/parse-json.ts": "47f88492e1c2 60f2bc882b65",
   "domain/contract/wire/json/set-names.ts": "8f4831120229 319b78e77024",
   "domain/contract/wire/schema/contract-schema.ts": "392239bda5c3 170371a9c953",
   "domain/contract/wire/schema/field-order.ts": "512ec3d68276 fc9608c96ba7",

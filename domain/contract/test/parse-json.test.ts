@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import {
   JSON_DEPTH_MAX,
+  JSON_SYNTAX_LENGTH_MAX,
   JSON_VALUES_MAX,
   parseJson,
   parseWithDecimals,
@@ -39,7 +40,7 @@ const nested = (depth: number): string => "[".repeat(depth) + "]".repeat(depth);
 const zeros = (count: number): string => JSON.stringify(Array.from({ length: count }, () => 0));
 
 test("text at the limits is read, and brackets and commas in strings do not count", () => {
-  const quoted = JSON.stringify(['"\\', "[{,.".repeat(JSON_VALUES_MAX)]);
+  const quoted = JSON.stringify(['"\\', "[{,.".repeat(JSON_SYNTAX_LENGTH_MAX)]);
   for (const text of [nested(JSON_DEPTH_MAX), zeros(JSON_VALUES_MAX), quoted]) {
     expect(parseJson(text)).toEqual(JSON.parse(text));
   }
@@ -49,6 +50,8 @@ test.each([
   ["too deep", nested(JSON_DEPTH_MAX + 1), "nested more than 64 levels"],
   ["too deep and unfinished", '{"a":'.repeat(JSON_DEPTH_MAX + 1), "nested more than 64 levels"],
   ["too wide", zeros(JSON_VALUES_MAX + 1), "more than 65536 values"],
+  ["one long name", `{"${"a".repeat(JSON_SYNTAX_LENGTH_MAX)}":1}`, "outside of string values"],
+  ["mostly space", `${" ".repeat(JSON_SYNTAX_LENGTH_MAX)}1`, "outside of string values"],
   ["only points", ".".repeat(JSON_VALUES_MAX + 1), "more than 65536 values"],
 ])("text that is %s is refused before it is parsed", (_name, text, cause) => {
   const parse = vi.spyOn(JSON, "parse");

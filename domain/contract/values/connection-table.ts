@@ -8,7 +8,7 @@
 export class ConnectionTable<Connection> {
   readonly #max: number;
   readonly #anonymousMax: number;
-  readonly #evict: (connection: Connection) => void;
+  readonly #evict: (connection: Connection, address: string) => void;
   readonly #authenticated = new Set<Connection>();
   /** Addresses of the anonymous connections. */
   readonly #addresses = new Map<Connection, string>();
@@ -19,7 +19,11 @@ export class ConnectionTable<Connection> {
   #largestSize = 0;
 
   /** @param evict closes a connection, which has left the table */
-  constructor(max: number, evict: (connection: Connection) => void, anonymousMax: number = max) {
+  constructor(
+    max: number,
+    evict: (connection: Connection, address: string) => void,
+    anonymousMax: number = max,
+  ) {
     this.#max = max;
     this.#evict = evict;
     this.#anonymousMax = anonymousMax;
@@ -43,8 +47,9 @@ export class ConnectionTable<Connection> {
     if (this.size <= this.#max && this.#addresses.size <= this.#anonymousMax) return true;
     const [largest] = this.#bySize.get(this.#largestSize)!;
     const [evicted] = largest!;
+    const ofEvicted = this.#addresses.get(evicted!)!;
     this.delete(evicted!);
-    this.#evict(evicted!);
+    this.#evict(evicted!, ofEvicted);
     return evicted !== connection;
   }
 

@@ -2,6 +2,8 @@
 export const JSON_DEPTH_MAX = 64;
 /** Most array elements and object members in one text: one for each byte of the largest command. */
 export const JSON_VALUES_MAX = 65_536;
+/** Most characters outside of string values. Only those, such as a file in Base64, are cheap to read at any length. */
+export const JSON_SYNTAX_LENGTH_MAX = 1_048_576;
 
 /**
  * Reads JSON from outside. Unlike `JSON.parse`, it refuses an object that has a member twice, and text that is too deep or has
@@ -10,7 +12,7 @@ export const JSON_VALUES_MAX = 65_536;
  * @throws SyntaxError that also names syntax which other languages have and JSON lacks
  */
 export function parseJson(text: string): unknown {
-  const outline = outlineOf(text, JSON_VALUES_MAX);
+  const outline = outlineOf(text, JSON_VALUES_MAX, JSON_SYNTAX_LENGTH_MAX);
   const value = parseOutlined(text, outline);
   if (outline.decimals !== undefined) noteDecimals(value, withDecimalsAsText(text, outline.decimals));
   return value;
@@ -29,11 +31,11 @@ export function parseJsonObject(text: string): Readonly<Record<string, unknown>>
 }
 
 /**
- * Reads the user's own JSON like `parseJson`, with any number of values, and returns numbers with a point as text: `45.00`
+ * Reads the user's own JSON like `parseJson`, of any size, and returns numbers with a point as text: `45.00`
  * stays `45.00`.
  */
 export function parseWithDecimals(text: string): unknown {
-  const outline = outlineOf(text, Infinity);
+  const outline = outlineOf(text, Infinity, Infinity);
   const value = parseOutlined(text, outline);
   return outline.decimals === undefined ? value : withDecimalsAsText(text, outline.decimals);
 }
@@ -65,16 +67,28 @@ interface Outline {
 }
 
 /** Scans a text that may be malformed. Every request passes here. @throws SyntaxError beyond a limit */
-function outlineOf(text: string, valuesMax: number): Outline {
+function outlineOf(text: string, valuesMax: number, syntaxLengthMax: number): Outline {
   let depth = 0;
   let values = 0;
   let members = 0;
+  /** Characters of the last string, and of all that are no names. */
+  let lastLength = 0;
+  let stringsLength = 0;
   let points: number[] | undefined;
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
-    if (code === QUOTE) at = endOfString(text, at);
-    else if (code === COLON) members++;
-    else if (code === CLOSING_BRACE || code === CLOSING_BRACKET) depth--;
+    if (at - stringsLength >= syntaxLengthMax) {
+      throw new SyntaxError(`it has more than ${syntaxLengthMax} characters outside of string values`);
+    }
+    if (code === QUOTE) {
+      lastLength = endOfString(text, at) - at;
+      stringsLength += lastLength;
+      at += lastLength;
+    } else if (code === COLON) {
+      members++;
+      stringsLength -= lastLength;
+      lastLength = 0;
+    } else if (code === CLOSING_BRACE || code === CLOSING_BRACKET) depth--;
     else if (code === POINT) {
       if ((points ??= []).push(at) > valuesMax) throw tooMany(valuesMax);
     } else if (code === COMMA || code === OPENING_BRACE || code === OPENING_BRACKET) {

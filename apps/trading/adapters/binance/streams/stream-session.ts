@@ -13,6 +13,11 @@ export interface StreamSessionOptions {
   readonly streamsMax?: number;
 }
 
+/** A client needs no key, and can send faster than symbols are looked up. */
+const WAITING_LENGTH_MAX = 262_144;
+/** What a short request counts for. There is room for one for each stream. */
+const REQUEST_LENGTH_MIN = 128;
+
 /** A connection for market data: it reads streams by name, and accepts requests to add and remove some. */
 export class StreamSession implements StreamReader {
   readonly #options: StreamSessionOptions;
@@ -21,6 +26,8 @@ export class StreamSession implements StreamReader {
   #isClosed = false;
   /** Requests are answered in order, and a stream sends nothing before the answer to its request. */
   #turn: Promise<void> = Promise.resolve();
+  /** Characters of the requests that wait for their turn. */
+  #waitingLength = 0;
   readonly #unanswered = new Map<string, string[]>();
 
   constructor(options: StreamSessionOptions) {
@@ -34,7 +41,14 @@ export class StreamSession implements StreamReader {
   }
 
   onMessage(text: string): void {
+    if (this.#waitingLength > WAITING_LENGTH_MAX) {
+      const error = { code: -1003, msg: "This connection has too many requests in flight." };
+      return this.#options.send(JSON.stringify({ error, id: null }));
+    }
+    const length = Math.max(text.length, REQUEST_LENGTH_MIN);
+    this.#waitingLength += length;
     this.#enqueue(async () => {
+      this.#waitingLength -= length;
       let id: unknown = null;
       try {
         const request = readRequest(text);
