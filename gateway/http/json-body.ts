@@ -12,6 +12,7 @@ import { decodeText } from "./decode-text.ts";
 export function acceptJson(app: FastifyInstance): void {
   const bytesMax = app.initialConfig.bodyLimit ?? Infinity;
   const lazyBody: PropertyDescriptor & ThisType<FastifyRequest & { [BODY]: unknown }> = {
+    configurable: true,
     get(): unknown {
       if (this[BODY] === UNPARSED) this[BODY] = readBody(this, this.rawBody as Buffer, bytesMax);
       return this[BODY];
@@ -25,7 +26,13 @@ export function acceptJson(app: FastifyInstance): void {
   app.addContentTypeParser("application/json", { parseAs: "buffer" }, (request, body, done) => {
     request.rawBody = body as Buffer;
     if (body.length === 0) return done(null);
-    Object.defineProperty(request, "body", lazyBody);
+    // Fastify allows no decorator of this name, and redefining the property of every request costs a microsecond. So a scope's
+    // first request puts the accessor on its prototype, and later ones get no property of their own.
+    if (Object.hasOwn(request, "body")) {
+      for (const target of [request, Object.getPrototypeOf(request)]) {
+        Object.defineProperty(target, "body", lazyBody);
+      }
+    }
     done(null, UNPARSED);
   });
 }
