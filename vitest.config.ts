@@ -21,8 +21,6 @@ const MEMORY_DISK = "/dev/shm";
 const MEMORY_DISK_BYTES_MIN = 4 * 2 ** 30;
 
 const LATE_HISTORY = pathToFileURL(join(import.meta.dirname, "apps/framework/testing/test/late-history.mjs"));
-/** Node's options for the workers, and for the programs that tests start. */
-const NODE_FLAGS = [...SHORT_RUN_OPTIONS, `--import=${LATE_HISTORY.href}?seed=${TEST_SEED}`];
 
 export default defineConfig(({ mode }) => {
   const tiers = tiersOf(mode);
@@ -44,7 +42,7 @@ export default defineConfig(({ mode }) => {
       env: {
         TMPDIR: temporaryDirectory(),
         MALLOC_MMAP_THRESHOLD_: `${2 ** 17}`,
-        TEST_NODE_FLAGS: NODE_FLAGS.join(" "),
+        TEST_NODE_FLAGS: SHORT_RUN_OPTIONS.join(" "),
         ...(isSlowRun && { SLOW_TESTS: "1" }),
       },
       reporters: [
@@ -63,7 +61,7 @@ export default defineConfig(({ mode }) => {
         sequence: { sequencer: LongestFirst },
       }),
       pool: "forks",
-      execArgv: NODE_FLAGS,
+      execArgv: [...SHORT_RUN_OPTIONS, `--import=${LATE_HISTORY.href}?seed=${TEST_SEED}`],
       // Compiled sources are kept in node_modules from one run to the next, by their content.
       experimental: { fsModuleCache: true },
       // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.

@@ -103,7 +103,10 @@ async function venue(options: Partial<NodeOptions> = {}, started: Application = 
   };
   const erase = async (accountId: number, note: string = ""): Promise<void> => {
     await send("customers.close-customer", { accountId, note });
-    await expect.poll(async () => (await staff.query("cluster.effects", {})).effects, WAIT).toEqual([]);
+    // On a busy machine, an email may be postponed by a minute for an earlier one to its address.
+    await expect
+      .poll(async () => (await staff.query("cluster.effects", {})).effects, { timeout: 100_000 })
+      .toEqual([]);
     await send("customers.erase-customer", { accountId });
   };
 

@@ -88,12 +88,12 @@ test("nodes are upgraded one by one under load, go back before the activation an
 
   // All nodes run the new build and behave like the old one.
   const leaderId = await processes.leader();
-  const buy = (body: object) => processes.command(leaderId, "points/buy", { customerId: "100", ...body });
+  const buy = (body: object) => processes.rawCommand(leaderId, "points/buy", { customerId: "100", ...body });
   expect(await buy({ amountCents: 6_000 })).toMatchObject({ status: 200, body: { points: 60 } });
   const early = await buy({ amountCents: 6_000, isPresent: true });
   expect(early.status).toBe(400);
   expect(JSON.stringify(early.body)).toMatch(/version 2 .* version 1 is active/);
-  const redeem = () => processes.command(leaderId, "points/redeem", { customerId: "100", points: 10 });
+  const redeem = () => processes.rawCommand(leaderId, "points/redeem", { customerId: "100", points: 10 });
   expect((await redeem()).status).toBe(400);
 
   say(await tool("upgrade"));

@@ -36,7 +36,7 @@ async function outside(...answers: Answer[]) {
 }
 
 async function pager(options: Partial<NodeOptions> = {}, served: Application = application) {
-  const node = await startNodeInProcess(served, options);
+  const node = await startNodeInProcess(served, { history: false, ...options });
   const admin = node.node.connect({ owner: { principalId: 0, roles: 0 } });
   let stopped: Promise<void> | undefined;
   const stop = (): Promise<void> => (stopped ??= (admin.stop(), node.stop()));

@@ -6,7 +6,7 @@ import { listSegments, segmentPath } from "@lockstep/cluster/log/segment";
 import { application } from "@lockstep/test-kit/application";
 import { deposit, makeDeposits } from "@lockstep/test-kit/processes/deposits";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
-import { command, query } from "@lockstep/test-kit/processes/node-request";
+import { command, query, rawQuery } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -77,7 +77,7 @@ describe("a node with an archive and a backup", () => {
     rmSync(second);
     scrub.backup = undefined;
     await scrub.run(true);
-    expect((await trail()).status).toBeGreaterThanOrEqual(400);
+    expect((await rawQuery(running.url, "past/actions")).status).toBeGreaterThanOrEqual(400);
     expect((await cli("status")).stdout).toMatch(
       /failing: scrub[^]*WARNING: the task "scrub" fails.*is damaged/,
     );
@@ -139,7 +139,7 @@ test("an old image of a node takes no command, until it is given another backup"
   await second.terminate();
 
   const behind = await NodeProcess.startInProcess({ data: image, args });
-  expect(JSON.stringify((await behind.command("accounts/deposit", deposit(2))).body)).toContain("HALTED");
+  expect(JSON.stringify((await behind.rawCommand("accounts/deposit", deposit(2))).body)).toContain("HALTED");
   expect((await lockstep("status", ...behind.native)).stdout).toContain("BACKUP_AHEAD");
   await behind.terminate();
   await makeDeposits(await behind.startAgainInProcess(backupTo(makeDirectory())), [2]);

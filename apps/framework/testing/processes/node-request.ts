@@ -60,17 +60,26 @@ export async function request(url: string, init: RequestInit): Promise<NodeAnswe
 }
 
 /**
- * Waits until a node's history, if it has one, has started and has the rows of all applied commands. A node is ready before
- * that, and on a busy machine a query times out meanwhile.
+ * Waits until a node's history, if it has one, has started and has the rows of the commands applied so far. A node is
+ * ready before that, and on a busy machine a query times out meanwhile.
  */
 export async function historyCaughtUp(url: string): Promise<void> {
+  let target: number | undefined;
+  let metrics = "";
+  const gauge = (name: string): number =>
+    Number(new RegExp(`^lockstep_history_${name}\\S* (\\S+)`, "m").exec(metrics)?.[1]);
   const isCaughtUp = async (): Promise<boolean> => {
     const response = await fetch(`${url}/metrics`);
-    const metrics = await response.text();
+    metrics = await response.text();
+    if (!response.ok) return false;
+    if (Number.isNaN(gauge("position"))) return true;
+    // Under a steady load, the lag never falls to 0.
+    target ??= gauge("position") + gauge("lag_commands");
     // The thread's first report has the size of its file.
-    return response.ok && !/^lockstep_history_(lag_commands\S* [1-9]|bytes\S* 0$)/m.test(metrics);
+    return gauge("bytes") > 0 && gauge("position") >= target;
   };
-  await until(isCaughtUp, `the history of ${url} has caught up`);
+  const hint = (): string => (metrics.includes('task_failing{task="history"} 1') ? "; it is failing" : "");
+  await until(isCaughtUp, () => `the history of ${url} has caught up${hint()}`);
 }
 
 async function untilAnswered(path: string, send: () => Promise<NodeAnswer>): Promise<NodeAnswer> {

@@ -1,9 +1,11 @@
+import { copyFileSync } from "node:fs";
+import { clientSecretPath } from "@lockstep/cluster/client-protocol/client-secret";
 import { TEST_SEED } from "../seed.ts";
 import { until } from "../until.ts";
 import type { InProcessNode } from "./in-process-node.ts";
 import { LONG_ELECTION_TIMEOUT } from "./node-program.ts";
 import { historyCaughtUp, query } from "./node-request.ts";
-import { lockstep, Program } from "./program.ts";
+import { lockstep, makeDirectory, Program } from "./program.ts";
 
 /**
  * Runs an application as `npm start` does, but with the long election timeout and the leader that the seed chooses, and
@@ -35,12 +37,16 @@ function urlsOf({ stdout }: Program | InProcessNode): string[] {
 }
 
 async function makeLeader(program: Program, nodeId: number): Promise<void> {
-  const data = /LOCKSTEP_DATA=(\S+)/.exec(program.stdout)![1];
+  const addresses = /native protocol +(.*)/.exec(program.stdout)![1].split(/ +/);
+  // With the secret alone, the CLI does not look for the application.
+  const secrets = makeDirectory();
+  copyFileSync(clientSecretPath(/LOCKSTEP_DATA=(\S+)/.exec(program.stdout)![1]), clientSecretPath(secrets));
+  const where = ["--client", addresses.join(), "--data", secrets];
   let refusal = "";
   const isLeading = async (): Promise<boolean> => {
     const { body } = await query(urlsOf(program)[nodeId - 1], "cluster");
     if (body["role"] === "leader") return true;
-    refusal = (await lockstep("transfer-leader", `${nodeId}`, "--data", data)).stderr;
+    refusal = (await lockstep("transfer-leader", `${nodeId}`, ...where)).stderr;
     return false;
   };
   await until(isLeading, () => `node ${nodeId} leads; last refusal: ${refusal}`);

@@ -1,5 +1,6 @@
 // On a busy machine the history's thread starts late and lags, so tests that assumed otherwise failed in CI alone. Vitest
-// gives this file to its workers and their programs with `node --import`, and it makes the thread that slow everywhere.
+// gives this file to its workers with `node --import`, and it makes the thread of an in-process node that slow everywhere.
+// Programs do not get it: with a preloaded module, they would not run their bundle.
 // Messages to the thread keep their order, so the node sees nothing that a real delay could not cause.
 import { subscribe } from "node:diagnostics_channel";
 import { syncBuiltinESMExports } from "node:module";

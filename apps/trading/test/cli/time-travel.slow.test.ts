@@ -139,7 +139,7 @@ test("a capture is replayed without the node's directory, and answers as it did"
   ]);
   expect([replay.code, replay.stderr]).toEqual([0, ""]);
   expect(replay.stdout).toMatch(/^all \d+ commands are answered as they were$/m);
-  expect(from.stdout).toContain("remaining 4, executed 3");
+  expect(from.stdout, from.stderr).toContain("remaining 4, executed 3");
 });
 
 test("what is no capture, or not of this application, is refused with the reason", async () => {

@@ -86,7 +86,7 @@ test("users sign in and add passkeys before the extension is activated", async (
   const data = makeDirectory();
   const before = await startNodeInProcess(
     defineApplication({ ...application, features: features.slice(0, 4) }),
-    { data, demo: false },
+    { data, demo: false, history: false },
   );
   await new HttpClient({ urls: [before.url], key: "dev" }).command("access.add-user", {
     name: "Ida",
