@@ -1,3 +1,4 @@
+import { isDirectory } from "@lockstep/cluster/optional-file";
 import { Command } from "commander";
 import { loadApplication, defaultApplicationName } from "@lockstep/host/node/application-folder";
 import { ownerOf } from "@lockstep/host/node/files/data-owner";
@@ -89,7 +90,8 @@ function readAhead(args: readonly string[]): Called {
  * @throws Error if both are given and differ: another application's services would misread the logs
  */
 function applicationOf({ app, data }: Called): string {
-  const owner = data === undefined ? undefined : ownerOf(clusterDirectoryIn(data));
+  // Some commands take a file, such as a capture.
+  const owner = data !== undefined && isDirectory(data) ? ownerOf(clusterDirectoryIn(data)) : undefined;
   if (app !== undefined && owner !== undefined && app !== owner) {
     throw new Error(`${data} holds logs of ${owner}, not of ${app}: use --app ${owner}`);
   }
