@@ -85,8 +85,10 @@ export const limits = {
   replyRingBytesMax: 16_777_216,
   /** Granted to all sessions together; taken from the process only as it is used. */
   replyRingsBytesMax: 1_073_741_824,
-  /** A reply with its record header; a service that makes a larger one has a bug. */
+  /** A command's reply with its record header; a service that makes a larger one has a bug. */
   replyBytesMax: 65_536,
+  /** A query's reply with its record header. Nothing stores it, so it only has to fit into a frame. */
+  queryReplyBytesMax: 134_217_728,
   /** Replies kept by idempotency key, and how long: in cluster time. */
   idempotencyKeysMax: 1_048_576,
   idempotencyBytesMax: 268_435_456,
@@ -144,6 +146,7 @@ export function assertLimits(): void {
   assert(limits.sessionsMax * limits.replyRingBytesDefault <= limits.replyRingsBytesMax);
   assert(limits.replyBytesMax <= limits.replyRingBytesDefault); // The newest reply is always kept.
   assert(limits.replyBytesMax < limits.idempotencyBytesMax);
+  assert(limits.queryReplyBytesMax < limits.replyFrameBytesMax);
   assert(limits.timerPayloadBytesMax % 8 === 0 && limits.timerPayloadBytesMax < 512); // Its length in units of 8 has 6 bits.
   assert(limits.timersMax + 2 * limits.timersPerCommandMax < 2 ** 25); // The number of a timer's memory has 25 bits.
   assert(limits.linkWindowRequestsMax * limits.replyBytesMax <= limits.replyRingBytesMax);

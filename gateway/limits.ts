@@ -54,7 +54,7 @@ export interface GatewayLimits {
    * other is sent.
    */
   readonly clientHighWaterBytes: number;
-  /** Bytes waiting for a client above which it is disconnected. */
+  /** Bytes waiting for a client, besides its largest message, above which it is disconnected. */
   readonly clientQueueBytesMax: number;
   /** Events kept of a key for readers that are behind. One that needs older ones catches up, or resyncs if its channel is conflated. */
   readonly recentEventsMax: number;

@@ -19,7 +19,7 @@ import { ERASED_RETRIES, ExactlyOnce, type ExactlyOnceLimits, IN_ORDER } from ".
 import type { IdempotencyTable } from "./tables/idempotency.ts";
 import { limits as defaultLimits } from "../limits.ts";
 import { Outputs, RECORD_HEADER_BYTES, RecordStamp } from "./tables/outputs.ts";
-import { LocalRequests } from "./services/local-requests.ts";
+import { LocalRequests, WHOLE_REPLIES } from "./services/local-requests.ts";
 import { ServiceCalls } from "./services/service-calls.ts";
 import { type HandlerFailure, type IdCounter, MachineContext } from "./services/service-context.ts";
 import { type ServedService, ServiceTable } from "./services/service-table.ts";
@@ -158,7 +158,8 @@ export class StateMachine {
       reject: (code, value) => this.reject(code, value),
     });
     context.calls = this.calls;
-    context.local = this.local = new LocalRequests(context, services, this.limits.timersMax);
+    const hasWholeReplies = (): boolean => this.sharing === undefined || this.ownVersion >= WHOLE_REPLIES;
+    context.local = this.local = new LocalRequests(context, services, this.limits.timersMax, hasWholeReplies);
     context.effects = this.effects;
     context.keys = this.keys;
     context.writes = this.outputs.writes;

@@ -20,7 +20,7 @@ const isRevoked = bool("true if the key was revoked; it is never accepted again"
 export const accessContract = defineContract({
   name: "access",
   schemaId: 4,
-  version: 7,
+  version: 8,
   firstVersion: 0,
   doc: "Principals, their API keys, their sign-in identities, and the sessions of FIX clients.",
 

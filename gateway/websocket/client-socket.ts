@@ -71,6 +71,8 @@ export class ClientSocket implements AtTurnEnd {
   /** Texts of this turn that the socket does not have yet, and their length. */
   #texts: string[] = [];
   #textsLength = 0;
+  /** Most bytes of one write since the queue was empty. One reply may exceed the queue's limit, so this does not count. */
+  #largestBytes = 0;
   #isCorked = false;
   #isClosed = false;
   #isPaused = false;
@@ -140,6 +142,7 @@ export class ClientSocket implements AtTurnEnd {
   sendBinary(message: Uint8Array): void {
     if (this.#isClosed) return;
     this.#writeTexts();
+    this.#noteWrite(message);
     this.#webSocket.send(message, BINARY);
     this.#checkQueue();
   }
@@ -210,20 +213,27 @@ export class ClientSocket implements AtTurnEnd {
     // Nothing may follow the answer to a client's close, which `ws` sends by itself.
     if (this.#webSocket.readyState === this.#webSocket.OPEN) {
       const isJoined = this.joinsTexts && this.#texts.length > 1;
-      this.#socket.write(textFrames(isJoined ? [`[${this.#texts.join(",")}]`] : this.#texts));
+      const frames = textFrames(isJoined ? [`[${this.#texts.join(",")}]`] : this.#texts);
+      this.#noteWrite(frames);
+      this.#socket.write(frames);
     }
     this.#texts = [];
     this.#textsLength = 0;
   }
 
   #writeBytes(message: TextBytes): void {
+    this.#noteWrite(message);
     if (message.frame === undefined) this.#webSocket.send(message, TEXT);
     else if (this.#webSocket.readyState === this.#webSocket.OPEN) this.#socket.write(message.frame);
   }
 
+  #noteWrite({ length }: Uint8Array): void {
+    if (length > this.#largestBytes) this.#largestBytes = length;
+  }
+
   #checkQueue(): void {
     if (!this.isSlow) return;
-    if (this.#socket.writableLength > this.#limits.clientQueueBytesMax) {
+    if (this.#socket.writableLength - this.#largestBytes > this.#limits.clientQueueBytesMax) {
       this.close(CloseCode.SlowReader, "SLOW_READER");
     } else if (!this.#isPaused && this.#socket.writableNeedDrain) {
       // The gateway stops reading from a client that does not read its answers. Only `drain` ends that, and a socket
@@ -234,6 +244,7 @@ export class ClientSocket implements AtTurnEnd {
   }
 
   #resume(): void {
+    this.#largestBytes = 0;
     this.#slowSinceMs = undefined; // A client that catches up has a full queue at every look, but it does read.
     if (!this.#isPaused) return;
     this.#isPaused = false;

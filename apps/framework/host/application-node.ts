@@ -57,6 +57,8 @@ import { undoOfNewSecrets } from "./node/files/secret-files.ts";
 import { checkKeyFile } from "./node/files/key-file-check.ts";
 import { sharedOptionsOf } from "./node/options/shared-options.ts";
 import { linkTargets } from "./node/link-targets.ts";
+import { oversizedMessagesOf } from "./node/message-sizes.ts";
+import { isOfPackage } from "./node/versions/package-contracts.ts";
 import { hostAndPort, reachable } from "./node/options/members.ts";
 import { writeAddresses } from "./node/node-addresses.ts";
 import { nodePlugin } from "./node/node-plugin.ts";
@@ -206,7 +208,20 @@ async function prepare(application: Application, given: NodeOptions, parts: Node
   mkdirSync(directory, { recursive: true });
   const logFile = options.logFile === undefined ? undefined : openLogFile(options.logFile);
   const logger = createLogger(options.logLevel, parts.logOutput ?? logFile);
+  warnOfOversizedMessages(application, logger);
   return { application, options, directory, logger, logFile, brand, settings };
+}
+
+/** A warning and no refusal, because such a service works until its lists are that long. Tests check the package's contracts. */
+function warnOfOversizedMessages(application: Application, logger: Setup["logger"]): void {
+  for (const { contract } of allProtocolsOf(application)) {
+    for (const { message, ...sizes } of isOfPackage(contract) ? [] : oversizedMessagesOf(contract)) {
+      logger.warn(
+        sizes,
+        `${message} may outgrow its limit, which fails the request: declare shorter lists or texts, and use pages`,
+      );
+    }
+  }
 }
 
 async function startFeatures(setup: NodeSetup): Promise<NodeHooks[]> {

@@ -1,10 +1,14 @@
 import type { Caller, Context, LocalServices } from "@lockstep/domain/contract/context";
 import { assert } from "../../assert.ts";
+import { limits } from "../../limits.ts";
 import { ReplyCountError } from "../state-machine-halt.ts";
 import { schemaIdOf } from "../system-messages.ts";
-import { OutputBuffer, RECORD_HEADER_BYTES, RecordStamp } from "../tables/outputs.ts";
+import { OutputBuffer, RECORD_BYTES_MAX, RECORD_HEADER_BYTES, RecordStamp } from "../tables/outputs.ts";
 import type { MachineContext } from "./service-context.ts";
 import type { ServiceTable } from "./service-table.ts";
+
+/** Version of the cluster's own tables from which a handler's query may have as large a reply as a client's. */
+export const WHOLE_REPLIES = 8;
 
 interface FollowUp extends Caller {
   readonly act: (context: Context) => void;
@@ -29,11 +33,15 @@ export class LocalRequests implements LocalServices {
   /** A query may call a hook that asks another, so each level has a context of its own. */
   private queryContext: MachineContext | undefined;
 
-  /** @param timersMax number of timers from which commands are rejected */
+  /**
+   * @param timersMax number of timers from which commands are rejected
+   * @param hasWholeReplies false while the log fails a command whose query has a reply beyond `RECORD_BYTES_MAX`
+   */
   constructor(
     private readonly context: MachineContext,
     private readonly services: ServiceTable,
     private readonly timersMax = 0,
+    private readonly hasWholeReplies: () => boolean = () => true,
   ) {}
 
   versionOf(schemaId: number): number {
@@ -47,7 +55,8 @@ export class LocalRequests implements LocalServices {
 
   query(message: DataView, caller: Caller): DataView {
     const context = (this.queryContext ??= this.context.forQueries());
-    context.local ??= new LocalRequests(context, this.services);
+    context.local ??= new LocalRequests(context, this.services, 0, this.hasWholeReplies);
+    context.replies.recordBytesMax = this.hasWholeReplies() ? limits.queryReplyBytesMax : RECORD_BYTES_MAX;
     context.now = this.context.now;
     context.position = this.context.position;
     context.randomCalls = 0;

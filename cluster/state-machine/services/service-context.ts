@@ -211,7 +211,9 @@ export function queryContext(
   const stamp = new RecordStamp();
   const events = new OutputBuffer(stamp);
   events.closed = true;
-  return new MachineContext({ ...options, replies: new OutputBuffer(stamp), events, stamp, readOnly: true });
+  const replies = new OutputBuffer(stamp);
+  replies.recordBytesMax = limits.queryReplyBytesMax;
+  return new MachineContext({ ...options, replies, events, stamp, readOnly: true });
 }
 
 function checkLimit(what: string, count: number, max: number): void {

@@ -35,7 +35,7 @@ export const REPLIES_FRAME_TYPE = 2;
 /** Duplicate: this reply was given before, at the position that the record names. */
 export const RecordFlag = { Duplicate: 1 } as const;
 
-/** Most bytes of one message with its record header: 1 MiB. */
+/** Most bytes of a message that the log's outputs store, with its record header: 1 MiB. */
 export const RECORD_BYTES_MAX = 1_048_576;
 /** Most records of one position, as their step is 16 bits wide. */
 export const STEPS_MAX = 65_536;
@@ -90,6 +90,8 @@ export class OutputBuffer implements CompiledOutput {
   schemas = 0;
   /** End of the message begun last, before its padding. */
   messageEnd = 0;
+  /** Most bytes to which a record may be extended. */
+  recordBytesMax: number = RECORD_BYTES_MAX;
   /** Address of the bytes in the memory. */
   private address = 0;
   private recordOffset = 0;
@@ -159,7 +161,7 @@ export class OutputBuffer implements CompiledOutput {
     const from = this.messageEnd;
     const messageEnd = from + length;
     const end = (messageEnd + 7) & ~7;
-    assert(end - this.recordOffset <= RECORD_BYTES_MAX);
+    assert(end - this.recordOffset <= this.recordBytesMax);
     if (end > this.bytes.length) this.grow(end);
     this.view.setUint32(this.recordOffset, end - this.recordOffset, true);
     this.messageEnd = messageEnd;

@@ -29,7 +29,7 @@ const stored = new StoredEntity("withdrawal", {
 });
 export type Withdrawal = Readonly<StoredIn<typeof stored>>;
 
-const OPEN_OF_ACCOUNT_MAX = 20;
+export const OPEN_OF_ACCOUNT_MAX = 20;
 
 /** True while the withdrawal's money is held. */
 export const isOpen = ({ status }: Withdrawal): boolean =>

@@ -5,16 +5,19 @@
 const SPACE = 0x20;
 const TILDE = 0x7e;
 const DELETE = 0x7f;
+const LONE_SURROGATE = /\p{Surrogate}/u;
+/** Arguments of one call, far below what a stack holds. */
+const ARGUMENTS_MAX = 4_096;
 
 /** Reads text up to the first zero byte. Allocates a string: keep it off the hot path. */
 export function readAscii(view: DataView, offset: number, length: number): string {
-  let text = "";
+  const units: number[] = [];
   for (let i = 0; i < length; i++) {
     const code = view.getUint8(offset + i);
     if (code === 0) break;
-    text += String.fromCharCode(code);
+    units.push(code);
   }
-  return text;
+  return textOf(units);
 }
 
 /** Writes text that `isAsciiText` accepts, padded with zeros. */
@@ -64,9 +67,8 @@ export function copyBytes(
 
 /** True if the text is well-formed Unicode (no lone surrogate) of at most `bytesMax` bytes as UTF-8. */
 export function isUtf8Text(text: string, bytesMax: number): boolean {
-  return (
-    typeof text === "string" && text.length <= bytesMax && wellFormed(text) && utf8Length(text) <= bytesMax
-  );
+  if (typeof text !== "string" || text.length > bytesMax || LONE_SURROGATE.test(text)) return false;
+  return 3 * text.length <= bytesMax || utf8Length(text) <= bytesMax;
 }
 
 /** Counts the bytes that well-formed text takes as UTF-8. */
@@ -88,7 +90,8 @@ export function utf8Length(text: string): number {
 export function writeUtf8(view: DataView, offset: number, text: string): void {
   let at = offset;
   for (let i = 0; i < text.length; i++) {
-    const code = text.codePointAt(i) as number;
+    const unit = text.charCodeAt(i);
+    const code = unit < 0xd800 ? unit : (text.codePointAt(i) as number);
     if (code < 0x80) view.setUint8(at++, code);
     else if (code < 0x800) {
       view.setUint8(at++, 0xc0 | (code >> 6));
@@ -112,16 +115,31 @@ export function writeUtf8(view: DataView, offset: number, text: string): void {
  * Allocates a string.
  */
 export function readUtf8(view: DataView, offset: number, length: number): string {
-  let text = "";
+  const units: number[] = [];
   const end = offset + length;
   for (let at = offset; at < end;) {
     const first = view.getUint8(at);
+    if (first < 0x80) {
+      units.push(first);
+      at++;
+      continue;
+    }
     const size = Math.min(sequenceLength(first), end - at);
     let code = size === 1 ? first : first & (0xff >> (size + 1));
     for (let i = 1; i < size; i++) code = (code << 6) | (view.getUint8(at + i) & 0x3f);
-    text += String.fromCodePoint(Math.min(code, 0x10ffff));
+    const beyond = Math.min(code, 0x10ffff) - 0x10000;
+    if (beyond < 0) units.push(code);
+    else units.push(0xd800 | (beyond >> 10), 0xdc00 | (beyond & 0x3ff));
     at += size;
   }
+  return textOf(units);
+}
+
+/** Joins UTF-16 code units. Appending them one by one would allocate for each. */
+function textOf(units: readonly number[]): string {
+  if (units.length <= ARGUMENTS_MAX) return units.length === 0 ? "" : String.fromCharCode(...units);
+  let text = "";
+  for (let at = 0; at < units.length; at += ARGUMENTS_MAX) text += textOf(units.slice(at, at + ARGUMENTS_MAX));
   return text;
 }
 
@@ -157,22 +175,8 @@ function sequenceLength(first: number): number {
   return 1;
 }
 
-function wellFormed(text: string): boolean {
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    if (code < 0xd800 || code > 0xdfff) continue;
-    if (!isHighSurrogate(code) || !isLowSurrogate(text.charCodeAt(i + 1))) return false;
-    i++;
-  }
-  return true;
-}
-
 function isHighSurrogate(code: number): boolean {
   return code >= 0xd800 && code <= 0xdbff;
-}
-
-function isLowSurrogate(code: number): boolean {
-  return code >= 0xdc00 && code <= 0xdfff; // False for NaN, beyond the end.
 }
 
 /** Reads UTF-8 at a fixed offset up to the first zero byte. Allocates a string. */

@@ -6,7 +6,6 @@ import type { EventHub } from "@lockstep/gateway/events/event-hub";
 import type { ChannelListener } from "@lockstep/gateway/events/event-stream";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { RecentEvents } from "@lockstep/gateway/events/recent-events";
-import { STEP_MAX } from "@lockstep/gateway/requests/request-options";
 
 type Events = exchange.Api["channels"]["exchange.orders"]["events"];
 
@@ -18,7 +17,7 @@ export type OrderEvent = {
 /** An event with its place in the log. */
 type PlacedEvent = OrderEvent & EventCursor;
 
-/** Longest wait for a command's events. After it, a node that is behind answers without the details. */
+/** Longest wait for a command's next event. After it, a node that is behind answers without the details. */
 const EVENTS_TIMEOUT_MS = 1_000;
 /** Time after an account's last request at which its listener is closed. */
 const IDLE_MS = 60_000;
@@ -87,7 +86,7 @@ class AccountListener implements ChannelListener {
 
   get cursor(): EventCursor | undefined {
     const [oldest] = this.watches; // Watches are added in order.
-    return oldest?.from;
+    return oldest?.cursor;
   }
 
   onEvent(): void {
@@ -99,12 +98,14 @@ class AccountListener implements ChannelListener {
   }
 }
 
-/** Collects the events of one command. */
+/** Collects the events of one command. It keeps them itself: a mass cancel has more than `RecentEvents` holds. */
 export class CommandWatch {
   /** The command follows this place. */
   readonly from: EventCursor;
   readonly #listener: AccountListener;
+  readonly #events: DecodedEvent[] = [];
   #look: () => void = () => undefined;
+  #isLookDue = false;
 
   constructor(listener: AccountListener, from: EventCursor) {
     this.#listener = listener;
@@ -113,8 +114,20 @@ export class CommandWatch {
     listener.watches.add(this);
   }
 
+  /** Place up to which it has the events. */
+  get cursor(): EventCursor {
+    return this.#events.at(-1) ?? this.from;
+  }
+
+  /** Looks once at all events that arrive together. */
   onEvent(): void {
-    this.#look();
+    for (const event of this.#listener.events.after(this.cursor)) this.#events.push(event);
+    if (this.#isLookDue) return;
+    this.#isLookDue = true;
+    queueMicrotask(() => {
+      this.#isLookDue = false;
+      this.#look();
+    });
   }
 
   /**
@@ -129,18 +142,27 @@ export class CommandWatch {
     isComplete: (events: readonly PlacedEvent[]) => boolean,
   ): Promise<readonly PlacedEvent[]> {
     return new Promise((resolve) => {
-      const before = { position: position - 1, step: STEP_MAX };
-      const read = (): PlacedEvent[] =>
-        this.#listener.events
-          .after(before)
-          .filter((event) => event.position === position)
-          .map(readEvent);
-      const timer = setTimeout(() => resolve(read()), EVENTS_TIMEOUT_MS);
+      const found: PlacedEvent[] = [];
+      let readCount = 0;
+      const read = (): PlacedEvent[] => {
+        for (const event of this.#events.slice(readCount)) {
+          if (event.position === position) found.push(readEvent(event));
+        }
+        readCount = this.#events.length;
+        return found;
+      };
+      const end = (): void => {
+        this.#look = () => undefined;
+        resolve(read());
+      };
+      let timer = setTimeout(end, EVENTS_TIMEOUT_MS);
       this.#look = () => {
-        const events = read();
-        if (!isComplete(events)) return;
+        const countBefore = found.length;
+        const isDone = isComplete(read());
+        if (!isDone && found.length === countBefore) return;
         clearTimeout(timer);
-        resolve(events);
+        if (isDone) end();
+        else timer = setTimeout(end, EVENTS_TIMEOUT_MS);
       };
       this.#look();
     });
@@ -152,5 +174,5 @@ export class CommandWatch {
 }
 
 function readEvent({ content, position, step }: DecodedEvent): PlacedEvent {
-  return { ...(JSON.parse(`{${content}}`) as OrderEvent), position, step };
+  return Object.assign(JSON.parse(`{${content}}`) as OrderEvent, { position, step });
 }

@@ -4,6 +4,7 @@ import type { Exchange } from "../exchange.ts";
 import type { OrderList } from "./listed-orders.ts";
 import { clientOrderIdOf, type OrderAt, orderBody } from "./order-form.ts";
 import { type ListBody, listBody } from "./order-list-queries.ts";
+import { mapInSlices } from "./slices.ts";
 
 /** Orders that one command cancelled together. */
 export interface CancelledTogether<Order extends OrderAt> {
@@ -52,12 +53,11 @@ export function cancelledBody(
   cancelId?: string,
 ): object {
   const origClientOrderId = clientOrderIdOf(order);
-  return {
-    ...orderBody(order, market, symbol),
+  return Object.assign(orderBody(order, market, symbol), {
     origClientOrderId,
     clientOrderId: cancelId ?? origClientOrderId,
     transactTime: Math.floor(nowMs),
-  };
+  });
 }
 
 /** Formats cancelled orders. The orders of a list share one row with the list's state. */
@@ -66,10 +66,18 @@ export async function cancelledRows(
   cancelled: CancelledTogether<OrderAt>,
 ): Promise<readonly object[]> {
   const { lists } = request.exchange.clientOrderIds;
-  const single = cancelled.orders.filter(({ orderId }) => lists.listOf(orderId) === undefined);
-  const found = new Set(cancelled.orders.flatMap(({ orderId }) => lists.listOf(orderId) ?? []));
-  const ofLists = Array.from(found, (list) => cancelledListBody(request, list, cancelled));
-  return [...reportsOf(request, { ...cancelled, orders: single }), ...(await Promise.all(ofLists))];
+  const single: OrderAt[] = [];
+  const byList = new Map<OrderList, OrderAt[]>();
+  for (const order of cancelled.orders) {
+    const list = lists.listOf(order.orderId);
+    if (list === undefined) single.push(order);
+    else byList.set(list, [...(byList.get(list) ?? []), order]);
+  }
+  const ofSingle = await mapInSlices(single, (order) => reportsOf(request, { ...cancelled, orders: [order] })[0]!);
+  const ofLists = await mapInSlices([...byList], ([list, orders]) =>
+    cancelledListBody(request, list, { ...cancelled, orders }),
+  );
+  return [...ofSingle, ...ofLists];
 }
 
 export async function cancelledListBody(

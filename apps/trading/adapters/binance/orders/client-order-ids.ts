@@ -99,12 +99,12 @@ export class ClientOrderIds {
       const clientOrderId = standsForText(number) ? this.#texts.get(number) : number;
       const orderListId = this.lists.listOf(order.orderId)?.orderListId;
       const wantedAmount = this.#amounts.get(order.orderId);
-      return {
-        ...others,
-        ...(clientOrderId === undefined ? {} : { clientOrderId }),
-        ...(orderListId === undefined ? {} : { orderListId }),
-        ...(wantedAmount === undefined ? {} : { wantedAmount }),
-      } as Order;
+      return Object.assign(
+        others,
+        clientOrderId === undefined ? {} : { clientOrderId },
+        orderListId === undefined ? {} : { orderListId },
+        wantedAmount === undefined ? {} : { wantedAmount },
+      ) as Order;
     });
   }
 

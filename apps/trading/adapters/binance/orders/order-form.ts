@@ -123,15 +123,14 @@ export function listedOrderBody(
 ): object {
   const time = order.placedAtUs === undefined ? null : toMs(order.placedAtUs);
   const body = orderBody(order, market, symbol);
-  return {
-    ...body,
+  return Object.assign(body, {
     stopPrice: body.stopPrice ?? market.price(0),
     icebergQty: body.icebergQty ?? market.quantity(0),
     time,
     updateTime: order.changedAtUs === undefined ? time : toMs(order.changedAtUs),
     isWorking: order.status !== "waiting",
     workingTime: order.status === "waiting" ? NOT_WORKING : time,
-  };
+  });
 }
 
 /** `workingTime` of an order that waits. */

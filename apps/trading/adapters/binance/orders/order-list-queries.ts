@@ -5,6 +5,7 @@ import { type ContingencyType, isWhole, type OrderList, timeOfList } from "./lis
 import { clientOrderIdOf, type OrderBody } from "./order-form.ts";
 import { toBotOrderId } from "./order-ids.ts";
 import { openOrdersOf } from "./order-queries.ts";
+import { mapInSlices } from "./slices.ts";
 
 /** `GET orderList` */
 export async function orderList(request: BinanceRequest): Promise<object> {
@@ -20,7 +21,7 @@ export async function openOrderLists(request: BinanceRequest): Promise<readonly 
   const open = await openListIds(request);
   const found = lists.filter(({ orderListId }) => open.has(orderListId));
   const accountId = await request.accountId();
-  return Promise.all(found.map((list) => listBody(request.exchange, accountId, list, true)));
+  return mapInSlices(found, (list) => listBody(request.exchange, accountId, list, true));
 }
 
 /** `GET allOrderList`: the last lists, or the first ones from an id or a time on; oldest first. */

@@ -5,6 +5,8 @@ import { BinanceError, missingBoth } from "../requests/binance-error.ts";
 import type { Exchange } from "../exchange.ts";
 import { clientOrderIdOf, isOpen, listedOrderBody, type OrderAt } from "./order-form.ts";
 import { toOrderId } from "./order-ids.ts";
+import { mapInSlices } from "./slices.ts";
+import { rowsOf } from "../account/history-rows.ts";
 import { withStandingExecution } from "../markets/standing-executions.ts";
 
 /** Names of the parameters with an order's ids; requests about two orders have other names. */
@@ -38,7 +40,7 @@ export function withPending<Order extends OrderAt>(
     const { orderId, status, trigger } = order;
     const isPending =
       status === "waiting" && (trigger === undefined || open.has(lists.workingOrderOf(orderId) ?? ""));
-    return { ...order, isPending };
+    return Object.assign({}, order, { isPending });
   });
 }
 
@@ -52,7 +54,7 @@ export async function withHistory(
 ): Promise<KnownOrder & { readonly changedAtUs?: number | undefined }> {
   const { accountId, orderId, status, placedAtUs: fromUs = 0 } = order;
   try {
-    if (status === "partlyFilled") return { ...order, changedAtUs: await lastFillOf(request, order) };
+    if (status === "partlyFilled") return { changedAtUs: await lastFillOf(request, order), ...order };
     if (isOpen(status)) return order;
     const query = { accountId, orderId, fromUs, pageSize: 1 };
     const { orders } = await request.exchange.query(request.caller, "exchange.closed-orders", query);
@@ -60,7 +62,7 @@ export async function withHistory(
     const { clientOrderId: _number, closedAtUs: changedAtUs, ...terms } = orders[0];
     return { ...order, ...terms, changedAtUs };
   } catch (error) {
-    if (error instanceof Problem && error.code === "UNKNOWN_TYPE") return order; // This node keeps no history.
+    if (lacksHistory(error)) return order;
     throw error;
   }
 }
@@ -69,11 +71,9 @@ export async function withHistory(
  * Finds the time of an order's last fill. The history searches all later fills of the account, so the result is cached
  * for each fill.
  */
-async function lastFillOf(
-  { exchange, caller }: BinanceRequest,
-  { accountId, orderId, executedLots, placedAtUs }: KnownOrder,
-): Promise<number | undefined> {
-  const key = `${orderId} ${executedLots}`;
+async function lastFillOf({ exchange, caller }: BinanceRequest, order: KnownOrder): Promise<number | undefined> {
+  const { accountId, orderId, placedAtUs } = order;
+  const key = fillKeyOf(order);
   const known = exchange.fillTimes.get(key);
   if (known !== undefined) return known;
   const query = { accountId, orderId, fromUs: placedAtUs ?? 0, pageSize: 1 };
@@ -146,13 +146,45 @@ export async function openOrders(request: BinanceRequest): Promise<readonly obje
   const symbol = request.parameters.text("symbol");
   const wanted = symbol === undefined ? undefined : symbols.market(symbol).marketId;
   const orders = await openOrdersOf(request, wanted);
-  const known = await Promise.all(
-    orders.map(async (each) => withStandingExecution(request, await withHistory(request, each))),
-  );
-  return known.map((each) =>
-    listedOrderBody(each, symbols.byId(each.marketId), symbols.nameOf(each.marketId)),
-  );
+  await learnLastFills(request, orders);
+  return mapInSlices(orders, async (each) => {
+    const known = await withStandingExecution(request, await withHistory(request, each));
+    return listedOrderBody(known, symbols.byId(each.marketId), symbols.nameOf(each.marketId));
+  });
 }
+
+/** Rows of a page of fills, and the orders that a page must settle to cost less than a search for each. */
+const [FILLS_PAGE_ROWS, SETTLED_MIN] = [1_000, 20];
+
+/** Caches the last fills of many orders from one pass over the account's newest fills. `lastFillOf` searches for the rest. */
+async function learnLastFills(request: BinanceRequest, orders: readonly KnownOrder[]): Promise<void> {
+  const { exchange, caller } = request;
+  const unknown = orders.filter(
+    (each) => each.status === "partlyFilled" && exchange.fillTimes.get(fillKeyOf(each)) === undefined,
+  );
+  if (unknown.length < SETTLED_MIN) return;
+  const keys = new Map(unknown.map((each) => [each.orderId, fillKeyOf(each)]));
+  const query = { accountId: await request.accountId(), pageSize: FILLS_PAGE_ROWS };
+  let rowsLeft = FILLS_PAGE_ROWS;
+  try {
+    for await (const { orderId, timeUs } of rowsOf(exchange, caller, "exchange.fills", query)) {
+      const key = keys.get(orderId);
+      if (key !== undefined) {
+        exchange.fillTimes.set(key, timeUs);
+        keys.delete(orderId);
+        rowsLeft += FILLS_PAGE_ROWS / SETTLED_MIN;
+      }
+      if (keys.size === 0 || --rowsLeft === 0) return;
+    }
+  } catch (error) {
+    if (!lacksHistory(error)) throw error;
+  }
+}
+
+const fillKeyOf = ({ orderId, executedLots }: KnownOrder): string => `${orderId} ${executedLots}`;
+
+/** True if a query has failed because this node keeps no history. */
+const lacksHistory = (error: unknown): boolean => error instanceof Problem && error.code === "UNKNOWN_TYPE";
 
 export async function openOrdersOf(
   request: BinanceRequest,
