@@ -15,6 +15,6 @@ export function parsedObject(text: string): Readonly<Record<string, unknown>> | 
       ? (json as Record<string, unknown>)
       : undefined;
   } catch {
-    return undefined;
+    return undefined; // It is no JSON at all.
   }
 }

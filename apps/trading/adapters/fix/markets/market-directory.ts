@@ -102,6 +102,7 @@ export class MarketDirectory {
         if (this.#loading === loading) this.#markets = markets;
       },
       () => {
+        // The callers get the error, and the next one loads again.
         if (this.#loading === loading) this.#loading = undefined;
       },
     );
