@@ -92,13 +92,18 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
     await trial.step(name, run, isServing);
     seconds[name] = (performance.now() - beganMs) / 1_000;
   };
+  // Clients would wait for a node that has crashed. One that is stopped exits with 0.
+  const watchNode = (): void =>
+    void cluster.programOf(1).ended.then(({ code }) => (code === 0 ? undefined : trial.interrupt()));
+  const startNode = (): Promise<void> => cluster.startNodes(1).then(watchNode);
+  watchNode();
   trial.afterStep = async (): Promise<void> => {
     const { ending, output } = cluster.programOf(1);
     if (ending === undefined) return;
     trial.fail(
       `the node has ended with ${ending}: ${/FATAL ERROR.*/.exec(output)?.[0] ?? output.slice(-500)}`,
     );
-    await trial.step("start after a crash", () => cluster.startNodes(1), false);
+    await trial.step("start after a crash", startNode, false);
   };
 
   try {
@@ -108,6 +113,9 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
       "fill the venue",
       async () => (venue = await addCustomers(native, customerCount, share(OPEN_MAX))),
     );
+    if (trial.failures.length > 0) {
+      throw new Error(`the venue cannot be filled: ${trial.failures[0]!.problem}`);
+    }
     tell("fill one account");
     const account = await fillAccount(trial, native, url, Math.max(2 * HOLDS_MAX, share(assetsMax)));
     await longStep("the history catches up", () =>
@@ -132,7 +140,7 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
       untilCaughtUp(cluster, (status) => status.backup?.position),
     );
     await longStep("one-off backup", () => backUp(build, cluster, inWorkplace("copy")));
-    await longStep("restart", () => cluster.terminate(1).then(() => cluster.startNodes(1)), false);
+    await longStep("restart", () => cluster.terminate(1).then(startNode), false);
     await readEverything(); // A node builds some indexes at their first use.
     tell("oversized and deeply nested input");
     await sendBadInput(trial, url, surface);

@@ -26,6 +26,8 @@ export class Trial {
   readonly #failures = new Map<string, Failure>();
   /** Called after each step. */
   afterStep: () => Promise<void> = () => Promise.resolve();
+  /** Ends the present step. */
+  interrupt: () => void = () => undefined;
 
   constructor(
     private readonly turnsFile: string,
@@ -52,7 +54,10 @@ export class Trial {
   /** Runs a step, which fails if it throws. @param isServing false while a node starts, when nobody waits for its turns */
   async step(name: string, run: () => Promise<unknown>, isServing = true): Promise<void> {
     this.#steps.push({ name, beganMs: Date.now(), isServing });
-    await run().catch((error: unknown) => this.fail(error));
+    await new Promise<unknown>((resolve, reject) => {
+      this.interrupt = () => resolve(undefined);
+      run().then(resolve, reject);
+    }).catch((error: unknown) => this.fail(error));
     await this.afterStep();
   }
 
