@@ -95,7 +95,7 @@ export class KeyAssignment {
   /** Announces another use of a key, unless the log has an accepted one of the last day. */
   noteUse(number: number, user: KeyUser): void {
     const { keys, clusterTimeUs } = this.core.applier.machine;
-    const usedUs = keys.provisional.has(number) ? undefined : keys.uses.get(number)?.usedUs;
+    const usedUs = keys.provisional.has(number) ? undefined : keys.usedUs.get(number);
     if (!this.notesUses || clusterTimeUs - (usedUs ?? -Infinity) < DAY_US) return;
     this.core.builder.addOwn(encodeUseKey({ keyringId: keys.keyringId, number, owner: "", ...user }));
   }

@@ -1,6 +1,7 @@
 import { isEncrypted } from "@lockstep/domain/contract/values/personal";
 import type { KeyTable } from "./key-table.ts";
 import type { Keyring } from "./keyring.ts";
+import { PagedMap } from "./paged-map.ts";
 import { decryptText } from "./tokens.ts";
 
 /**
@@ -9,6 +10,7 @@ import { decryptText } from "./tokens.ts";
  */
 export class KeyDirectory {
   private readonly numbers = new Map<string, number>();
+  private readonly texts = new PagedMap<string | undefined>(undefined);
   private readCount = 0;
 
   constructor(
@@ -31,7 +33,9 @@ export class KeyDirectory {
       const owner = this.table.owners.get(number) ?? "";
       const key = isEncrypted(owner) ? this.keyring.key(number) : undefined;
       const text = key === undefined ? undefined : decryptText(owner, key);
-      if (text !== undefined) this.numbers.set(text, number);
+      if (text === undefined) continue;
+      this.numbers.set(text, number);
+      this.texts.set(number, text);
     }
   }
 
@@ -39,11 +43,14 @@ export class KeyDirectory {
     return this.readCount < this.table.count;
   }
 
-  /** @returns the texts that have identified the erased people */
-  forgetErased(): string[] {
-    const erased: string[] = [];
-    for (const [text, number] of this.numbers) if (this.table.isDestroyed(number)) erased.push(text);
-    for (const text of erased) this.numbers.delete(text);
-    return erased;
+  /** Forgets destroyed keys. @returns the texts that have identified their owners, unless a later key has them */
+  forget(numbers: readonly number[]): string[] {
+    return numbers.flatMap((number) => {
+      const text = this.texts.get(number);
+      this.texts.delete(number);
+      if (text === undefined || this.numbers.get(text) !== number) return [];
+      this.numbers.delete(text);
+      return [text];
+    });
   }
 }

@@ -2,6 +2,7 @@ import type { StateReader, StateWriter } from "@lockstep/domain/contract/context
 import type { Person } from "@lockstep/domain/contract/values/personal";
 import { isEncrypted, keyNumberOf, TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
 import { Holdings } from "@lockstep/domain/contract/values/shares";
+import { type MapPage, PagedMap } from "./paged-map.ts";
 
 /** A key that the leader has assigned to a person. */
 export interface NewKey {
@@ -18,24 +19,19 @@ export interface KeyRequest extends NewKey {
   readonly schemaId: number;
 }
 
-/** Since version 5, the log notes who caused a key, and when it was used. */
-export interface KeyUse {
-  /** 0 for a key from before version 5. */
-  readonly principalId: number;
-  /** Time of the last announcement. The leader announces an accepted key once a day at most. */
-  readonly usedUs: number;
-}
-
 /** Keys to destroy: those last used before a time; with `isProvisionalOnly`, only if no accepted command has them. */
 export interface KeyExpiry {
   readonly beforeUs: number;
   readonly isProvisionalOnly: boolean;
 }
 
-export type KeyTableCopy = Pick<
-  KeyTable,
-  "keyringId" | "count" | "owners" | "uses" | "provisional" | "schemaIds" | "usesSinceUs" | "expiryCount"
->;
+export interface KeyTableCopy extends Pick<KeyTable, "keyringId" | "count" | "usesSinceUs" | "expiryCount"> {
+  readonly owners: readonly MapPage<string>[];
+  readonly principalIds: readonly MapPage<number>[];
+  readonly usedUs: readonly MapPage<number>[];
+  readonly provisional: readonly number[];
+  readonly schemaIds: readonly number[];
+}
 
 const TOKEN_NUMBERS = new RegExp(`${TOKEN_PREFIX}(\\d{1,9}):`, "g");
 
@@ -55,9 +51,12 @@ export class KeyTable {
   keyringId = 0;
   /** Highest number that was assigned. */
   count = 0;
-  /** Owners of the live keys, by ascending number. */
-  readonly owners: Map<number, string> = new Map();
-  readonly uses: Map<number, KeyUse> = new Map();
+  /** Owners of the live keys. */
+  readonly owners: PagedMap<string> = new PagedMap("");
+  /** Since version 5: the time of each key's last announcement. The leader announces an accepted key once a day at most. */
+  readonly usedUs: PagedMap<number> = new PagedMap(-1);
+  /** Who caused each key in `usedUs`; 0 for a key from before version 5. */
+  private readonly principalIds = new PagedMap(-1);
   /** Keys that no accepted command has had yet, by ascending number. */
   readonly provisional: Set<number> = new Set();
   /** Services whose commands have had keys announced. */
@@ -101,9 +100,12 @@ export class KeyTable {
     if (!this.owners.has(number)) return; // It was erased while this command was under way.
     this.usesSinceUs ||= nowUs;
     this.schemaIds.add(schemaId);
-    const holder = owner === "" ? (this.uses.get(number)?.principalId ?? 0) : principalId;
-    if (owner === "" && !this.uses.has(number)) this.holdings.add(holder, 1);
-    this.uses.set(number, { principalId: holder, usedUs: nowUs });
+    if (owner !== "") this.principalIds.set(number, principalId);
+    else if (!this.principalIds.has(number)) {
+      this.principalIds.set(number, 0);
+      this.holdings.add(0, 1);
+    }
+    this.usedUs.set(number, nowUs);
   }
 
   /** True if a command has encrypted fields. */
@@ -125,11 +127,11 @@ export class KeyTable {
 
   /** Lists the keys that an expiry would destroy. */
   expiring({ beforeUs, isProvisionalOnly }: KeyExpiry): number[] {
-    const usedUs = (number: number): number =>
-      this.uses.get(number)?.usedUs ?? (this.usesSinceUs || Infinity);
-    return [...(isProvisionalOnly ? this.provisional : this.owners.keys())].filter(
-      (each) => usedUs(each) < beforeUs,
-    );
+    const isOld = (number: number): boolean =>
+      (this.usedUs.get(number) ?? (this.usesSinceUs || Infinity)) < beforeUs;
+    if (isProvisionalOnly) return [...this.provisional].filter(isOld);
+    const hasAllUses = this.usedUs.size === this.owners.size;
+    return hasAllUses ? this.usedUs.keys((usedUs) => usedUs < beforeUs) : this.owners.keys().filter(isOld);
   }
 
   expire(expiry: KeyExpiry, nowUs: number): void {
@@ -140,7 +142,7 @@ export class KeyTable {
 
   /** Destroys keys that no member has any more. With another keyring's id, these are all keys. */
   giveUp(keyringId: number, numbers: readonly number[]): void {
-    this.destroy(keyringId === this.keyringId ? numbers : [...this.owners.keys()]);
+    this.destroy(keyringId === this.keyringId ? numbers : this.owners.keys());
     this.keyringId = keyringId;
   }
 
@@ -158,20 +160,18 @@ export class KeyTable {
     if (this.keyringId === 0) return;
     writer.entity("keyring", this.keyringId);
     writer.number("count", this.count);
-    for (const [number, owner] of this.owners) {
+    for (const number of this.owners.keys()) {
       writer.entity("personalKey", number);
-      writer.text("owner", owner);
+      writer.text("owner", this.owners.get(number)!);
     }
     if (this.usesSinceUs === 0) return;
     writer.entity("keyUses", this.usesSinceUs);
     writer.number("expiryCount", this.expiryCount);
     for (const schemaId of this.schemaIds) writer.entity("keyService", schemaId);
-    for (const number of this.owners.keys()) {
-      const use = this.uses.get(number);
-      if (use === undefined) continue;
+    for (const number of this.usedUs.keys()) {
       writer.entity("keyUse", number);
-      writer.number("principalId", use.principalId);
-      writer.number("usedUs", use.usedUs);
+      writer.number("principalId", this.principalIds.get(number)!);
+      writer.number("usedUs", this.usedUs.get(number)!);
       writer.number("isProvisional", Number(this.provisional.has(number)));
     }
   }
@@ -183,31 +183,36 @@ export class KeyTable {
     const keyringId = reader.entity("keyring");
     if (keyringId === undefined) return;
     const count = reader.number("count");
-    const owners = new Map(Array.from(each("personalKey"), (number) => [number, reader.text("owner")]));
-    const usesSinceUs = reader.entity("keyUses") ?? 0;
-    const expiryCount = usesSinceUs === 0 ? 0 : reader.number("expiryCount");
-    const schemaIds = new Set(each("keyService"));
-    const [uses, provisional] = [new Map<number, KeyUse>(), new Set<number>()];
+    for (const number of each("personalKey")) this.add({ keyringId, number, owner: reader.text("owner") });
+    Object.assign(this, { keyringId, count });
+    this.usesSinceUs = reader.entity("keyUses") ?? 0;
+    this.expiryCount = this.usesSinceUs === 0 ? 0 : reader.number("expiryCount");
+    for (const schemaId of each("keyService")) this.schemaIds.add(schemaId);
     for (const number of each("keyUse")) {
-      uses.set(number, { principalId: reader.number("principalId"), usedUs: reader.number("usedUs") });
-      if (reader.number("isProvisional") === 1) provisional.add(number);
+      const principalId = reader.number("principalId");
+      this.principalIds.set(number, principalId);
+      this.holdings.add(principalId, 1);
+      this.usedUs.set(number, reader.number("usedUs"));
+      if (reader.number("isProvisional") === 1) this.provisional.add(number);
     }
-    this.adopt({ keyringId, count, owners, uses, provisional, schemaIds, usesSinceUs, expiryCount });
   }
 
   copy(): KeyTableCopy {
     const { keyringId, count, usesSinceUs, expiryCount } = this;
-    const maps = { owners: new Map(this.owners), uses: new Map(this.uses) };
-    const sets = { provisional: new Set(this.provisional), schemaIds: new Set(this.schemaIds) };
-    return { keyringId, count, usesSinceUs, expiryCount, ...maps, ...sets };
+    const pages = {
+      owners: this.owners.copy(),
+      principalIds: this.principalIds.copy(),
+      usedUs: this.usedUs.copy(),
+    };
+    const lists = { provisional: [...this.provisional], schemaIds: [...this.schemaIds] };
+    return { keyringId, count, usesSinceUs, expiryCount, ...pages, ...lists };
   }
 
-  adopt({ owners, uses, provisional, schemaIds, ...numbers }: KeyTableCopy): void {
-    for (const [number, owner] of owners) this.add({ keyringId: numbers.keyringId, number, owner });
-    for (const [number, use] of uses) {
-      this.uses.set(number, use);
-      this.holdings.add(use.principalId, 1);
-    }
+  /** Takes over a copy, for `write` only. */
+  adopt({ owners, principalIds, usedUs, provisional, schemaIds, ...numbers }: KeyTableCopy): void {
+    this.owners.adopt(owners);
+    this.principalIds.adopt(principalIds);
+    this.usedUs.adopt(usedUs);
     for (const number of provisional) this.provisional.add(number);
     for (const schemaId of schemaIds) this.schemaIds.add(schemaId);
     Object.assign(this, numbers);
@@ -217,12 +222,10 @@ export class KeyTable {
     for (const number of numbers) {
       const owner = this.owners.get(number);
       if (owner === undefined) continue;
-      const use = this.uses.get(number);
-      if (use !== undefined) this.holdings.add(use.principalId, -1);
+      const principalId = this.principalIds.get(number);
+      if (principalId !== undefined) this.holdings.add(principalId, -1);
       if (this.byName.get(owner) === number) this.byName.delete(owner);
-      this.owners.delete(number);
-      this.uses.delete(number);
-      this.provisional.delete(number);
+      for (const each of [this.owners, this.principalIds, this.usedUs, this.provisional]) each.delete(number);
       this.onDestroyed?.(number);
     }
   }

@@ -201,8 +201,9 @@ export class KeyringKeeper {
     const { keyring, table } = opened;
     const { directory, log, logger, nowMs } = this.parts;
     if (this.erased.length > 0) {
-      keyring.destroy(table, this.erased.splice(0));
-      this.erasedOwners = this.erasedOwners.concat(opened.forgetErased());
+      const erased = this.erased.splice(0);
+      keyring.destroy(table, erased);
+      this.erasedOwners = this.erasedOwners.concat(opened.forget(erased));
       this.lost.atTableCount = -1;
       this.hasErased = true;
     }

@@ -9,6 +9,7 @@ import { copiedBytes, copyState } from "../state-machine/state-copy.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { CopyMemory } from "./copy-memory.ts";
 import { GradualCopies } from "./gradual-copies.ts";
+import { LongLists } from "./long-lists.ts";
 import { SnapshotCorruptError, SnapshotFailedError } from "./snapshot-errors.ts";
 import { loadSnapshot, readHead } from "./snapshot-format.ts";
 import {
@@ -140,7 +141,15 @@ export class FileSnapshots implements SnapshotStore {
     const copy = copyState(machine, Object.assign(this.memory.copier(), { later: gradual.add }), nowUs);
     const final = snapshotPath(this.directory, machine.appliedIndex);
     const paths = { temporary: `${final}.writing`, final };
-    const write = (): void => this.send({ kind: "write", paths, copy, place, buffers: gradual.buffers });
+    const write = (): void => {
+      this.workBeganMs = performance.now();
+      const lists = new LongLists(copy, (slice) => this.send({ kind: "slice", ...slice }));
+      const { rest, places } = lists;
+      gradual.add(lists);
+      gradual.complete(() =>
+        this.send({ kind: "write", paths, copy: rest, places, place, buffers: gradual.buffers }),
+      );
+    };
     gradual.complete(() => {
       const waitMs = turn * this.lastWorkMs;
       if (waitMs === 0) write();
@@ -197,6 +206,7 @@ export class FileSnapshots implements SnapshotStore {
     receiving.end += bytes.byteLength;
     if (receiving.end < offered.bytes) return;
     this.endReceiving(receiving);
+    this.workBeganMs = performance.now();
     this.send({ kind: "verify", paths });
   }
 
@@ -238,7 +248,6 @@ export class FileSnapshots implements SnapshotStore {
 
   private send(task: SnapshotTask): void {
     this.worker ??= this.startWorker();
-    this.workBeganMs = performance.now();
     this.worker.postMessage(task, task.kind === "write" ? task.buffers : []);
   }
 

@@ -29,8 +29,8 @@ export class GradualCopies {
 
   /** Completes small copies at once, and the others in later turns, which adds nothing to the present pause. */
   complete(onComplete: () => void): void {
-    const isSmall = this.copies.reduce((sum, { bytes }) => sum + bytes, 0) <= STEP_BYTES;
-    if (isSmall) this.work(0, onComplete);
+    const left = this.copies.slice(this.completeCount);
+    if (left.reduce((sum, { bytes }) => sum + bytes, 0) <= STEP_BYTES) this.work(TURN_US_MAX, onComplete);
     else this.nextTurn = setImmediate(() => this.work(0, onComplete));
   }
 

@@ -7,6 +7,7 @@ import { syncDirectory, syncFile } from "../log/disk/directory.ts";
 import type { SupportedVersion } from "../state-machine/services/service-versions.ts";
 import { adoptState, type StateCopy } from "../state-machine/state-copy.ts";
 import { StateMachine } from "../state-machine/state-machine.ts";
+import { type ListSlice, ReceivedLists } from "./long-lists.ts";
 import { loadSnapshot, writeSnapshot } from "./snapshot-format.ts";
 import { SnapshotFileSink, withSnapshotFile } from "./snapshot-file.ts";
 import type { SnapshotPlace } from "./snapshot-store.ts";
@@ -38,10 +39,13 @@ export type SnapshotTask =
       readonly kind: "write";
       readonly paths: SnapshotPaths;
       readonly copy: StateCopy;
+      /** Empty lists in the copy, whose rows have come in slices. */
+      readonly places: readonly unknown[][];
       readonly place: SnapshotPlace;
       /** Memory of the copy that has moved to this thread. */
       readonly buffers: readonly ArrayBuffer[];
     }
+  | ({ readonly kind: "slice" } & ListSlice)
   | { readonly kind: "verify"; readonly paths: SnapshotPaths };
 
 export interface SnapshotPaths {
@@ -60,9 +64,11 @@ export async function makeSnapshots(data: SnapshotWorkerData, port: MessagePort)
   const newMachine = (): StateMachine =>
     new StateMachine({ services, versionMax, versions, seed, clusterId });
 
+  const lists = new ReceivedLists();
   port.on("message", (task: SnapshotTask) => {
+    if (task.kind === "slice") return lists.add(task);
     const { temporary, final } = task.paths;
-    if (task.kind === "write") writeFrom(task, newMachine);
+    if (task.kind === "write") writeFrom(task, lists, newMachine);
     else syncFile(temporary);
     const snapshot = withSnapshotFile(temporary, (file) => loadSnapshot(file, newMachine()));
     assert(snapshot.clusterId === clusterId);
@@ -73,10 +79,12 @@ export async function makeSnapshots(data: SnapshotWorkerData, port: MessagePort)
 }
 
 function writeFrom(
-  { paths, copy, place, buffers }: SnapshotTask & { kind: "write" },
+  { paths, copy, places, place, buffers }: SnapshotTask & { kind: "write" },
+  lists: ReceivedLists,
   newMachine: () => StateMachine,
 ): void {
   const machine = newMachine();
+  lists.fill(places);
   adoptState(machine, copy);
   const sink = new SnapshotFileSink(paths.temporary);
   try {
@@ -85,6 +93,7 @@ function writeFrom(
   } finally {
     sink.close();
   }
+  for (const rows of places) rows.length = 0;
   free(buffers);
 }
 

@@ -24,7 +24,6 @@ import {
 } from "./access-messages.ts";
 import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
 import { type FixSessionLimits, FixSessions, type FixSessionsCopy } from "./fix-sessions.ts";
-import { copiedRows, GradualRows } from "../contract/services/state/gradual-rows.ts";
 import type { EnteredText, TextHandling } from "../contract/values/personal.ts";
 import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
 import { FormerTexts } from "./former-texts.ts";
@@ -59,7 +58,7 @@ type Principal = Readonly<StoredIn<typeof principals>>;
 
 interface AccessCopy {
   /** In the order of `tables`. */
-  readonly tables: readonly ArrayBuffer[][];
+  readonly tables: readonly (readonly object[])[];
   readonly fix: FixSessionsCopy;
 }
 
@@ -148,7 +147,7 @@ export class Access implements Omit<
 
   onCreatePrincipal(command: Decoder<"CreatePrincipal">, context: Context): void {
     const principalsMax = sizeIn(context.version, this.limits, "principalsMax");
-    const principal: Principal = { ...command.toObject(), isEnabled: true };
+    const principal: Principal = { isEnabled: true, ...command.toObject() };
     if (!areKnown(principal.roles, context)) return context.reject(RejectionCode.Unsupported);
     const { principalId } = principal;
     if (principalId === 0) return context.reject(RejectionCode.PrincipalIdOutOfRange, 0);
@@ -183,7 +182,7 @@ export class Access implements Omit<
       publicKey: new Uint8Array(0),
     };
     if (signIns.link(identity, context)) {
-      this.storePrincipal({ ...user, principalId, subject: "", isEnabled: true }, context);
+      this.storePrincipal({ principalId, subject: "", isEnabled: true, ...user }, context);
     }
   }
 
@@ -271,8 +270,7 @@ export class Access implements Omit<
 
   takeSnapshot(writer: StateWriter, version: number): void {
     const [apiKeys, signIns, fix, notices] = this.handledBy;
-    const [own, ofKeys, ofNotices, former, ...ofSignIns] =
-      this.adopted?.tables.map(copiedRows) ?? this.tables();
+    const [own, ofKeys, ofNotices, former, ...ofSignIns] = this.adopted?.tables ?? this.tables();
     principals.write(writer, version, own as Iterable<Principal>);
     apiKeys.write(writer, version, ofKeys);
     signIns.write(writer, version, ofSignIns);
@@ -282,12 +280,10 @@ export class Access implements Omit<
   }
 
   /** Writing a million customers between two commands would stop the node for many seconds. */
-  copyState({ later, isEstimate }: ArrayCopier): unknown {
-    if (later === undefined || isEstimate === true) return undefined;
-    const copies = this.tables().map((rows) => new GradualRows([...rows]));
-    for (const copy of copies) later(copy);
+  copyState({ isEstimate }: ArrayCopier): unknown {
+    if (isEstimate === true) return undefined;
     return {
-      tables: copies.map(({ buffers }) => buffers),
+      tables: this.tables().map((rows) => [...rows]),
       fix: this.handledBy[2].copy(),
     } satisfies AccessCopy;
   }

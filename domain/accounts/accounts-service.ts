@@ -300,12 +300,7 @@ export class AccountsOffice implements Omit<
       const asset = assets.add();
       asset.assetId = assetId;
       asset.deposited = 0 - this.ledger.freeOf(EXTERNAL_ACCOUNT, assetId);
-      let free = 0;
-      let held = 0;
-      for (const accountId of this.ledger.holdersOf(assetId)) {
-        free += this.ledger.freeOf(accountId, assetId);
-        held += this.ledger.heldOf(accountId, assetId);
-      }
+      const { free, held } = this.ledger.sumsOf(assetId);
       asset.free = free;
       asset.held = held;
     }

@@ -266,6 +266,11 @@ export class Ledger implements Accounts {
     return this.balances.holdersOf(assetId, first, end);
   }
 
+  /** Sums the balances of all accounts in an asset, without the external one. */
+  sumsOf(assetId: number): { free: number; held: number } {
+    return this.balances.sumsOf(assetId, 1);
+  }
+
   assetAt(assetId: number): Asset {
     const asset = this.assets.get(assetId);
     invariant(asset !== undefined);

@@ -319,7 +319,8 @@ export interface Service {
    * Another thread then writes the snapshot. Without this method, or when it returns `undefined`, `takeSnapshot` runs
    * while the apply waits.
    *
-   * @returns a plain value: numbers, texts, lists, and arrays that came from `copy` or a `GradualCopy`
+   * @returns a plain value: numbers, texts, lists, and arrays that came from `copy` or a `GradualCopy`. The node sends
+   *   long lists in slices, between commands, so their rows must not change afterwards.
    */
   copyState?(copy: ArrayCopier): unknown;
   /** Gives an empty service the copied state, so that its `takeSnapshot` writes the same. It need do nothing else. */

@@ -1,7 +1,7 @@
 import { invariant } from "../contract/values/invariant.ts";
 import type { ArrayCopier, StateReader, StateWriter } from "../contract/context.ts";
 import { flag, key, number, since, StoredEntity, text } from "../contract/services/state/stored-entity.ts";
-import { partOf, StoredState } from "../contract/services/state/stored-state.ts";
+import { mapPartOf, partOf, StoredState } from "../contract/services/state/stored-state.ts";
 import { bracketFields } from "./orders/brackets.ts";
 import {
   EXACT_BRACKET_LEGS,
@@ -149,10 +149,10 @@ const state = new StoredState<Trading>([
       void (algoOrders.get(workedOrderId)!.customFields = customFields),
     { since: EXTENSIONS },
   ),
-  partOf(
+  mapPartOf(
     new StoredEntity("orderFields", { orderId: key, customFields: text }),
-    ({ hooks }: Trading) =>
-      Array.from(hooks.customFields.byOrderId, ([orderId, customFields]) => ({ orderId, customFields })),
+    ({ hooks }: Trading) => hooks.customFields.byOrderId,
+    (orderId, customFields) => ({ orderId, customFields }),
     ({ hooks }, { orderId, customFields }) => void hooks.customFields.byOrderId.set(orderId, customFields),
     { since: EXTENSIONS },
   ),

@@ -16,7 +16,6 @@ const LIMITED: Readonly<Record<string, string>> = {
   "accounts.list-holders": "262,144 accounts",
   "accounts.waiting-withdrawals": "50,000 withdrawals",
   "exchange.cancel-market-orders": "10,000 orders",
-  "ticketing.forget-guest": "1,000,000 orders",
   "ticketing.office-figures": "98,304 pending holds",
   "ticketing.plain-data": "1,000,000 contacts",
 };

@@ -4,7 +4,7 @@ import { accessCodecs, accessService, IdentityKind, Roles } from "../access-mess
 import { MILLION_CUSTOMERS, SHARES, SIGN_INS, SIGN_UPS } from "../access-versions.ts";
 import { Access, type AccessLimits, accessLimits } from "../access-service.ts";
 import { FIRST_SIGNED_UP_ID } from "../sign-in-part.ts";
-import { type GradualCopy, Role } from "../../contract/context.ts";
+import { Role } from "../../contract/context.ts";
 import { type Outcome, Scenario } from "../../contract/test/scenario.ts";
 import { loadState, recordState } from "../../contract/test/state-record.ts";
 
@@ -234,15 +234,11 @@ test("the copy for a snapshot has the state of its beginning, whatever changes b
   const before = recordState(access, MILLION_CUSTOMERS);
   expect(new Set(before.map(({ kind }) => kind)).size).toBe(5);
 
-  const copies: GradualCopy[] = [];
-  const copied = access.copyState(
-    Object.assign(<Copied>(array: Copied) => array, { later: (rest: GradualCopy) => copies.push(rest) }),
-  );
+  const copied = access.copyState((array) => array);
   scenario.when("RevokeApiKey", { keyId: "key" });
   scenario.when("EndBrowserSessions", { principalId: 7 });
   scenario.when("UnlinkIdentity", mail);
   scenario.when("OpenFixSession", { accountId: 2, name: "FUND", isReset: true });
-  for (const copy of copies) while (!copy.step(1));
   const adopted = new Access();
   adopted.adoptState(copied);
   expect(recordState(adopted, MILLION_CUSTOMERS)).toEqual(before);

@@ -39,6 +39,16 @@ export class AccountSet {
     }
   }
 
+  /** Visits all members in order, many times faster than `between`. */
+  forEach(visit: (accountId: number) => void): void {
+    const { words } = this;
+    for (let at = 0; at < words.length; at += 2) {
+      for (let bits = words[at + 1]; bits !== 0; bits &= bits - 1) {
+        visit((words[at] << 5) | (31 - Math.clz32(bits & -bits)));
+      }
+    }
+  }
+
   /** @returns the index of the account's word, or of the next one */
   private search(accountId: number): number {
     let low = 0;

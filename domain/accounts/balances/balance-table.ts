@@ -54,6 +54,12 @@ export class BalanceTable {
    * @returns its index in `amounts`; without a cell, that of zeros which must stay zeros
    */
   find(accountId: number, assetId: number): number {
+    const cell = this.cellOf(accountId, assetId);
+    this.copier.beforeChange(cell);
+    return FLOATS * cell;
+  }
+
+  private cellOf(accountId: number, assetId: number): number {
     const { ints } = this;
     const shift = this.shift[0];
     const mask = -1 >>> shift;
@@ -61,10 +67,7 @@ export class BalanceTable {
     let cell = ((hash >>> shift) + accountId) & mask;
     for (;;) {
       const found = ints[WORDS * cell + ASSET];
-      if (found === 0 || (found === assetId && ints[WORDS * cell + ACCOUNT] === accountId)) {
-        this.copier.beforeChange(cell);
-        return FLOATS * cell;
-      }
+      if (found === 0 || (found === assetId && ints[WORDS * cell + ACCOUNT] === accountId)) return cell;
       cell = (cell + ((Math.imul(hash ^ accountId, 0x85ebca6b) >>> shift) | 1)) & mask;
     }
   }
@@ -89,6 +92,19 @@ export class BalanceTable {
     for (const accountId of this.accounts.get(assetId)?.between(first, end) ?? []) {
       if (!isZero(this.amounts, this.find(accountId, assetId))) yield accountId;
     }
+  }
+
+  /** Sums the balances of an asset, for the accounts from `first` on. */
+  sumsOf(assetId: number, first: number): { free: number; held: number } {
+    const { amounts } = this;
+    const sums = { free: 0, held: 0 };
+    this.accounts.get(assetId)?.forEach((accountId) => {
+      if (accountId < first) return;
+      const at = FLOATS * this.cellOf(accountId, assetId);
+      sums.free += amounts[at];
+      sums.held += amounts[at + 1];
+    });
+    return sums;
   }
 
   /** Forgets an asset whose balances are zero for good. */

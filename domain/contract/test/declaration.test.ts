@@ -296,8 +296,9 @@ test("a large table is copied in steps as it was, although commands change it me
   const atOnce: ArrayCopier = (array) => array;
   const copied = service.copyState!(Object.assign(atOnce, { later: (each: GradualCopy) => rest.push(each) }));
   scenario.when("Fill", { hash: 2n });
-  expect(rest).toHaveLength(2);
+  expect(rest).toHaveLength(1);
   for (const each of rest) while (!each.step(1));
+  scenario.when("Fill", { hash: 3n }); // The node sends the rows later still.
   const other = hosted(declaration).service;
   other.adoptState!(structuredClone(copied));
   expect(JSON.stringify(stateOf(other))).toBe(before);

@@ -1,5 +1,5 @@
 import { key, list, number, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import { mapPartOf, partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { PaymentsCopy } from "../payments/payment-book.ts";
 import { storedSeries } from "../series/series-handlers.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
@@ -15,33 +15,36 @@ export const afterSaleParts: readonly StatePart<TicketingState>[] = [
     ({ office }, series) => office.series.set(series.seriesId, series),
     versions,
   ),
-  partOf(
+  mapPartOf(
     // Snapshots keep the order of the proofs.
     new StoredEntity("proof", { nth: key, accountId: number, provedAt: number }),
-    ({ office }) =>
-      Array.from(office.proofs.provedAt).map(([accountId, provedAt], nth) => ({ nth, accountId, provedAt })),
+    ({ office }) => office.proofs.provedAt,
+    (accountId, provedAt, nth) => ({ nth, accountId, provedAt }),
     ({ office }, { accountId, provedAt }) => office.proofs.provedAt.set(accountId, provedAt),
     versions,
   ),
-  partOf(
+  mapPartOf(
     new StoredEntity("guest", { holdId: key, name: text }),
-    ({ office }) => Array.from(office.guests, ([holdId, name]) => ({ holdId, name })),
+    ({ office }) => office.guests,
+    (holdId, name) => ({ holdId, name }),
     ({ office }, { holdId, name }) => office.guests.set(holdId, name),
     versions,
   ),
-  partOf(
+  mapPartOf(
     new StoredEntity("offer", { ticketId: key, price: number }),
-    ({ office }) => Array.from(office.offers, ([ticketId, price]) => ({ ticketId, price })),
+    ({ office }) => office.offers,
+    (ticketId, price) => ({ ticketId, price }),
     ({ office }, { ticketId, price }) => office.offers.set(ticketId, price),
     versions,
   ),
-  partOf(
+  mapPartOf(
     new StoredEntity("ticketCost", {
       ticketId: key,
       paidAmount: number,
       losses: list("lossCount", { accountId: number, amount: number }),
     }),
-    ({ office }) => Array.from(office.ticketCosts.byTicket, ([ticketId, cost]) => ({ ticketId, ...cost })),
+    ({ office }) => office.ticketCosts.byTicket,
+    (ticketId, cost) => ({ ticketId, ...cost }),
     ({ office }, { ticketId, ...cost }) => office.ticketCosts.byTicket.set(ticketId, cost),
     versions,
   ),

@@ -69,10 +69,7 @@ export class ContactHandlers {
     const holdIds = new Set(
       [...guests].filter(([, guest]) => personOf(guest) === wanted).map(([holdId]) => holdId),
     );
-    const named = orders.filter(
-      (order) =>
-        order.name !== "" && personOf(order.name) === wanted && !contacts.byAccount.has(order.accountId),
-    );
+    const named = orders.withName(name).filter(({ accountId }) => !contacts.byAccount.has(accountId));
     new encoders.GuestForgotten().reply(context).saleCount = holdIds.size + named.length;
     this.erase(named, context);
     this.destroyKeys(name, new Set(), context);
@@ -95,7 +92,7 @@ export class ContactHandlers {
     const { contacts, emails, events, customFieldHandlers } = this.office;
     const accountIds = contacts.accountsOf(mail);
     for (const accountId of accountIds) {
-      contacts.byAccount.delete(accountId);
+      contacts.delete(accountId);
       emails.languages.delete(accountId);
       events.guest(accountId, undefined, "", context);
       customFieldHandlers.forgetAccount(accountId, context);
@@ -111,10 +108,8 @@ export class ContactHandlers {
     const { contacts, orders, keyLinks } = this.office;
     context.erase?.(value);
     for (const alias of keyLinks.takeAliases(value)) {
-      const person = personOf(alias);
       const isShared =
-        contacts.accountsOf(alias).some((accountId) => !ownAccountIds.has(accountId)) ||
-        orders.filter(({ name, mail }) => personOf(mail) === person || personOf(name) === person).length > 0;
+        contacts.accountsOf(alias).some((accountId) => !ownAccountIds.has(accountId)) || orders.names(alias);
       if (isShared) continue;
       this.forgetContacts(alias, context);
       this.destroyKeys(alias, ownAccountIds, context);

@@ -1,5 +1,5 @@
 import { key, list, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import { mapPartOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { isEncrypted, personOf } from "../../contract/values/personal.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { PERSONAL_DATA } from "../ticketing-versions.ts";
@@ -48,14 +48,10 @@ export class KeyLinks {
   }
 }
 
-export const keyLinksPart: StatePart<TicketingState> = partOf(
+export const keyLinksPart: StatePart<TicketingState> = mapPartOf(
   new StoredEntity("keyLinks", { nth: key, owner: text, links: list("linkCount", { link: text }) }),
-  ({ office }) =>
-    Array.from(office.keyLinks.byOwner, ([owner, links], nth) => ({
-      nth,
-      owner,
-      links: links.map((link) => ({ link })),
-    })),
+  ({ office }) => office.keyLinks.byOwner,
+  (owner, links, nth) => ({ nth, owner, links: links.map((link) => ({ link })) }),
   ({ office }, { owner, links }) =>
     office.keyLinks.byOwner.set(
       owner,

@@ -10,7 +10,7 @@ import {
   text,
   type Unchanged,
 } from "../../contract/services/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import { mapPartOf, partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { Holdings } from "../../contract/values/shares.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { type TicketingLimits, ticketingLimits } from "../ticketing-limits.ts";
@@ -246,9 +246,10 @@ export const emailParts: readonly StatePart<TicketingState>[] = [
     ({ office }, email) => office.emails.undelivered.set(email.mailId, email),
     { since: EMAILS },
   ),
-  partOf(
+  mapPartOf(
     new StoredEntity("mailLanguage", { accountId: key, language: text }),
-    ({ office }) => Array.from(office.emails.languages, ([accountId, language]) => ({ accountId, language })),
+    ({ office }) => office.emails.languages,
+    (accountId, language) => ({ accountId, language }),
     ({ office }, { accountId, language }) => office.emails.languages.set(accountId, language),
     { since: EMAILS },
   ),

@@ -6,7 +6,7 @@ import {
   StoredEntity,
   text,
 } from "../../contract/services/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import { mapPartOf, partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 
 /** Prices and answers that a hold has from extensions. */
@@ -69,9 +69,10 @@ export const extensionParts: readonly StatePart<TicketingState>[] = [
     ({ office }) => Array.from(office.records.payments, ([paymentId, places]) => ({ paymentId, places })),
     ({ office }, { paymentId, places }) => office.records.payments.set(paymentId, places),
   ),
-  partOf(
+  mapPartOf(
     new StoredEntity("purchaseFields", { holdId: key, accountId: number, customFields: text }),
-    ({ office }) => Array.from(office.records.purchases, ([holdId, purchase]) => ({ holdId, ...purchase })),
+    ({ office }) => office.records.purchases,
+    (holdId, purchase) => ({ holdId, ...purchase }),
     ({ office }, { holdId, ...purchase }) => office.records.purchases.set(holdId, purchase),
   ),
   partOf(
@@ -79,9 +80,10 @@ export const extensionParts: readonly StatePart<TicketingState>[] = [
     ({ office }) => Array.from(office.records.accountIds, (accountId) => ({ accountId })),
     ({ office }, { accountId }) => office.records.accountIds.add(accountId),
   ),
-  partOf(
+  mapPartOf(
     new StoredEntity("officePrice", { ticketId: key, price: number }),
-    ({ office }) => Array.from(office.records.officePrices, ([ticketId, price]) => ({ ticketId, price })),
+    ({ office }) => office.records.officePrices,
+    (ticketId, price) => ({ ticketId, price }),
     ({ office }, { ticketId, price }) => office.records.officePrices.set(ticketId, price),
   ),
 ];

@@ -1,5 +1,5 @@
 import { key, list, number, StoredEntity } from "../../contract/services/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import { mapPartOf, partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { personOf } from "../../contract/values/personal.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { LedgerState, PaymentWay } from "../ticketing-messages.ts";
@@ -273,12 +273,13 @@ export const ledgerParts: readonly StatePart<TicketingState>[] = [
     ({ office }, payment) => office.ledgerBook.put(payment),
     versions,
   ),
-  partOf(
+  mapPartOf(
     new StoredEntity("ticketShares", {
       ticketId: key,
       shares: list("shareCount", { ledgerId: number, amount: number }),
     }),
-    ({ office }) => Array.from(office.ledgerBook.shares, ([ticketId, shares]) => ({ ticketId, shares })),
+    ({ office }) => office.ledgerBook.shares,
+    (ticketId, shares) => ({ ticketId, shares }),
     ({ office }, { ticketId, shares }) => office.ledgerBook.setShares(ticketId, shares),
     versions,
   ),

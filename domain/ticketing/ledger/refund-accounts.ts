@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { key, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import { mapPartOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { personOf } from "../../contract/values/personal.ts";
 import type { BoxOffice } from "../office/box-office.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
@@ -75,10 +75,10 @@ export class RefundAccounts {
 export const isSameAccount = (one: PayerAccount, other: PayerAccount): boolean =>
   personOf(one.iban) === personOf(other.iban);
 
-export const refundAccountsPart: StatePart<TicketingState> = partOf(
+export const refundAccountsPart: StatePart<TicketingState> = mapPartOf(
   new StoredEntity("refundAccount", { orderId: key, iban: text, holder: text }),
-  ({ office }) =>
-    Array.from(office.refundAccounts.byOrder, ([orderId, account]) => ({ orderId, ...account })),
+  ({ office }) => office.refundAccounts.byOrder,
+  (orderId, account) => ({ orderId, ...account }),
   ({ office }, { orderId, ...account }) => office.refundAccounts.byOrder.set(orderId, account),
   { since: ORDER_LEDGER },
 );

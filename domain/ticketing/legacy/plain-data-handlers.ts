@@ -31,7 +31,7 @@ export class PlainDataHandlers {
     for (const { accountId, name, mail } of given.contacts) {
       const contact = contacts.byAccount.get(accountId);
       if (contact === undefined || !hasPlain(contact)) continue;
-      contacts.byAccount.set(accountId, { ...contact, name, mail });
+      contacts.set(accountId, { ...contact, name, mail });
       events.guest(accountId, undefined, name, context);
     }
     for (const { orderId, ...buyer } of given.orders) {

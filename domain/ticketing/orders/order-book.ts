@@ -10,6 +10,7 @@ import {
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { ORDERS } from "../ticketing-versions.ts";
+import { IdIndex } from "../../contract/values/id-index.ts";
 import { isEncrypted, personOf } from "../../contract/values/personal.ts";
 
 const storedOrders = new StoredEntity("order", {
@@ -30,6 +31,9 @@ export type Buyer = Pick<Order, "name" | "mail">;
 /** Most stored orders. The oldest makes room for a new one, and its tickets have no buyer in memory from then on. */
 const ordersMax = 1_000_000;
 
+/** Stands for the shows of an order that has none. */
+const NO_SHOW = -1;
+
 /** Returns the same text for two addresses of one mailbox. */
 export const addressKey = (mail: string): string => (isEncrypted(mail) ? personOf(mail) : mail.toLowerCase());
 
@@ -42,8 +46,11 @@ export const addressKey = (mail: string): string => (isEncrypted(mail) ? personO
 export class OrderBook {
   lastId = 0;
   readonly byId: Map<number, Order> = new Map();
-  private readonly byAddress = new Map<string, Set<number>>();
-  private readonly byAccount = new Map<number, Set<number>>();
+  /** By `personOf`. */
+  private readonly byAddress = new IdIndex<string>();
+  private readonly byName = new IdIndex<string>();
+  private readonly byAccount = new IdIndex<number>();
+  private readonly byShow = new IdIndex<number>();
   /** No stored order has a lower id. Only saves time: snapshots change the order of a map. */
   private lowestId = Infinity;
 
@@ -54,15 +61,11 @@ export class OrderBook {
   }
 
   set(order: Order): void {
-    const { orderId, accountId, mail } = order;
-    this.unlist(orderId);
+    const { orderId } = order;
+    this.index(this.byId.get(orderId), "delete");
     this.byId.set(orderId, order);
+    this.index(order, "add");
     this.lowestId = Math.min(this.lowestId, orderId);
-    this.byAccount.set(accountId, (this.byAccount.get(accountId) ?? new Set<number>()).add(orderId));
-    if (mail !== "") {
-      const address = addressKey(mail);
-      this.byAddress.set(address, (this.byAddress.get(address) ?? new Set<number>()).add(orderId));
-    }
     if (this.byId.size > this.max) this.delete(this.oldestId());
   }
 
@@ -70,43 +73,59 @@ export class OrderBook {
   keepWith(orderId: number, showId: number): void {
     const order = this.byId.get(orderId);
     if (order === undefined || order.showIds.includes(showId)) return;
-    this.byId.set(orderId, { ...order, showIds: [...order.showIds, showId] });
+    this.set({ ...order, showIds: [...order.showIds, showId] });
   }
 
   /** Lists the orders of an email address, the newest first. */
   withAddress(mail: string): number[] {
-    return [...(this.byAddress.get(addressKey(mail)) ?? [])].sort((a, b) => b - a);
+    const wanted = addressKey(mail);
+    const found = this.sorted(this.byAddress.of(personOf(mail))).filter(
+      (each) => addressKey(each.mail) === wanted,
+    );
+    return found.map(({ orderId }) => orderId).toReversed();
+  }
+
+  /** Lists the orders whose buyer has that person's name, the oldest first. */
+  withName(name: string): Order[] {
+    return this.sorted(this.byName.of(personOf(name)));
+  }
+
+  /** True if an order has that person's name or address. */
+  names(value: string): boolean {
+    const person = personOf(value);
+    return this.byName.of(person).length > 0 || this.byAddress.of(person).length > 0;
   }
 
   /** Lists the orders of an account, the oldest first. */
   ofAccount(accountId: number): Order[] {
-    return [...(this.byAccount.get(accountId) ?? [])]
-      .sort((a, b) => a - b)
-      .map((each) => this.byId.get(each)!);
+    return this.sorted(this.byAccount.of(accountId));
   }
 
-  /** Lists orders in the order of their ids. Reads all of them. */
-  filter(isWanted: (order: Order) => boolean): Order[] {
-    return [...this.byId.values()].filter(isWanted).sort((a, b) => a.orderId - b.orderId);
-  }
-
-  /** Forgets the orders whose shows have all left memory. @returns them */
+  /** Forgets the orders whose shows have all left memory. @returns them, the oldest first */
   forgetWithout(shows: ReadonlyMap<number, unknown>): Order[] {
-    const gone = this.filter(({ showIds }) => !showIds.some((showId) => shows.has(showId)));
+    const left = [...this.byShow.keys()].filter((showId) => !shows.has(showId));
+    const affected = this.sorted([...new Set(left.flatMap((showId) => this.byShow.of(showId)))]);
+    const gone = affected.filter(({ showIds }) => !showIds.some((showId) => shows.has(showId)));
     for (const { orderId } of gone) this.delete(orderId);
     return gone;
   }
 
+  private sorted(orderIds: number[]): Order[] {
+    return orderIds.sort((a, b) => a - b).map((each) => this.byId.get(each)!);
+  }
+
   private delete(orderId: number): void {
-    this.unlist(orderId);
+    this.index(this.byId.get(orderId), "delete");
     this.byId.delete(orderId);
   }
 
-  private unlist(orderId: number): void {
-    const order = this.byId.get(orderId);
+  private index(order: Order | undefined, change: "add" | "delete"): void {
     if (order === undefined) return;
-    removeFrom(this.byAddress, addressKey(order.mail), orderId);
-    removeFrom(this.byAccount, order.accountId, orderId);
+    const { orderId, accountId, name, mail, showIds } = order;
+    this.byAccount[change](accountId, orderId);
+    if (name !== "") this.byName[change](personOf(name), orderId);
+    if (mail !== "") this.byAddress[change](personOf(mail), orderId);
+    for (const showId of showIds.length === 0 ? [NO_SHOW] : showIds) this.byShow[change](showId, orderId);
   }
 
   private oldestId(): number {
@@ -118,11 +137,6 @@ export class OrderBook {
     for (const orderId of this.byId.keys()) this.lowestId = Math.min(this.lowestId, orderId);
     return this.lowestId;
   }
-}
-
-function removeFrom<Key>(index: Map<Key, Set<number>>, key: Key, orderId: number): void {
-  const orderIds = index.get(key);
-  if (orderIds?.delete(orderId) === true && orderIds.size === 0) index.delete(key);
 }
 
 export const orderParts: readonly StatePart<TicketingState>[] = [

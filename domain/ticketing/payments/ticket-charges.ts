@@ -8,7 +8,7 @@ import {
   StoredEntity,
   text,
 } from "../../contract/services/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import { mapPartOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { BoxOffice } from "../office/box-office.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { LedgerState, PaymentWay, RefundWay } from "../ticketing-messages.ts";
@@ -288,9 +288,10 @@ export function sumOf(charges: readonly Charge[]): number {
   return charges.reduce((sum, { amount }) => sum + amount, 0);
 }
 
-export const chargesPart: StatePart<TicketingState> = partOf(
+export const chargesPart: StatePart<TicketingState> = mapPartOf(
   new StoredEntity("ticketCharges", { ticketId: key, charges: list("chargeCount", chargeFields) }),
-  ({ office }) => Array.from(office.charges.byTicket, ([ticketId, charges]) => ({ ticketId, charges })),
+  ({ office }) => office.charges.byTicket,
+  (ticketId, charges) => ({ ticketId, charges }),
   ({ office }, { ticketId, charges }) => office.charges.byTicket.set(ticketId, charges),
   { since: REFUND_METHODS },
 );

@@ -70,3 +70,14 @@ test("contacts are forgotten after two years, and the oldest when there are too 
   contacts.store(4, ann, contactKeptUs + 2);
   expect(known()).toEqual([3, 4]);
 });
+
+test("the accounts of an address keep the order of their contacts when an old one is encrypted later", () => {
+  const contacts = new Contacts();
+  contacts.store(1, { name: "Ann", mail: "plain@example.org" }, 0);
+  contacts.store(2, { name: "Ann", mail: "ann@example.org" }, 0);
+  contacts.set(1, { name: "Ann", mail: "Ann@example.org", givenAt: 0 });
+  expect([contacts.accountsOf("ann@example.org"), contacts.accountsOf("plain@example.org")]).toEqual([
+    [1, 2],
+    [],
+  ]);
+});

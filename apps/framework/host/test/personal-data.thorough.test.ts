@@ -334,7 +334,7 @@ it("the key of a rejected command comes back, unless an accepted one has it too"
     sendAs(Role.Trader, 7, "club.join", each),
   );
   expect(await Promise.all(sent)).toEqual(["TOO_GENEROUS", "TOO_GENEROUS", "ok"]);
-  await expect.poll(() => [...keys().owners.keys()], { timeout: 5_000 }).toEqual([2]);
+  await expect.poll(() => keys().owners.keys(), { timeout: 5_000 }).toEqual([2]);
   expect(await members()).toMatchObject([{ name: "Member 2" }]);
 });
 
@@ -363,7 +363,7 @@ it("an operator's expiry spares the keys of the retention period", async () => {
   expect(await admin(request)).toEqual({ changed: { count: 0 } });
   await http("club/join", ben);
   const usedUs = node.node.status().clusterTimeUs - 32 * 86_400e6;
-  keys().uses.set(1, { principalId: 1, usedUs });
+  keys().usedUs.set(1, usedUs);
   expect(await admin({ ...request, isAccepted: false })).toEqual({ changed: { count: 1 } });
   expect(keys().owners.size).toBe(2);
   expect(await admin(request)).toEqual({ changed: { count: 1 } });

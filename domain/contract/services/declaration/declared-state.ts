@@ -8,7 +8,6 @@ import {
   storedAs,
   text,
 } from "../state/stored-entity.ts";
-import { copiedRows } from "../state/gradual-rows.ts";
 import { partOf, type StatePart, StoredState } from "../state/stored-state.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import {
@@ -22,7 +21,7 @@ import {
 import type { Numbers, PartNumber, PartNumbers } from "./numbers.ts";
 import { storedName } from "./renames.ts";
 import { type Row, RowType } from "./row-type.ts";
-import { type Key, Rows } from "./rows.ts";
+import { type Key, Rows, type RowsCopy } from "./rows.ts";
 import { WAITING_HANDLERS } from "./waiting-handlers.ts";
 import { recordIn, RowDigest } from "./write-digests.ts";
 
@@ -262,34 +261,17 @@ function storedTable(
     (owner, row) => owner.tables[name]!.restore(row[KEY] as Key, row),
     { since },
   );
-  return { ...whole, ...gradualWhenLarge(name, whole) };
-}
-
-/** Rows of a table whose copy would pause commands for tens of milliseconds. */
-const LARGE_ROWS = 10_000;
-
-function gradualWhenLarge(
-  name: string,
-  whole: StatePart<DeclaredState>,
-): Pick<typeof whole, "copy" | "adopt"> {
   return {
-    copy(owner, copier) {
-      const table = owner.tables[name]!;
-      if (table.size < LARGE_ROWS || copier.later === undefined || copier.isEstimate === true) {
-        return whole.copy(owner, copier);
-      }
-      const [keys, rows] = table.copyGradually();
-      copier.later(keys);
-      copier.later(rows);
-      return { keys: keys.buffers, rows: rows.buffers };
+    ...whole,
+    copy(owner, { isEstimate, later }) {
+      if (isEstimate === true) return undefined;
+      const copy = owner.tables[name]!.copy(later !== undefined);
+      later?.(copy);
+      return { keys: copy.keys, rows: copy.rows };
     },
     adopt(owner, copied) {
-      if (Array.isArray(copied)) return whole.adopt(owner, copied);
-      const { keys, rows } = copied as Readonly<Record<"keys" | "rows", ArrayBuffer[]>>;
-      const ownKeys = (copiedRows(keys) as Iterable<unknown>)[Symbol.iterator]();
-      for (const row of copiedRows(rows)) {
-        owner.tables[name]!.restore(ownKeys.next().value as Key, row as Row);
-      }
+      const { keys, rows } = copied as Pick<RowsCopy, "keys" | "rows">;
+      for (const [at, row] of rows.entries()) owner.tables[name]!.restore(keys[at]!, row);
     },
   };
 }

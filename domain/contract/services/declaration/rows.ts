@@ -1,5 +1,4 @@
-import type { WriteDigests } from "../../context.ts";
-import { GradualRows } from "../state/gradual-rows.ts";
+import type { GradualCopy, WriteDigests } from "../../context.ts";
 import { NotActiveError } from "./activation-checks.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import type { Bounds, Indexes, Page, Table } from "./declaration.ts";
@@ -31,7 +30,19 @@ interface Slot {
   isTouched: boolean;
   /** Slot that the command has touched next. */
   next: Slot | undefined;
+  /** Number of copies that had begun when the kept row was made. If there are more now, a copy has it. */
+  copyCount: number;
 }
+
+/** Keys and rows of a table at one moment. The lists are whole when the last step is done. */
+export interface RowsCopy extends GradualCopy {
+  readonly keys: readonly Key[];
+  readonly rows: readonly Row[];
+}
+
+/** Rows that one step of a copy lists: about a millisecond. */
+const STEP_ROWS = 16_384;
+const ESTIMATED_ROW_BYTES = 64;
 
 /**
  * Table of a state. A handler that gets a row gets a copy, which takes the row's place until the command ends. `keep` writes its values
@@ -55,8 +66,9 @@ export class Rows implements Table<Key, Row, Indexes> {
   /** Keys in their order; undefined after a change that has disturbed it. */
   private sorted: Key[] | undefined = [];
 
-  /** Unfinished copy. It holds the kept rows, so a change replaces its row meanwhile. */
-  private copy: GradualRows | undefined;
+  private copyCount = 0;
+  /** Rows that have been replaced since an unfinished copy began. */
+  private replaced: Map<Slot, Row | undefined> | undefined;
 
   private readonly isKey: (key: unknown) => boolean;
   private readonly declaredIndexes: ReadonlyMap<string, RowIndex>;
@@ -199,16 +211,28 @@ export class Rows implements Table<Key, Row, Indexes> {
     for (const { key, row } of this.slots.values()) yield [key, row!];
   }
 
-  /** Begins to copy the keys and the rows as they are now, between two commands. */
-  copyGradually(): readonly [keys: GradualRows, rows: GradualRows] {
-    const rows = new GradualRows(
-      Array.from(this.slots.values(), ({ row }) => row),
-      () => {
-        if (this.copy === rows) this.copy = undefined;
-      },
-    );
-    this.copy = rows;
-    return [new GradualRows([...this.slots.keys()]), rows];
+  /**
+   * Lists the keys and the rows as they are now, between two commands. Those rows never change again.
+   *
+   * @param isGradual true if the caller takes the steps. That ends an unfinished copy.
+   */
+  copy(isGradual: boolean): RowsCopy {
+    this.copyCount++;
+    const replaced = new Map<Slot, Row | undefined>();
+    if (isGradual) this.replaced = replaced;
+    const slots = [...this.slots.values()];
+    const [keys, rows]: [Key[], Row[]] = [[], []];
+    const step = (): boolean => {
+      for (const slot of slots.slice(rows.length, rows.length + STEP_ROWS)) {
+        keys.push(slot.key);
+        rows.push(replaced.get(slot) ?? slot.row!);
+      }
+      if (rows.length < slots.length) return false;
+      if (this.replaced === replaced) this.replaced = undefined;
+      return true;
+    };
+    if (!isGradual) while (!step());
+    return { keys, rows, step, bytes: slots.length * ESTIMATED_ROW_BYTES, buffers: [] };
   }
 
   /** Adds a row of a snapshot. */
@@ -219,6 +243,7 @@ export class Rows implements Table<Key, Row, Indexes> {
       this.addKey(key);
     }
     const before = slot.row;
+    this.unshare(slot, before);
     slot.row = this.type.restored(row);
     for (const index of this.indexes ?? []) index.update(key, before, slot.row);
   }
@@ -263,8 +288,9 @@ export class Rows implements Table<Key, Row, Indexes> {
   keep(): void {
     if (this.indexes !== undefined) this.updateIndexes(this.indexes);
     for (let slot = this.first; slot !== undefined; slot = this.release(slot)) {
+      const kept = this.unshare(slot, slot.before);
       if (slot.row === undefined) this.slots.delete(slot.key);
-      else slot.row = this.type.store(slot.row, this.copy === undefined ? slot.before : undefined);
+      else slot.row = this.type.store(slot.row, kept);
     }
     this.countBefore = this.count;
   }
@@ -332,6 +358,14 @@ export class Rows implements Table<Key, Row, Indexes> {
     return keys.map((key) => [key, this.rowAt(key)!]);
   }
 
+  /** Leaves a kept row to the copy that has it, before it changes. @returns the row if it may be overwritten */
+  private unshare(slot: Slot, kept: Row | undefined): Row | undefined {
+    if (slot.copyCount === this.copyCount) return kept;
+    slot.copyCount = this.copyCount;
+    if (this.replaced?.has(slot) === false) this.replaced.set(slot, kept);
+    return undefined;
+  }
+
   private touch(slot: Slot): void {
     slot.isTouched = true;
     slot.before = slot.row;
@@ -352,7 +386,15 @@ export class Rows implements Table<Key, Row, Indexes> {
   }
 
   private newSlot(key: Key): Slot {
-    const slot: Slot = { key, row: undefined, before: undefined, isTouched: false, next: undefined };
+    const { copyCount } = this;
+    const slot: Slot = {
+      key,
+      row: undefined,
+      before: undefined,
+      isTouched: false,
+      next: undefined,
+      copyCount,
+    };
     this.slots.set(key, slot);
     return slot;
   }

@@ -45,6 +45,28 @@ export function partOf<Owner, Fields extends StoredFields>(
   };
 }
 
+/**
+ * Like `partOf`, for a map that may be large. The other thread makes the entities, so the map's values must be replaced,
+ * never changed.
+ */
+export function mapPartOf<Owner, Fields extends StoredFields, Key, Value>(
+  entity: StoredEntity<Fields>,
+  mapOf: (owner: Owner) => ReadonlyMap<Key, Value>,
+  entityOf: (key: Key, value: Value, nth: number) => Unchanged<StateOf<Fields>>,
+  restore: (owner: Owner, one: StateOf<Fields>) => void,
+  versions: Pick<StatePart<Owner>, "since" | "until"> = {},
+): StatePart<Owner> {
+  const listsOf = (owner: Owner): [Key[], Value[]] => [[...mapOf(owner).keys()], [...mapOf(owner).values()]];
+  const entitiesOf = ([keys, values]: [Key[], Value[]]): Unchanged<StateOf<Fields>>[] =>
+    keys.map((each, nth) => entityOf(each, values[nth], nth));
+  const part = partOf(entity, (owner: Owner) => entitiesOf(listsOf(owner)), restore, versions);
+  return {
+    ...part,
+    copy: (owner, { isEstimate }) => (isEstimate === true ? [] : listsOf(owner)),
+    adopt: (owner, copied) => part.adopt(owner, entitiesOf(copied as [Key[], Value[]])),
+  };
+}
+
 /** Version that has all parts of today. */
 const NEWEST = Number.MAX_SAFE_INTEGER;
 
