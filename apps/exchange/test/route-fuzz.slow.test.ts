@@ -77,7 +77,12 @@ function watched<Target extends object>(value: Target, names: Set<string>): Targ
 function watchFields(message: unknown): void {
   const { request } = message as { request: FastifyRequest };
   for (const part of ["query", "body"] as const) {
-    const value = request[part];
+    let value: unknown;
+    try {
+      value = request[part];
+    } catch {
+      continue; // A malformed body, which the handler refuses when it reads it.
+    }
     if (typeof value !== "object" || value === null || Symbol.iterator in value) continue;
     request[part] = watched(value, read);
   }
