@@ -115,8 +115,11 @@ export const limits = {
   /** Unfinished effects of all kinds, and their fields, from which commands that start more are rejected. */
   effectsMax: 500_000,
   effectBytesMax: 134_217_728,
-  /** Live keys of personal data. Before version 5, destroyed ones count too. */
-  personalKeysMax: 4_000_000,
+  /**
+   * Live keys of personal data; before version 5, destroyed ones too. One principal's share holds those of the other limits:
+   * three for each of 1.5 million customers, and one for each of a million contacts and a million named orders.
+   */
+  personalKeysMax: 8_000_000,
   /** New keys that a principal who is no operator or clerk may cause in a day. */
   personalKeysPerDayMax: 1_000,
   /** Time for which the key of a rejected command is kept: as long as its idempotency key, so that a retry has the same bytes. */

@@ -15,11 +15,17 @@ export const OPEN_MAX = 24_000;
 const DEPOSITS_MAX = 950_000;
 const SHOW_ID = 900;
 
-/** Adds customers, each with a sign-in, money, a deposit, a withdrawal, an order and a ticket. Account 1 must exist. */
+/**
+ * Adds customers, each with a sign-in, money, a deposit, a withdrawal, an order and a ticket. Account 1 must exist.
+ *
+ * @param onAdded gets the number of customers so far, and the result
+ * @returns ids of the first customer's account, and of what it uses
+ */
 export async function addCustomers(
   operator: VenueOperator,
   count: number,
   openCount: number = OPEN_MAX,
+  onAdded?: (count: number, ids: Record<string, number>) => void,
 ): Promise<Record<string, number>> {
   const send = async (path: string, fields: object): Promise<Record<string, number>> =>
     (await operator.command(path, fields)) as Record<string, number>;
@@ -69,7 +75,7 @@ export async function addCustomers(
     }
     return accountId!;
   };
-  let accountId = 0;
+  const ids = { accountId: 0, assetId, marketId, showId: SHOW_ID, chartId: SHOW_ID };
   for (let from = 0; from < count; from += AT_ONCE) {
     const showId = SHOW_ID + from / AT_ONCE;
     await addShow(showId);
@@ -78,9 +84,10 @@ export async function addCustomers(
     );
     const accountIds = await Promise.all(all);
     await Promise.all(accountIds.filter((_id, at) => from + at < openCount).map(withdraw));
-    accountId ||= accountIds[0]!;
+    ids.accountId ||= accountIds[0]!;
+    onAdded?.(from + all.length, ids);
   }
-  return { accountId, assetId, marketId, showId: SHOW_ID, chartId: SHOW_ID };
+  return ids;
 }
 
 /** Creates a market and its two assets. @param symbol `BASE-QUOTE` @returns the ids of the market and of its quote asset */

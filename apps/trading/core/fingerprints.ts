@@ -127,7 +127,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/exchange/commands/trigger-amendment.ts": "cef1fe093c97 3856a6be7d6c",
   "domain/exchange/core/core-calls.ts": "cd49347cf4f3 aa9574638b3d",
   "domain/exchange/core/core-code.ts": "58fa40685bd4 1b77463fa24c",
-  "domain/exchange/core/core-memory.ts": "17dced4dd85a 39468c5770d7",
+  "domain/exchange/core/core-memory.ts": "ea58667dd555 39468c5770d7",
   "domain/exchange/core/core.ts": "f31d262761f9 c9eb35cd17db",
   "domain/exchange/core/web-assembly.ts": "52c7e5f05545 6155be1dcaa8",
   "domain/exchange/exchange-contract.ts": "d387cd192fba 956218cd2aea",

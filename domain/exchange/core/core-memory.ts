@@ -109,7 +109,7 @@ export class CoreMemory implements Memory {
     try {
       return new CoreMemory(bytes);
     } catch {
-      return undefined; // The results are the same without the core, and the node logs that it is off.
+      return undefined; // The results are the same without the core.
     }
   }
 

@@ -55,6 +55,7 @@ export interface LimitsReport extends Report<LimitsOptions> {
 
 /** The large venue of docs/operating/scaling.md, and the heap that it advises. */
 const LARGE_VENUE = { customerCount: 1_000_000, heapMib: 4_096 };
+const TOLD_CUSTOMERS = 100_000;
 const HEAP_MIB_MIN = 512;
 const LONG_SECONDS_MAX = 1_800;
 const ORDER_PAUSE_SECONDS = 0.01;
@@ -63,7 +64,6 @@ const ORDER_PAUSE_SECONDS = 0.01;
 export async function measureLimits(options: LimitsOptions, bench: Bench): Promise<FiguresOf<LimitsReport>> {
   const { workplace, tell } = bench;
   const share = (count: number): number => Math.round((count * options.percent) / 100);
-  const customerCount = share(LARGE_VENUE.customerCount);
   const heapMib = Math.max(HEAP_MIB_MIN, share(LARGE_VENUE.heapMib));
   const build = options.commit === undefined ? PROJECT : await buildOf(options.commit, tell);
   const inWorkplace = (name: string): string => join(workplace.directory, name);
@@ -108,14 +108,15 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
 
   try {
     const stopOrders = await keepOrdersFlowing(trader, trial);
-    let venue: Record<string, number> = {};
-    await longStep(
-      "fill the venue",
-      async () => (venue = await addCustomers(native, customerCount, share(OPEN_MAX))),
+    // If the fill fails, the trial goes on with the customers that there are.
+    let [customerCount, venue]: [number, Record<string, number>] = [0, {}];
+    await longStep("fill the venue", () =>
+      addCustomers(native, share(LARGE_VENUE.customerCount), share(OPEN_MAX), (count, ids) => {
+        if ("fill the venue" in seconds) throw new Error("the fill has been interrupted");
+        [customerCount, venue] = [count, ids];
+        if (count % TOLD_CUSTOMERS === 0) tell(`${count} customers`);
+      }),
     );
-    if (trial.failures.length > 0) {
-      throw new Error(`the venue cannot be filled: ${trial.failures[0]!.problem}`);
-    }
     tell("fill one account");
     const account = await fillAccount(trial, native, url, Math.max(2 * HOLDS_MAX, share(assetsMax)));
     await longStep("the history catches up", () =>
