@@ -158,7 +158,7 @@ export class StateMachine {
       reject: (code, value) => this.reject(code, value),
     });
     context.calls = this.calls;
-    const hasWholeReplies = (): boolean => this.sharing === undefined || this.ownVersion >= WHOLE_REPLIES;
+    const hasWholeReplies = (): boolean => this.ownVersion >= WHOLE_REPLIES;
     context.local = this.local = new LocalRequests(context, services, this.limits.timersMax, hasWholeReplies);
     context.effects = this.effects;
     context.keys = this.keys;

@@ -23,7 +23,7 @@ const features = [access, counter];
 
 function countedIn(version: number): string {
   let outcome: unknown;
-  const options = { activeVersions: { access: version }, survivesExceptions: true, variants: ["replay"] } as const;
+  const options = { versions: { access: version }, survivesExceptions: true, variants: ["replay"] } as const;
   inExchange(
     features,
     ({ given, when }) => {
@@ -39,5 +39,5 @@ function countedIn(version: number): string {
 
 test("a handler reads a list of more than 1 MiB from version 8 of access on, and fails in older logs", () => {
   expect(countedIn(8)).toContain(`"count":${ORDER_COUNT}`);
-  expect(countedIn(7)).toContain("COMMAND_FAILED");
+  expect(countedIn(7)).toContain("CounterFailed");
 });
