@@ -4,6 +4,7 @@ import { defineExtension, optional, utf8 } from "@lockstep/host/extension";
 import { defineApplication } from "@lockstep/host/features";
 import { application } from "../application.ts";
 import { trading } from "../feature.ts";
+import { orderNumberOf } from "../adapters/order-numbers.ts";
 
 const notes = defineExtension(trading, {
   name: "notes",
@@ -40,10 +41,22 @@ export async function fillAccount(send: (path: string, body: object) => Promise<
     makerFeePpm: 0,
     takerFeePpm: 0,
   });
-  const bid = { accountId: 2, marketId: 2, side: "buy", quantityLots: 2, customFields: { note: LONGEST_NOTE } };
+  await send("accounts.deposit", { accountId: 2, assetId: 1, amount: 1e9 });
+  const bid = {
+    accountId: 2,
+    marketId: 2,
+    side: "buy",
+    quantityLots: 2,
+    customFields: { note: LONGEST_NOTE },
+  };
   for (let nth = 0; nth < OPEN_ORDERS_MAX; nth++) {
-    const priceTicks = nth + 1;
-    await send("exchange.place-order", { priceTicks, clientOrderId: longestIdOf(nth), ...bid });
+    const [priceTicks, clientOrderName] = [nth + 1, longestIdOf(nth)];
+    await send("exchange.place-order", {
+      priceTicks,
+      clientOrderId: orderNumberOf(clientOrderName),
+      clientOrderName,
+      ...bid,
+    });
     const isPartlyFilled = nth % 2 === 0;
     const sale = { accountId: 3, marketId: 2, side: "sell", priceTicks, quantityLots: 1 };
     if (isPartlyFilled) await send("exchange.place-order", sale);

@@ -72,14 +72,16 @@ export class EffectsWorkload implements Workload {
       if (this.isFinishing) return;
       // The first command of a restored cluster, here among all faults of the original.
       if (random.chance(0.03)) node.builder.addOwn(encodeRestored(1 + random.below(1_000_000)));
-      if (log.firstIndex === 1 && (this.backup === undefined || random.chance(0.2))) {
-        this.backup = { ...backupOf(running), added: jobsOf(node).added };
-      }
+      if (log.firstIndex === 1 && (this.backup === undefined || random.chance(0.2))) this.backUp(running);
     });
   }
 
   finish(cluster: SimulatedCluster, runUntil: (isDone: () => boolean, what: string) => void): void {
     this.isFinishing = true;
+    // The faults may have left the operator no moment for a backup.
+    for (const running of cluster.running.values()) {
+      if (this.backup === undefined && running.log.firstIndex === 1) this.backUp(running);
+    }
     // Removed members stay behind.
     const nodes = (): Node[] =>
       [...cluster.running.values()].flatMap(({ node }) =>
@@ -90,7 +92,7 @@ export class EffectsWorkload implements Workload {
     runUntil(() => nodes().some(hasFinished), "all effects end");
     nodes().forEach(checkOutcomes);
     const { backup } = this;
-    if (backup === undefined || backup.batches.length === 0) return;
+    if (backup === undefined) return;
     for (const name of ["the first copy", "the second copy"]) {
       let isResumed = false;
       const copy = new RestoredCopy(
@@ -127,6 +129,11 @@ export class EffectsWorkload implements Workload {
       copy.stop();
       this.restores++;
     }
+  }
+
+  private backUp(running: SimulatedNode): void {
+    const backup = backupOf(running);
+    if (backup.batches.length > 0) this.backup = { ...backup, added: jobsOf(running.node).added };
   }
 
   /** @param originOf names the cluster that has started a job */

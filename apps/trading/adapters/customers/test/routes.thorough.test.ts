@@ -97,7 +97,12 @@ test("users sign in and add passkeys before the extension is activated", async (
     ownerPrincipalId: 2,
   });
   await before.stop();
-  const upgraded = await startNodeInProcess(application, { data, demo: false, activate: "asked" });
+  const upgraded = await startNodeInProcess(application, {
+    data,
+    demo: false,
+    history: false,
+    activate: "asked",
+  });
   onTestFinished(() => upgraded.stop());
   const browser = new HttpClient<AnyApi>({
     urls: [upgraded.url],
