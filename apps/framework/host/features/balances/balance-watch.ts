@@ -1,3 +1,4 @@
+import { ID_PAGE_ROWS } from "@lockstep/domain/contract/values/id-pages";
 import type { Principal } from "@lockstep/gateway/access/authenticator";
 import type { accounts } from "@lockstep/gateway/client";
 import { allBalances } from "@lockstep/gateway/client/units/all-rows";
@@ -81,7 +82,8 @@ export class BalanceWatch {
       this.#planSweep();
     };
     const intervalMs = Math.max(SWEEP_MS_MIN, (1_000 * counts.get(this.#cluster)!) / SWEEPS_PER_SECOND_MAX);
-    this.#sweep = setTimeout(sweep, intervalMs).unref();
+    const pageCount = 1 + Math.floor((this.#known?.size ?? 0) / ID_PAGE_ROWS);
+    this.#sweep = setTimeout(sweep, pageCount * intervalMs).unref();
   }
 
   async #refresh(read: ReadOptions): Promise<void> {

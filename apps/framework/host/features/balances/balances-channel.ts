@@ -97,7 +97,10 @@ class BalancesState implements BroadcastState {
   async #tell(changed: readonly Balance[], position: number, isFirst: boolean): Promise<void> {
     const timeUs = this.setup.cluster.port.status().clusterTimeUs;
     for (const { assetId } of changed) {
-      if (!this.#assets.has(assetId)) this.#assets.set(assetId, await this.assets.named(assetId, "local"));
+      if (this.#assets.has(assetId)) continue;
+      // An asset's code and decimals never change, so only one that the cached list lacks needs a query.
+      const listed = (await this.assets.list()).withId(assetId);
+      this.#assets.set(assetId, listed ?? (await this.assets.named(assetId, "local")));
     }
     if (this.#isClosed) return;
     const balances = changed.map(({ assetId, free, held }) => {
