@@ -253,7 +253,7 @@ export function healthOf(
     const { failingTasks = [] } = status;
     if (failingTasks.length > 0) return FAILING + failingTasks.map(({ task }) => task).join(", ");
     const isClockOff = Math.abs(clockOffsetMs) > CLOCK_OFFSET_NOTICE_MS;
-    return isClockOff ? `its clock is wrong by ${Math.round(clockOffsetMs / 1_000)} s` : "good";
+    return isClockOff ? `its clock is ${Math.round(clockOffsetMs / 1_000)} s from the majority's` : "good";
   }
   const { index, position, isOldBuild, setting } = quarantine;
   if (setting !== undefined) return `another ${setting}`;

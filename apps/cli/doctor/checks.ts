@@ -4,7 +4,12 @@ import {
   isEmptyNode,
   otherFailingTasks,
 } from "../connection/cluster-status.ts";
-import type { Examination, ExaminedNode, TimedDeployment } from "./examination.ts";
+import {
+  CLOCKS_FAR_APART,
+  type Examination,
+  type ExaminedNode,
+  type TimedDeployment,
+} from "./examination.ts";
 
 export interface Finding {
   /** An error endangers data, security or availability. A warning may be a deliberate choice. */
@@ -200,8 +205,11 @@ function clock({ clockOffsetMs = 0, deployment }: ExaminedNode): Finding | undef
   const off = (ms: number): string =>
     `its clock is ${(Math.abs(ms) / 1_000).toFixed(1)} s ${ms > 0 ? "ahead of" : "behind"}`;
   const fix = "turn on time synchronisation: timedatectl set-ntp true";
-  if (Math.abs(clockOffsetMs) > CLOCK_OFFSET_MS_MAX) return error(`${off(clockOffsetMs)} the cluster's`, fix);
+  if (Math.abs(clockOffsetMs) > CLOCK_OFFSET_MS_MAX) {
+    return error(`${off(clockOffsetMs)} the majority's`, fix);
+  }
   // A single node has no other clock to compare with. This machine's may be the wrong one.
+  if (deployment === CLOCKS_FAR_APART) return warning(deployment, fix);
   if (typeof deployment === "string" || Math.abs(deployment.aheadMs) <= CLOCK_OFFSET_MS_MAX) return undefined;
   return warning(`${off(deployment.aheadMs)} this machine's`, fix);
 }

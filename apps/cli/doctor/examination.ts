@@ -4,6 +4,9 @@ import type { NodeStatus, VersionReport } from "@lockstep/cluster/client/admin-m
 import { statusOfAll } from "../connection/cluster-status.ts";
 import type { NamedCluster } from "../connection/named-cluster.ts";
 
+/** Why a node has refused to be examined. */
+export const CLOCKS_FAR_APART = "its clock and this machine's differ by more than ten minutes";
+
 /** Everything that `lockstep doctor` judges. A string in place of facts says why they are missing. */
 export interface Examination {
   readonly nodes: readonly ExaminedNode[];
@@ -60,7 +63,7 @@ async function deploymentOf(
   });
   const text = await response.text();
   // The native port has accepted the secret, so only the proof's time can be wrong.
-  if (response.status === 401) return "its clock and this machine's differ by more than ten minutes";
+  if (response.status === 401) return CLOCKS_FAR_APART;
   if (response.status === 404) return "it runs an earlier release";
   if (!response.ok) return `${url} answers ${response.status}`;
   const deployment = JSON.parse(text) as Deployment;

@@ -72,7 +72,7 @@ test.each<[string, Partial<ExaminedNode>]>([
   ["error tls [2] http://tickets.example", deployed({ publicUrl: "http://tickets.example" })],
   ["warning public-url [2] there is no", deployed({ publicUrl: undefined })],
   ["warning public-url [2] no proxy", deployed({ trustsProxy: false })],
-  ["error clocks [2] its clock is 1.5 s behind the cluster's", { clockOffsetMs: -1_500 }],
+  ["error clocks [2] its clock is 1.5 s behind the majority's", { clockOffsetMs: -1_500 }],
   [
     "error clocks [2] cluster time is ahead",
     { failingTasks: [{ task: "clock", problem: "cluster time is ahead of the clocks" }] },
