@@ -1,5 +1,7 @@
+import { Holdings } from "@lockstep/domain/contract/values/shares";
 import type { FastifyPluginAsync, FastifyRequest, onRequestHookHandler, RouteOptions } from "fastify";
 import type { AuthenticationHook } from "../gateway-plugin.ts";
+import { connectionOf } from "../http/connection-of.ts";
 import { parseBody } from "../http/json-body.ts";
 import type { GatewayLimits } from "../limits.ts";
 import { Problem } from "../problem.ts";
@@ -18,15 +20,22 @@ export const bodyAdmission: FastifyPluginAsync<{ readonly limits: GatewayLimits 
   async (app, { limits }) => {
     const anonymousBytesMax = Math.min(limits.anonymousBodyBytesMax, limits.bodyBytesMax);
     let uploads = 0;
+    const uploadsByAddress = new Holdings<string>();
 
     const countUpload: onRequestHookHandler = (request, reply, done) => {
       // A response that has closed does not close again.
       if (!mayExceed(request, limits.bodyBytesMax) || request.raw.destroyed) return done();
-      if (uploads >= limits.uploadsMax) return done(new Problem("OVERLOADED", TOO_MANY_UPLOADS));
+      // The sender has only named a key so far, so one address gets only half of the places.
+      const address = connectionOf(request);
+      if (uploads >= limits.uploadsMax || 2 * uploadsByAddress.of(address) >= limits.uploadsMax) {
+        return done(new Problem("OVERLOADED", TOO_MANY_UPLOADS));
+      }
       uploads++;
+      uploadsByAddress.add(address, 1);
       const { socket } = request.raw;
       const release = (): void => {
         uploads--;
+        uploadsByAddress.add(address, -1);
         reply.raw.off("close", release);
         socket.off("close", release);
       };

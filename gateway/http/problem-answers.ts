@@ -21,6 +21,12 @@ export function answerErrorsWithProblems(app: FastifyInstance): void {
   app.addHook("onRoute", ({ url, method }) => {
     methodsByPath.set(url, [...(methodsByPath.get(url) ?? []), ...[method].flat()]);
   });
+  // Fastify closes the connection, and a client that is still sending then sees a reset instead of the answer. So Node.js
+  // drops the rest of the body, as after any other early refusal. `requestArrivalMs` ends that.
+  app.addHook("onError", (_request, reply, error, done) => {
+    if (fastifyProblem(error) === "BODY_TOO_LARGE") reply.removeHeader("connection");
+    done();
+  });
   app.setNotFoundHandler((request, reply) => {
     sendUnrouted(app, request, reply, notFound(methodsByPath, request, reply).body());
   });

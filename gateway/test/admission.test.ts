@@ -185,4 +185,37 @@ describe("a plugin's route", () => {
     expect((await slow).statusCode).toBe(200);
     expect((await upload(second)).statusCode).toBe(200);
   });
+
+  test("leaves half of the uploads to other addresses", async () => {
+    await start({ plugins: [plugin], limits: { uploadsMax: 2 } });
+    const body = `"${"a".repeat(500_000)}"`;
+    const headers = { ...signed("POST", "/upload", body), "content-length": `${body.length}` };
+    const stalled = new PassThrough();
+    const first = post("/upload", stalled, { ...headers, "x-lockstep-signature": "00" });
+    await once(reading, "begun");
+    expect((await post("/upload", body, headers)).statusCode).toBe(503);
+    const other = await test_.gateway.app.inject({
+      method: "POST",
+      url: "/upload",
+      payload: body,
+      headers: { "content-type": "application/json", ...headers },
+      remoteAddress: "192.0.2.1",
+    });
+    expect(other.statusCode).toBe(200);
+    stalled.end(body);
+    expect((await first).statusCode).toBe(401);
+  });
+
+  test("tells a client that is still sending that its body is too large", async () => {
+    await start({ plugins: [plugin] });
+    const url = test_.gateway.app.listeningOrigin;
+    const request = {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body: " ".repeat(8e6),
+    };
+    for (let nth = 0; nth < 10; nth++) {
+      expect(await (await fetch(`${url}/hook`, request)).json()).toMatchObject({ code: "BODY_TOO_LARGE" });
+    }
+  });
 });

@@ -73,6 +73,8 @@ export class ClientSocket implements AtTurnEnd {
   #textsLength = 0;
   /** Most bytes of one write since the queue was empty. One reply may exceed the queue's limit, so this does not count. */
   #largestBytes = 0;
+  /** Time at which large messages took the queue beyond its limit. */
+  #overfullSinceMs: number | undefined;
   #isCorked = false;
   #isClosed = false;
   #isPaused = false;
@@ -233,7 +235,7 @@ export class ClientSocket implements AtTurnEnd {
 
   #checkQueue(): void {
     if (!this.isSlow) return;
-    if (this.#socket.writableLength - this.#largestBytes > this.#limits.clientQueueBytesMax) {
+    if (this.#isOverfull()) {
       this.close(CloseCode.SlowReader, "SLOW_READER");
     } else if (!this.#isPaused && this.#socket.writableNeedDrain) {
       // The gateway stops reading from a client that does not read its answers. Only `drain` ends that, and a socket
@@ -243,8 +245,18 @@ export class ClientSocket implements AtTurnEnd {
     }
   }
 
+  /** Large replies to requests that were in flight together may come faster than any client reads, so they get a moment. */
+  #isOverfull(): boolean {
+    const { clientQueueBytesMax, clientHighWaterBytes } = this.#limits;
+    if (this.#socket.writableLength - this.#largestBytes <= clientQueueBytesMax) return false;
+    if (this.#largestBytes <= clientHighWaterBytes) return true;
+    this.#overfullSinceMs ??= performance.now();
+    return performance.now() - this.#overfullSinceMs > BURST_MS;
+  }
+
   #resume(): void {
     this.#largestBytes = 0;
+    this.#overfullSinceMs = undefined;
     this.#slowSinceMs = undefined; // A client that catches up has a full queue at every look, but it does read.
     if (!this.#isPaused) return;
     this.#isPaused = false;
@@ -254,6 +266,8 @@ export class ClientSocket implements AtTurnEnd {
 
 /** Length of texts from which they go to the socket before the end of the turn, and count for its queue. */
 const TEXTS_LENGTH_MAX = 16_384;
+/** Bounds the memory of all such queues together, by what the gateway can write in this time. */
+const BURST_MS = 3_000;
 const TERMINATE_AFTER_MS = 2_000;
 /**
  * Time for the last answers: a new leader is found within some tens of milliseconds, and answers the requests to the
