@@ -20,15 +20,14 @@ export class KeyDirectory {
 
   /** @param text in the form of `comparable` */
   numberOf(text: string): number | undefined {
-    this.read(Infinity);
+    this.read();
     const number = this.numbers.get(text);
     return number === undefined || this.table.isDestroyed(number) ? undefined : number;
   }
 
-  /** Decrypts the owners of new keys, at most so many. */
-  read(countMax: number): void {
-    const last = Math.min(this.table.count, this.readCount + countMax);
-    while (this.readCount < last) {
+  /** Decrypts the owners of new keys: about 10 µs each. */
+  read(): void {
+    while (this.readCount < this.table.count) {
       const number = ++this.readCount;
       const owner = this.table.owners.get(number) ?? "";
       const key = isEncrypted(owner) ? this.keyring.key(number) : undefined;
@@ -37,10 +36,6 @@ export class KeyDirectory {
       this.numbers.set(text, number);
       this.texts.set(number, text);
     }
-  }
-
-  get hasUnread(): boolean {
-    return this.readCount < this.table.count;
   }
 
   /** Forgets destroyed keys. @returns the texts that have identified their owners, unless a later key has them */

@@ -30,8 +30,8 @@ const KEYRING_TIMEOUT_MS = 3_000;
 /** Intervals at which the next page is checked against the file, and compared with the other members. */
 const SCRUB_MS = 1_000;
 const COMPARE_MS = 10_000;
-/** Keys that one turn adds to the directory after a start: about 2 ms. */
-const READ_PER_TURN = 200;
+/** An erasure first stores all keys up to its own. So that this stays short, the file follows the table, in such steps. */
+const STORE_STEP = { keyCount: 4_096, intervalMs: 50 };
 
 /**
  * Keeps a node's keyring in step with the log. The first leader that needs one creates it, and uses it only when a majority of
@@ -60,7 +60,7 @@ export class KeyringKeeper {
   /** Index from which other keyrings in the folder are deleted. Until then, the log may name one of them. */
   private tidyIndex = Infinity;
   private lost = { count: 0, atTableCount: -1 };
-  private readonly dueMs = { open: 0, propose: 0, save: 0, scrub: 0, compare: 0 };
+  private readonly dueMs = { open: 0, propose: 0, save: 0, store: 0, scrub: 0, compare: 0 };
   private readonly rounds = { scrub: 0, compare: 0 };
   /** Time since which this node needs a keyring that it cannot use. */
   private lackingSinceMs: number | undefined;
@@ -79,11 +79,6 @@ export class KeyringKeeper {
   /** True if the log has keys that this node cannot use. */
   get isLacking(): boolean {
     return this.parts.table().keyringId !== 0 && this.keys === undefined;
-  }
-
-  /** True while `work` has keys to fetch or to read. */
-  get isBusy(): boolean {
-    return this.parts.table().keyringId !== 0 && (this.keys?.hasUnread ?? true);
   }
 
   /** Reason to refuse a request that needs the keyring; undefined while it may wait. */
@@ -139,7 +134,8 @@ export class KeyringKeeper {
     const opened = this.open();
     if (opened !== undefined) this.maintain(opened);
     const { keys } = this;
-    keys?.read(READ_PER_TURN);
+    // After a start, this takes seconds, before the node is ready. Later, the first lookup would stop trading for as long.
+    keys?.read();
     if (keys === undefined) this.lackingSinceMs ??= this.parts.nowMs();
     else this.lackingSinceMs = undefined;
     if (opened === undefined || opened.keyring.damagedPages.size > 0) {
@@ -207,6 +203,8 @@ export class KeyringKeeper {
       this.lost.atTableCount = -1;
       this.hasErased = true;
     }
+    const storable = keyring.storedCount + STORE_STEP.keyCount;
+    if (storable <= table.count && this.isDue("store", STORE_STEP.intervalMs)) keyring.store(storable);
     const isScrubbing = this.isDue("scrub", SCRUB_MS);
     if (!(isScrubbing || this.hasErased || !keyring.isSaved) || nowMs() < this.dueMs.save) return;
     const isDone = this.onDisk(() => {

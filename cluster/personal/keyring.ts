@@ -152,13 +152,19 @@ export class Keyring {
       touched.add(pageOf(number));
       last = Math.max(last, number);
     }
-    let { count, link } = this.header;
-    for (; count < last; count++) {
-      [, link] = step(link);
-      touched.add(pageOf(count + 1));
-    }
-    this.header = { ...this.header, count, link };
+    this.store(last);
     for (const page of touched) this.noteChange(page);
+  }
+
+  /** Makes the keys up to a number part of the file, and replaces its link by the one after them. `save` must follow. */
+  store(through: number): void {
+    let { count, link } = this.header;
+    if (through <= count) return;
+    this.derive(through);
+    const firstPage = pageOf(count + 1);
+    for (; count < through; count++) [, link] = step(link);
+    this.header = { ...this.header, count, link };
+    for (let page = firstPage; page <= pageOf(through); page++) this.noteChange(page);
   }
 
   /**

@@ -200,3 +200,14 @@ it("a leader gets a new keyring to a majority while all nodes still ask for the 
   await run(1);
   expect(node.keeper.propose()).toBeDefined();
 });
+
+it("the file follows the table, so that the erasure of a new key has few to write", async () => {
+  const { original, node, run } = await cluster(1, 20_000);
+  await run(1);
+  const stored = Keyring.open(node.directory, original.id)!;
+  expect(20_000 - stored.storedCount).toBeLessThan(4_096);
+  expect([21, 10_000, 20_000].map((each) => stored.key(each))).toEqual(
+    [21, 10_000, 20_000].map((each) => original.key(each)),
+  );
+  expect(node.keeper.status).toMatchObject({ lostKeys: 0, repairs: 0 });
+});

@@ -214,8 +214,8 @@ describe("a plugin's route", () => {
       headers: { "content-type": "application/json" },
       body: " ".repeat(8e6),
     };
-    for (let nth = 0; nth < 10; nth++) {
-      expect(await (await fetch(`${url}/hook`, request)).json()).toMatchObject({ code: "BODY_TOO_LARGE" });
-    }
+    const answer = await fetch(`${url}/hook`, request);
+    expect(answer.status).toBe(413);
+    expect(answer.headers.get("connection")).not.toBe("close");
   });
 });

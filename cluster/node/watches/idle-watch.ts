@@ -20,7 +20,9 @@ export class IdleWatch {
     this.lastIndex = raft.lastIndex;
     if (hasGrown || raft.appliedIndex < raft.lastIndex) return false;
     if (!builder.isEmpty || queries.isWaiting || ingress.isHolding) return false;
-    if (snapshotTransfer?.receiver.progress !== undefined || personal?.keeper.isBusy === true) return false;
+    if (snapshotTransfer?.receiver.progress !== undefined || personal?.keeper.isLacking === true) {
+      return false;
+    }
     if (raft.isLeader) return this.isLeaderIdle;
     return raft.leader !== 0 && raft.core.electionElapsedTicks < SILENT_TICKS_MAX;
   }

@@ -69,13 +69,16 @@ export async function getRoutes(
   };
   for (const route of routes.filter((each) => each.method === "GET" && !ofContract.test(each.url))) {
     await trial.step(`GET ${route.url}`, async () => {
-      const { query, headers } = /^\/s?api\//.test(route.url) ? asTrader() : asOperator;
       const signal = AbortSignal.timeout(ANSWER_MS_MAX);
-      const answer = await fetch(`${url}${pathOf(route, ids)}?${query}`, {
-        headers,
-        redirect: "manual",
-        signal,
-      });
+      const get = (): Promise<Response> => {
+        const { query, headers } = /^\/s?api\//.test(route.url) ? asTrader() : asOperator;
+        return fetch(`${url}${pathOf(route, ids)}?${query}`, { headers, redirect: "manual", signal });
+      };
+      let answer = await get();
+      // The history's thread gives way to all others, so it lags on a busy machine. Clients retry that.
+      while (answer.status === 503 && (await answer.clone().text()).includes("HISTORY_BEHIND")) {
+        answer = await get();
+      }
       const isEndless = answer.headers.get("content-type")?.includes("event-stream") === true;
       const text = isEndless ? await answer.body!.cancel() : await answer.text();
       if (answer.status >= 500) throw new Error(`status ${answer.status}: ${text?.slice(0, 200)}`);

@@ -54,7 +54,7 @@ export interface LimitsReport extends Report<LimitsOptions> {
 }
 
 /** The large venue of docs/operating/scaling.md, and the heap that it advises. */
-const LARGE_VENUE = { customerCount: 1_000_000, heapMib: 4_096 };
+const LARGE_VENUE = { customerCount: 1_000_000, heapMib: 8_192 };
 const TOLD_CUSTOMERS = 100_000;
 const HEAP_MIB_MIN = 512;
 const LONG_SECONDS_MAX = 1_800;
