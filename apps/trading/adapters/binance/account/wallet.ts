@@ -10,6 +10,7 @@ import { allAssets, allBalances } from "@lockstep/gateway/client/units/all-rows"
 import { Problem } from "@lockstep/gateway/problem";
 import { BinanceError, illegal, missing } from "../requests/binance-error.ts";
 import type { BinanceRequest } from "../requests/binance-request.ts";
+import { mapInSlices } from "../requests/slices.ts";
 
 type Deposit = Replied<"customers.customer-deposits">["deposits"][number];
 type Withdrawal = Replied<"customers.customer-withdrawals">["withdrawals"][number];
@@ -47,9 +48,10 @@ export async function coins(request: BinanceRequest): Promise<object[]> {
   const { canDeposit, canWithdraw } = rightsOf(customer);
   const { withdrawals } = await own.ask("accounts.withdrawals", { accountId });
   const balances = await allBalances((page) => own.ask("accounts.balances", { accountId, ...page }));
-  return all.map((asset) => {
+  const balanceOf = new Map(balances.map((each) => [each.assetId, each]));
+  return mapInSlices(all, (asset) => {
     const { assetId, code: coin, iban, feeAmount = 0, minimumAmount = 0 } = asset;
-    const { free = 0, held = 0 } = balances.find((each) => each.assetId === assetId) ?? {};
+    const { free = 0, held = 0 } = balanceOf.get(assetId) ?? {};
     const { depositAmount, withdrawalAmount = Number.MAX_SAFE_INTEGER } =
       customer?.limits.find((each) => each.assetId === assetId) ?? {};
     const depositEnable = iban !== undefined && canDeposit && depositAmount !== 0;
@@ -256,7 +258,8 @@ async function coinsOf(request: BinanceRequest): Promise<Coin[]> {
   const { methods = [] } = (await unless(INACTIVE, own.ask("customers.funding-methods", {}))) ?? {};
   if (methods.length === 0) return [];
   const assets = await allAssets({ query: (path, fields) => own.ask(path, fields as never) });
-  return assets.map((asset) => ({ ...asset, ...methods.find(({ assetId }) => assetId === asset.assetId) }));
+  const methodOf = new Map(methods.map((each) => [each.assetId, each]));
+  return assets.map((asset) => Object.assign({}, asset, methodOf.get(asset.assetId)));
 }
 
 async function namedCoin(request: BinanceRequest): Promise<Coin> {

@@ -4,7 +4,7 @@ import type { Exchange } from "../exchange.ts";
 import type { OrderList } from "./listed-orders.ts";
 import { clientOrderIdOf, type OrderAt, orderBody } from "./order-form.ts";
 import { type ListBody, listBody } from "./order-list-queries.ts";
-import { mapInSlices } from "./slices.ts";
+import { mapInSlices } from "../requests/slices.ts";
 
 /** Orders that one command cancelled together. */
 export interface CancelledTogether<Order extends OrderAt> {
@@ -73,7 +73,10 @@ export async function cancelledRows(
     if (list === undefined) single.push(order);
     else byList.set(list, [...(byList.get(list) ?? []), order]);
   }
-  const ofSingle = await mapInSlices(single, (order) => reportsOf(request, { ...cancelled, orders: [order] })[0]!);
+  const ofSingle = await mapInSlices(
+    single,
+    (order) => reportsOf(request, { ...cancelled, orders: [order] })[0]!,
+  );
   const ofLists = await mapInSlices([...byList], ([list, orders]) =>
     cancelledListBody(request, list, { ...cancelled, orders }),
   );

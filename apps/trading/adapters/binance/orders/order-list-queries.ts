@@ -5,7 +5,7 @@ import { type ContingencyType, isWhole, type OrderList, timeOfList } from "./lis
 import { clientOrderIdOf, type OrderBody } from "./order-form.ts";
 import { toBotOrderId } from "./order-ids.ts";
 import { openOrdersOf } from "./order-queries.ts";
-import { mapInSlices } from "./slices.ts";
+import { mapInSlices } from "../requests/slices.ts";
 
 /** `GET orderList` */
 export async function orderList(request: BinanceRequest): Promise<object> {

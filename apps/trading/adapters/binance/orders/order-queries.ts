@@ -5,7 +5,7 @@ import { BinanceError, missingBoth } from "../requests/binance-error.ts";
 import type { Exchange } from "../exchange.ts";
 import { clientOrderIdOf, isOpen, listedOrderBody, type OrderAt } from "./order-form.ts";
 import { toOrderId } from "./order-ids.ts";
-import { mapInSlices } from "./slices.ts";
+import { mapInSlices } from "../requests/slices.ts";
 import { rowsOf } from "../account/history-rows.ts";
 import { withStandingExecution } from "../markets/standing-executions.ts";
 
@@ -71,7 +71,10 @@ export async function withHistory(
  * Finds the time of an order's last fill. The history searches all later fills of the account, so the result is cached
  * for each fill.
  */
-async function lastFillOf({ exchange, caller }: BinanceRequest, order: KnownOrder): Promise<number | undefined> {
+async function lastFillOf(
+  { exchange, caller }: BinanceRequest,
+  order: KnownOrder,
+): Promise<number | undefined> {
   const { accountId, orderId, placedAtUs } = order;
   const key = fillKeyOf(order);
   const known = exchange.fillTimes.get(key);

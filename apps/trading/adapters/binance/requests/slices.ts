@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 /** Far fewer than the queries that a principal may have waiting. */
 const SLICE_LENGTH = 250;
 
-/** Converts as many items as an account has orders, a slice in each turn. Each conversion may ask the history. */
+/** Converts thousands of items, such as an account's orders, a slice in each turn. Each conversion may ask the history. */
 export async function mapInSlices<Item, Result>(
   items: readonly Item[],
   convert: (item: Item) => Result | Promise<Result>,
