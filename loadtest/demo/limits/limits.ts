@@ -97,28 +97,36 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
     void cluster.programOf(1).ended.then(({ code }) => (code === 0 ? undefined : trial.interrupt()));
   const startNode = (): Promise<void> => cluster.startNodes(1).then(watchNode);
   watchNode();
+  // A node that ends during the fill, or at its start, would do so again.
+  let mayRestart = false;
   trial.afterStep = async (): Promise<void> => {
     const { ending, output } = cluster.programOf(1);
     if (ending === undefined) return;
     trial.fail(
       `the node has ended with ${ending}: ${/FATAL ERROR.*/.exec(output)?.[0] ?? output.slice(-500)}`,
     );
+    if (!mayRestart) throw new TrialEnded();
+    mayRestart = false;
     await trial.step("start after a crash", startNode, false);
+    mayRestart = true;
   };
 
+  const figures = { customerCount: 0, fullness: [] as readonly Fullness[], residentBytes: 0 };
+  const orders = { count: 0, isOver: false };
   try {
-    const stopOrders = await keepOrdersFlowing(trader, trial);
-    // If the fill fails, the trial goes on with the customers that there are.
-    let [customerCount, venue]: [number, Record<string, number>] = [0, {}];
+    await keepOrdersFlowing(trader, trial, orders);
+    // If the node refuses a customer, the trial goes on with those that there are.
+    let venue: Record<string, number> = {};
     await longStep("fill the venue", () =>
       addCustomers(native, share(LARGE_VENUE.customerCount), share(OPEN_MAX), (count, ids) => {
-        if ("fill the venue" in seconds) throw new Error("the fill has been interrupted");
-        [customerCount, venue] = [count, ids];
+        [figures.customerCount, venue] = [count, ids];
         if (count % TOLD_CUSTOMERS === 0) tell(`${count} customers`);
       }),
     );
+    mayRestart = true;
     tell("fill one account");
     const account = await fillAccount(trial, native, url, Math.max(2 * HOLDS_MAX, share(assetsMax)));
+    figures.fullness = account.fullness;
     await longStep("the history catches up", () =>
       untilCaughtUp(cluster, ({ history }) => history?.position),
     );
@@ -136,7 +144,7 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
     };
     await readEverything();
     await longStep("snapshot", () => cluster.ask(1, { ask: "snapshot" }, LONG_SECONDS_MAX * 1_000));
-    const residentBytes = residentBytesOf(cluster.programOf(1).pid, "RssAnon");
+    figures.residentBytes = residentBytesOf(cluster.programOf(1).pid, "RssAnon");
     await longStep("the continuous backup catches up", () =>
       untilCaughtUp(cluster, (status) => status.backup?.position),
     );
@@ -155,23 +163,38 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
     for (const subject of subjects.toReversed()) await sendRequests(trial, operator, "commands", subject);
     await longStep("what the commands have begun", () => pause(5));
     await trial.step("health", () => checkHealth(cluster));
-    const { stepCount, failures } = trial;
-    const counts = { customerCount, heapMib, stepCount, orderCount: await stopOrders(), residentBytes };
-    return { ...counts, fullness: account.fullness, seconds, failures, turns: trial.turns() };
+  } catch (error) {
+    if (!(error instanceof TrialEnded)) throw error;
   } finally {
+    orders.isOver = true;
     for (const each of [client, trader]) each.close();
   }
+  const { stepCount, failures } = trial;
+  return {
+    ...figures,
+    heapMib,
+    stepCount,
+    orderCount: orders.count,
+    seconds,
+    failures,
+    turns: trial.turns(),
+  };
 }
 
-/** Places and cancels orders in a market of its own. @returns a function that stops, and returns their number */
-async function keepOrdersFlowing(trader: VenueOperator, trial: Trial): Promise<() => Promise<number>> {
+class TrialEnded extends Error {}
+
+/** Begins to place and cancel orders in a market of its own, and counts them until `isOver`. */
+async function keepOrdersFlowing(
+  trader: VenueOperator,
+  trial: Trial,
+  orders: { count: number; isOver: boolean },
+): Promise<void> {
   const open = (): Promise<unknown> => trader.command("accounts.open-account", { ownerPrincipalId: 1 });
   await open(); // Account 1 takes the fees, and is what sample requests name.
   const { accountId } = (await open()) as { accountId: number };
   await addMarket(trader, "FIRST-ONE", 1); // Likewise for the first market and assets.
   const { marketId, assetId } = await addMarket(trader, "FLOW-TWO", 10);
   await trader.command("accounts.deposit", { accountId, assetId, amount: 1_000 });
-  let [count, isOver] = [0, false];
   const trade = async (): Promise<void> => {
     const order = { accountId, marketId, side: "buy", type: "limit", priceTicks: 1, quantityLots: 1 };
     const placed = await trader.command("exchange.place-order", { ...order, clientOrderName: randomUUID() });
@@ -180,22 +203,17 @@ async function keepOrdersFlowing(trader: VenueOperator, trial: Trial): Promise<(
       marketId,
       orderId: (placed as { orderId: number }).orderId,
     });
-    count++;
+    orders.count++;
   };
-  const flow = (async (): Promise<void> => {
-    while (!isOver) {
-      await trade().catch((error: Error) => {
-        isOver = true;
-        trial.fail(`the orders have stopped: ${error.message}`);
-      });
+  const flow = async (): Promise<void> => {
+    while (!orders.isOver) {
+      await trade();
       await pause(ORDER_PAUSE_SECONDS);
     }
-  })();
-  return async () => {
-    isOver = true;
-    await flow;
-    return count;
   };
+  flow().catch((error: Error) => {
+    if (!orders.isOver) trial.fail(`the orders have stopped: ${error.message}`);
+  });
 }
 
 async function untilCaughtUp(
