@@ -89,11 +89,17 @@ export const limits = {
   replyBytesMax: 65_536,
   /** A query's reply with its record header. Nothing stores it, so it only has to fit into a frame. */
   queryReplyBytesMax: 134_217_728,
-  /** Replies kept by idempotency key, and how long: in cluster time. */
-  idempotencyKeysMax: 1_048_576,
-  idempotencyBytesMax: 268_435_456,
+  /**
+   * Replies kept by idempotency key, and how long: in cluster time. One principal's share sustains `idempotencyKeysPerSecond`.
+   * An operator can set another rate, and the sizes follow it.
+   */
+  idempotencyKeysMax: 4_194_304,
+  idempotencyBytesMax: 671_088_640,
   idempotencyKeptUs: 600_000_000,
-  /** Keys of signed requests are in two further tables of that size: for windows of up to 10 s, and of up to 70 s. */
+  idempotencyKeysPerSecond: 5_000,
+  /** Keys of signed requests are in two further tables: for windows of up to 10 s, and of up to 70 s. */
+  signaturesMax: 1_048_576,
+  signatureBytesMax: 268_435_456,
   shortKeyKeptUs: 20_000_000,
   mediumKeyKeptUs: 80_000_000,
   /** Sessions of the gateways' clients. Each is kept for as long after its last command as an idempotency key. */

@@ -113,11 +113,11 @@ export class LeaderTasks {
     else for (const step of steps) builder.addOwn(encodeVersionStep(step));
   }
 
-  /** True if a timer is due and no command that would fire it is under way. */
+  /** True if a timer or an expiry is due, and no command that would bring it about is under way. */
   private isTimerDue(machine: StateMachine, timeUs: number): boolean {
     const { builder, raft, sequencer } = this.parts;
-    if (machine.nextDeadline > timeUs || !builder.isEmpty) return false;
+    if (machine.nextWakeUs > timeUs || !builder.isEmpty) return false;
     const isUnderWay = raft.lastIndex > raft.appliedIndex;
-    return !isUnderWay || sequencer.lastTimeUs < machine.nextDeadline;
+    return !isUnderWay || sequencer.lastTimeUs < machine.nextWakeUs;
   }
 }

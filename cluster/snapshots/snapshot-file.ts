@@ -16,6 +16,8 @@ const INDEX_DIGITS = 12;
  * a snapshot.
  */
 const PIECE_BYTES = 4_194_304;
+/** `readSync` takes its length as a signed 32-bit integer, and a section may be longer. */
+const READ_BYTES_MAX = 2 ** 30;
 
 export function snapshotDirectory(dataDirectory: string): string {
   return join(dataDirectory, DIRECTORY);
@@ -60,7 +62,8 @@ export class SnapshotFileSource implements SnapshotSource {
     let done = 0;
     try {
       while (done < bytes.byteLength) {
-        const count = readSync(this.descriptor, bytes, done, bytes.byteLength - done, offset + done);
+        const rest = bytes.subarray(done, done + READ_BYTES_MAX);
+        const count = readSync(this.descriptor, rest, 0, rest.byteLength, offset + done);
         if (count === 0) break;
         done += count;
       }

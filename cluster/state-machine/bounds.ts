@@ -23,13 +23,19 @@ export function boundsOf({
       service: "cluster",
       name: "idempotency keys",
       count: once.keys.count,
-      max: limits.idempotencyKeysMax,
+      max: once.keys.limits.idempotencyKeysMax,
+    },
+    {
+      service: "cluster",
+      name: "bytes of idempotency keys",
+      count: once.keys.replyBytes,
+      max: once.keys.limits.idempotencyBytesMax,
     },
     {
       service: "cluster",
       name: "signatures",
       count: Math.max(once.shortKeys.count, once.mediumKeys.count),
-      max: limits.idempotencyKeysMax,
+      max: once.shortKeys.limits.idempotencyKeysMax,
     },
     {
       service: "cluster",

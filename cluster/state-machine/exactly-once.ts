@@ -1,5 +1,6 @@
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
+import { limits as defaults } from "../limits.ts";
 import {
   COMMAND_HEADER_BYTES,
   CommandFlag,
@@ -17,6 +18,8 @@ import { type OutputBuffer, RecordFlag } from "./tables/outputs.ts";
 export const IN_ORDER = 5;
 /** Version of that service from which a retry gets the first reply although its personal fields were erased (personal/retries.ts). */
 export const ERASED_RETRIES = 7;
+/** Version of that service from which the table of idempotency keys is sized by a rate. Before, it is as large as those of signatures. */
+export const KEY_RATES = 8;
 
 export interface ExactlyOnceLimits extends IdempotencyLimits, ClientSessionLimits {
   shortKeyKeptUs: number;
@@ -30,6 +33,8 @@ interface Machine {
   hasShares(): boolean;
   /** True from `ERASED_RETRIES` on. */
   knowsRetries(): boolean;
+  /** Returns the keys a second for which their table is sized; undefined before `KEY_RATES`. */
+  keysPerSecond?(): number | undefined;
   hasTokens(view: DataView, messageOffset: number, length: number): boolean;
   /** Passes the command to its service. @returns false when it was not applied and may be sent again */
   dispatch(view: DataView, messageOffset: number, length: number, commandOffset: number): boolean;
@@ -61,10 +66,35 @@ export class ExactlyOnce {
     private readonly machine: Machine,
   ) {
     this.sessions = new ClientSessionTable(limits);
-    this.keys = new IdempotencyTable(limits);
-    this.shortKeys = new IdempotencyTable({ ...limits, idempotencyKeptUs: limits.shortKeyKeptUs });
-    this.mediumKeys = new IdempotencyTable({ ...limits, idempotencyKeptUs: limits.mediumKeyKeptUs });
+    const fixed = {
+      ...limits,
+      idempotencyKeysMax: Math.min(limits.idempotencyKeysMax, defaults.signaturesMax),
+      idempotencyBytesMax: Math.min(limits.idempotencyBytesMax, defaults.signatureBytesMax),
+    };
+    const sizeOf = (name: "idempotencyKeysMax" | "idempotencyBytesMax"): number => {
+      const rate = machine.keysPerSecond?.();
+      return rate === undefined
+        ? fixed[name]
+        : Math.ceil((limits[name] * rate) / defaults.idempotencyKeysPerSecond);
+    };
+    this.keys = new IdempotencyTable({
+      idempotencyKeptUs: limits.idempotencyKeptUs,
+      replyBytesMax: limits.replyBytesMax,
+      get idempotencyKeysMax() {
+        return sizeOf("idempotencyKeysMax");
+      },
+      get idempotencyBytesMax() {
+        return sizeOf("idempotencyBytesMax");
+      },
+    });
+    this.shortKeys = new IdempotencyTable({ ...fixed, idempotencyKeptUs: limits.shortKeyKeptUs });
+    this.mediumKeys = new IdempotencyTable({ ...fixed, idempotencyKeptUs: limits.mediumKeyKeptUs });
     this.tables = [this.keys, this.shortKeys, this.mediumKeys];
+  }
+
+  /** Cluster time from which a batch frees memory of keys; Infinity if they take little. */
+  get nextFreeingUs(): number {
+    return Math.min(this.keys.nextFreeingUs, this.shortKeys.nextFreeingUs, this.mediumKeys.nextFreeingUs);
   }
 
   /** Removes expired keys and sessions. Called once per batch. */

@@ -15,7 +15,7 @@ import {
 import { type EffectLimits, EffectTable } from "../effects/effect-table.ts";
 import { LinkCommands } from "../remote-services/link-commands.ts";
 import { LinkTable } from "../remote-services/link-table.ts";
-import { ERASED_RETRIES, ExactlyOnce, type ExactlyOnceLimits, IN_ORDER } from "./exactly-once.ts";
+import { ERASED_RETRIES, ExactlyOnce, type ExactlyOnceLimits, IN_ORDER, KEY_RATES } from "./exactly-once.ts";
 import type { IdempotencyTable } from "./tables/idempotency.ts";
 import { limits as defaultLimits } from "../limits.ts";
 import { Outputs, RECORD_HEADER_BYTES, RecordStamp } from "./tables/outputs.ts";
@@ -152,6 +152,10 @@ export class StateMachine {
       replies: this.outputs.replies,
       hasShares: () => this.hasShares,
       knowsRetries: () => this.knowsRetries,
+      keysPerSecond: () =>
+        this.ownVersion < KEY_RATES
+          ? undefined
+          : (this.sharing!.service.idempotencyRate?.() ?? defaultLimits.idempotencyKeysPerSecond),
       hasTokens: (view, offset, length) => this.keys.hasTokens(view, offset, length),
       dispatch: (view, offset, length, commandOffset) => this.dispatch(view, offset, length, commandOffset),
       reducesRisk: (view, offset) => this.reducesRisk(view, offset),
@@ -171,9 +175,17 @@ export class StateMachine {
     this.queries = new QueryRunner(this, options.seed, options.onQueryError, options.onHandlerError);
   }
 
-  /** Deadline of the next timer, in cluster time; Infinity when none is set. The leader then appends TimePassed. */
+  /** Deadline of the next timer, in cluster time; Infinity when none is set. */
   get nextDeadline(): number {
     return this.timers.nextDeadline;
+  }
+
+  /**
+   * Cluster time at which the leader appends TimePassed, if no command comes. Only batches expire keys: without any, an idle
+   * cluster would keep their memory, and its next command would wait for millions of them to go.
+   */
+  get nextWakeUs(): number {
+    return Math.min(this.timers.nextDeadline, this.once.nextFreeingUs);
   }
 
   /** True while the handlers run for a batch that is older than this machine, and so has been applied before. */

@@ -72,6 +72,27 @@ test.each(PHASES_MS)("a service timer fires within a tick after a rest (phase %i
   expect(machine.clusterTimeUs - deadlineUs).toBeLessThanOrEqual(TICK_MS * 1_000);
 });
 
+test("an idle leader lets many idempotency keys expire, and appends nothing for a few", () => {
+  const rig = new Rig();
+  const [client, ear] = [rig.client(), new Ear()];
+  const send = (from: number, to: number): void => {
+    for (let key = from; key < to; key++) {
+      const hash = new Uint8Array(Uint32Array.of(key, key, 0, 0).buffer);
+      const idempotency = { keyHash: hash, contentHash: hash };
+      client.submit(caller, note(Note.Write, 1, 1), { timeoutMs: 1_000, idempotency }, ear, key);
+    }
+    rig.runUntil(() => ear.answers.length === to, "the answers");
+  };
+  send(0, 10);
+  const { machine } = rig.node().applier;
+  expect(machine.nextWakeUs).toBe(Infinity);
+  send(10, 4_000);
+  expect(machine.idempotency.count).toBe(4_000);
+  rig.world.nowUs += 599_000_000;
+  rig.run(2_000);
+  expect(machine.idempotency.memoryBytes).toBe(0);
+});
+
 test.each(PHASES_MS)("a client that has rested keeps a short deadline (phase %i ms)", (phaseMs) => {
   const rig = new Rig();
   const [client, ear] = [rig.client(), new Ear()];

@@ -1,5 +1,6 @@
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { expect, test } from "vitest";
+import { KEY_RATES } from "../state-machine/exactly-once.ts";
 import type {
   StateMachine,
   StateMachineLimits,
@@ -23,11 +24,14 @@ const TEN_MINUTES_US = 600_000_000;
 class SharingNotes extends Notes {
   readonly sharesSince = 2;
   readonly riskReducing = new Set<number>([Note.CancelReminder]);
+  keysPerSecond: number | undefined;
+  readonly idempotencyRate = (): number | undefined => this.keysPerSecond;
 }
 
 interface Cluster {
   machine: StateMachine;
-  activate(): void;
+  activate(version?: number): void;
+  setRate(keysPerSecond: number): void;
   restart(): void;
   /** Sends commands, each with a new idempotency key. @returns how many were applied */
   send(principalId: number, count: number, message?: (nth: number) => Uint8Array, afterUs?: number): number;
@@ -36,7 +40,7 @@ interface Cluster {
 function clusterWith(limits: Partial<StateMachineLimits>): Cluster {
   const options: Partial<StateMachineOptions> = {
     services: () => [new SharingNotes()],
-    versionMax: 2,
+    versionMax: KEY_RATES,
     limits,
   };
   const { machine, maker, sessionId } = machineWithSession(options);
@@ -44,8 +48,11 @@ function clusterWith(limits: Partial<StateMachineLimits>): Cluster {
   let sent = 0;
   return {
     machine,
-    activate() {
-      this.machine.apply(maker.system([encodeActivateVersion(2)]));
+    activate(version = 2) {
+      this.machine.apply(maker.system([encodeActivateVersion(version)]));
+    },
+    setRate(keysPerSecond) {
+      (this.machine.services.inOrder[0] as SharingNotes).keysPerSecond = keysPerSecond;
     },
     restart() {
       const sections = savedBy(this.machine);
@@ -76,6 +83,26 @@ test("a principal gets its share of the idempotency keys, and again when they ha
   expect(cluster.send(GREEDY, 1_000)).toBe(800);
   expect(cluster.send(OTHER, 50)).toBe(50);
   expect(cluster.send(GREEDY, 1_000, undefined, TEN_MINUTES_US)).toBe(800);
+});
+
+test("the table of idempotency keys keeps the size of earlier releases until its version is active", () => {
+  const cluster = clusterWith({});
+  const { limits } = cluster.machine.idempotency;
+  cluster.activate(KEY_RATES - 1);
+  expect([limits.idempotencyKeysMax, limits.idempotencyBytesMax]).toEqual([2 ** 20, 2 ** 28]);
+  cluster.activate(KEY_RATES);
+  expect([limits.idempotencyKeysMax, limits.idempotencyBytesMax]).toEqual([2 ** 22, 160 * 2 ** 22]);
+});
+
+test("a higher rate makes room at once, and a lower one evicts no key", () => {
+  const cluster = clusterWith({ idempotencyKeysMax: 240 });
+  cluster.activate(KEY_RATES);
+  expect(cluster.send(GREEDY, 1_000)).toBe(200);
+  cluster.setRate(20_000);
+  expect(cluster.send(GREEDY, 1_000)).toBe(600);
+  cluster.setRate(2_500);
+  expect([cluster.send(GREEDY, 1), cluster.machine.idempotency.count]).toEqual([0, 800]);
+  expect(cluster.send(GREEDY, 1_000, undefined, TEN_MINUTES_US)).toBe(101);
 });
 
 test("a principal gets its share of the bytes of kept replies", () => {

@@ -6,7 +6,7 @@ import { keyLimitsPart, laterKeyFields } from "./key-limits-part.ts";
 import { noticePart } from "./notice-part.ts";
 import { signInText } from "./personal-texts.ts";
 import { signInPart } from "./sign-in-part.ts";
-import { ADDED_USERS, NOTICE_ADDRESSES } from "./access-versions.ts";
+import { ADDED_USERS, IDEMPOTENCY_RATE, NOTICE_ADDRESSES } from "./access-versions.ts";
 
 const principalId = u32("the principal");
 const roles = setOf("Roles", "the actions that the principal may take");
@@ -15,6 +15,10 @@ const name = signInText(100, "display name");
 const subject = signInText(200, "subject of the principal's JSON Web Tokens; empty if it has none");
 const keyId = ascii(40, "public name of the key");
 const isRevoked = bool("true if the key was revoked; it is never accepted again");
+
+/** At the highest rate, a snapshot of the table still fits into one array. */
+export const IDEMPOTENCY_RATES = { min: 100, max: 20_000 } as const;
+const keysPerSecond = u32("new idempotency keys a second that one principal can sustain");
 
 /** Contract of the access service: principals of the cluster, and the API keys that identify them. */
 export const accessContract = defineContract({
@@ -107,6 +111,16 @@ export const accessContract = defineContract({
       reply: "ApiKeysRevoked",
       fields: { principalId },
     },
+    SetIdempotencyRate: {
+      id: 16,
+      since: IDEMPOTENCY_RATE,
+      doc: "Sizes the cluster's table of idempotency keys for a rate; 5,000 a second by default. It evicts no key.",
+      example: { keysPerSecond: 20_000 },
+      roles: Role.Operator,
+      reducesRisk: true,
+      reply: "IdempotencyRateSet",
+      fields: { keysPerSecond },
+    },
     ...signInPart.commands,
     ...noticePart.commands,
     ...keyLimitsPart.commands,
@@ -161,6 +175,12 @@ export const accessContract = defineContract({
       id: 42,
       doc: "All keys of the principal are revoked.",
       fields: { principalId, keyCount: u32("keys that this command revoked") },
+    },
+    IdempotencyRateSet: {
+      id: 46,
+      since: IDEMPOTENCY_RATE,
+      doc: "The table of idempotency keys has its new size.",
+      fields: { keysPerSecond },
     },
     PrincipalDetails: {
       id: 60,
@@ -246,6 +266,10 @@ export const accessContract = defineContract({
     TooManyApiKeys: { code: 112, doc: "The cluster has reached its limit of[ {value}] API keys." },
     TooManyKeysOfPrincipal: { code: 113, doc: "The principal has reached its limit of[ {value}] API keys." },
     StaffNotErased: { code: 150, doc: "This user has a role of staff. Remove that role first." },
+    RateOutOfRange: {
+      code: 151,
+      doc: "The rate must be from 100 to 20,000 keys a second.",
+    },
     ...signInPart.rejections,
     ...keyLimitsPart.rejections,
     ...fixSessionPart.rejections,

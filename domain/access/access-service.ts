@@ -15,6 +15,7 @@ import {
   type StoredIn,
   text,
 } from "../contract/services/state/stored-entity.ts";
+import { IDEMPOTENCY_RATES } from "./access-contract.ts";
 import {
   type AccessHandlers,
   type Decoder,
@@ -56,7 +57,11 @@ const principals = new StoredEntity("principal", {
 });
 type Principal = Readonly<StoredIn<typeof principals>>;
 
+/** Present once an operator has set it. */
+const idempotency = new StoredEntity("idempotencyRate", { keysPerSecond: key });
+
 interface AccessCopy {
+  readonly keysPerSecond: number | undefined;
   /** In the order of `tables`. */
   readonly tables: readonly (readonly object[])[];
   readonly fix: FixSessionsCopy;
@@ -87,6 +92,7 @@ export class Access implements Omit<
   private version = Infinity;
   /** Set in the snapshot's thread only. */
   private adopted: AccessCopy | undefined;
+  private keysPerSecond: number | undefined;
   private operatorCount = 0;
   private nextSignedUpId = FIRST_SIGNED_UP_ID;
   private readonly principalStored = new encoders.PrincipalStored();
@@ -232,6 +238,18 @@ export class Access implements Omit<
     context.erase?.({ principalId });
   }
 
+  onSetIdempotencyRate({ keysPerSecond }: Decoder<"SetIdempotencyRate">, context: Context): void {
+    if (keysPerSecond < IDEMPOTENCY_RATES.min || keysPerSecond > IDEMPOTENCY_RATES.max) {
+      return context.reject(RejectionCode.RateOutOfRange, keysPerSecond);
+    }
+    this.keysPerSecond = keysPerSecond;
+    new encoders.IdempotencyRateSet().reply(context).set({ keysPerSecond });
+  }
+
+  idempotencyRate(): number | undefined {
+    return this.keysPerSecond;
+  }
+
   onPrincipal(query: Decoder<"Principal">, context: Context): void {
     const { principalId } = query;
     const mayAsk = (context.roles & (Role.Operator | Role.Gateway)) !== 0;
@@ -277,12 +295,15 @@ export class Access implements Omit<
     fix.write(writer, version, this.adopted?.fix);
     notices.write(writer, version, ofNotices);
     this.former.write(writer, version, former);
+    const { keysPerSecond } = this;
+    idempotency.write(writer, version, keysPerSecond === undefined ? [] : [{ keysPerSecond }]);
   }
 
   /** Writing a million customers between two commands would stop the node for many seconds. */
   copyState({ isEstimate }: ArrayCopier): unknown {
     if (isEstimate === true) return undefined;
     return {
+      keysPerSecond: this.keysPerSecond,
       tables: this.tables().map((rows) => [...rows]),
       fix: this.handledBy[2].copy(),
     } satisfies AccessCopy;
@@ -290,6 +311,7 @@ export class Access implements Omit<
 
   adoptState(copied: unknown): void {
     this.adopted = copied as AccessCopy;
+    this.keysPerSecond = this.adopted.keysPerSecond;
   }
 
   loadSnapshot(reader: StateReader, version: number): void {
@@ -297,6 +319,7 @@ export class Access implements Omit<
     for (const principal of principals.read(reader, version)) this.setPrincipal(principal);
     for (const part of this.handledBy) part.read(reader, version);
     this.former.read(reader, version);
+    for (const { keysPerSecond } of idempotency.read(reader, version)) this.keysPerSecond = keysPerSecond;
   }
 
   private tables(): Iterable<object>[] {

@@ -27,4 +27,5 @@ export const MILLION_CUSTOMERS = 6;
 export const NOTICE_ADDRESSES = 6;
 /** The names and addresses of traders are encrypted, and their erasure destroys the keys. A retry outlasts an erasure. */
 export const PERSONAL_DATA = 7;
-// Version 8 changes only the cluster, which has no version of its own: see `WHOLE_REPLIES` in cluster/state-machine.
+/** An operator sizes the cluster's table of idempotency keys. See also `KEY_RATES` and `WHOLE_REPLIES` in cluster/state-machine. */
+export const IDEMPOTENCY_RATE = 8;

@@ -102,6 +102,7 @@
       <validValue name="TooManyApiKeys" description="The cluster has reached its limit of {value} API keys.">112</validValue>
       <validValue name="TooManyKeysOfPrincipal" description="The principal has reached its limit of {value} API keys.">113</validValue>
       <validValue name="StaffNotErased" description="This user has a role of staff. Remove that role first.">150</validValue>
+      <validValue name="RateOutOfRange" description="The rate must be from 100 to 20,000 keys a second.">151</validValue>
       <validValue name="UnknownIdentity" description="This sign-in method is not registered.">114</validValue>
       <validValue name="IdentityTaken" description="This email address or sign-in method already belongs to another user. Value: that principal.">115</validValue>
       <validValue name="IdentityInvalid" description="The identity is not valid for this sign-in method, or the passkey has no public key.">116</validValue>
@@ -164,6 +165,9 @@
   </sbe:message>
   <sbe:message name="RevokeAllApiKeys" id="5" description="Revokes all keys of a principal at once, such as when a laptop was stolen." blockLength="4">
     <field name="principalId" id="1" description="the principal" type="u32"/>
+  </sbe:message>
+  <sbe:message name="SetIdempotencyRate" id="16" description="Sizes the cluster's table of idempotency keys for a rate; 5,000 a second by default. It evicts no key." sinceVersion="8" blockLength="4">
+    <field name="keysPerSecond" id="1" description="new idempotency keys a second that one principal can sustain" type="u32"/>
   </sbe:message>
   <sbe:message name="LinkIdentity" id="6" description="Lets the owner of an email address, a passkey or a provider's account sign in as a principal." sinceVersion="3" blockLength="5">
     <field name="principalId" id="1" description="the principal" type="u32"/>
@@ -284,6 +288,9 @@
   <sbe:message name="ApiKeysRevoked" id="42" description="All keys of the principal are revoked." blockLength="8">
     <field name="principalId" id="1" description="the principal" type="u32"/>
     <field name="keyCount" id="2" description="keys that this command revoked" type="u32"/>
+  </sbe:message>
+  <sbe:message name="IdempotencyRateSet" id="46" description="The table of idempotency keys has its new size." sinceVersion="8" blockLength="4">
+    <field name="keysPerSecond" id="1" description="new idempotency keys a second that one principal can sustain" type="u32"/>
   </sbe:message>
   <sbe:message name="PrincipalDetails" id="60" description="A principal." blockLength="6">
     <field name="principalId" id="1" description="the principal" type="u32"/>

@@ -342,6 +342,8 @@ export interface Service {
    * the principals sets it; the cluster has no version of its own.
    */
   readonly sharesSince?: number | undefined;
+  /** Returns the idempotency keys a second that an operator has set, if any. Only the service with `sharesSince` is asked. */
+  readonly idempotencyRate?: (() => number | undefined) | undefined;
   /** Template ids of the commands that only stop something: with shares, full tables do not keep them out. */
   readonly riskReducing?: ReadonlySet<number>;
   /** Set for a service that does not exist until the log adds it, and that the log may remove. */

@@ -38,6 +38,8 @@ export interface Lifecycle {
   beforeEncryption?(entered: EnteredText): TextHandling | undefined;
   /** See `Service.sharesSince`. */
   readonly sharesSince?: number | undefined;
+  /** See `Service.idempotencyRate`. */
+  idempotencyRate?(): number | undefined;
 }
 
 /**

@@ -16,7 +16,7 @@ export interface PartitionRules {
   readonly ways: Readonly<Record<string, Way>>;
   /** Functions that make one answer of those of all partitions, for queries and for channels' snapshots. */
   readonly joins: Readonly<Record<string, Join>>;
-  /** Contracts, requests and channels whose state only the first partition has, or all have alike. */
+  /** Contracts, requests and channels whose state only the first partition has, or all have alike. A way overrides it. */
   readonly onlyInFirst: readonly string[];
 }
 

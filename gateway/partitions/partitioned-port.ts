@@ -47,7 +47,7 @@ export class PartitionedPort implements ClusterPort {
     for (const { contract, messages } of protocols) {
       for (const message of messages.filter(({ kind }) => kind === "command" || kind === "query")) {
         const path = `${contract.name}.${kebab(message.name)}`;
-        const isOnlyInFirst = this.#isOnlyInFirst(path);
+        const isOnlyInFirst = rules.ways[path] === undefined && this.#isOnlyInFirst(path);
         const join = message.kind === "query" ? rules.joins[path] : undefined;
         // If a required id names no partition, it is invalid, and any partition says so.
         const isAnswered = isOnlyInFirst || this.#isPlaced(message.definition.fields);

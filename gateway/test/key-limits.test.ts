@@ -43,7 +43,7 @@ const TABLE: readonly Row[] = [
     requests: {
       accounts: `create-asset open-account suspend-account set-withdrawal-limit approve-withdrawal
         approve-withdrawal-request retire-asset set-block write-off-debt erase-destinations`,
-      access: "create-principal revoke-api-key revoke-all-api-keys end-browser-sessions",
+      access: "create-principal revoke-api-key revoke-all-api-keys end-browser-sessions set-idempotency-rate",
     },
   },
   {

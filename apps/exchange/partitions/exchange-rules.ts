@@ -103,6 +103,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "partitions.transfers": rowsOfAll("transfers"),
     },
     ways: {
+      "access.set-idempotency-rate": inAll(anyOfAll),
       "accounts.create-asset": copied(register),
       "accounts.retire-asset": inNone("no partition knows whether the others still use the asset"),
       "accounts.balances": sumsByAsset("balances"),

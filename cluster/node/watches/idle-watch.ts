@@ -30,7 +30,7 @@ export class IdleWatch {
   private get isLeaderIdle(): boolean {
     const { raft, applier, time, links } = this.parts;
     const { machine } = applier;
-    if (raft.transferee !== 0 || machine.nextDeadline - time.lastUs <= DEADLINE_NOTICE_US) return false;
+    if (raft.transferee !== 0 || machine.nextWakeUs - time.lastUs <= DEADLINE_NOTICE_US) return false;
     if (links !== undefined && machine.links.count > 0) return false; // Couriers dial and retry by this node's tick.
     return machine.effects.queues.every(({ effects }) => effects.size === 0);
   }

@@ -13,10 +13,21 @@ const INITIAL_CELLS = 1_024;
  */
 export class SlotIndex {
   /** Slot of each cell; -1 is an empty cell, which ends a search. */
-  slots: Int32Array = new Int32Array(INITIAL_CELLS).fill(EMPTY);
-  private hashes: Uint32Array = new Uint32Array(INITIAL_CELLS);
-  private mask = INITIAL_CELLS - 1;
+  slots: Int32Array;
+  private hashes: Uint32Array;
+  private mask: number;
   private used = 0;
+
+  /** @param smallestCells a power of two */
+  constructor(private readonly smallestCells: number = INITIAL_CELLS) {
+    this.slots = new Int32Array(smallestCells).fill(EMPTY);
+    this.hashes = new Uint32Array(smallestCells);
+    this.mask = smallestCells - 1;
+  }
+
+  get memoryBytes(): number {
+    return this.slots.byteLength + this.hashes.byteLength;
+  }
 
   first(hash: number): number {
     return hash & this.mask;
@@ -27,7 +38,7 @@ export class SlotIndex {
   }
 
   insert(hash: number, slot: number): void {
-    if ((this.used + 1) * 2 > this.slots.length) this.grow();
+    if ((this.used + 1) * 2 > this.slots.length) this.resize(this.slots.length * 2);
     this.place(hash, slot);
     this.used++;
   }
@@ -48,6 +59,12 @@ export class SlotIndex {
     this.used--;
   }
 
+  /** Frees half of the memory when less than an eighth of the cells is in use. */
+  shrink(): void {
+    const cells = this.slots.length;
+    if (cells > this.smallestCells && this.used * 8 < cells) this.resize(cells / 2);
+  }
+
   clear(): void {
     this.slots.fill(EMPTY);
     this.used = 0;
@@ -60,11 +77,11 @@ export class SlotIndex {
     this.hashes[cell] = hash;
   }
 
-  private grow(): void {
+  private resize(cells: number): void {
     const slots = this.slots;
     const hashes = this.hashes;
-    this.slots = new Int32Array(slots.length * 2).fill(EMPTY);
-    this.hashes = new Uint32Array(slots.length * 2);
+    this.slots = new Int32Array(cells).fill(EMPTY);
+    this.hashes = new Uint32Array(cells);
     this.mask = this.slots.length - 1;
     for (let cell = 0; cell < slots.length; cell++) {
       if (slots[cell] !== EMPTY) this.place(hashes[cell], slots[cell]);

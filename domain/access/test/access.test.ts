@@ -2,9 +2,10 @@ import { describe, expect, test } from "vitest";
 import { accessContract } from "../access-contract.ts";
 import { accessCodecs, accessService, Roles } from "../access-messages.ts";
 import { Access, type AccessLimits, accessLimits } from "../access-service.ts";
+import { IDEMPOTENCY_RATE } from "../access-versions.ts";
 import { Role } from "../../contract/context.ts";
 import { type Outcome, Scenario } from "../../contract/test/scenario.ts";
-import { fieldsNotInState, loadState, recordState } from "../../contract/test/state-record.ts";
+import { fieldsNotInState, loadState, recordCopy, recordState } from "../../contract/test/state-record.ts";
 
 const secret = Uint8Array.of(0, 1, 15, 16, 255);
 const alice = { principalId: 10, roles: Roles.Trader, name: "Alice", subject: "alice@example.org" };
@@ -29,6 +30,25 @@ function given(limits: Partial<AccessLimits> = {}): { scenario: Scenario; access
 function createKey(scenario: Scenario, keyId = "alice-1", changes: object = {}): Outcome {
   return scenario.when("CreateApiKey", { keyId, principalId: 10, encryptedSecret: secret, ...changes });
 }
+
+describe("the rate of idempotency keys", () => {
+  test("is set by an operator, and is part of the state", () => {
+    const { scenario, access } = given();
+    scenario.activate(IDEMPOTENCY_RATE);
+    expect(access.idempotencyRate()).toBeUndefined();
+    const keysPerSecond = 20_000;
+    scenario.when("SetIdempotencyRate", { keysPerSecond }).replies("IdempotencyRateSet", { keysPerSecond });
+    const loaded = loadState(new Access(), recordCopy(access, new Access()));
+    expect(loaded.idempotencyRate()).toBe(keysPerSecond);
+  });
+
+  test.each([0, 99, 20_001])("cannot be %i", (keysPerSecond) => {
+    const { scenario, access } = given();
+    scenario.activate(IDEMPOTENCY_RATE);
+    scenario.when("SetIdempotencyRate", { keysPerSecond }).isRejected("RateOutOfRange", keysPerSecond);
+    expect(access.idempotencyRate()).toBeUndefined();
+  });
+});
 
 describe("principals", () => {
   test("are created enabled, and every cache receives the event", () => {

@@ -216,6 +216,15 @@ describe("a command for all partitions", () => {
     });
   });
 
+  test("sets the rate of idempotency keys in each, although the first has the rest of access", async () => {
+    const before = partitions.map(({ submits }) => submits.length);
+    const versions = partitions.map(({ version }) => version);
+    for (const partition of partitions) partition.version = 8;
+    await send("access.set-idempotency-rate", { keysPerSecond: 20_000 });
+    for (const [at, partition] of partitions.entries()) partition.version = versions[at]!;
+    expect(partitions.map(({ submits }, at) => submits.length - before[at]!)).toEqual([1, 1]);
+  });
+
   test("halts an account in each", async () => {
     for (const partition of partitions) partition.version = 4;
     for (const marketId of [1, 101]) await send("exchange.place-order", { ...order, marketId });

@@ -66,6 +66,7 @@ class ContractService implements Service {
   private readonly handlers: Lifecycle;
   readonly compiled: CompiledPart | undefined;
   readonly sharesSince: number | undefined;
+  readonly idempotencyRate: Service["idempotencyRate"];
   readonly beforeEncryption: Service["beforeEncryption"];
   readonly riskReducing: ReadonlySet<number>;
   /** All objects with handlers; the first is `handlers`. */
@@ -89,6 +90,7 @@ class ContractService implements Service {
     this.handlers = handlers;
     this.compiled = handlers.compiled;
     this.sharesSince = handlers.sharesSince;
+    this.idempotencyRate = handlers.idempotencyRate?.bind(handlers);
     this.beforeEncryption = handlers.beforeEncryption?.bind(handlers);
     this.riskReducing = new Set(
       Object.values(commands).flatMap(({ id, reducesRisk }) => (reducesRisk ? id : [])),

@@ -66,6 +66,9 @@ async function write(cluster: SystemCluster, stage: Pick<Stage, "trouble">): Pro
       await Promise.all(writers.map((writer) => writer.replaceKey("access.revoke-api-key", {})));
       for (const socket of stalled) socket.reset();
     },
+    async "idempotency rates set"({ operator }, random) {
+      await operator.command("access.set-idempotency-rate", { keysPerSecond: random.pick([100, 20_000]) });
+    },
     "clients closed": (_, random) => random.pick(writers).reopen(),
   };
   const users = writers.map((writer) => () => writer.write());
