@@ -1,5 +1,10 @@
+import { hash } from "node:crypto";
 import { COMMAND_HEADER_BYTES } from "@lockstep/cluster/log/batches/batch";
-import { OutputBuffer, RecordStamp } from "@lockstep/cluster/state-machine/tables/outputs";
+import {
+  OutputBuffer,
+  RECORD_HEADER_BYTES,
+  RecordStamp,
+} from "@lockstep/cluster/state-machine/tables/outputs";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import { EXTERNAL_ACCOUNT } from "@lockstep/domain/accounts/accounts";
 import { type Context, Role, type Service } from "@lockstep/domain/contract/context";
@@ -25,8 +30,6 @@ const ACCOUNTS = 128;
 /** Account of the first trader; the first account gets the fees. */
 const FIRST_TRADER = 2;
 const BATCH_COMMANDS = 256;
-/** Size of the reply to an order without fills. */
-const PLACED_BYTES = 56;
 /** Size of the longest command with its header, padded to 8. */
 const COMMAND_BYTES_MAX: number = COMMAND_HEADER_BYTES + ((encoders.PlaceOrder.blockLength + 8 + 7) & ~7);
 /** Intervals of stop orders and icebergs among the new orders that may have further terms. */
@@ -37,6 +40,8 @@ const TRIGGER_DISTANCE = 20;
 const FUNDS = 10_000_000_000_000;
 /** Version of an order without further terms, which is as short as before there were any. */
 const PLAIN_ORDER_VERSION = 1;
+/** Oldest version that can express a name, which is the one that a gateway writes. */
+const NAMED_ORDER_VERSION = 2;
 
 /** Orders as a batch has them. */
 export interface EncodedFlow {
@@ -133,10 +138,15 @@ export class ServiceUnderLoad {
 /**
  * Encodes a flow. It is run once through a service of its own, which gives the order ids that cancels name.
  *
+ * @param clientOrderIds true to number the orders. "uuid" gives each a text, and a hash as its number, as the gateways do
  * @param furtherTerms true to make some orders stops and icebergs. They trade later than the flow assumes, so that it
  *   cancels some orders too late.
  */
-export function encodeFlow(flow: MarketOrders, clientOrderIds: boolean, furtherTerms = false): EncodedFlow {
+export function encodeFlow(
+  flow: MarketOrders,
+  clientOrderIds: boolean | "uuid",
+  furtherTerms = false,
+): EncodedFlow {
   const load = new ServiceUnderLoad(heap);
   const { context } = load;
   const bytes = new Uint8Array(flow.count * COMMAND_BYTES_MAX); // Unwritten memory costs nothing.
@@ -164,10 +174,16 @@ export function encodeFlow(flow: MarketOrders, clientOrderIds: boolean, furtherT
       const isStop = furtherTerms && isAdd && adds % STOP_EVERY === 0 && load.lastPrice > 0;
       const isIceberg = furtherTerms && isAdd && adds % ICEBERG_EVERY === 1;
       const isPlain = !isStop && !isIceberg;
-      const place = new encoders.PlaceOrder().claim(buffer, isPlain ? PLAIN_ORDER_VERSION : undefined);
+      const version = clientOrderIds === "uuid" ? NAMED_ORDER_VERSION : PLAIN_ORDER_VERSION;
+      const place = new encoders.PlaceOrder().claim(buffer, isPlain ? version : undefined);
       place.accountId = FIRST_TRADER + account;
       place.marketId = 1;
-      if (clientOrderIds) place.clientOrderId = n + 1;
+      if (clientOrderIds === true) place.clientOrderId = n + 1;
+      if (clientOrderIds === "uuid") {
+        const digits = hash("sha256", String(n));
+        place.clientOrderName = digits.replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, "$1-$2-$3-$4-$5");
+        place.clientOrderId = 2 ** 52 + Number.parseInt(digits.slice(0, 13), 16);
+      }
       place.priceTicks = flow.prices[n];
       place.quantityLots = flow.quantities[n];
       place.side = flow.sides[n] as Side;
@@ -189,12 +205,13 @@ export function encodeFlow(flow: MarketOrders, clientOrderIds: boolean, furtherT
     bytes.set(message, offset + COMMAND_HEADER_BYTES);
     encoded.offsets[n + 1] = offset + length;
     accounts[n] = account;
+    const replyOffset = n % BATCH_COMMANDS === 0 ? 0 : context.replies.end;
     load.run(encoded, n, n + 1);
     if (context.rejections > 0 && !furtherTerms) {
       throw new Error(`command ${n} of the flow is rejected: ${context.lastCode}`);
     }
     if (flow.kinds[n] === OrderKind.Add) {
-      placed.wrap(context.replies.view, context.lastReplyOffset);
+      placed.wrap(context.replies.view, replyOffset + RECORD_HEADER_BYTES);
       ids[n] = placed.orderId;
       adds++;
     }
@@ -252,10 +269,6 @@ class LoadContext implements Context {
   constructor(memory: Memory) {
     this.replies = new OutputBuffer(this.stamp, memory);
     this.events = new OutputBuffer(this.stamp, memory);
-  }
-
-  get lastReplyOffset(): number {
-    return this.replies.end - PLACED_BYTES;
   }
 
   beginBatch(): void {

@@ -1,5 +1,6 @@
 import { PerformanceObserver, performance } from "node:perf_hooks";
 import { setImmediate as turn } from "node:timers/promises";
+import { heap, type Memory } from "@lockstep/domain/contract/memory";
 import { untilIdle } from "@lockstep/test-kit/until";
 import { type EngineResult, runEngines } from "../engines/engines.ts";
 import { describeMachine, type Machine, machineLine } from "../../bench/machine.ts";
@@ -37,8 +38,12 @@ export interface MatchingMeasurement {
   readonly decodeNs: number;
   readonly serviceNs: number;
   readonly serviceWithClientOrderIdsNs: number;
+  readonly serviceWithUuidsNs: number;
   /** Every twentieth new order is a stop, and every fiftieth an iceberg. */
   readonly serviceWithTermsNs: number;
+  /** The same in the classes alone, as in a fork that has changed a rule. */
+  readonly withoutCoreNs: number;
+  readonly withoutCoreWithUuidsNs: number;
   /** Replies and events of a command, and their bytes with the headers that a node gives them. */
   readonly recordsPerCommand: number;
   readonly bytesPerCommand: number;
@@ -90,7 +95,10 @@ export function matchingText({ machine, options, measurements }: MatchingReport)
     perSecond(measured.bareBookNs),
     perSecond(measured.serviceNs),
     perSecond(measured.serviceWithClientOrderIdsNs),
+    perSecond(measured.serviceWithUuidsNs),
     perSecond(measured.serviceWithTermsNs),
+    perSecond(measured.withoutCoreNs),
+    perSecond(measured.withoutCoreWithUuidsNs),
     perSecond(measured.decodeNs),
     (measured.serviceNs / measured.bareBookNs).toFixed(1),
     (measured.serviceNs / measured.decodeNs).toFixed(1),
@@ -121,7 +129,10 @@ export function matchingText({ machine, options, measurements }: MatchingReport)
         "bare book",
         "service",
         "with client ids",
+        "with UUIDs",
         "with stops, icebergs",
+        "no core",
+        "no core, UUIDs",
         "decode",
         "service/book",
         "service/decode",
@@ -176,9 +187,9 @@ async function measure(
   tell("the service");
   const encoded = encodeFlow(flow, false);
   let load = new ServiceUnderLoad();
-  const ofService = async (commands: EncodedFlow): Promise<number> =>
+  const ofService = async (commands: EncodedFlow, memory?: Memory): Promise<number> =>
     median(options, collections, () => {
-      load = new ServiceUnderLoad();
+      load = new ServiceUnderLoad(memory);
       load.run(commands, 0, begin);
       return () => load.run(commands, begin, flow.count);
     });
@@ -194,8 +205,16 @@ async function measure(
   tell("the service, with client order ids");
   const serviceWithClientOrderIdsNs = await ofService(encodeFlow(flow, true));
 
+  tell("the service, with UUIDs");
+  const named = encodeFlow(flow, "uuid");
+  const serviceWithUuidsNs = await ofService(named);
+
   tell("the service, with stops and icebergs");
   const serviceWithTermsNs = await ofService(encodeFlow(flow, false, true));
+
+  tell("the service without its core");
+  const withoutCoreNs = await ofService(encoded, heap);
+  const withoutCoreWithUuidsNs = await ofService(named, heap);
 
   tell("the bare book"); // Last: V8 would compile the service for what it had seen of books alone.
   const bareBookNs = await median(options, collections, () => {
@@ -217,7 +236,10 @@ async function measure(
     decodeNs,
     serviceNs,
     serviceWithClientOrderIdsNs,
+    serviceWithUuidsNs,
     serviceWithTermsNs,
+    withoutCoreNs,
+    withoutCoreWithUuidsNs,
     recordsPerCommand,
     bytesPerCommand,
     collections: collections.count,

@@ -19,7 +19,7 @@ describe("the flow for matching", () => {
     const book = new BareBook(flow);
     book.run(0, flow.count);
     expect(book.fills).toBe(flow.fills);
-    for (const clientOrderIds of [false, true]) {
+    for (const clientOrderIds of [false, true, "uuid"] as const) {
       const load = new ServiceUnderLoad();
       load.run(encodeFlow(flow, clientOrderIds), 0, flow.count);
       expect(load.context.rejections).toBe(0);
