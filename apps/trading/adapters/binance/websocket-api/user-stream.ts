@@ -98,8 +98,9 @@ export class UserStream {
       .then(step)
       .catch((error: unknown) => {
         const { logger = console, accountId } = this.#options;
-        if (!this.#isClosed)
+        if (!this.#isClosed) {
           logger.warn({ err: error, accountId }, "a Binance user data stream has failed, and is terminated");
+        }
         this.#end();
       });
   }
