@@ -33,7 +33,9 @@ test("a node names the replies and events that may outgrow their records, starts
       "the reply of board.Archive",
       "the event board.Cleared",
     ]);
-    const answer = await fetch(`${node.url}/v1/board/notes`, { headers: { "x-lockstep-key": DEVELOPMENT_KEY } });
+    const answer = await fetch(`${node.url}/v1/board/notes`, {
+      headers: { "x-lockstep-key": DEVELOPMENT_KEY },
+    });
     expect(await answer.json()).toEqual({ notes });
   } finally {
     await node.stop();

@@ -34,6 +34,8 @@ test("a subscriber gets them as one snapshot, and is not taken for a slow reader
   const client = await connect(exchange as unknown as TestGateway);
   await client.ask({ id: 1, subscribe: { channel: "orders", accountId: 2 } });
   expectAll((await client.next()).orders);
-  expect(await client.ask({ id: 2, query: "exchange.market", body: { marketId: 2 } })).toMatchObject({ id: 2 });
+  expect(await client.ask({ id: 2, query: "exchange.market", body: { marketId: 2 } })).toMatchObject({
+    id: 2,
+  });
   client.webSocket.close();
 });
