@@ -1,4 +1,5 @@
 import type { Contract } from "../contract.ts";
+import { endOfField } from "../wire/codec/shape.ts";
 import { contractSchema } from "../wire/schema/contract-schema.ts";
 import { pascal } from "../wire/schema/names.ts";
 import type { Block, Enumeration, Field, Group, Message, Primitive } from "../wire/schema/schema.ts";
@@ -75,11 +76,14 @@ export function inVersion<Whole extends Block>(block: Whole, version: number): W
 }
 
 function commandClass(
-  { blockLength, doc, fields, id, name }: Message,
+  { blockLength, data, doc, fields, groups, id, name }: Message,
   schemaId: number,
   roles: number,
 ): string {
-  const getters = fields.map(getterOf);
+  const getters = [
+    ...fields.map(getterOf),
+    ...data.slice(0, groups.length === 0 ? 1 : 0).map(lengthGetterOf),
+  ];
   return `
 /** ${doc} */
 @unmanaged
@@ -97,13 +101,34 @@ export class ${name} {
 ${getters.join("")}}`;
 }
 
+/** An optional field of a later version is absent in a shorter block, as decoders have it. */
 function getterOf(field: Field): string {
-  const { doc, name, offset, presence } = field;
-  const [, type, load] = accessOf(field);
+  const { doc, name, offset, presence, since } = field;
+  const [, type, load] = isText(field) ? accesses.uint8! : accessOf(field);
   const raw = `${load}(changetype<usize>(this), ${HEADER_BYTES + offset})`;
-  const nullValue = load === "i32.load8_u" ? 255 : load === "i32.load16_u" ? 65_535 : -1;
-  const has = `  get has${pascal(name)}(): bool {\n    return ${raw} != ${nullValue};\n  }\n`;
-  return `  /** ${doc} */\n  get ${name}(): ${type} {\n    return ${raw};\n  }\n${presence === "optional" ? has : ""}`;
+  const nullValue = isText(field) ? 0 : load === "i32.load8_u" ? 255 : load === "i32.load16_u" ? 65_535 : -1;
+  const isInBlock = since > 1 ? `load<u16>(changetype<usize>(this)) >= ${endOfField(field)} && ` : "";
+  const has = `  get has${pascal(name)}(): bool {\n    return ${isInBlock}${raw} != ${nullValue};\n  }\n`;
+  const get = isText(field)
+    ? addressOf(field, HEADER_BYTES)
+    : `  get ${name}(): ${type} {\n    return ${raw};\n  }\n`;
+  return `  /** ${doc} */\n${get}${presence === "optional" ? has : ""}`;
+}
+
+/** Of a command's first text, which follows the block. */
+function lengthGetterOf({ name, since }: Message["data"][number]): string {
+  return `  get ${name}Length(): i32 {
+    const at = changetype<usize>(this);
+    return load<u16>(at, 6) < ${since} ? 0 : load<i32>(at + load<u16>(at), ${HEADER_BYTES});
+  }
+`;
+}
+
+const isText = ({ type }: Field): boolean => type.kind === "encoding" && type.primitive === "char";
+
+/** Compiled code has no strings: it gets the address of a text at a fixed offset. */
+function addressOf({ name, offset }: Field, origin: number): string {
+  return `  get ${name}At(): usize {\n    return changetype<usize>(this) + ${origin + offset};\n  }\n`;
 }
 
 /** Of a message's texts, only the last one can have bytes: the caller writes them at `lastText`. */
@@ -125,7 +150,7 @@ function messageClass(message: Message, schemaId: number, begin: string): string
   const lastText = hasText
     ? `  lastText(${count.join()}): usize {\n    return changetype<usize>(this) + ${bytes};\n  }\n`
     : "";
-  const absent = fields.filter(({ presence }) => presence === "optional");
+  const absent = fields.filter((field) => field.presence === "optional" && !isText(field));
   return `${group === undefined ? "" : entryClass(message.name, group)}
 /** ${doc} */
 @unmanaged
@@ -162,6 +187,7 @@ ${setters(group, 0)}}
 function setters({ fields }: Block, origin: number): string {
   return fields
     .map((field) => {
+      if (isText(field)) return `  /** ${field.doc} */\n${addressOf(field, origin)}`;
       const [, type] = accessOf(field);
       const store = storeOf(field, "changetype<usize>(this)", "value", origin);
       return `  /** ${field.doc} */\n  set ${field.name}(value: ${type}) {\n    ${store}\n  }\n`;

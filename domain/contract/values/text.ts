@@ -9,14 +9,15 @@ const LONE_SURROGATE = /\p{Surrogate}/u;
 /** Arguments of one call, far below what a stack holds. */
 const ARGUMENTS_MAX = 4_096;
 
+/** Lists of code units for short texts, by length. Making one costs as much as the string itself. */
+const SHORT_UNITS = Array.from({ length: 65 }, (_, length) => Array.from({ length }, () => 0));
+
 /** Reads text up to the first zero byte. Allocates a string: keep it off the hot path. */
 export function readAscii(view: DataView, offset: number, length: number): string {
-  const units: number[] = [];
-  for (let i = 0; i < length; i++) {
-    const code = view.getUint8(offset + i);
-    if (code === 0) break;
-    units.push(code);
-  }
+  let used = 0;
+  while (used < length && view.getUint8(offset + used) !== 0) used++;
+  const units = used < SHORT_UNITS.length ? SHORT_UNITS[used] : Array.from({ length: used }, () => 0);
+  for (let i = 0; i < used; i++) units[i] = view.getUint8(offset + i);
   return textOf(units);
 }
 
@@ -139,7 +140,9 @@ export function readUtf8(view: DataView, offset: number, length: number): string
 function textOf(units: readonly number[]): string {
   if (units.length <= ARGUMENTS_MAX) return units.length === 0 ? "" : String.fromCharCode(...units);
   let text = "";
-  for (let at = 0; at < units.length; at += ARGUMENTS_MAX) text += textOf(units.slice(at, at + ARGUMENTS_MAX));
+  for (let at = 0; at < units.length; at += ARGUMENTS_MAX) {
+    text += textOf(units.slice(at, at + ARGUMENTS_MAX));
+  }
   return text;
 }
 

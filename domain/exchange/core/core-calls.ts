@@ -2,11 +2,10 @@ import type { Ledger } from "../../accounts/ledger.ts";
 import type { Context } from "../../contract/context.ts";
 import { reject } from "../../contract/rejection.ts";
 import { NO_CUSTOM_VALUES } from "../../contract/values/custom-values.ts";
-import { type Decoder, decoders, type OrderStatus, type Side } from "../exchange-messages.ts";
+import type { OrderStatus, Side } from "../exchange-messages.ts";
 import { incomingOrder } from "../extensions/hook-subjects.ts";
 import { bookChecksum } from "../markets/book-checksum.ts";
 import type { Market } from "../markets/market.ts";
-import { LATER_FIELDS } from "../orders/order-request.ts";
 import type { Trading } from "../trading/trading.ts";
 import type { RareFunctions } from "./core.ts";
 import { Order } from "../orders/order.ts";
@@ -14,10 +13,6 @@ import { Order } from "../orders/order.ts";
 /** Core in the middle of a command. A function that may reply or publish suspends it first, and then resumes it. */
 export interface RunningCore {
   readonly context: Context;
-  /** All of its memory. */
-  readonly view: DataView;
-  /** Points a decoder to the message of the batch that has this address. */
-  read(decoder: Decoder<"PlaceOrder">, address: number): Decoder<"PlaceOrder">;
   suspend(): Context;
   resume(hasReplied?: boolean): void;
 }
@@ -64,34 +59,12 @@ function rareCalls(trading: Trading, core: RunningCore): RareFunctions {
   };
 }
 
-/** Later fields that leave an order plain. A field that a later version adds is not among them until it is listed. */
-const namingFields = ["clientOrderName", "clientOrderNote", "reusesClientOrderId", "customFields"];
-/** Members of a decoder that tell whether the other later fields are there. */
-const conditionTests = LATER_FIELDS.filter(({ name }) => !namingFields.includes(name)).map(({ has }) => has);
-
-function termsCalls({ events, hooks, markets, orders }: Trading, core: RunningCore): RareFunctions {
-  const { pool } = orders;
-  const decoder = new decoders.PlaceOrder();
+function termsCalls({ events, hooks, markets, orders: { pool } }: Trading, core: RunningCore): RareFunctions {
   return {
-    onlyNames(address) {
-      const message = core.read(decoder, address);
-      return conditionTests.every((test) => message[test] === false) && message.customFields === "";
-    },
-    acceptNamed(slot, address) {
-      const message = core.read(decoder, address);
-      const order = new Order(pool, slot);
-      order.retryHash = 0; // Gives it the empty terms that `storeTerms` would.
-      const clientOrderName = message.hasClientOrderName ? message.clientOrderName : undefined;
-      const clientOrderNote = message.hasClientOrderNote ? message.clientOrderNote : undefined;
-      const context = core.suspend();
-      orders.noteRequest(order, { clientOrderName }, context);
-      events.names(order, { clientOrderName, clientOrderNote }, context);
-      events.accepted(order, context);
+    publishNewerAccepted(slot) {
+      events.accepted(new Order(pool, slot), core.suspend());
       core.resume();
     },
-    nameLength: (slot) => pool.requests.nameLength(slot),
-    writeName: (slot, address) => pool.requests.writeName(slot, core.view, address >>> 0),
-    hasEmptyTerms: (slot) => pool.terms.isEmpty(slot),
     hasCustomFields: (slot) => hooks.customFields.textOf(new Order(pool, slot)) !== "",
     hasDueOrders(marketId) {
       const { due, links } = markets.find(marketId)!.triggers!;

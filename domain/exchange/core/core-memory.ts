@@ -29,6 +29,9 @@ const names = [
   "terms",
   "firstFees",
   "closedFirstFees",
+  "orderTerms",
+  "requests",
+  "closedRequests",
 ];
 /**
  * Addresses of small records, which never move. The core has them as constants (assembly/memory.ts): it reads such records
@@ -46,10 +49,22 @@ const records: Readonly<Record<string, number>> = {
   closedCounters: 520,
   uncopiedOrders: 528,
   uncopiedClosedOrders: 532,
+  orderTermsColumn: 536,
+  requestsColumn: 544,
+  closedRequestsColumn: 552,
   readAhead: 640,
 };
 /** Closed orders of 100,000 active accounts. More of them move to a new array. */
 const CLOSED_RECORDS = 1 << 22;
+/**
+ * Room for the terms and names of a million orders. Longer arrays go to the heap, and the classes then handle the orders that
+ * have any: a few of those in a very large book must not fill the memory, and so end the core for all.
+ */
+const sparseBytesMaxOf: Readonly<Record<string, number>> = {
+  orderTerms: 64 << 20,
+  requests: 48 << 20,
+  closedRequests: 48 << 20,
+};
 /**
  * Room for the arrays that have a record for each order. With a sixteenth of that size, such an array gets all of it, and
  * then grows in place: a copy would hold up the node, and the copies left behind would fill the memory and end the core.
@@ -63,6 +78,7 @@ const bytesMaxOf: Readonly<Record<string, number>> = {
   closedOrders: 64 * CLOSED_RECORDS,
   closedDetails: 64 * CLOSED_RECORDS,
   closedFirstFees: 8 * CLOSED_RECORDS,
+  ...sparseBytesMaxOf,
 };
 /** Word behind the addresses: not 0 once arrays might move to the heap. */
 const IS_FULL: number = names.length;
@@ -115,6 +131,7 @@ export class CoreMemory implements Memory {
 
   ints(length: number, name = "", before?: Int32Array): Int32Array {
     const { buffer } = this.memory;
+    if (4 * length > sparseBytesMaxOf[name]) return heap.ints(length, name, before);
     if (before?.buffer === buffer && this.settled.has(before.byteOffset)) {
       if (4 * length <= bytesMaxOf[name]) return new Int32Array(buffer, before.byteOffset, length);
       this.settled.delete(before.byteOffset);

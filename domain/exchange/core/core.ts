@@ -2,7 +2,6 @@ import type { Ledger } from "../../accounts/ledger.ts";
 import type { CompiledOutput, CompiledOutputs, CompiledPart, Context } from "../../contract/context.ts";
 import { bytesOf, floatsOf } from "../../contract/memory.ts";
 import { base64Decode } from "../../contract/values/base64.ts";
-import type { Decoder } from "../exchange-messages.ts";
 import { ORDER_TIMES } from "../exchange-versions.ts";
 import type { Trading } from "../trading/trading.ts";
 import { coreCalls, type RunningCore } from "./core-calls.ts";
@@ -55,7 +54,6 @@ const CACHED_MARKETS_MAX = 32;
  */
 export class Core implements CompiledPart, RunningCore {
   readonly memory: CoreMemory;
-  readonly view: DataView;
   private readonly trading: Trading;
   private readonly compiled: CompiledCore;
   private readonly turn: Int32Array;
@@ -63,7 +61,6 @@ export class Core implements CompiledPart, RunningCore {
   private readonly outputBytes: number;
   /** Bytes of the batch, and their copy for the core, which is made when the first command is executed. */
   private batch: Uint8Array = new Uint8Array();
-  private batchView: DataView | undefined;
   private copy: Int32Array;
   private isCopied = false;
   /** Context of the running commands, for the functions that the core calls. */
@@ -81,7 +78,6 @@ export class Core implements CompiledPart, RunningCore {
   private constructor(memory: CoreMemory, trading: Trading) {
     const { limits } = trading;
     this.memory = memory;
-    this.view = new DataView(memory.memory.buffer);
     this.trading = trading;
     this.turn = memory.ints(TURN_WORDS, "turn");
     this.copy = memory.ints(BATCH_WORDS, "batch");
@@ -100,7 +96,6 @@ export class Core implements CompiledPart, RunningCore {
 
   begin(batch: Uint8Array): void {
     this.batch = batch;
-    this.batchView = undefined;
     this.isCopied = false;
   }
 
@@ -125,13 +120,6 @@ export class Core implements CompiledPart, RunningCore {
     if (this.compiled.runOne(this.copy.byteOffset + messageOffset) === 0) return false;
     this.endTurn(1);
     return true;
-  }
-
-  read(decoder: Decoder<"PlaceOrder">, address: number): Decoder<"PlaceOrder"> {
-    const { batch } = this;
-    this.batchView ??= new DataView(batch.buffer, batch.byteOffset, batch.byteLength);
-    decoder.wrap(this.batchView, (address - this.copy.byteOffset) | 0);
-    return decoder;
   }
 
   /** Hands the outputs to TypeScript in the middle of a command. */

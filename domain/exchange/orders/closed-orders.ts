@@ -110,7 +110,12 @@ export class ClosedOrders {
       zeros |= ((first - 0x10001) & ~first) | ((second - 0x10001) & ~second);
     }
     if ((zeros & 0x80008000) === 0) return 0;
-    return this.of(accountId).findLast((record) => this.records.clientOrderId(record) === clientOrderId) ?? 0;
+    for (let nth = accounts[at + COUNT] - 1; nth >= 0; nth--) {
+      const record = this.recordAt(accountId, nth);
+      const isAlike = ((hashes[record >> 1] >>> ((record & 1) << 4)) & 0xffff) === hash;
+      if (isAlike && this.records.clientOrderId(record) === clientOrderId) return record;
+    }
+    return 0;
   }
 
   /**

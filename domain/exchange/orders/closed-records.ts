@@ -9,7 +9,13 @@ export type ClosedRecordsCopy = SlotsCopy;
 /** Memory for closed orders; see `closedFields` in order-record.ts. */
 export class ClosedRecords extends OrderFields {
   constructor(memory?: Memory) {
-    super(memory, ["closedOrders", "closedDetails", "uncopiedClosedOrders", "closedFirstFees"]);
+    super(memory, [
+      "closedOrders",
+      "closedDetails",
+      "uncopiedClosedOrders",
+      "closedFirstFees",
+      "closedRequests",
+    ]);
   }
 
   /** Makes room for records below this one. */

@@ -27,19 +27,20 @@ export abstract class OrderFields extends OrderStorage {
   /** View of `firstFees` as words. */
   private firstFeeInts: Int32Array;
 
-  /** @param names names by which compiled code finds the orders, their details, the progress of their copy, and their first fees */
+  /** @param names names by which compiled code finds the orders, their details, the progress of their copy, their first fees and their requests */
   constructor(
     protected readonly memory: Memory = heap,
-    private readonly names: readonly [string, string, string, string?] = [
+    private readonly names: readonly [string, string, string, string?, string?] = [
       "orders",
       "details",
       "uncopiedOrders",
       "firstFees",
+      "requests",
     ],
   ) {
     super();
     this.copier = new SlotCopier(memory, names[2]);
-    this.requests = new RequestStorage(this.copier);
+    this.requests = new RequestStorage(this.copier, memory, names[4]);
     this.ints = memory.ints(this.slots * LINE_WORDS, names[0]);
     this.floats = floatsOf(this.ints);
     this.detailInts = memory.ints(this.slots * LINE_WORDS, names[1]);

@@ -42,7 +42,7 @@ export interface OrderPoolCopy {
  * determines the next id, so it is part of the state.
  */
 export class OrderPool extends OrderFields {
-  readonly terms: TermStorage = new TermStorage(this.copier);
+  readonly terms: TermStorage = new TermStorage(this.copier, this.memory);
   readonly brackets: Brackets = new Brackets();
   readonly customFields: OrderCustomFields = new OrderCustomFields();
   /** Times of acceptance by slot. The details are separate, because most orders never need them. */

@@ -1,5 +1,8 @@
-import { bytesOf, floatsOf } from "../../contract/memory.ts";
+import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
+import { NO_VIEW } from "../../contract/message-buffer.ts";
 import type { SlotColumn, SlotCopier } from "../../contract/services/state/slot-copier.ts";
+import { readAscii, writeAscii } from "../../contract/values/text.ts";
+import { SparseColumn } from "./sparse-column.ts";
 
 /** The order that a replacement has cancelled. */
 export interface Replaced {
@@ -24,15 +27,25 @@ const NAME_BYTES = 4 * (WORDS - NAME);
 export class RequestStorage {
   private ints: Int32Array = new Int32Array(0);
   private floats: Float64Array = new Float64Array(0);
-  private bytes: Uint8Array = new Uint8Array(0);
+  private view: DataView = NO_VIEW;
+  private readonly sparse: SparseColumn;
 
-  /** @param copier that of the orders, which copies these words with them */
-  constructor(private readonly copier: Pick<SlotCopier, "beforeChange">) {}
+  /**
+   * @param copier that of the orders, which copies these words with them
+   * @param name name by which the core finds the array; see core/assembly/names.ts
+   */
+  constructor(
+    private readonly copier: Pick<SlotCopier, "beforeChange">,
+    memory: Memory = heap,
+    name = "",
+  ) {
+    this.sparse = new SparseColumn(WORDS, memory, name);
+  }
 
   clear(slot: number): void {
     if (!this.has(slot)) return;
     this.copier.beforeChange(slot);
-    this.ints.fill(0, slot * WORDS, (slot + 1) * WORDS);
+    for (let word = 0; word < WORDS; word++) this.ints[slot * WORDS + word] = 0;
   }
 
   copy(slot: number, from: RequestStorage, source: number): void {
@@ -43,37 +56,15 @@ export class RequestStorage {
     }
   }
 
-  /** 0 if the order has no name. */
-  nameLength(slot: number): number {
-    if (!this.has(slot)) return 0;
-    const at = nameAt(slot);
-    let length = 0;
-    while (length < NAME_BYTES && this.bytes[at + length] !== 0) length++;
-    return length;
-  }
-
   name(slot: number): string {
-    const length = this.nameLength(slot);
-    if (length === 0) return "";
-    return Reflect.apply(
-      String.fromCharCode,
-      undefined,
-      this.bytes.subarray(nameAt(slot), nameAt(slot) + length),
-    ) as string;
-  }
-
-  /** Copies the name into a message of the core, without making a string. */
-  writeName(slot: number, view: DataView, offset: number): void {
-    const at = nameAt(slot);
-    const length = this.nameLength(slot);
-    for (let nth = 0; nth < length; nth++) view.setUint8(offset + nth, this.bytes[at + nth]);
+    return this.has(slot) ? readAscii(this.view, nameAt(slot), NAME_BYTES) : "";
   }
 
   /** The slot must have been cleared. */
   setName(slot: number, name: string): void {
     if (name === "") return;
     this.beforeWrite(slot);
-    for (let nth = 0; nth < name.length; nth++) this.bytes[nameAt(slot) + nth] = name.charCodeAt(nth);
+    writeAscii(this.view, nameAt(slot), name.length, name);
   }
 
   replaced(slot: number): Replaced {
@@ -96,7 +87,7 @@ export class RequestStorage {
   adoptState(ints: Int32Array): void {
     this.ints = ints;
     this.floats = floatsOf(ints);
-    this.bytes = bytesOf(ints);
+    this.view = new DataView(ints.buffer, ints.byteOffset, ints.byteLength);
   }
 
   private has(slot: number): boolean {
@@ -105,12 +96,7 @@ export class RequestStorage {
 
   private beforeWrite(slot: number): void {
     this.copier.beforeChange(slot);
-    if (this.has(slot)) return;
-    let length = Math.max(1_024 * WORDS, this.ints.length);
-    while (length <= slot * WORDS) length *= 2;
-    const ints = new Int32Array(length);
-    ints.set(this.ints);
-    this.adoptState(ints);
+    if (!this.has(slot)) this.adoptState(this.sparse.longer(this.ints, slot));
   }
 }
 

@@ -1,6 +1,7 @@
-import { floatsOf } from "../../contract/memory.ts";
+import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
 import type { SlotColumn, SlotCopier } from "../../contract/services/state/slot-copier.ts";
 import { terms } from "./order-terms.ts";
+import { SparseColumn } from "./sparse-column.ts";
 import type { Term } from "./term-table.ts";
 
 const WORDS = terms.words;
@@ -12,16 +13,22 @@ const WORDS = terms.words;
 export class TermStorage {
   private ints: Int32Array = new Int32Array(0);
   private floats: Float64Array = new Float64Array(0);
+  private readonly sparse: SparseColumn;
 
   /** @param copier that of the orders, which copies the terms with them */
-  constructor(private readonly copier: Pick<SlotCopier, "beforeChange"> = { beforeChange() {} }) {}
+  constructor(
+    private readonly copier: Pick<SlotCopier, "beforeChange"> = { beforeChange() {} },
+    memory: Memory = heap,
+  ) {
+    this.sparse = new SparseColumn(WORDS, memory, "orderTerms");
+  }
 
   /** Begins the terms of an order: all are 0. */
   begin(slot: number): void {
     this.copier.beforeChange(slot);
     const end = (slot + 1) * WORDS;
-    if (end > this.ints.length) this.grow(end);
-    this.ints.fill(0, end - WORDS, end);
+    if (end > this.ints.length) this.adoptState(this.sparse.longer(this.ints, slot));
+    for (let at = end - WORDS; at < end; at++) this.ints[at] = 0;
   }
 
   /** True if all terms are still 0, as those of an order that has only a name or a note. */
@@ -55,13 +62,5 @@ export class TermStorage {
   adoptState(ints: Int32Array): void {
     this.ints = ints;
     this.floats = floatsOf(ints);
-  }
-
-  private grow(end: number): void {
-    let length = Math.max(1_024 * WORDS, this.ints.length);
-    while (length < end) length *= 2;
-    const ints = new Int32Array(length);
-    ints.set(this.ints);
-    this.adoptState(ints);
   }
 }

@@ -18,6 +18,12 @@ const reference = "accountId u32, orderId id optional, clientOrderId id optional
 const fills = `fills group since 2, fills.tradeId id, fills.priceTicks u32, fills.quantityLots u32, fills.quoteAmount u53,
   fills.feeAmount u53`;
 
+const placement = `accountId u32, marketId u32, side u8 Side, type u8 OrderType, timeInForce u8 TimeInForce,
+  selfTradePrevention u8 SelfTradePrevention, postOnly bool, clientOrderId id optional, priceTicks u32 optional,
+  quantityLots u32, expiresAtUs u53 optional`;
+const accepted = `${order}, priceTicks u32 optional, quantityLots u32, side u8 Side, type u8 OrderType,
+  timeInForce u8 TimeInForce, selfTradePrevention u8 SelfTradePrevention since 2, postOnly bool since 2,
+  expiresAtUs u53 optional since 2`;
 const amendment = `${reference}, priceTicks u32 optional, quantityLots u32`;
 const placed = `orderId id, clientOrderId id optional, quoteAmount u53, executedLots u32, remainingLots u32,
   status u8 OrderStatus, reason u8 CancelReason optional since 2, feeAmount u53 since 2,
@@ -36,9 +42,7 @@ export const exchangeLayouts: readonly FixedLayout[] = [
     message: "PlaceOrder",
     version: 1,
     files: ["domain/exchange/orders/order-request.ts", core],
-    fields: `accountId u32, marketId u32, side u8 Side, type u8 OrderType, timeInForce u8 TimeInForce,
-      selfTradePrevention u8 SelfTradePrevention, postOnly bool, clientOrderId id optional, priceTicks u32 optional,
-      quantityLots u32, expiresAtUs u53 optional`,
+    fields: placement,
   },
   { message: "CancelOrder", version: 1, files: [core], fields: reference },
   {
@@ -77,9 +81,7 @@ export const exchangeLayouts: readonly FixedLayout[] = [
     message: "OrderAccepted",
     version: 2,
     files: both,
-    fields: `${order}, priceTicks u32 optional, quantityLots u32, side u8 Side, type u8 OrderType,
-      timeInForce u8 TimeInForce, selfTradePrevention u8 SelfTradePrevention since 2, postOnly bool since 2,
-      expiresAtUs u53 optional since 2`,
+    fields: accepted,
   },
   {
     message: "OrderFilled",
@@ -113,6 +115,30 @@ export const exchangeLayouts: readonly FixedLayout[] = [
       offerQuantityLots u53`,
   },
   { message: "BookChecked", version: 2, files: [core], fields: "marketId u32, sequence u53, checksum u32" },
+  {
+    message: "OrderNamed",
+    version: 2,
+    files: [core],
+    fields: "accountId u32, clientOrderId id, name ascii 36",
+  },
+  { message: "OrderNoted", version: 2, files: [core], fields: `${order}, note ascii 64` },
+  {
+    message: "PlaceOrder",
+    version: RELEASE_7,
+    files: [core],
+    fields: `${placement}, trigger u8 Trigger optional since 2, triggerPriceTicks u32 optional since 2,
+      trailingTicks u32 optional since 2, visibleLots u32 optional since 2, validFor u8 Validity optional since 2,
+      quoteAmount u53 optional since 2, insteadOfOrderId id optional since 2, afterOrderId id optional since 2,
+      clientOrderName ascii 36 optional since 2, clientOrderNote ascii 64 optional since 2,
+      reusesClientOrderId bool optional since 2, trailsFromPriceTicks u32 optional since 3,
+      triggerSide u8 Side optional since 3, customFields utf8 since 4`,
+  },
+  {
+    message: "OrderAccepted",
+    version: RELEASE_7,
+    files: [core],
+    fields: `${accepted}, status u8 OrderStatus optional since ${RELEASE_7}, customFields utf8 since 4, ${name}`,
+  },
   {
     message: "CancelOrder",
     version: RELEASE_7,

@@ -49,7 +49,7 @@ export class OrderEvents {
       const { accountId, clientOrderId } = order;
       this.orderNamed.publish(context).set({ accountId, clientOrderId, name });
     }
-    if (note !== undefined) this.orderNoted.publish(context).set({ note, ...idsOf(order) });
+    if (note !== undefined) this.orderNoted.publish(context).set({ note, ...progressOf(order) });
   }
 
   /** @param waits true if `waits` follows */
@@ -73,7 +73,9 @@ export class OrderEvents {
     };
     const isShort = event.status === undefined && event.customFields === "" && event.clientOrderName === "";
     if (isShort && !hasAddedTerms(order)) return publishOrderAccepted(context, event);
-    this.orderAccepted.publish(context).set(Object.assign(event, termsOf(order)));
+    this.orderAccepted
+      .publish(context)
+      .set(hasAddedTerms(order) ? Object.assign(event, termsOf(order)) : event);
   }
 
   /** Publishes one side of the market's last trade. */
@@ -195,14 +197,17 @@ export function feeFields(fee: number): { readonly feeAmount: number; readonly r
 
 type OrderIds = Pick<Message<"OrderAccepted">, "accountId" | "marketId" | "orderId" | "clientOrderId">;
 
-function idsOf({ accountId, marketId, id, clientOrderId }: Order): OrderIds {
-  return { accountId, marketId, orderId: id, clientOrderId: clientOrderId || undefined };
-}
-
 type Progress = OrderIds & Pick<Message<"OrderWaits">, "clientOrderName" | "executedLots" | "remainingLots">;
 
 /** Returns the fields that the rare events of an open order have in common. */
 function progressOf(order: Order): Progress {
-  const { clientOrderName, executed, openLots } = order;
-  return { ...idsOf(order), clientOrderName, executedLots: executed, remainingLots: openLots };
+  return {
+    accountId: order.accountId,
+    marketId: order.marketId,
+    orderId: order.id,
+    clientOrderId: order.clientOrderId || undefined,
+    clientOrderName: order.clientOrderName,
+    executedLots: order.executed,
+    remainingLots: order.openLots,
+  };
 }

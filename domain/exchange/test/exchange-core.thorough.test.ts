@@ -74,12 +74,17 @@ function anyMarketOrder(random: Random): object {
   return { ...anyPlainOrder(random), ...terms, postOnly: false };
 }
 
+function anyText(random: Random, lengthMax: number): string {
+  const length = random.chance(0.3) ? lengthMax : random.between(1, lengthMax);
+  return String.fromCharCode(...Array.from({ length }, () => random.between(0x20, 0x7e)));
+}
+
 /** Draws the fields that FIX and the Binance API add to a plain order. */
 function anyNames(random: Random): object {
   return {
-    clientOrderId: anyNewId(random),
-    ...(random.chance(0.7) ? { clientOrderName: "n".repeat(random.pick([1, 4, 7, 36])) } : {}),
-    ...(random.chance(0.3) ? { clientOrderNote: "note" } : {}),
+    ...(random.chance(0.9) ? { clientOrderId: anyNewId(random) } : {}),
+    ...(random.chance(0.7) ? { clientOrderName: anyText(random, 36) } : {}),
+    ...(random.chance(0.3) ? { clientOrderNote: anyText(random, 64) } : {}),
     ...(random.chance(0.5) ? { reusesClientOrderId: true } : {}),
   };
 }
@@ -354,6 +359,81 @@ test("the core executes orders whose records lie above 2 GiB, where an i32 is ne
     expectSameOutcome(hosts, ...anyCommand(hosts[0]!, accountId, random), principalId);
   }
   expect(hosts.map(({ exchange }) => exchange.compiled?.memory.hasRoom)).toEqual([undefined, true]);
+  expectSameState(hosts);
+});
+
+/** Places a limit order of ten lots at 1,024 ticks in both exchanges. */
+function placeInBoth(
+  hosts: readonly ExchangeScenario[],
+  { accountId, principalId }: Trader,
+  terms: object,
+): void {
+  const order = { marketId: MARKET, type: OrderType.Limit, timeInForce: TimeInForce.GoodTillCancelled };
+  const fields = { ...order, selfTradePrevention: SelfTradePrevention.None, postOnly: false, accountId };
+  expectSameOutcome(
+    hosts,
+    "PlaceOrder",
+    { ...fields, priceTicks: 1_024, quantityLots: 10, ...terms },
+    principalId,
+  );
+}
+
+const named = (side: Side, id: number): object => ({
+  side,
+  clientOrderId: id,
+  clientOrderName: `order-${id}`,
+});
+
+test("the core places, fills and remembers named orders without the classes", () => {
+  const hosts = openedBoth(1_000_000_000);
+  placeInBoth(hosts, carol, { side: Side.Sell, priceTicks: 1_025 }); // It keeps the page of prices open.
+  const trade = (id: number): void => {
+    placeInBoth(hosts, alice, named(Side.Sell, id));
+    placeInBoth(hosts, bob, named(Side.Buy, id));
+  };
+  for (let id = 1; id <= 5; id++) trade(id); // The classes take the memory.
+  const { orders } = hosts[1]!.exchange.trading;
+  const calls = [
+    vi.spyOn(orders, "create"),
+    vi.spyOn(orders, "close"),
+    vi.spyOn(orders.pool.requests, "name"),
+  ];
+  for (let id = 6; id <= 20; id++) trade(id);
+  for (const call of calls) expect(call).not.toHaveBeenCalled();
+  expectSameState(hosts);
+});
+
+test("a triggered stop that the core has filled is still recognised by its retry", () => {
+  const hosts = openedBoth(1_000_000_000);
+  const stop = { ...named(Side.Sell, 9), priceTicks: 1_030, trigger: Trigger.Stop, triggerPriceTicks: 1_020 };
+  for (const [id, priceTicks] of [1_024, 1_020].entries()) {
+    placeInBoth(hosts, alice, { ...named(Side.Sell, id + 1), priceTicks });
+    placeInBoth(hosts, bob, { ...named(Side.Buy, id + 1), priceTicks });
+    if (id === 0) placeInBoth(hosts, alice, stop);
+  }
+  placeInBoth(hosts, bob, { side: Side.Buy, priceTicks: 1_030 });
+  expect(hosts[1]!.exchange.trading.orders.openCountOf(alice.accountId)).toBe(0);
+  placeInBoth(hosts, alice, stop);
+  expectSameState(hosts);
+});
+
+test("events have their names after those have outgrown the core's memory, and the core goes on", () => {
+  const hosts = openedBoth(1_000_000_000);
+  placeInBoth(hosts, bob, { side: Side.Buy, priceTicks: 1_000 });
+  placeInBoth(hosts, alice, named(Side.Sell, 1));
+  const { pool } = hosts[1]!.exchange.trading.orders;
+  pool.requests.setName(2 ** 20, "far");
+  placeInBoth(hosts, alice, named(Side.Sell, 2));
+  placeInBoth(hosts, bob, { side: Side.Buy, quantityLots: 15 });
+  expectSameOutcome(
+    hosts,
+    "CancelOrder",
+    { accountId: alice.accountId, clientOrderId: 2 },
+    alice.principalId,
+  );
+  const create = vi.spyOn(hosts[1]!.exchange.trading.orders, "create");
+  placeInBoth(hosts, bob, { side: Side.Buy, priceTicks: 1_000 });
+  expect(create).not.toHaveBeenCalled();
   expectSameState(hosts);
 });
 

@@ -4,6 +4,7 @@ import { MessageBuffer, NO_OUTPUT, NO_VIEW } from "../../message-buffer.ts";
 import { pascal } from "../schema/names.ts";
 import type { Field } from "../schema/schema.ts";
 import { copyBytes, isAsciiText, isUtf8Text, utf8Length, writeAscii, writeUtf8 } from "../../values/text.ts";
+import { compiledSet, type NumberSlot, type SetPart } from "./compiled-set.ts";
 import { fallbackOf } from "./decoder.ts";
 import { copyEmpty, emptyEntry, emptyMessage, emptyParts } from "./empty-message.ts";
 import { beginningOf, blockLengthAt, growthOf } from "./growth.ts";
@@ -50,9 +51,6 @@ export class Writer {
 }
 
 type WriterClass = new (parent?: Writer) => Writer;
-type Plain = Readonly<Record<string, unknown>>;
-/** Sets a part of a message from a plain object. */
-type PlainSetter = (writer: Writer, value: Plain) => void;
 
 /** Makes the class that writes a message. */
 export function messageEncoder(shape: Shape, direction: Direction): WriterClass {
@@ -189,32 +187,41 @@ function groupEncoder({ entry, ordinal, path, max, count }: GroupPart): WriterCl
 
 /** Gives a class the setters of a shape, and `set`. */
 function withParts(Class: WriterClass, shape: Shape): WriterClass {
-  const setters = [
+  const parts = [
     ...storedFields(shape).map((field) => defineField(Class, shape, field)),
     ...shape.parts.map((part) =>
       part.kind === "group" ? defineGroup(Class, shape, part) : defineData(Class, shape, part),
     ),
   ];
   Object.assign(Class.prototype, {
-    set(this: Writer, value: Plain): Writer {
-      for (const setter of setters) setter(this, value);
-      return this;
+    /** Replaces itself at the first call: programs make many encoders that they never use. */
+    set(this: Writer, value: object): Writer {
+      const set = compiledSet(parts);
+      Object.assign(Class.prototype, { set });
+      return set.call(this, value);
     },
   });
   return Class;
 }
 
-function defineField(Class: WriterClass, shape: Shape, field: Field): PlainSetter {
-  const name = plainName(shape.schema, field.name);
+function defineField(Class: WriterClass, shape: Shape, field: Field): SetPart<Writer> {
   const set = fieldSetter(Class, shape, field);
-  if (field.fallback !== undefined && !mayLack(field)) {
-    const fallback = fallbackOf(field, undefined);
-    return (writer, value) => set(writer, value[name] ?? fallback);
-  }
-  if (!mayLack(field)) return (writer, value) => set(writer, value[name]);
-  return (writer, value) => {
-    if (value[name] !== undefined) set(writer, value[name]);
+  const fallback = mayLack(field) ? undefined : fallbackOf(field, undefined);
+  return {
+    name: plainName(shape.schema, field.name),
+    mayLack: mayLack(field),
+    set: fallback === undefined ? set : (writer, value) => set(writer, value ?? fallback),
+    number: numberSlotOf(shape, field),
   };
+}
+
+function numberSlotOf(shape: Shape, field: Field): NumberSlot | undefined {
+  const { type } = field;
+  const { byteOrder } = shape.schema;
+  if (type.kind === "composite" || isArray(field) || byteOrder !== "littleEndian") return undefined;
+  const { ends, nullValue } = scalarOf(type, byteOrder);
+  const [at, since] = [shape.origin + field.offset, sinceOf(shape, field.since)];
+  return ends && { at, primitive: type.primitive, ends, isBoolean: nullValue === false, since };
 }
 
 function fieldSetter(
@@ -269,7 +276,7 @@ function fieldSetter(
   return (writer, value) => set.call(writer, value);
 }
 
-function defineGroup(Class: WriterClass, shape: Shape, part: GroupPart): PlainSetter {
+function defineGroup(Class: WriterClass, shape: Shape, part: GroupPart): SetPart<Writer> {
   const { name, path, ordinal } = part;
   const since = sinceOf(shape, part.since);
   const Group = groupEncoder(part) as new (parent: Writer) => GroupWriter;
@@ -288,13 +295,17 @@ function defineGroup(Class: WriterClass, shape: Shape, part: GroupPart): PlainSe
     return group;
   };
   Object.defineProperty(Class.prototype, name, { get });
-  return (writer, value) => {
-    const entries = (value[part.plainName] ?? (part.since > 0 ? [] : undefined)) as readonly object[];
-    for (const entry of entries) get.call(writer).add().set(entry);
+  return {
+    name: part.plainName,
+    mayLack: part.since > 0,
+    set(writer, value) {
+      const entries = (value ?? (part.since > 0 ? [] : undefined)) as readonly object[];
+      for (const entry of entries) get.call(writer).add().set(entry);
+    },
   };
 }
 
-function defineData(Class: WriterClass, shape: Shape, part: DataPart): PlainSetter {
+function defineData(Class: WriterClass, shape: Shape, part: DataPart): SetPart<Writer> {
   const { name, path, ordinal, headerSize } = part;
   const since = sinceOf(shape, part.since);
   const text = textOf(part);
@@ -306,18 +317,16 @@ function defineData(Class: WriterClass, shape: Shape, part: DataPart): PlainSett
     if (this.stage >= ordinal || !isCurrent) refuseOrder(path);
     if (!text.fits(value)) refuse(path, value, text.range);
     const length = text.lengthOf(value);
+    this.stage = ordinal;
+    if (length === 0) return; // The message has the header of an empty part already.
     const rest = tail(root.version);
     const at = extend(root, length) - headerSize - rest.length;
-    this.stage = ordinal;
     part.length.set(root.view, at, length);
     text.write(root.view, at + headerSize, value, length);
     copyEmpty(root.view, at + headerSize + length, rest);
   };
   Object.defineProperty(Class.prototype, name, { set });
-  return (writer, value) => {
-    const given = value[part.plainName];
-    if (part.since === 0 || given !== undefined) set.call(writer, given);
-  };
+  return { name: part.plainName, mayLack: part.since > 0, set: (writer, value) => set.call(writer, value) };
 }
 
 interface DataText {

@@ -11,9 +11,13 @@ import {
   turn,
   UNCOPIED_CLOSED_ORDERS,
 } from "./memory";
+import { mayRememberRequest, rememberRequest } from "./names";
 import { copyDetails, hasHighMarket } from "./orders";
 import { ClosedOrder, Details, Order } from "./order-records";
 import { ClosedRing } from "./records";
+
+/** The lowest bit of each 16. */
+const EACH_HASH: i64 = 0x1_0001_0001_0001;
 
 function recordAt(number: i32): ClosedOrder {
   return changetype<ClosedOrder>(places.closedOrders + (number << 6));
@@ -23,18 +27,23 @@ function ringOf(account: i32): ClosedRing {
   return changetype<ClosedRing>(places.closedRings + (account << 4));
 }
 
-/** False if no remembered order of the account has this id; true if one has its hash. */
+/** False if no remembered order of the account has this id; true if one has it, or had it until it was replaced. */
 export function mayRemember(account: i32, clientOrderId: i64): bool {
   if (<u32>account >= <u32>closedCounters().accountsEnd) return false;
   const ring = ringOf(account);
-  const hash = <i32>hashOf(clientOrderId);
-  let zeros = 0;
-  for (let number = ring.first; number < ring.first + ring.size; number += 2) {
-    // A word has two hashes. Bit 15 or 31 of the result is set if one half of `differences` is 0.
-    const differences = load<i32>(places.closedHashes + (number << 1)) ^ (hash | (hash << 16));
-    zeros |= (differences - 0x1_0001) & ~differences;
+  const hashes = <i64>hashOf(clientOrderId) * EACH_HASH;
+  let zeros: i64 = 0;
+  for (let number = ring.first; number < ring.first + ring.size; number += 4) {
+    // A word has four hashes. The highest bit of one of them is set in the result if one of `differences` is 0.
+    const differences = load<i64>(places.closedHashes + (number << 1)) ^ hashes;
+    zeros |= (differences - EACH_HASH) & ~differences;
   }
-  return (zeros & (0x8000 | (0x8000 << 16))) != 0;
+  if ((zeros & (EACH_HASH << 15)) == 0) return false;
+  for (let number = ring.first; number < ring.first + ring.size; number++) {
+    const isAlike = load<u16>(places.closedHashes + (number << 1)) == <u16>hashes;
+    if (isAlike && <i64>recordAt(number).clientOrderId == clientOrderId) return true;
+  }
+  return false;
 }
 
 /** Reads the records that `remember` will check and write. */
@@ -56,10 +65,11 @@ function nextNumberOf(ring: ClosedRing): i32 {
   return ring.first + ((ring.oldest + ring.count) & (ring.size - 1));
 }
 
-/** Remembers an order that closes. @returns false, with nothing done, if its account needs a larger ring */
+/** Remembers an order that closes. @returns false, with nothing done, if it has terms, or needs more memory */
 export function remember(order: Order): bool {
-  if (order.hasTerms || <u32>order.account >= <u32>closedCounters().accountsEnd) return false;
+  if (<u32>order.account >= <u32>closedCounters().accountsEnd) return false;
   const ring = ringOf(order.account);
+  if (order.hasTerms && !mayRememberRequest(order, ring.first + ring.size)) return false;
   const last = ring.size - 1;
   if (!mayRememberMore(ring)) ring.oldest = (ring.oldest + 1) & last;
   else if (ring.count > last) return false;
@@ -77,6 +87,10 @@ export function remember(order: Order): bool {
     if (details.firstExecuted > 0 && details.firstRemaining > 0) {
       store<f64>(places.closedFirstFees + (number << 3), load<f64>(firstFeeOf(order)));
     }
+  }
+  if (order.hasTerms) {
+    details.askedHash = 0; // Its terms are empty.
+    rememberRequest(order, number);
   }
   if (hasHighMarket(order)) details.highMarket = detailsOf(order).highMarket;
   return true;

@@ -26,6 +26,17 @@ export enum SelfTradePrevention {
   Decrement = 4,
 }
 
+export enum Trigger {
+  Stop = 0,
+  TakeProfit = 1,
+}
+
+export enum Validity {
+  Day = 0,
+  Opening = 1,
+  Closing = 2,
+}
+
 export enum CancelCondition {
   New = 0,
   PartlyFilled = 1,
@@ -129,6 +140,169 @@ export class PlaceOrder {
   }
 }
 
+/** Places an order. Repeating it with the same client order id and content returns the first result. */
+@unmanaged
+export class PlaceOrderLater {
+  /** True if a message is this command without fields of later versions, from a caller with one of its roles. */
+  static isAt(message: usize, roles: i32): bool {
+    const isThis = load<i32>(message) == 131253 && load<u16>(message, 4) == 2;
+    return isThis && (roles & 7) != 0;
+  }
+  /** The same for a message with fields of later versions, which this class does not read. */
+  static isLongerAt(message: usize, roles: i32): bool {
+    const isThis = load<u16>(message, 2) == 2 && load<u16>(message, 4) == 2;
+    return isThis && load<u16>(message) > 181 && (roles & 7) != 0;
+  }
+  /** the account */
+  get accountId(): i32 {
+    return i32.load(changetype<usize>(this), 8);
+  }
+  /** the market */
+  get marketId(): i32 {
+    return i32.load(changetype<usize>(this), 12);
+  }
+  /** buy or sell */
+  get side(): i32 {
+    return i32.load8_u(changetype<usize>(this), 16);
+  }
+  /** limit or market */
+  get type(): i32 {
+    return i32.load8_u(changetype<usize>(this), 17);
+  }
+  /** time in force; market orders are immediate-or-cancel (IOC) or fill-or-kill (FOK) */
+  get timeInForce(): i32 {
+    return i32.load8_u(changetype<usize>(this), 18);
+  }
+  /** self-trade prevention mode */
+  get selfTradePrevention(): i32 {
+    return i32.load8_u(changetype<usize>(this), 19);
+  }
+  /** true to reject the order if it would trade immediately */
+  get postOnly(): i32 {
+    return i32.load8_u(changetype<usize>(this), 20);
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  get clientOrderId(): i64 {
+    return i64.load(changetype<usize>(this), 21);
+  }
+  get hasClientOrderId(): bool {
+    return i64.load(changetype<usize>(this), 21) != -1;
+  }
+  /** limit price; absent for market orders (ticks) */
+  get priceTicks(): i32 {
+    return i32.load(changetype<usize>(this), 29);
+  }
+  get hasPriceTicks(): bool {
+    return i32.load(changetype<usize>(this), 29) != -1;
+  }
+  /** quantity (lots) */
+  get quantityLots(): i32 {
+    return i32.load(changetype<usize>(this), 33);
+  }
+  /** expiry of a good-till-date order, or of a market order with a trigger (microseconds since 1970) */
+  get expiresAtUs(): i64 {
+    return i64.load(changetype<usize>(this), 37);
+  }
+  get hasExpiresAtUs(): bool {
+    return i64.load(changetype<usize>(this), 37) != -1;
+  }
+  /** kind of price movement that the order waits for; absent: it does not wait */
+  get trigger(): i32 {
+    return i32.load8_u(changetype<usize>(this), 45);
+  }
+  get hasTrigger(): bool {
+    return load<u16>(changetype<usize>(this)) >= 38 && i32.load8_u(changetype<usize>(this), 45) != 255;
+  }
+  /** last price that triggers the order (ticks) */
+  get triggerPriceTicks(): i32 {
+    return i32.load(changetype<usize>(this), 46);
+  }
+  get hasTriggerPriceTicks(): bool {
+    return load<u16>(changetype<usize>(this)) >= 42 && i32.load(changetype<usize>(this), 46) != -1;
+  }
+  /** distance at which the trigger price trails the last price; it never moves back (ticks) */
+  get trailingTicks(): i32 {
+    return i32.load(changetype<usize>(this), 50);
+  }
+  get hasTrailingTicks(): bool {
+    return load<u16>(changetype<usize>(this)) >= 46 && i32.load(changetype<usize>(this), 50) != -1;
+  }
+  /** visible quantity of an iceberg order; each refill joins the back of the queue at its price; absent: all (lots) */
+  get visibleLots(): i32 {
+    return i32.load(changetype<usize>(this), 54);
+  }
+  get hasVisibleLots(): bool {
+    return load<u16>(changetype<usize>(this)) >= 50 && i32.load(changetype<usize>(this), 54) != -1;
+  }
+  /** part of the day in which the order is valid; absent: all */
+  get validFor(): i32 {
+    return i32.load8_u(changetype<usize>(this), 58);
+  }
+  get hasValidFor(): bool {
+    return load<u16>(changetype<usize>(this)) >= 51 && i32.load8_u(changetype<usize>(this), 58) != 255;
+  }
+  /** quote amount of a market order, instead of a quantity (which is then 0): the amount to spend, fee included, or to sell for (minor units of the quote asset) */
+  get quoteAmount(): i64 {
+    return i64.load(changetype<usize>(this), 59);
+  }
+  get hasQuoteAmount(): bool {
+    return load<u16>(changetype<usize>(this)) >= 59 && i64.load(changetype<usize>(this), 59) != -1;
+  }
+  /** open order of the account in this market; when either order trades, the other is cancelled (one-cancels-the-other, OCO) */
+  get insteadOfOrderId(): i64 {
+    return i64.load(changetype<usize>(this), 67);
+  }
+  get hasInsteadOfOrderId(): bool {
+    return load<u16>(changetype<usize>(this)) >= 67 && i64.load(changetype<usize>(this), 67) != -1;
+  }
+  /** open order of the account in this market; the new order waits until that one is filled, and is cancelled if that one closes unfilled (one-triggers-the-other, OTO) */
+  get afterOrderId(): i64 {
+    return i64.load(changetype<usize>(this), 75);
+  }
+  get hasAfterOrderId(): bool {
+    return load<u16>(changetype<usize>(this)) >= 75 && i64.load(changetype<usize>(this), 75) != -1;
+  }
+  /** client's name for the order, besides its id; the account's owner sees both */
+  get clientOrderNameAt(): usize {
+    return changetype<usize>(this) + 83;
+  }
+  get hasClientOrderName(): bool {
+    return load<u16>(changetype<usize>(this)) >= 111 && i32.load8_u(changetype<usize>(this), 83) != 0;
+  }
+  /** client's note on the order; the account's owner sees it */
+  get clientOrderNoteAt(): usize {
+    return changetype<usize>(this) + 119;
+  }
+  get hasClientOrderNote(): bool {
+    return load<u16>(changetype<usize>(this)) >= 175 && i32.load8_u(changetype<usize>(this), 119) != 0;
+  }
+  /** true to accept the client order id of a closed order; absent: an id stays taken for ten minutes after its order has closed */
+  get reusesClientOrderId(): i32 {
+    return i32.load8_u(changetype<usize>(this), 183);
+  }
+  get hasReusesClientOrderId(): bool {
+    return load<u16>(changetype<usize>(this)) >= 176 && i32.load8_u(changetype<usize>(this), 183) != 255;
+  }
+  /** activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately (ticks) */
+  get trailsFromPriceTicks(): i32 {
+    return i32.load(changetype<usize>(this), 184);
+  }
+  get hasTrailsFromPriceTicks(): bool {
+    return load<u16>(changetype<usize>(this)) >= 180 && i32.load(changetype<usize>(this), 184) != -1;
+  }
+  /** side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does */
+  get triggerSide(): i32 {
+    return i32.load8_u(changetype<usize>(this), 188);
+  }
+  get hasTriggerSide(): bool {
+    return load<u16>(changetype<usize>(this)) >= 181 && i32.load8_u(changetype<usize>(this), 188) != 255;
+  }
+  get customFieldsLength(): i32 {
+    const at = changetype<usize>(this);
+    return load<u16>(at, 6) < 4 ? 0 : load<i32>(at + load<u16>(at), 8);
+  }
+}
+
 /** Cancels the open quantity of an order. Give exactly one of its two ids. */
 @unmanaged
 export class CancelOrder {
@@ -198,14 +372,14 @@ export class CancelOrderLater {
     return i32.load8_u(changetype<usize>(this), 28);
   }
   get hasOnlyWhen(): bool {
-    return i32.load8_u(changetype<usize>(this), 28) != 255;
+    return load<u16>(changetype<usize>(this)) >= 21 && i32.load8_u(changetype<usize>(this), 28) != 255;
   }
   /** market of the order; the command is rejected if the order is in another one */
   get marketId(): i32 {
     return i32.load(changetype<usize>(this), 29);
   }
   get hasMarketId(): bool {
-    return i32.load(changetype<usize>(this), 29) != -1;
+    return load<u16>(changetype<usize>(this)) >= 25 && i32.load(changetype<usize>(this), 29) != -1;
   }
 }
 
@@ -300,35 +474,35 @@ export class AmendOrderLater {
     return i64.load(changetype<usize>(this), 36);
   }
   get hasExpiresAtUs(): bool {
-    return i64.load(changetype<usize>(this), 36) != -1;
+    return load<u16>(changetype<usize>(this)) >= 36 && i64.load(changetype<usize>(this), 36) != -1;
   }
   /** new trigger price of an untriggered order; absent to keep it (ticks) */
   get triggerPriceTicks(): i32 {
     return i32.load(changetype<usize>(this), 44);
   }
   get hasTriggerPriceTicks(): bool {
-    return i32.load(changetype<usize>(this), 44) != -1;
+    return load<u16>(changetype<usize>(this)) >= 40 && i32.load(changetype<usize>(this), 44) != -1;
   }
   /** new distance of a trailing order to the best price since its placement; absent to keep it (ticks) */
   get trailingTicks(): i32 {
     return i32.load(changetype<usize>(this), 48);
   }
   get hasTrailingTicks(): bool {
-    return i32.load(changetype<usize>(this), 48) != -1;
+    return load<u16>(changetype<usize>(this)) >= 44 && i32.load(changetype<usize>(this), 48) != -1;
   }
   /** new activation price of a trailing order that is not active yet; absent to keep it (ticks) */
   get trailsFromPriceTicks(): i32 {
     return i32.load(changetype<usize>(this), 52);
   }
   get hasTrailsFromPriceTicks(): bool {
-    return i32.load(changetype<usize>(this), 52) != -1;
+    return load<u16>(changetype<usize>(this)) >= 48 && i32.load(changetype<usize>(this), 52) != -1;
   }
   /** market of the order; the command is rejected if the order is in another one */
   get marketId(): i32 {
     return i32.load(changetype<usize>(this), 56);
   }
   get hasMarketId(): bool {
-    return i32.load(changetype<usize>(this), 56) != -1;
+    return load<u16>(changetype<usize>(this)) >= 52 && i32.load(changetype<usize>(this), 56) != -1;
   }
 }
 
@@ -761,6 +935,77 @@ export class OrderAccepted {
   }
 }
 
+/** An order was accepted; the events of its immediate execution follow. */
+@unmanaged
+export class OrderAcceptedLater {
+  static publish(textBytes: i32): OrderAcceptedLater {
+    const at = publish(62 + textBytes);
+    store<i32>(at, 4194350);
+    store<i32>(at, 458754, 4);
+    i64.store(at, -1, 24);
+    i32.store(at, -1, 32);
+    i64.store(at, -1, 45);
+    i32.store8(at, -1, 53);
+    store<i32>(at + 62 - 4, textBytes);
+    return changetype<OrderAcceptedLater>(at);
+  }
+  lastText(): usize {
+    return changetype<usize>(this) + 62;
+  }
+  /** the account */
+  set accountId(value: i32) {
+    i32.store(changetype<usize>(this), value, 8);
+  }
+  /** the market */
+  set marketId(value: i32) {
+    i32.store(changetype<usize>(this), value, 12);
+  }
+  /** exchange's id of the order */
+  set orderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 16);
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  set clientOrderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 24);
+  }
+  /** price (ticks) */
+  set priceTicks(value: i32) {
+    i32.store(changetype<usize>(this), value, 32);
+  }
+  /** quantity (lots) */
+  set quantityLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 36);
+  }
+  /** buy or sell */
+  set side(value: i32) {
+    i32.store8(changetype<usize>(this), value, 40);
+  }
+  /** limit or market */
+  set type(value: i32) {
+    i32.store8(changetype<usize>(this), value, 41);
+  }
+  /** time in force */
+  set timeInForce(value: i32) {
+    i32.store8(changetype<usize>(this), value, 42);
+  }
+  /** self-trade prevention mode */
+  set selfTradePrevention(value: i32) {
+    i32.store8(changetype<usize>(this), value, 43);
+  }
+  /** true if the order may only be a maker */
+  set postOnly(value: i32) {
+    i32.store8(changetype<usize>(this), value, 44);
+  }
+  /** expiry of the order (microseconds since 1970) */
+  set expiresAtUs(value: i64) {
+    i64.store(changetype<usize>(this), value, 45);
+  }
+  /** waiting, if the order is not in the book yet; absent for other orders */
+  set status(value: i32) {
+    i32.store8(changetype<usize>(this), value, 53);
+  }
+}
+
 /** An order was partially or completely filled. */
 @unmanaged
 export class OrderFilled {
@@ -1109,5 +1354,60 @@ export class BookChecked {
   /** CRC-32 of the ten best levels of both sides, as text: bid:lots:offer:lots:bid:lots… */
   set checksum(value: i32) {
     i32.store(changetype<usize>(this), value, 20);
+  }
+}
+
+/** Client's name for the order with this id; the event of its acceptance follows. */
+@unmanaged
+export class OrderNamed {
+  static publish(): OrderNamed {
+    const at = publish(56);
+    store<i32>(at, 4849712);
+    store<i32>(at, 131074, 4);
+    return changetype<OrderNamed>(at);
+  }
+  /** the account */
+  set accountId(value: i32) {
+    i32.store(changetype<usize>(this), value, 8);
+  }
+  /** client's id of the order */
+  set clientOrderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 12);
+  }
+  /** client's name for the order */
+  get nameAt(): usize {
+    return changetype<usize>(this) + 20;
+  }
+}
+
+/** Client's note on an order; the event of its acceptance follows. */
+@unmanaged
+export class OrderNoted {
+  static publish(): OrderNoted {
+    const at = publish(96);
+    store<i32>(at, 7405656);
+    store<i32>(at, 131074, 4);
+    i64.store(at, -1, 24);
+    return changetype<OrderNoted>(at);
+  }
+  /** the account */
+  set accountId(value: i32) {
+    i32.store(changetype<usize>(this), value, 8);
+  }
+  /** the market */
+  set marketId(value: i32) {
+    i32.store(changetype<usize>(this), value, 12);
+  }
+  /** exchange's id of the order */
+  set orderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 16);
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  set clientOrderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 24);
+  }
+  /** text as the client has written it */
+  get noteAt(): usize {
+    return changetype<usize>(this) + 32;
   }
 }

@@ -1,10 +1,18 @@
 // Executes what nearly all commands are: plain orders, cancellations and amendments. The classes of the exchange do the
 // same for every order, by the same rules and with the same bytes.
 import { amend, amendInMarket, ANY_MARKET, cancel, cancelInMarket } from "./changes";
-import { AmendOrder, AmendOrderLater, CancelOrder, CancelOrderLater, PlaceOrder } from "./core-messages";
+import {
+  AmendOrder,
+  AmendOrderLater,
+  CancelOrder,
+  CancelOrderLater,
+  PlaceOrder,
+  PlaceOrderLater,
+} from "./core-messages";
 import { place } from "./entry";
-import { onlyNames } from "./exchange";
 import { messageOf, places, turn } from "./memory";
+import { hasRoomForNames, onlyNames } from "./names";
+import { nextSlot } from "./orders";
 import { readAhead } from "./read-ahead";
 import { Command } from "./records";
 
@@ -53,7 +61,10 @@ function hasRoom(): bool {
 /** @returns false if nothing was done: TypeScript then executes the command, or says why it cannot be executed */
 function execute(command: Command, message: usize): bool {
   const roles = command.roles;
-  if (PlaceOrder.isAt(message, roles) || (PlaceOrder.isLongerAt(message, roles) && onlyNames(message))) {
+  if (
+    PlaceOrder.isAt(message, roles) ||
+    (PlaceOrder.isLongerAt(message, roles) && mayPlaceNamed(message, roles))
+  ) {
     return place(changetype<PlaceOrder>(message), command);
   }
   if (CancelOrder.isAt(message, roles)) return cancel(changetype<CancelOrder>(message), command, ANY_MARKET);
@@ -65,4 +76,9 @@ function execute(command: Command, message: usize): bool {
     return amendInMarket(changetype<AmendOrderLater>(message), command);
   }
   return false;
+}
+
+function mayPlaceNamed(message: usize, roles: i32): bool {
+  const named = changetype<PlaceOrderLater>(message);
+  return onlyNames(named, roles) && hasRoomForNames(named, nextSlot());
 }

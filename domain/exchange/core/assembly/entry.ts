@@ -1,13 +1,21 @@
 // New orders, as `OrderEntry` in TypeScript places them. A function returns false if it has changed nothing.
 import { above, below, fetchLevel, isNearOthers, NO_BID, NO_OFFER, quantityAt } from "./book";
 import { isNewId, noteId } from "./client-order-ids";
-import { OrderType, PlaceOrder, SelfTradePrevention, Side, TimeInForce } from "./core-messages";
-import { publishAccepted } from "./events";
-import { acceptNamed, beforeOrder, countPlaced, mayPlace } from "./exchange";
+import {
+  OrderType,
+  PlaceOrder,
+  PlaceOrderLater,
+  SelfTradePrevention,
+  Side,
+  TimeInForce,
+} from "./core-messages";
+import { publishAccepted, publishNames } from "./events";
+import { beforeOrder, countPlaced, mayPlace } from "./exchange";
 import { needFor, notionalOf } from "./fees";
 import { BEFORE_ORDER, isHooked } from "./hooks";
 import { meetsPlainOnly, trade } from "./matching";
-import { accountAt, isMarket, marketAt, setPlacedAt, slotOf, turn } from "./memory";
+import { accountAt, isMarket, marketAt, setPlacedAt, turn } from "./memory";
+import { storeNames } from "./names";
 import { hasSlot, setFlags, takeSlot } from "./orders";
 import { Command, Market } from "./records";
 import {
@@ -115,8 +123,11 @@ function enter(message: PlaceOrder, market: Market, price: i32, limit: i32, noti
   order.held = need;
   setPlacedAt(order, turn().now);
   if (clientOrderId != 0) noteId(order);
-  if (PlaceOrder.isAt(changetype<usize>(message), ANY_ROLE)) publishAccepted(order);
-  else acceptNamed(slotOf(order), changetype<usize>(message));
+  if (!PlaceOrder.isAt(changetype<usize>(message), ANY_ROLE)) {
+    storeNames(order, changetype<PlaceOrderLater>(message));
+    publishNames(order, changetype<PlaceOrderLater>(message));
+  }
+  publishAccepted(order);
   trade(order, market, marketId, limit);
   return true;
 }

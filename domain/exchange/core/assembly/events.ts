@@ -1,8 +1,9 @@
 // Replies and events of the exchange, as order-events.ts, market-data.ts and order-answers.ts write them.
 import { hasPageAt, levelAt, NO_BID, NO_OFFER, quantityAt } from "./book";
-import { checksumOf, nameLength, writeName } from "./exchange";
+import { checksumOf, publishNewerAccepted } from "./exchange";
 import { notionalOf } from "./fees";
 import { detailsOf, firstFeeOf, incoming, slotOf, tradeAt, tradeCounters, turn } from "./memory";
+import { copyText, lengthOf, NAME_BYTES, nameBytesOf, NOTE_BYTES, writeName } from "./names";
 import { addDetails, copyDetails, idOf, marketOf } from "./orders";
 import { Order } from "./order-records";
 import { Market } from "./records";
@@ -12,19 +13,23 @@ import {
   BookLevelChanged,
   CancelConfirmed,
   OrderAccepted,
+  OrderAcceptedLater,
   OrderAmended,
   OrderAmendedLater,
   OrderCancelled,
   OrderCancelledLater,
   OrderFilled,
   OrderFilledLater,
+  OrderNamed,
+  OrderNoted,
   OrderPlaced,
   OrderPlacedLater,
   OrderStatus,
+  PlaceOrderLater,
   TopOfBookChanged,
   TradeExecuted,
 } from "./core-messages";
-import { STATED_ORDERS, WHOLE_REPLIES } from "./versions";
+import { RELEASE_7, STATED_ORDERS, WHOLE_REPLIES } from "./versions";
 
 const LISTED_FILLS_MAX = 1_000;
 /** Mask of the changes that are followed by a checksum of the book: each 4,096th. */
@@ -38,18 +43,20 @@ function identify<Event>(event: Event, order: Order): void {
   if (order.clientOrderId != 0) event.clientOrderId = <i64>order.clientOrderId;
 }
 
-/** Returns the bytes of the client's name for an order; 0 if it has none, as all have before version 7. */
-function nameBytesOf(order: Order): i32 {
-  return order.hasTerms ? nameLength(slotOf(order)) : 0;
-}
-
 // A message's later form begins with the fields of its first one, so these functions return it as that.
+
+function beginAccepted(order: Order, nameBytes: i32): OrderAccepted {
+  if (nameBytes == 0) return OrderAccepted.publish();
+  const event = OrderAcceptedLater.publish(nameBytes);
+  writeName(event.lastText(), order, nameBytes);
+  return changetype<OrderAccepted>(event);
+}
 
 function beginAmended(order: Order): OrderAmended {
   const nameBytes = nameBytesOf(order);
   if (nameBytes == 0) return OrderAmended.publish();
   const event = OrderAmendedLater.publish(nameBytes);
-  writeName(slotOf(order), event.lastText());
+  writeName(event.lastText(), order, nameBytes);
   return changetype<OrderAmended>(event);
 }
 
@@ -58,7 +65,7 @@ function beginFilled(order: Order, executed: i32): OrderFilled {
   const nameBytes = nameBytesOf(order);
   const event = OrderFilledLater.publish(nameBytes);
   event.executedLots = executed;
-  if (nameBytes != 0) writeName(slotOf(order), event.lastText());
+  if (nameBytes != 0) writeName(event.lastText(), order, nameBytes);
   return changetype<OrderFilled>(event);
 }
 
@@ -67,7 +74,7 @@ function beginCancelled(order: Order, executed: i32): OrderCancelled {
   const nameBytes = nameBytesOf(order);
   const event = OrderCancelledLater.publish(nameBytes);
   event.executedLots = executed;
-  if (nameBytes != 0) writeName(slotOf(order), event.lastText());
+  if (nameBytes != 0) writeName(event.lastText(), order, nameBytes);
   return changetype<OrderCancelled>(event);
 }
 
@@ -75,12 +82,28 @@ function beginPlaced(order: Order, fillsCount: i32): OrderPlaced {
   const nameBytes = nameBytesOf(order);
   if (nameBytes == 0) return OrderPlaced.reply(fillsCount);
   const message = OrderPlacedLater.reply(fillsCount, nameBytes);
-  writeName(slotOf(order), message.lastText(fillsCount));
+  writeName(message.lastText(fillsCount), order, nameBytes);
   return changetype<OrderPlaced>(message);
 }
 
+/** Publishes the client's name and note for the order that is accepted next, if the message has them. */
+export function publishNames(order: Order, message: PlaceOrderLater): void {
+  if (message.hasClientOrderName && order.clientOrderId != 0) {
+    const named = OrderNamed.publish();
+    named.accountId = order.account;
+    named.clientOrderId = <i64>order.clientOrderId;
+    copyText(named.nameAt, message.clientOrderNameAt, lengthOf(message.clientOrderNameAt, NAME_BYTES));
+  }
+  if (!message.hasClientOrderNote) return;
+  const noted = OrderNoted.publish();
+  identify(noted, order);
+  copyText(noted.noteAt, message.clientOrderNoteAt, lengthOf(message.clientOrderNoteAt, NOTE_BYTES));
+}
+
 export function publishAccepted(order: Order): void {
-  const event = OrderAccepted.publish();
+  const nameBytes = nameBytesOf(order);
+  if (nameBytes != 0 && turn().version > RELEASE_7) return publishNewerAccepted(slotOf(order));
+  const event = beginAccepted(order, nameBytes);
   identify(event, order);
   if (order.price != 0) event.priceTicks = order.price;
   event.quantityLots = order.quantity;

@@ -25,16 +25,8 @@ export declare function saveClosedOrder(record: i32): void;
 export declare function saveBalances(account: i32, market: i32): void;
 /** Computes the checksum of a book. */
 export declare function checksumOf(market: i32): i32;
-/** True if the later fields of a `PlaceOrder` only name the order. */
-export declare function onlyNames(message: usize): bool;
-/** Gives a new order the empty terms that such a message leaves, and its name; publishes its names and its acceptance. */
-export declare function acceptNamed(slot: i32, message: usize): void;
-/** Returns the bytes of the client's name for an order with terms; 0 if it has none. */
-export declare function nameLength(slot: i32): i32;
-/** Copies that name into a message. */
-export declare function writeName(slot: i32, address: usize): void;
-/** True if an order has terms, but no trigger, link, hidden lots or part of the day among them. */
-export declare function hasEmptyTerms(slot: i32): bool;
+/** Publishes the acceptance of a named order in a version that is newer than the core's messages, and may have more fields. */
+export declare function publishNewerAccepted(slot: i32): void;
 /** True if an open order has custom fields. Its events carry them, and only the classes write those. */
 export declare function hasCustomFields(slot: i32): bool;
 /** True if triggered orders of a market are left from an earlier command, so that the next one admits them. */

@@ -47,6 +47,7 @@ import {
   openOrder,
   unlinkOrder,
 } from "./orders";
+import { areNamesInReach } from "./names";
 import { Details, Order } from "./order-records";
 import { Market } from "./records";
 import { isPlainOrder } from "./rules";
@@ -91,7 +92,8 @@ export function meetsPlainOnly(
   limit: i32,
   quantity: i32,
 ): bool {
-  const mayMeetTerms = market.icebergs != 0 || market.hasTriggers != 0 || turn().hasCustomOrders != 0;
+  const mayMeetTerms =
+    market.icebergs != 0 || market.hasTriggers != 0 || turn().hasCustomOrders != 0 || !areNamesInReach();
   if (prevented == 0 && !mayMeetTerms) return true;
   let left = quantity;
   let price = side == 0 ? market.bestOffer : market.bestBid;

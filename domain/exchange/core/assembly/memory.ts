@@ -4,6 +4,7 @@ import {
   Account,
   Balance,
   ClosedCounters,
+  Column,
   Command,
   IdCounters,
   Market,
@@ -25,6 +26,9 @@ const SEQUENCE: usize = 496;
 const LEDGER: usize = 504;
 const CLIENT_ORDER_ID_COUNTERS: usize = 512;
 const CLOSED_COUNTERS: usize = 520;
+const TERMS_COLUMN: usize = 536;
+const REQUESTS_COLUMN: usize = 544;
+const CLOSED_REQUESTS_COLUMN: usize = 552;
 /** Upper bounds of the slots that a snapshot has yet to copy; see `SlotCopier`. */
 export const UNCOPIED_ORDERS: usize = 528;
 export const UNCOPIED_CLOSED_ORDERS: usize = 532;
@@ -151,6 +155,18 @@ export function idCounters(): IdCounters {
 
 export function closedCounters(): ClosedCounters {
   return changetype<ClosedCounters>(CLOSED_COUNTERS);
+}
+
+export function termsColumn(): Column {
+  return changetype<Column>(TERMS_COLUMN);
+}
+
+export function requestsColumn(): Column {
+  return changetype<Column>(REQUESTS_COLUMN);
+}
+
+export function closedRequestsColumn(): Column {
+  return changetype<Column>(CLOSED_REQUESTS_COLUMN);
 }
 
 export function tradeAt(place: i32): Trade {

@@ -118,6 +118,12 @@ export function hasSlot(): bool {
   return counters.unused - 1 - free < turn().ordersMax && (free > 0 || counters.unused < counters.slots);
 }
 
+/** Returns the slot that `takeSlot` would take. */
+export function nextSlot(): i32 {
+  const counters = pool();
+  return counters.freeCount == 0 ? counters.unused : load<i32>(places.free + ((counters.freeCount - 1) << 2));
+}
+
 /** Takes the slot that was freed last, with its next generation, or one that was never used. There must be one. */
 export function takeSlot(): Order {
   const counters = pool();

@@ -52,7 +52,7 @@ export function readAhead(first: usize, count: i32 = COMMANDS_MAX): void {
     const command = changetype<Command>(at);
     if (command.flags != flags) break;
     const message = <usize>at + headerBytes;
-    if (PlaceOrder.isAt(message, command.roles)) {
+    if (PlaceOrder.isAt(message, command.roles) || PlaceOrder.isLongerAt(message, command.roles)) {
       const place = changetype<PlaceOrder>(message);
       if (isMarket(place.marketId) && hasHadOrders(place.accountId)) placingEnd = append(placingEnd, message);
     } else if (CancelOrder.isAt(message, command.roles) || CancelOrderLater.isAt(message, command.roles)) {

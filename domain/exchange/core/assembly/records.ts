@@ -253,6 +253,17 @@ export class Places {
   terms: i32;
   firstFees: i32;
   closedFirstFees: i32;
+  orderTerms: i32;
+  requests: i32;
+  closedRequests: i32;
   /** Not 0 once arrays might move out of the memory. */
   isFull: i32;
+}
+
+/** Size of an array that may end before the last slot. `SparseColumn` */
+@unmanaged
+export class Column {
+  /** Number of slots that it has; -1 if it lies outside this memory. */
+  slots: i32;
+  words: i32;
 }

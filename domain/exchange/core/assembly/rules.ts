@@ -1,8 +1,9 @@
 // Rules under which the core executes a command. TypeScript executes or rejects a command that breaks one.
-import { hasCustomFields, hasDueOrders, hasEmptyTerms } from "./exchange";
+import { hasCustomFields, hasDueOrders } from "./exchange";
 import { notionalOf } from "./fees";
 import { FEE, isHooked } from "./hooks";
 import { hasHadOrders, isSuspended, ownerOf, slotOf, turn } from "./memory";
+import { hasEmptyTerms } from "./names";
 import { Order } from "./order-records";
 import { Command, Market } from "./records";
 
@@ -24,7 +25,7 @@ export function isPlainMarket(market: Market, marketId: i32): bool {
 
 export function isPlainOrder(order: Order): bool {
   if (turn().hasCustomOrders != 0 && hasCustomFields(slotOf(order))) return false;
-  return !order.hasTerms || hasEmptyTerms(slotOf(order));
+  return !order.hasTerms || hasEmptyTerms(order);
 }
 
 /** True if the price band need not move before an order is checked. */
