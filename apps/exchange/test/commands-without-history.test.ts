@@ -18,7 +18,7 @@ const ofHistory = new Set<string>();
 let queryCount = 0;
 
 beforeAll(async () => {
-  const exchange = await startExchangeInMemory(7, [], application);
+  const exchange = await startExchangeInMemory(8, [], application);
   await exchange.gateway.close();
   const { cluster, options } = exchange;
   const schemaIds = new Set(application.projections!.map(({ protocol }) => protocol.contract.schemaId));

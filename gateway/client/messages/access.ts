@@ -63,3 +63,6 @@ export interface SetNoticeAddress extends JsonOf<Contract, "SetNoticeAddress"> {
 export interface NoticeAddresses extends JsonOf<Contract, "NoticeAddresses"> {}
 export interface NoticeRecipients extends JsonOf<Contract, "NoticeRecipients"> {}
 export interface NoticeAddressList extends JsonOf<Contract, "NoticeAddressList"> {}
+
+export interface SetIdempotencyRate extends JsonOf<Contract, "SetIdempotencyRate"> {}
+export interface IdempotencyRateSet extends JsonOf<Contract, "IdempotencyRateSet"> {}
