@@ -1,5 +1,6 @@
 import { request } from "node:http";
 import { connect } from "node:net";
+import { text } from "node:stream/consumers";
 import type { DeclaredRoute } from "@lockstep/gateway/access/route-access";
 import { defaultLimits } from "@lockstep/gateway/limits";
 import { WebSocket } from "ws";
@@ -80,11 +81,18 @@ async function sendFrames(
           socket.send(frame, { binary });
           socket.close(); // The node reads the frame before this one.
         });
-        socket.on(
-          "error",
-          (error) =>
-            isHangUp(error) || /Unexpected server response: [234]/.test(error.message) || reject(error),
-        );
+        socket.on("error", (error) => isHangUp(error) || reject(error));
+        // A page that takes no WebSockets may answer as it does any GET.
+        socket.on("unexpected-response", (sent, response) => {
+          if (response.statusCode! < 500) {
+            sent.destroy();
+            return resolve(false);
+          }
+          void text(response).then((body) => {
+            if (body.includes("HISTORY_BEHIND")) resolve(false);
+            else reject(new Error(`status ${response.statusCode}: ${body.slice(0, 300)}`));
+          }, reject);
+        });
         socket.on("close", (code) =>
           code === 1011 ? reject(new Error("closed with 1011")) : resolve(hasOpened),
         );
