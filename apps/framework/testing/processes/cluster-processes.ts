@@ -17,7 +17,13 @@ import { DEVELOPER } from "@lockstep/host/node/developer";
 import { application as accountsOnly } from "../application.ts";
 import { until } from "../until.ts";
 import { LoopbackPorts, type NodeNetwork } from "./node-network.ts";
-import { LONG_ELECTION_TIMEOUT, mainOf, type NodeProgram, nodeProgram } from "./node-program.ts";
+import {
+  LONG_ELECTION_TIMEOUT,
+  mainOf,
+  NO_HOURLY_SNAPSHOTS,
+  type NodeProgram,
+  nodeProgram,
+} from "./node-program.ts";
 import { command, historyCaughtUp, type NodeAnswer, query, rawCommand, rawQuery } from "./node-request.ts";
 import { firstLeaderOf } from "./node-start.ts";
 import { type Ended, makeDirectory, Program, type ProgramOptions } from "./program.ts";
@@ -43,7 +49,7 @@ export interface ClusterOptions {
   readonly inProcess?: "all" | readonly number[];
   /** Options for a node's runtime by node number, for example to simulate another build. */
   readonly nodeFlags?: ReadonlyMap<number, readonly string[]>;
-  /** Leaves elections and the history to the nodes, with their own timeouts: for load tests, torture and examples. */
+  /** Leaves elections, snapshots and the history to the nodes, with their own timeouts: for load tests, torture and examples. */
   readonly isAsDeployed?: boolean;
   readonly processOptions?: (nodeId: number) => ProgramOptions;
 }
@@ -399,7 +405,7 @@ export class ClusterProcesses {
   private argumentsOf(nodeId: number): string[] {
     const { demo = false, isAsDeployed = false, args = [], argsOf } = this.options;
     return [
-      ...(isAsDeployed ? [] : [LONG_ELECTION_TIMEOUT]), // First, so that a test of elections can give another.
+      ...(isAsDeployed ? [] : [LONG_ELECTION_TIMEOUT, NO_HOURLY_SNAPSHOTS]), // First, so that a test can give others.
       ...this.program.args.filter((arg) => !demo || arg !== "--no-demo"),
       `--node=${nodeId}`,
       `--members=${this.network.membersFor(nodeId, this.members)}`,

@@ -17,6 +17,8 @@ export interface NodeProgram {
  * its connections close; only a silent leader and a restart of all nodes take longer.
  */
 export const LONG_ELECTION_TIMEOUT = "--election-timeout-ms=3000";
+/** A snapshot at the full hour would surprise whichever test runs then: a node that is busy with it leaves out the test's own. */
+export const NO_HOURLY_SNAPSHOTS = "--snapshot-minutes=0";
 
 /** Describes a node with its gateway, as `npm start` runs it, but without the demo. */
 export function nodeProgram(script: NodeProgram["script"], ...args: readonly string[]): NodeProgram {

@@ -3,7 +3,7 @@ import { clientSecretPath } from "@lockstep/cluster/client-protocol/client-secre
 import { TEST_SEED } from "../seed.ts";
 import { until } from "../until.ts";
 import type { InProcessNode } from "./in-process-node.ts";
-import { LONG_ELECTION_TIMEOUT } from "./node-program.ts";
+import { LONG_ELECTION_TIMEOUT, NO_HOURLY_SNAPSHOTS } from "./node-program.ts";
 import { historyCaughtUp, query } from "./node-request.ts";
 import { lockstep, makeDirectory, Program } from "./program.ts";
 
@@ -14,7 +14,7 @@ import { lockstep, makeDirectory, Program } from "./program.ts";
  * @param script its compiled `main.js`, from the repository's root
  */
 export async function startApplication(script: string, args: readonly string[]): Promise<Program> {
-  const program = new Program(script, [LONG_ELECTION_TIMEOUT, ...args]);
+  const program = new Program(script, [LONG_ELECTION_TIMEOUT, NO_HOURLY_SNAPSHOTS, ...args]);
   await untilReady(program);
   const nodeIds = urlsOf(program).map((_, at) => at + 1);
   if (nodeIds.length > 1) await makeLeader(program, firstLeaderOf(nodeIds));
