@@ -42,10 +42,8 @@ const libraryRules: readonly LibraryRule[] = [
       "node:*",
       "autocannon",
       "commander",
-      "echarts/*",
       "fastify", // The baseline that HTTP is measured against.
       "hdr-histogram-js",
-      "nodejs-order-book", // Another engine, to compare with.
       "playwright-core", // The browser in which the page is measured.
       "@nats-io/transport-node",
       "@redis/client",

@@ -69,9 +69,6 @@ export const echoNode: NodeProgram = {
   ready: READY,
 };
 
-/** Program of nodes with the real services, but without writes to the disk. */
-export const logOffNode: NodeProgram = { ...echoNode, args: ["--exchange", "--latest", "--log-off"] };
-
 /** Program of nodes whose log `bareExchange` replays. */
 export const bareExchangeNode: NodeProgram = { ...echoNode, args: ["--exchange", "--latest"] };
 

@@ -10,15 +10,7 @@ export interface LatencySummary {
   readonly max: number;
 }
 
-/** Point of a distribution: this percentage took at most this long. */
-export interface LatencyPoint {
-  readonly percentile: number;
-  readonly us: number;
-}
-
 const MINUTE_US = 60_000_000;
-/** Points of a curve: each is ten times as rare as the one four steps before. */
-const CURVE_STEPS = 20;
 
 /** Latencies in microseconds, three digits exact, up to a minute; longer ones count as a minute. */
 export class LatencyRecorder {
@@ -61,14 +53,6 @@ export class LatencyRecorder {
 
   reset(): void {
     this.histogram.reset();
-  }
-
-  /** Makes a curve from the median to the point where one of 100,000 is slower, or to the slowest. */
-  curve(): LatencyPoint[] {
-    const { histogram } = this;
-    return Array.from({ length: CURVE_STEPS }, (_, step) => 100 * (1 - 0.5 * 10 ** (-step / 4)))
-      .filter((percentile) => histogram.totalCount * (1 - percentile / 100) >= 1)
-      .map((percentile) => ({ percentile, us: histogram.getValueAtPercentile(percentile) }));
   }
 
   summary(): LatencySummary {

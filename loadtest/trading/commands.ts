@@ -1,12 +1,10 @@
 import { Option } from "commander";
-import { writeFileSync } from "node:fs";
 import { type AgainstOptions, againstLoads, againstText, measureAgainst } from "./against/against.ts";
 import { backupCostText, measureBackupCost } from "./backup-cost.ts";
-import { collect, integer, integers, minutes, mix, seconds } from "../bench/arguments.ts";
+import { integer, integers, minutes, mix, seconds } from "../bench/arguments.ts";
 import { checkBaselines } from "../bench/baseline-check.ts";
-import { binaryPlot } from "./binary/binary-plot.ts";
 import { binaryText } from "./binary/binary-report.ts";
-import { type BinaryReport, measureBinary } from "./binary/binary.ts";
+import { measureBinary } from "./binary/binary.ts";
 import { measureSustained, sustainedText } from "./binary/sustained.ts";
 import { clientText, measureClient } from "./gateway/client.ts";
 import { firstRunText, measureFirstRun } from "./gateway/first-run.ts";
@@ -15,7 +13,6 @@ import { measureHttp } from "./gateway/http.ts";
 import { measureSigned, SIGNED_APIS, signedText } from "./gateway/signed.ts";
 import { wsText } from "./gateway/ws-report.ts";
 import { measureWs } from "./gateway/ws.ts";
-import { historyText, measureHistory } from "./history.ts";
 import { latencyText } from "./latency/latency-report.ts";
 import { measureLatency } from "./latency/latency.ts";
 import { marketDataText } from "./market-data/market-data-report.ts";
@@ -34,8 +31,6 @@ import { measureRecovery, recoveryText } from "./recovery.ts";
 import { measureRequests, requestsText } from "./requests/requests.ts";
 import { measureRows, rowsText } from "./rows/rows.ts";
 import type { Sizes } from "../bench/sizes.ts";
-import { soakText } from "./soak/soak-report.ts";
-import { measureSoak } from "./soak/soak.ts";
 import { load, type Output, print, program, tell, timed, withNodes } from "../bench/program.ts";
 
 export const sizes: Sizes = { "open order": bytesOfOrder, customer: bytesOfCustomer };
@@ -48,16 +43,11 @@ function formOption(orders: string): Option {
     .default("decimals");
 }
 
-function concludeBinary(report: BinaryReport): void {
-  checkBaselines({
-    "log switched off": report.ratioToLogOff,
-    "without history": report.ratioToHistoryOff,
-    "echo service": report.ratioToEcho,
-  });
-  if (report.options.plot !== undefined) writeFileSync(report.options.plot, binaryPlot(report));
-}
-
-timed(load("binary", measureBinary, binaryText, concludeBinary))
+timed(
+  load("binary", measureBinary, binaryText, ({ ratioToEcho }) =>
+    checkBaselines({ "echo service": ratioToEcho }),
+  ),
+)
   .description("the native client, with batched commands, against a cluster")
   .option(
     "--rate <commands>",
@@ -71,18 +61,9 @@ timed(load("binary", measureBinary, binaryText, concludeBinary))
   .option("--live-orders <n>", "resting orders in each market", integer(1, 10_000), 100)
   .option("--window <commands>", "closed loop: maximum commands in flight", integer(1, 64_512), 64_512)
   .option("--run-commands <n>", "maximum commands in a run", integer(1, 1_024), 512)
-  .option(
-    "--sweep <rates...>",
-    "additional open-loop rates on the same cluster, in commands per second",
-    integers(1, 10_000_000),
-    [],
-  )
-  .option("--plot <file>", "draw latency and throughput as SVG")
   .option("--no-echo", "skip the echo service")
-  .option("--no-log-off", "skip the run with the log switched off")
   .option("--log <url>", "measure it with its log on NATS servers, too: nats://host:4222, with --nodes 3")
   .option("--no-catch-up", "do not wait for the history after the load")
-  .option("--history-off", "measure the exchange without its history, too")
   .option("--daily-limit", "measure the exchange with an extension, the daily limit, too");
 
 timed(
@@ -187,12 +168,6 @@ timed(load("page", measurePageLoad, pageLoadText))
   .description("the web UI in Chromium, showing a busy market")
   .option("--rate <orders>", "orders per second in the displayed market", integer(1, 100_000), 10_000);
 
-withNodes(load("history", measureHistory, historyText))
-  .description("an account's latest fills among millions, queried over HTTP, next to an in-memory query")
-  .option("--fills <n>", "total fills of all accounts", integer(1_000, 100_000_000), 1_000_000)
-  .option("--accounts <n>", "accounts", integer(100, 10_000), 1_000)
-  .option("--requests <n>", "requests per query", integer(10, 1_000_000), 2_000);
-
 load("rows", measureRows, rowsText, (report) => checkBaselines({ "plain puts": 1 / report.ratioToBaseline }))
   .description("CPU time that the history needs per command, next to plain LMDB puts")
   .option(
@@ -218,14 +193,7 @@ load(
   .description("the matching engine alone, from bytes to bytes, and its order book alone")
   .option("--live-orders <n...>", "resting orders", integers(1, 1_000_000), [1_000, 100_000, 1_000_000])
   .option("--commands <n>", "commands timed in a round", integer(1_000, 10_000_000), 200_000)
-  .option("--rounds <n>", "number of rounds; the median is printed", integer(1, 100), 3)
-  .option("--no-engines", "skip the other engines")
-  .option(
-    "--engine <command>",
-    "an additional engine, which is given a file of orders (see the README)",
-    collect,
-    [],
-  );
+  .option("--rounds <n>", "number of rounds; the median is printed", integer(1, 100), 3);
 
 program
   .command("against")
@@ -273,21 +241,6 @@ timed(load("backup", measureBackupCost, backupCostText), 3, 1)
     [1_000, 50_000, 0],
   )
   .option("--rounds <n>", "number of alternating rounds", integer(1, 100), 3);
-
-withNodes(load("soak", measureSoak, soakText))
-  .description(
-    "a soak test: steady load for minutes, with snapshots and trimming, to show growth and snapshot cost",
-  )
-  .option("--minutes <n>", "duration", integer(1, 10_000), 1)
-  .option("--nodes <n>", "number of nodes", integer(1, 5), 3)
-  .option(
-    "--rate <commands>",
-    "commands offered a second; 0: a closed loop, saturated",
-    integer(0, 1_000_000),
-    50_000,
-  )
-  .option("--snapshot-commands <n>", "commands between snapshots", integer(1_000, 1e12), 1_000_000)
-  .option("--segment-mib <n>", "size of a log segment", integer(1, 1_024), 64);
 
 load("peers", measurePeers, peersText)
   .description("etcd, NATS JetStream and Redis beside this cluster, with the same payloads and loads")

@@ -180,7 +180,7 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     `           http, ws: CPU time of a node, for orders with ${FORM_TEXTS[options.form]}.`,
     "           idle: CPU time in each second, and resident memory, of a node from half a minute after its start.",
     "           partitions, custom-field: wall time for a command, on one node.",
-    "           large-book, disk, sustained, rows, history, failover: whole benchmarks, one build after the other.",
+    "           large-book, disk, sustained, rows, failover: whole benchmarks, one build after the other.",
     "           Times are in nanoseconds, memory and disk in bytes.",
     "",
     table(

@@ -1,3 +1,4 @@
+import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { until } from "@lockstep/test-kit/until";
 import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
@@ -5,12 +6,10 @@ import { RunGenerator } from "../orders/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { sustainedRateOf } from "../binary/sustained.ts";
 import type { FailoverReport } from "../../framework/failover/failover.ts";
-import type { HistoryReport } from "../history.ts";
 import { openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
 import { measureOne, recoveryTables } from "../recovery.ts";
 import type { RowsReport } from "../rows/rows.ts";
-import { sizeOf } from "../../bench/watches/node-watch.ts";
 import { Workplace } from "../../workplace.ts";
 import { run } from "./released-build.ts";
 
@@ -46,10 +45,6 @@ export const wholeRuns: Readonly<Record<string, WholeRun>> = {
   async rows(build) {
     const { rowsNs, replayNs } = await benchmarkOf<RowsReport>(build, "rows", "--commands", "1000000");
     return { command: rowsNs, replay: replayNs };
-  },
-  async history(build) {
-    const { queries } = await benchmarkOf<HistoryReport>(build, "history");
-    return { "latest fills": 1_000 * queries[0].latencyUs.p50 };
   },
   async failover(build) {
     const { gapsMs } = await benchmarkOf<FailoverReport>(build, "failover", "--kills", "7");
@@ -105,6 +100,17 @@ async function disk(build: string, venue: VenueSize, workplace: Workplace): Prom
   await generator.stop();
   const [all, history] = (await sizes()).map((bytes, at) => (bytes - before[at]) / generator.answered);
   return { history, "all else": all - history };
+}
+
+/** Measures the size of a directory's files, while a node may delete some. */
+async function sizeOf(directory: string): Promise<number> {
+  let bytes = 0;
+  for (const entry of await readdir(directory, { recursive: true, withFileTypes: true })) {
+    if (!entry.isFile()) continue;
+    const found = await stat(join(entry.parentPath, entry.name)).catch(() => undefined);
+    bytes += (found?.blocks ?? 0) * 512;
+  }
+  return bytes;
 }
 
 async function largeBook(

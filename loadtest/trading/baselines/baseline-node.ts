@@ -1,7 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { MemoryLog, MemoryLogDisk } from "@lockstep/cluster/log/memory-log";
 import { startNode } from "@lockstep/cluster/node/start-node";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { encoders, OrderStatus } from "@lockstep/domain/exchange/exchange-messages";
@@ -12,11 +11,10 @@ import { bareExchange } from "./bare-exchange.ts";
 
 /**
  * Process with a node without a gateway, for baselines. By default its one service answers every command of the exchange
- * with the same reply and does nothing else: this measures the cluster itself. With --exchange it is the exchange; with
- * --log-off it writes nothing, which shows the cost of the disk. With --log its log is on NATS servers. With --latest
- * the exchange runs in its latest version instead of version 1.
+ * with the same reply and does nothing else: this measures the cluster itself. With --exchange it is the exchange. With
+ * --log its log is on NATS servers. With --latest the exchange runs in its latest version instead of version 1.
  *
- *     node baseline-node.js --node ID --members ID=HOST:GATEWAY:CLIENT:PEER,… --data DIRECTORY [--exchange] [--log-off]
+ *     node baseline-node.js --node ID --members ID=HOST:GATEWAY:CLIENT:PEER,… --data DIRECTORY [--exchange]
  *     [--log URL] [--latest]
  */
 const { values } = parseArgs({
@@ -26,7 +24,6 @@ const { values } = parseArgs({
     data: { type: "string" },
     exchange: { type: "boolean" },
     latest: { type: "boolean" },
-    "log-off": { type: "boolean" },
     log: { type: "string" },
   },
 });
@@ -56,17 +53,6 @@ const echo: Service = {
   loadSnapshot: () => {},
 };
 
-/** Batches kept for followers, behind the newest one that is applied. */
-const KEPT_BATCHES = 256;
-
-/** Log that counts everything as durable at once, and soon drops it. */
-class SwitchedOffLog extends MemoryLog {
-  override acknowledge(index: number): void {
-    super.acknowledge(index);
-    if (index - this.firstIndex >= 2 * KEPT_BATCHES) this.trimBefore(index - KEPT_BATCHES);
-  }
-}
-
 const dataDirectory = join(data, `node-${nodeId}`);
 mkdirSync(dataDirectory, { recursive: true });
 const silent = { info: () => {}, warn: () => {}, error: console.error };
@@ -84,12 +70,6 @@ const running = await startNode({
   hasCompiledPart: values.exchange,
   ...(values.latest === true && { version: bareExchange.version, versions: bareExchange.versions ?? [] }),
   ...(log === undefined ? {} : { sharedLog: log.shared }),
-  ...(values["log-off"] === true
-    ? {
-        openLog: (listener) =>
-          new SwitchedOffLog({ disk: new MemoryLogDisk(), clusterId: 1, listener, completion: "automatic" }),
-      }
-    : {}),
 });
 sayReady({ address: running.address });
 stopOnSignal(async () => {

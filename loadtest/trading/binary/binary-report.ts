@@ -19,9 +19,7 @@ import type { HistoryLag } from "./history-lag.ts";
 /** Formats the report of a binary load for display. */
 export function binaryText(report: BinaryReport): string {
   const { machine, options, lap, exchange, echo, ratioToEcho, diskSyncUs, p50ToDiskSync } = report;
-  const { sweep, logOff, ratioToLogOff, historyOff, ratioToHistoryOff, dailyLimit, ratioOfDailyLimit } =
-    report;
-  const { lmdbCommitUs, p50ToLmdbCommit, engineNs, sharedLog } = report;
+  const { dailyLimit, ratioOfDailyLimit, engineNs, sharedLog } = report;
   const { nodes, rate, window, runCommands, markets, accounts, liveOrders, warmupSeconds } = options;
   const all = lap.adds + lap.cancels + lap.takers;
   const share = (count: number): string => `${((100 * count) / all).toFixed(1)} %`;
@@ -31,11 +29,8 @@ export function binaryText(report: BinaryReport): string {
       : `open loop, ${thousands(rate)} commands/s offered; latency from the moment a command was due`;
   const rows = [
     binaryRow("exchange", exchange),
-    ...(logOff === undefined ? [] : [binaryRow("log switched off", logOff)]),
-    ...(historyOff === undefined ? [] : [binaryRow("without history", historyOff)]),
     ...(dailyLimit === undefined ? [] : [binaryRow("with daily limit", dailyLimit)]),
     ...(echo === undefined ? [] : [binaryRow("echo service", echo)]),
-    ...sweep.map(({ rate, measured }) => binaryRow(`${thousands(rate)}/s offered`, measured)),
   ];
   return [
     `machine    ${machineLine(machine)}`,
@@ -46,7 +41,6 @@ export function binaryText(report: BinaryReport): string {
     `commands   ${share(lap.adds)} adds, ${share(lap.cancels)} cancels, ${share(lap.takers)} takers; ${markets} markets with about ` +
       `${liveOrders} resting orders, ${accounts} accounts`,
     diskLine(diskSyncUs),
-    `lmdb       a commit while ${nodes === 1 ? "one process commits" : `${nodes} processes commit at once`}: p50 ${milliseconds(lmdbCommitUs.p50)}, p99 ${milliseconds(lmdbCommitUs.p99)}`,
     `engine     alone, on one thread: ${thousands(engineNs)} ns a command, ${thousands(1e9 / engineNs)} a second`,
     "",
     table(["", "committed/s", ...latencyHeads, "refused", ...usageHeads("nodes"), "generator ns"], rows),
@@ -59,11 +53,8 @@ export function binaryText(report: BinaryReport): string {
     `committed per second   ${thousands(exchange.committedPerSecond)}`,
     `CPU time               ${thousands(allNsOf(exchange))} ns a command over all processes`,
     `p50 to disk sync       ${p50ToDiskSync.toFixed(1)}`,
-    `p50 to LMDB commit     ${p50ToLmdbCommit.toFixed(1)}`,
     ...historyLines(exchange.historyLag),
-    ...(ratioToLogOff === undefined ? [] : [`ratio to log off       ${ratioToLogOff.toFixed(2)}`]),
     ...(ratioOfDailyLimit === undefined ? [] : [`with the daily limit   ${ratioOfDailyLimit.toFixed(2)}`]),
-    ...(ratioToHistoryOff === undefined ? [] : [`ratio to no history    ${ratioToHistoryOff.toFixed(2)}`]),
     ...(ratioToEcho === undefined ? [] : [`ratio to echo service  ${ratioToEcho.toFixed(2)}`]),
     ...(sharedLog === undefined ? [] : sharedLogLines(sharedLog, exchange)),
   ].join("\n");

@@ -8,16 +8,13 @@ import {
   keepExtension,
   echoNode,
   exchangeNode,
-  historyOffNode,
-  logOffNode,
   sharedLogNode,
   startCluster,
 } from "../../bench/cluster-processes.ts";
-import type { LatencyPoint, LatencySummary } from "../../bench/latency.ts";
+import type { LatencySummary } from "../../bench/latency.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { type HistoryLag, measureHistoryLag } from "./history-lag.ts";
 import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
-import { measureLmdbCommit } from "../baselines/lmdb-commit.ts";
 import { measureService } from "../matching/matching.ts";
 import { countOf, drawLap, type MarketOrders, type Mix, OrderKind } from "../orders/market-orders.ts";
 import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
@@ -37,8 +34,6 @@ export interface BinaryOptions {
   readonly warmupSeconds: number;
   /** Commands a second, open loop; undefined for a closed loop with a full window. */
   readonly rate: number | undefined;
-  /** Further open loops, one after the other on the same cluster. */
-  readonly sweep: readonly number[];
   readonly markets: number;
   readonly accounts: number;
   readonly mix: Mix;
@@ -50,18 +45,12 @@ export interface BinaryOptions {
   readonly nodeFlags: readonly string[];
   /** True to measure the echo service too; */
   readonly echo: boolean;
-  /** the exchange without writes to the disk; */
-  readonly logOff: boolean;
-  /** the exchange without its history; */
-  readonly historyOff?: boolean;
   /** the exchange with an extension; */
   readonly dailyLimit?: boolean;
   /** and the exchange with its log on these NATS servers. */
   readonly log?: string;
   /** False to end without waiting for the nodes' histories to catch up. */
   readonly catchUp?: boolean;
-  /** File to draw latency and throughput in, as SVG. */
-  readonly plot?: string;
 }
 
 /** Measurement of one service under the same load. */
@@ -70,7 +59,6 @@ export interface BinaryMeasurement {
   readonly wallSeconds: number;
   readonly committedPerSecond: number;
   readonly latencyUs: LatencySummary;
-  readonly latencyCurve: readonly LatencyPoint[];
   readonly refused: Readonly<Record<string, number>>;
   /** Usage of the nodes, in the order of their ids. */
   readonly nodeUsages: readonly (ProcessUsage | undefined)[];
@@ -84,12 +72,6 @@ export interface BinaryMeasurement {
   readonly historyLag: HistoryLag | undefined;
 }
 
-/** Measurement of an open loop with another rate. */
-export interface BinarySweepPoint {
-  readonly rate: number;
-  readonly measured: BinaryMeasurement;
-}
-
 export interface BinaryReport extends Report<BinaryOptions> {
   /** Commands by kind in a lap: the real mix, with filling and emptying the books. */
   readonly lap: { readonly adds: number; readonly cancels: number; readonly takers: number };
@@ -97,25 +79,14 @@ export interface BinaryReport extends Report<BinaryOptions> {
   /** Time to write and sync a page, measured alone. */
   readonly diskSyncUs: LatencySummary;
   readonly exchange: BinaryMeasurement;
-  /** Measurements with other rates. */
-  readonly sweep: readonly BinarySweepPoint[];
   /** The same commands sent to a service that does nothing. */
   readonly echo: BinaryMeasurement | undefined;
   readonly ratioToEcho: number | undefined;
-  /** The same exchange with the log switched off. */
-  readonly logOff: BinaryMeasurement | undefined;
-  readonly ratioToLogOff: number | undefined;
-  /** The same exchange without its history. */
-  readonly historyOff: BinaryMeasurement | undefined;
   /** The same exchange with the daily limit, and its rate divided by that without it. */
   readonly dailyLimit: BinaryMeasurement | undefined;
   readonly ratioOfDailyLimit: number | undefined;
   /** The same exchange with its log on NATS servers. */
   readonly sharedLog: BinaryMeasurement | undefined;
-  readonly ratioToHistoryOff: number | undefined;
-  /** Time of a commit of LMDB, while as many processes as nodes commit at once. */
-  readonly lmdbCommitUs: LatencySummary;
-  readonly p50ToLmdbCommit: number;
   /** Processor time that the engine alone takes for a command, on one thread. */
   readonly engineNs: number;
   /** Median latency of the exchange, divided by that of the disk. */
@@ -132,33 +103,21 @@ export async function measureBinary(
   { workplace, tell }: Bench,
 ): Promise<FiguresOf<BinaryReport>> {
   const diskSyncUs = measureDiskSync(workplace.directory);
-  tell(`commits of LMDB in as many processes as nodes: ${options.nodes}`);
-  const lmdbCommitUs = await measureLmdbCommit(workplace.directory, options.nodes);
   tell("the engine alone");
   const liveOrders = Math.min(ENGINE_LIVE_ORDERS_MAX, options.liveOrders * options.markets);
   const engineNs = await measureService(liveOrders, { commands: ENGINE_COMMANDS, rounds: 3 });
   const lap = drawLap(options.liveOrders, options.liveOrders * LAP_COMMANDS_PER_ORDER, options.mix);
-  const swept = await measureExchange(workplace, exchangeNode, lap, options, tell);
-  const { main: exchange, sweep } = swept;
-  const alone = { ...options, sweep: [] };
-  if (options.logOff) tell("the same with the log switched off");
-  const logOff = options.logOff
-    ? (await measureExchange(workplace, logOffNode, lap, alone, tell)).main
-    : undefined;
-  if (options.historyOff) tell("the same without the history");
-  const historyOff = options.historyOff
-    ? (await measureExchange(workplace, historyOffNode, lap, alone, tell)).main
-    : undefined;
+  const exchange = await measureExchange(workplace, exchangeNode, lap, options, tell);
   if (options.dailyLimit) tell("the same with the daily limit");
   const dailyLimit = options.dailyLimit
-    ? (await measureExchange(workplace, extendedNode, lap, alone, tell)).main
+    ? await measureExchange(workplace, extendedNode, lap, options, tell)
     : undefined;
   if (options.log !== undefined) tell(`the same with the log at ${options.log}`);
   const sharedLog =
     options.log === undefined
       ? undefined
-      : (await measureExchange(workplace, sharedLogNode(options.log), lap, alone, tell)).main;
-  const echo = options.echo ? await measureEcho(workplace, lap, alone, tell) : undefined;
+      : await measureExchange(workplace, sharedLogNode(options.log), lap, options, tell);
+  const echo = options.echo ? await measureEcho(workplace, lap, options, tell) : undefined;
   return {
     lap: {
       adds: countOf(lap, OrderKind.Add),
@@ -168,20 +127,12 @@ export async function measureBinary(
     committedPerSecond: exchange.committedPerSecond,
     diskSyncUs,
     exchange,
-    sweep,
     echo,
     ratioToEcho: echo === undefined ? undefined : exchange.committedPerSecond / echo.committedPerSecond,
-    logOff,
-    ratioToLogOff: logOff === undefined ? undefined : exchange.committedPerSecond / logOff.committedPerSecond,
-    historyOff,
-    ratioToHistoryOff:
-      historyOff === undefined ? undefined : exchange.committedPerSecond / historyOff.committedPerSecond,
     dailyLimit,
     ratioOfDailyLimit: dailyLimit && dailyLimit.committedPerSecond / exchange.committedPerSecond,
     sharedLog,
     p50ToDiskSync: exchange.latencyUs.p50 / diskSyncUs.p50,
-    lmdbCommitUs,
-    p50ToLmdbCommit: exchange.latencyUs.p50 / lmdbCommitUs.p50,
     engineNs,
   };
 }
@@ -192,7 +143,7 @@ async function measureExchange(
   lap: MarketOrders,
   options: BinaryOptions,
   tell: (what: string) => void,
-): Promise<Measured> {
+): Promise<BinaryMeasurement> {
   const flags = [...options.nodeFlags, PAUSE_WATCH];
   const cluster = await startCluster(workplace, options.nodes, flags, program);
   const client = cluster.client();
@@ -221,7 +172,7 @@ async function measureEcho(
       marketIds: Array.from({ length: options.markets }, (_, n) => n + 1),
       accountIds: Array.from({ length: options.accounts }, (_, n) => n + 1),
     };
-    return (await measure({ client, cluster, workplace }, venue, lap, options, tell)).main;
+    return await measure({ client, cluster, workplace }, venue, lap, options, tell);
   } finally {
     client.stop();
     await cluster.stop();
@@ -235,18 +186,13 @@ interface Stage {
   readonly workplace: Workplace;
 }
 
-interface Measured {
-  readonly main: BinaryMeasurement;
-  readonly sweep: readonly BinarySweepPoint[];
-}
-
 async function measure(
   stage: Stage,
   venue: TradingVenue,
   lap: MarketOrders,
   options: BinaryOptions,
   tell: (what: string) => void,
-): Promise<Measured> {
+): Promise<BinaryMeasurement> {
   const { runCommands, window } = options;
   const { client } = stage;
   const flow = new OrderFlow(lap, venue);
@@ -255,13 +201,7 @@ async function measure(
   tell(`filling the books: ${flow.openingCount} commands`);
   await generatorAt(undefined).open();
   await measureHistoryLag(stage.cluster); // The load begins when the histories have caught up.
-  const main = await measureLoad(stage, generatorAt(options.rate), options, tell);
-  const sweep: BinarySweepPoint[] = [];
-  for (const rate of options.sweep) {
-    tell(`${rate} commands a second offered`);
-    sweep.push({ rate, measured: await measureLoad(stage, generatorAt(rate), options, tell) });
-  }
-  return { main, sweep };
+  return measureLoad(stage, generatorAt(options.rate), options, tell);
 }
 
 async function measureLoad(
@@ -289,7 +229,6 @@ async function measureLoad(
   const silence = generator.silence.take();
   const diskSync = diskWatch.take();
   const latencyUs = generator.latency.summary();
-  const latencyCurve = generator.latency.curve();
   const refused = Object.fromEntries(generator.refused);
   const stages = latenciesBetween(stagesBefore, await readStages(client));
   await generator.stop();
@@ -303,7 +242,6 @@ async function measureLoad(
     wallSeconds,
     committedPerSecond: committed / wallSeconds,
     latencyUs,
-    latencyCurve,
     refused,
     nodeUsages: usages.slice(0, -1),
     generatorUsage: usages.at(-1),

@@ -2,15 +2,11 @@ import { PerformanceObserver, performance } from "node:perf_hooks";
 import { setImmediate as turn } from "node:timers/promises";
 import { heap, type Memory } from "@lockstep/domain/contract/memory";
 import { untilIdle } from "@lockstep/test-kit/until";
-import { type EngineResult, runEngines } from "../engines/engines.ts";
 import { describeMachine, type Machine, machineLine } from "../../bench/machine.ts";
 import { BareBook } from "./matching-book.ts";
 import { drawOrders, type MarketOrders, OrderKind } from "../orders/market-orders.ts";
 import { decodeFlow, encodeFlow, type EncodedFlow, ServiceUnderLoad } from "./matching-service.ts";
 import { table } from "../../bench/table.ts";
-
-/** Other engines get no more: some take minutes for a million, or for a book of that many. */
-const ENGINE_ORDERS_MAX = 100_000;
 
 export interface MatchingOptions {
   /** Resting orders, each measured by itself. */
@@ -19,10 +15,6 @@ export interface MatchingOptions {
   readonly commands: number;
   /** Each figure is the median of so many rounds. */
   readonly rounds: number;
-  /** Runs other engines on the same orders too. */
-  readonly engines?: boolean;
-  /** Commands that run further ones (engines/engines.ts). */
-  readonly engine?: readonly string[];
 }
 
 type Rounds = Pick<MatchingOptions, "commands" | "rounds">;
@@ -50,8 +42,6 @@ export interface MatchingMeasurement {
   /** Collections of garbage while the bare book and the services were measured, and how long they took. */
   readonly collections: number;
   readonly collectionMs: number;
-  /** Of other engines on the same orders, the own book first; empty when they were left out. */
-  readonly engines: readonly EngineResult[];
 }
 
 export interface MatchingReport {
@@ -144,34 +134,7 @@ export function matchingText({ machine, options, measurements }: MatchingReport)
     ),
     "",
     "per second, and nanoseconds per command; records and bytes per command; garbage collections while timed",
-    ...enginesLines(measurements, options),
   ].join("\n");
-}
-
-/** Engines side by side: a process each, the same file of orders, orders found by number, fills into a digest. */
-function enginesLines(
-  measurements: readonly MatchingMeasurement[],
-  options: MatchingOptions,
-): readonly string[] {
-  const commands = engineCommands(options);
-  const rows = measurements.flatMap(({ liveOrders, engines }) =>
-    engines.map(({ engine, digest, fills, nanoseconds }) => [
-      liveOrders.toLocaleString("en"),
-      engine,
-      perSecond(nanoseconds / commands),
-      (engines[0]!.nanoseconds / nanoseconds).toFixed(2),
-      fills.toLocaleString("en"),
-      `${digest}${digest === engines[0]!.digest ? "" : " DIFFERS"}`,
-    ]),
-  );
-  if (rows.length === 0) return [];
-  const head = ["live orders", "engine", "commands", "of ours", "fills", "digest"];
-  return [
-    "",
-    "engines on the same file of orders, once, a process each; found by number, fills into a digest",
-    "",
-    table(head, rows),
-  ];
 }
 
 async function measure(
@@ -223,9 +186,6 @@ async function measure(
     return () => book.run(begin, flow.count);
   });
   await collections.stop();
-  const hasEngines = options.engines === true && flow.liveOrders <= ENGINE_ORDERS_MAX;
-  if (hasEngines) tell("other engines on such orders");
-  const engines = hasEngines ? await measureEngines(flow.liveOrders, options) : [];
   return {
     liveOrders: flow.liveOrders,
     adds: counts[OrderKind.Add],
@@ -244,17 +204,8 @@ async function measure(
     bytesPerCommand,
     collections: collections.count,
     collectionMs: collections.ms,
-    engines,
   };
 }
-
-function measureEngines(liveOrders: number, options: MatchingOptions): Promise<EngineResult[]> {
-  const commands = engineCommands(options);
-  const warmup = warmupOf(commands);
-  return runEngines(drawOrders(liveOrders, commands + warmup), liveOrders + warmup, options.engine ?? []);
-}
-
-const engineCommands = ({ commands }: MatchingOptions): number => Math.min(commands, ENGINE_ORDERS_MAX);
 
 /**
  * Times by the processor time of this process, so that what else runs on the machine is not counted (it still takes

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { reportOf } from "../../bench/bench.ts";
 import { measureBinary } from "../binary/binary.ts";
-import { binaryPlot } from "../binary/binary-plot.ts";
 import { clientText, measureClient } from "../gateway/client.ts";
 import { measureSigned, SIGNED_APIS, signedText } from "../gateway/signed.ts";
 import { firstRunText, measureFirstRun } from "../gateway/first-run.ts";
@@ -33,15 +32,10 @@ const binary = {
   liveOrders: 20,
   window: 2_048,
   runCommands: 256,
-  sweep: [],
 };
 
 test("the binary load in a closed loop, beside an echo service", async () => {
-  const report = await reportOf(
-    measureBinary,
-    { ...binary, rate: undefined, echo: true, logOff: true },
-    quiet,
-  );
+  const report = await reportOf(measureBinary, { ...binary, rate: undefined, echo: true }, quiet);
   expect(report.exchange.refused).toEqual({});
   expect(report.exchange.committed).toBeGreaterThan(0);
   expect(report.exchange.latencyUs.count).toBeGreaterThan(0);
@@ -51,25 +45,15 @@ test("the binary load in a closed loop, beside an echo service", async () => {
   expect(report.exchange.pauses.nodes).toHaveLength(1);
   expect(report.exchange.pauses.answers!.ms).toBeGreaterThan(0);
   expect(report.exchange.pauses.diskSync!.ms).toBeGreaterThan(0);
-  expect(report.logOff!.refused).toEqual({});
-  expect(report.logOff!.nodeUsages[0]!.diskBytes!).toBeLessThan(report.exchange.nodeUsages[0]!.diskBytes!);
-  expect(report.lmdbCommitUs.p50).toBeGreaterThan(0);
   expect(binaryText(report)).toContain("ratio to echo service");
 });
 
 test("the binary load in an open loop commits what is offered", async () => {
-  const report = await reportOf(
-    measureBinary,
-    { ...binary, rate: 2_000, sweep: [1_000], echo: false, logOff: false },
-    quiet,
-  );
+  const report = await reportOf(measureBinary, { ...binary, rate: 2_000, echo: false }, quiet);
   expect(report.exchange.refused).toEqual({});
   expect(report.exchange.committed).toBeGreaterThan(0);
   expect(report.exchange.committedPerSecond).toBeLessThan(50_000); // A closed loop does more, even here.
   expect(report.echo).toBeUndefined();
-  expect(report.sweep.map(({ rate }) => rate)).toEqual([1_000]);
-  expect(report.sweep[0]!.measured.refused).toEqual({});
-  expect(binaryPlot(report)).toMatch(/^<svg .*Throughput against load/s);
 });
 
 test("the latency load, beside three processes that append, sync and acknowledge", async () => {

@@ -83,7 +83,6 @@ export const layerDocs: Readonly<Record<string, readonly string[]>> = {
   ],
   "trading load tests": [
     "../loadtest/README.md#Baselines",
-    "../loadtest/README.md#Compare matching engines",
     "../loadtest/README.md#Compare the ways to trade",
     "../loadtest/README.md#Compare with a release",
     "../loadtest/README.md#Exchange",
