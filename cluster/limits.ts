@@ -97,7 +97,10 @@ export const limits = {
   idempotencyBytesMax: 671_088_640,
   idempotencyKeptUs: 600_000_000,
   idempotencyKeysPerSecond: 5_000,
-  /** Keys of signed requests are in two further tables: for windows of up to 10 s, and of up to 70 s. */
+  /**
+   * Keys of signed requests are in two further tables: for windows of up to 10 s, and of up to 70 s. Logs from before access 8
+   * replay with these sizes for all three tables, so other sizes need a version.
+   */
   signaturesMax: 1_048_576,
   signatureBytesMax: 268_435_456,
   shortKeyKeptUs: 20_000_000,

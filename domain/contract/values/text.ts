@@ -6,6 +6,7 @@ const SPACE = 0x20;
 const TILDE = 0x7e;
 const DELETE = 0x7f;
 const LONE_SURROGATE = /\p{Surrogate}/u;
+const NOT_PRINTABLE_ASCII = /[^ -~]/;
 /** Arguments of one call, far below what a stack holds. */
 const ARGUMENTS_MAX = 4_096;
 
@@ -14,8 +15,7 @@ const SHORT_UNITS = Array.from({ length: 65 }, (_, length) => Array.from({ lengt
 
 /** Reads text up to the first zero byte. Allocates a string: keep it off the hot path. */
 export function readAscii(view: DataView, offset: number, length: number): string {
-  let used = 0;
-  while (used < length && view.getUint8(offset + used) !== 0) used++;
+  const used = usedBytes(view, offset, length);
   const units = used < SHORT_UNITS.length ? SHORT_UNITS[used] : Array.from({ length: used }, () => 0);
   for (let i = 0; i < used; i++) units[i] = view.getUint8(offset + i);
   return textOf(units);
@@ -23,17 +23,24 @@ export function readAscii(view: DataView, offset: number, length: number): strin
 
 /** Writes text that `isAsciiText` accepts, padded with zeros. */
 export function writeAscii(view: DataView, offset: number, length: number, text: string): void {
-  for (let i = 0; i < length; i++) view.setUint8(offset + i, i < text.length ? text.charCodeAt(i) : 0);
+  let i = 0;
+  for (const end = Math.min(length, text.length); i + 4 <= end; i += 4) {
+    const low = text.charCodeAt(i) | (text.charCodeAt(i + 1) << 8);
+    view.setInt32(offset + i, low | (text.charCodeAt(i + 2) << 16) | (text.charCodeAt(i + 3) << 24), true);
+  }
+  for (; i < length; i++) view.setUint8(offset + i, i < text.length ? text.charCodeAt(i) : 0);
+}
+
+/** Counts the bytes before the first zero. */
+function usedBytes(view: DataView, offset: number, length: number): number {
+  let used = 0;
+  while (used < length && view.getUint8(offset + used) !== 0) used++;
+  return used;
 }
 
 /** True if the text is printable ASCII of at most `length` characters. */
 export function isAsciiText(text: string, length: number): boolean {
-  if (typeof text !== "string" || text.length > length) return false;
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    if (code < SPACE || code > TILDE) return false;
-  }
-  return true;
+  return typeof text === "string" && text.length <= length && !NOT_PRINTABLE_ASCII.test(text);
 }
 
 /** True if the bytes are printable ASCII, followed only by zeros. */
@@ -184,9 +191,7 @@ function isHighSurrogate(code: number): boolean {
 
 /** Reads UTF-8 at a fixed offset up to the first zero byte. Allocates a string. */
 export function readFixedUtf8(view: DataView, offset: number, length: number): string {
-  let used = 0;
-  while (used < length && view.getUint8(offset + used) !== 0) used++;
-  return readUtf8(view, offset, used);
+  return readUtf8(view, offset, usedBytes(view, offset, length));
 }
 
 /** True if a field of `length` bytes can hold the text: UTF-8 without control characters, such as line ends. */
@@ -242,5 +247,7 @@ export function cutToBytes(text: string, bytesMax: number): string {
 
 /** Removes case and accents, which a search ignores. */
 export function searchForm(text: string): string {
-  return (/[^ -~]/.test(text) ? text.normalize("NFKD").replaceAll(/\p{M}/gu, "") : text).toLowerCase();
+  return (
+    NOT_PRINTABLE_ASCII.test(text) ? text.normalize("NFKD").replaceAll(/\p{M}/gu, "") : text
+  ).toLowerCase();
 }

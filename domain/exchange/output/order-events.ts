@@ -72,10 +72,9 @@ export class OrderEvents {
       clientOrderName: order.clientOrderName,
     };
     const isShort = event.status === undefined && event.customFields === "" && event.clientOrderName === "";
-    if (isShort && !hasAddedTerms(order)) return publishOrderAccepted(context, event);
-    this.orderAccepted
-      .publish(context)
-      .set(hasAddedTerms(order) ? Object.assign(event, termsOf(order)) : event);
+    if (hasAddedTerms(order)) this.orderAccepted.publish(context).set(Object.assign(event, termsOf(order)));
+    else if (isShort) publishOrderAccepted(context, event);
+    else this.orderAccepted.publish(context).set(event);
   }
 
   /** Publishes one side of the market's last trade. */

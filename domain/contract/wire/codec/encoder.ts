@@ -308,21 +308,23 @@ function defineGroup(Class: WriterClass, shape: Shape, part: GroupPart): SetPart
 function defineData(Class: WriterClass, shape: Shape, part: DataPart): SetPart<Writer> {
   const { name, path, ordinal, headerSize } = part;
   const since = sinceOf(shape, part.since);
-  const text = textOf(part);
+  const [text, ascii] = [textOf(part), textOf({ ...part, text: "ascii" })];
   const tail = byVersion((version) => emptyParts(shape, partsAfter(shape, ordinal), version));
   const set = function (this: Writer, value: unknown): void {
     const { root } = this;
     if (root.version < since) return;
     const isCurrent = this.parent === undefined || (this as GroupWriter).isCurrent();
     if (this.stage >= ordinal || !isCurrent) refuseOrder(path);
-    if (!text.fits(value)) refuse(path, value, text.range);
-    const length = text.lengthOf(value);
+    // Most texts are printable ASCII, which takes one pass to check and measure instead of three.
+    const form = part.text === "utf8" && ascii.fits(value) ? ascii : text;
+    if (form === text && !text.fits(value)) refuse(path, value, text.range);
+    const length = form.lengthOf(value);
     this.stage = ordinal;
     if (length === 0) return; // The message has the header of an empty part already.
     const rest = tail(root.version);
     const at = extend(root, length) - headerSize - rest.length;
     part.length.set(root.view, at, length);
-    text.write(root.view, at + headerSize, value, length);
+    form.write(root.view, at + headerSize, value, length);
     copyEmpty(root.view, at + headerSize + length, rest);
   };
   Object.defineProperty(Class.prototype, name, { set });
