@@ -44,6 +44,7 @@ const libraryRules: readonly LibraryRule[] = [
       "commander",
       "fastify", // The baseline that HTTP is measured against.
       "hdr-histogram-js",
+      "pg", // What a team would use instead.
       "playwright-core", // The browser in which the page is measured.
       "@nats-io/transport-node",
       "@redis/client",

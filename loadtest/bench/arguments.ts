@@ -29,17 +29,6 @@ export function minutes(text: string): number {
   return value;
 }
 
-/** Parses `60,30,10`: percentages of adds, cancels and takers. */
-export function mix(text: string): Record<"adds" | "cancels" | "takers", number> {
-  const parts = text.split(",");
-  const [adds, cancels, takers] = parts.map(Number);
-  const isMix = parts.length === 3 && parts.every((part) => /^\d{1,3}$/.test(part));
-  if (!isMix || adds + cancels + takers !== 100) {
-    throw new InvalidArgumentError("it takes percentages of adds, cancels and takers: 60,30,10");
-  }
-  return { adds, cancels, takers };
-}
-
 /** Collects the values of an option that may be given several times. */
 export function collect(value: string, previous: readonly string[]): readonly string[] {
   return [...previous, value];

@@ -6,9 +6,17 @@ import { effectsText, measureEffects } from "./effects/effects.ts";
 import { failoverText } from "./failover/failover-report.ts";
 import { measureFailover } from "./failover/failover.ts";
 import { bytesOfAccount, type Sizes } from "../bench/sizes.ts";
+import type { Peers } from "../bench/peers.ts";
+import { besidePostgres } from "../bench/postgres/postgres-comparison.ts";
+import { anyTransfers, hotTransfers } from "./transfers.ts";
 import { load, routeLoad, withNodes } from "../bench/program.ts";
 
 export const sizes: Sizes = { "account with money of two assets": bytesOfAccount };
+
+export const peers: Peers = {
+  transfers: besidePostgres(anyTransfers),
+  "hot-account": besidePostgres(hotTransfers),
+};
 
 routeLoad("counter", {
   node: { ...exchangeNode, script: "apps/examples/counter/dist/main.js" },

@@ -1,6 +1,8 @@
 import { TicketTable } from "@lockstep/domain/ticketing/tickets/ticket-table";
 import { integer, seconds } from "../bench/arguments.ts";
-import { holdsRoute } from "./holds-route.ts";
+import type { Peers } from "../bench/peers.ts";
+import { besidePostgres } from "../bench/postgres/postgres-comparison.ts";
+import { heldSeats, holdsRoute } from "./holds-route.ts";
 import { onsaleText } from "./onsale-report.ts";
 import { measureOnsale } from "./onsale.ts";
 import { bytesOfEach, type Sizes } from "../bench/sizes.ts";
@@ -14,6 +16,8 @@ export const sizes: Sizes = {
       return tickets;
     }),
 };
+
+export const peers: Peers = { seats: besidePostgres(heldSeats) };
 
 routeLoad("holds", holdsRoute).description("autocannon against the routes that hold and release seats");
 

@@ -1,7 +1,7 @@
 import { Option } from "commander";
 import { type AgainstOptions, againstLoads, againstText, measureAgainst } from "./against/against.ts";
 import { backupCostText, measureBackupCost } from "./backup-cost.ts";
-import { integer, integers, minutes, mix, seconds } from "../bench/arguments.ts";
+import { integer, integers, minutes, seconds } from "../bench/arguments.ts";
 import { checkBaselines } from "../bench/baseline-check.ts";
 import { binaryText } from "./binary/binary-report.ts";
 import { measureBinary } from "./binary/binary.ts";
@@ -22,6 +22,7 @@ import { bytesOfCustomer } from "./matching/customer-size.ts";
 import { bytesOfOrder } from "./matching/order-size.ts";
 import { countTouchedLines, touchedLinesText } from "./matching/touched-lines.ts";
 import { refuseOutdatedCore } from "./orders/current-core.ts";
+import { mixOption } from "./orders/order-mix.ts";
 import { FORMS } from "./orders/place-order.ts";
 import { pageLoadText } from "./page/page-load-report.ts";
 import { measurePageLoad } from "./page/page-load.ts";
@@ -30,10 +31,18 @@ import { measurePeers } from "./peers/peers.ts";
 import { measureRecovery, recoveryText } from "./recovery.ts";
 import { measureRequests, requestsText } from "./requests/requests.ts";
 import { measureRows, rowsText } from "./rows/rows.ts";
+import type { Peers } from "../bench/peers.ts";
 import type { Sizes } from "../bench/sizes.ts";
 import { load, type Output, print, program, tell, timed, withNodes } from "../bench/program.ts";
 
 export const sizes: Sizes = { "open order": bytesOfOrder, customer: bytesOfCustomer };
+
+export const peers: Peers = {
+  async logs(options, bench) {
+    const figures = await measurePeers(options, bench);
+    return { figures, text: peersText(figures, options) };
+  },
+};
 
 program.hook("preAction", () => refuseOutdatedCore());
 
@@ -57,7 +66,7 @@ timed(
   .option("--nodes <n>", "number of nodes", integer(1, 7), 1)
   .option("--markets <n>", "markets", integer(1, 200), 100)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(1, 10_000), 1_000)
-  .option("--mix <percentages>", "adds, cancels and takers", mix, { adds: 60, cancels: 30, takers: 10 })
+  .addOption(mixOption())
   .option("--live-orders <n>", "resting orders in each market", integer(1, 10_000), 100)
   .option("--window <commands>", "closed loop: maximum commands in flight", integer(1, 64_512), 64_512)
   .option("--run-commands <n>", "maximum commands in a run", integer(1, 1_024), 512)
@@ -79,6 +88,7 @@ timed(
 
 withNodes(load("sustained", measureSustained, sustainedText))
   .description("the highest steady rate with the history keeping up, beside the peak rate")
+  .addOption(mixOption())
   .option("--nodes <n>", "number of nodes", integer(1, 5), 3)
   .option("--seconds <n>", "how long the rate must hold", seconds, 6)
   .option(
@@ -114,6 +124,7 @@ timed(
   }),
 )
   .description("WebSockets with the binary subprotocol and with JSON, and against an echo server")
+  .addOption(mixOption())
   .addOption(formOption("JSON orders"))
   .option("--connections <n>", "WebSockets, each with its own markets", integer(1, 100), 4)
   .option("--commands-per-frame <n>", "commands in a binary message", integer(1, 1_024), 100)
@@ -185,13 +196,15 @@ load(
   (options, { tell }) => measureMatching(options, tell),
   matchingText,
   ({ measurements }) => {
-    for (const { serviceNs, bareBookNs, decodeNs } of measurements) {
-      checkBaselines({ "bare book": bareBookNs / serviceNs, decode: decodeNs / serviceNs });
+    for (const { rows } of measurements) {
+      const ratioOf = (name: string): number => rows.find((row) => row.name === name)!.ratioToPlain;
+      checkBaselines({ "bare book": 1 / ratioOf("bare book"), decode: 1 / ratioOf("decode") });
     }
   },
 )
   .description("the matching engine alone, from bytes to bytes, and its order book alone")
-  .option("--live-orders <n...>", "resting orders", integers(1, 1_000_000), [1_000, 100_000, 1_000_000])
+  .addOption(mixOption())
+  .option("--live-orders <n...>", "resting orders", integers(1, 1_000_000), [1_000, 100_000])
   .option("--commands <n>", "commands timed in a round", integer(1_000, 10_000_000), 200_000)
   .option("--rounds <n>", "number of rounds; the median is printed", integer(1, 100), 3);
 
@@ -205,6 +218,7 @@ program
   .addOption(
     new Option("--loads <names...>", "loads to compare; default: matching and binary").choices(againstLoads),
   )
+  .addOption(mixOption())
   .addOption(formOption("orders of http and ws"))
   .option("--seconds <n>", "how long each build's nodes are measured in each order", seconds, 2)
   .option("--markets <n>", "number of markets", integer(1, 200), 100)
@@ -241,11 +255,6 @@ timed(load("backup", measureBackupCost, backupCostText), 3, 1)
     [1_000, 50_000, 0],
   )
   .option("--rounds <n>", "number of alternating rounds", integer(1, 100), 3);
-
-load("peers", measurePeers, peersText)
-  .description("etcd, NATS JetStream and Redis beside this cluster, with the same payloads and loads")
-  .option("--seconds <n>", "how long each load runs", seconds, 2)
-  .option("--kills <n>", "how often the leader of each is killed", integer(0, 100), 1);
 
 withNodes(load("recovery", measureRecovery, recoveryText))
   .description("how long a snapshot of many live orders pauses a node, and how long a restart from it takes")

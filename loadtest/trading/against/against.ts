@@ -4,6 +4,8 @@ import { thousands } from "../../bench/report.ts";
 import { table } from "../../bench/table.ts";
 import { fixRound } from "../fix/fix-sessions.ts";
 import { webSockets } from "../gateway/sessions.ts";
+import { PLAIN_SHARES } from "../orders/market-orders.ts";
+import { type Mix, mixName } from "../orders/order-mix.ts";
 import { type Form, FORM_TEXTS } from "../orders/place-order.ts";
 import { PROJECT } from "../../workplace.ts";
 import { clientRound } from "./client-turns.ts";
@@ -29,6 +31,7 @@ export interface AgainstOptions {
   /** Markets and accounts of `binary`. */
   readonly markets: number;
   readonly accounts: number;
+  readonly mix: Mix;
   /** Form of the orders of `http` and `ws`. */
   readonly form: Form;
   /** Open orders of `large-book`. */
@@ -53,7 +56,7 @@ const loads: Readonly<Record<string, (builds: Builds, options: AgainstOptions) =
   partitions: (builds, options) =>
     nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "partition" }),
   "custom-field": (builds, options) =>
-    nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "custom-field" }),
+    nodeRound(builds, { ...options, mix: PLAIN_SHARES, nodes: 1, cost: "clock", variant: "custom-field" }),
 };
 export const againstLoads: readonly string[] = [...Object.keys(loads), "idle", ...Object.keys(wholeRuns)];
 const DEFAULT_LOADS = ["matching", "binary"];
@@ -181,6 +184,7 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           idle: CPU time in each second, and resident memory, of a node from half a minute after its start.",
     "           partitions, custom-field: wall time for a command, on one node.",
     "           large-book, disk, sustained, rows, failover: whole benchmarks, one build after the other.",
+    `           The orders are ${mixName(options.mix)}, but plain in http, fix, custom-field, large-book and rows.`,
     "           Times are in nanoseconds, memory and disk in bytes.",
     "",
     table(

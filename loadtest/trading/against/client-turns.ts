@@ -3,23 +3,21 @@ import { noAnswers } from "../../bench/closed-loops.ts";
 import { exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
 import { usageDuring } from "../../bench/process-usage.ts";
 import { LibraryGenerator } from "../gateway/library-generator.ts";
-import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
-import { setUpVenue, type VenueSize } from "../orders/venue-setup.ts";
+import { type FlowLoad, standardLap } from "../orders/standard-flow.ts";
+import { setUpVenue } from "../orders/venue-setup.ts";
 import { Workplace } from "../../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
 const TURN_SECONDS = 0.4;
 const WARMUP_TURNS = 6;
-// The defaults of `client`.
+// The default of `client`.
 const WINDOW = 2_000;
-const LIVE_ORDERS = 100;
-const LAP_COMMANDS = 2_000;
 
 /** Compares the processor time of a node and of a program with the client library of the node's build, together. */
 export async function clientRound(
   { own, released }: Builds,
-  load: VenueSize & { readonly seconds: number },
+  load: FlowLoad & { readonly seconds: number },
 ): Promise<Round> {
   const workplace = new Workplace();
   const generators: LibraryGenerator[] = [];
@@ -27,7 +25,7 @@ export async function clientRound(
     const cluster = await startCluster(workplace, 1, [], exchangeNodeOf(build));
     const venue = await setUpVenue(cluster.client(), load);
     const answers = noAnswers();
-    const flow = new OrderFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), venue);
+    const flow = new OrderFlow(standardLap(load.mix), venue);
     const generator = await LibraryGenerator.open(
       { build, url: cluster.urlOf(1), venue, window: WINDOW, ...answers },
       flow,

@@ -2,7 +2,9 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as MatchingService from "../matching/matching-service.ts";
-import { drawOrders, type MarketOrders, OrderKind } from "../orders/market-orders.ts";
+import { encodeMix } from "../matching/matching-service.ts";
+import { type MarketOrders, OrderKind } from "../orders/market-orders.ts";
+import { drawOrdersOf, type Mix } from "../orders/order-mix.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
 const LIVE_ORDERS = 10_000;
@@ -11,14 +13,17 @@ const TURNS = 100;
 const WARMUP_TURNS = 30;
 
 /** Compares the engines alone, as `matching` runs them, in this process and on the same orders. */
-export async function engineRound({ own, released }: Builds): Promise<Round> {
-  const orders = drawOrders(LIVE_ORDERS, (WARMUP_TURNS + TURNS) * TURN_COMMANDS);
+export async function engineRound({ own, released }: Builds, { mix }: { readonly mix: Mix }): Promise<Round> {
+  const orders = drawOrdersOf(mix, LIVE_ORDERS, (WARMUP_TURNS + TURNS) * TURN_COMMANDS);
   return byTurns(await engineOf(own, orders), await engineOf(released, orders), TURNS, WARMUP_TURNS);
 }
 
 async function engineOf(build: string, orders: MarketOrders): Promise<Contestant> {
   const { encodeFlow, ServiceUnderLoad } = await matchingServiceOf(build);
-  const flow = encodeFlow(countsAdds(build) ? withAddsCounted(orders) : orders, true);
+  // A plain cancel names the id that the build has given its order.
+  const flow = orders.isRealistic
+    ? encodeMix(orders)
+    : encodeFlow(countsAdds(build) ? withAddsCounted(orders) : orders, true);
   const engine = new ServiceUnderLoad();
   let done = orders.liveOrders;
   engine.run(flow, 0, done);

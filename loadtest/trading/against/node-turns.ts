@@ -5,8 +5,7 @@ import { usageDuring } from "../../bench/process-usage.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { TaggedFlow } from "../orders/tagged-flow.ts";
-import { openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
-import type { VenueSize } from "../orders/venue-setup.ts";
+import { type FlowLoad, openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
 import { Workplace } from "../../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
@@ -15,7 +14,7 @@ const WARMUP_TURNS = 6;
 /** At 1,000 commands a second, the latency of new nodes falls for about fifteen turns. */
 const PACED_WARMUP_TURNS = 24;
 
-export interface NodeLoad extends VenueSize {
+export interface NodeLoad extends FlowLoad {
   readonly nodes: number;
   /** Time for which each build is measured. */
   readonly seconds: number;

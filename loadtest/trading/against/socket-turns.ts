@@ -4,6 +4,7 @@ import { noAnswers } from "../../bench/closed-loops.ts";
 import { exchangeNode, exchangeNodeOf, startCluster } from "../../bench/cluster-processes.ts";
 import { usageDuring } from "../../bench/process-usage.ts";
 import { openSession, type SessionProtocol } from "../gateway/sessions.ts";
+import type { Mix } from "../orders/order-mix.ts";
 import type { Form } from "../orders/place-order.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { Workplace } from "../../workplace.ts";
@@ -18,6 +19,7 @@ const WINDOW = 125;
 export interface SocketsLoad {
   readonly protocol: SessionProtocol;
   readonly form: Form;
+  readonly mix: Mix;
   readonly markets: number;
   readonly seconds: number;
 }
@@ -42,8 +44,8 @@ async function nodeOf(build: string, load: SocketsLoad, workplace: Workplace): P
   });
   const venue = await setUpVenue(cluster.client(), { markets: load.markets, accounts: SESSIONS });
   const answers = noAnswers();
-  const { protocol, form } = load;
-  const target = { protocol, form, url: cluster.urlOf(1), port, venue, window: WINDOW, answers };
+  const { protocol, form, mix } = load;
+  const target = { protocol, form, mix, url: cluster.urlOf(1), port, venue, window: WINDOW, answers };
   const sessions = await Promise.all(Array.from({ length: SESSIONS }, (_, nth) => openSession(target, nth)));
   const answered = (): number => sessions.reduce((sum, session) => sum + session.answered, 0);
   return {

@@ -6,8 +6,7 @@ import { RunGenerator } from "../orders/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { sustainedRateOf } from "../binary/sustained.ts";
 import type { FailoverReport } from "../../framework/failover/failover.ts";
-import { openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
-import type { VenueSize } from "../orders/venue-setup.ts";
+import { type FlowLoad, openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
 import { measureOne, recoveryTables } from "../recovery.ts";
 import type { RowsReport } from "../rows/rows.ts";
 import { Workplace } from "../../workplace.ts";
@@ -30,7 +29,7 @@ const SUSTAINED_LOAD = { nodes: 3, seconds: 20, from: 30_000, nodeFlags: [] };
 /** Costs by name, in nanoseconds; memory and disk in bytes. */
 export type Costs = Readonly<Record<string, number>>;
 
-interface RunOptions extends VenueSize {
+interface RunOptions extends FlowLoad {
   readonly liveOrders?: number;
   readonly tell: (what: string) => void;
 }
@@ -75,17 +74,21 @@ async function benchmarkOf<Report>(build: string, ...args: readonly string[]): P
 
 async function sustained(
   build: string,
-  { markets, accounts, tell }: RunOptions,
+  { markets, accounts, mix, tell }: RunOptions,
   workplace: Workplace,
 ): Promise<Costs> {
-  const rate = await sustainedRateOf(build, { ...SUSTAINED_LOAD, markets, accounts }, { workplace, tell });
+  const rate = await sustainedRateOf(
+    build,
+    { ...SUSTAINED_LOAD, markets, accounts, mix },
+    { workplace, tell },
+  );
   if (rate === 0) throw new Error(`the history of ${build} has followed no rate`);
   tell(`${build} sustains ${rate} commands a second`);
   return { command: 1e9 / rate };
 }
 
 /** Measures what a command adds to a node's directory. */
-async function disk(build: string, venue: VenueSize, workplace: Workplace): Promise<Costs> {
+async function disk(build: string, venue: FlowLoad, workplace: Workplace): Promise<Costs> {
   const cluster = await startCluster(workplace, 1, [], exchangeNodeOf(build));
   const client = cluster.client();
   const flow = await openStandardFlow(client, venue);

@@ -18,11 +18,9 @@ import type { HistoryLag } from "./history-lag.ts";
 
 /** Formats the report of a binary load for display. */
 export function binaryText(report: BinaryReport): string {
-  const { machine, options, lap, exchange, echo, ratioToEcho, diskSyncUs, p50ToDiskSync } = report;
+  const { machine, options, shares, exchange, echo, ratioToEcho, diskSyncUs, p50ToDiskSync } = report;
   const { dailyLimit, ratioOfDailyLimit, engineNs, sharedLog } = report;
   const { nodes, rate, window, runCommands, markets, accounts, liveOrders, warmupSeconds } = options;
-  const all = lap.adds + lap.cancels + lap.takers;
-  const share = (count: number): string => `${((100 * count) / all).toFixed(1)} %`;
   const loop =
     rate === undefined
       ? `closed loop, at most ${window} commands in flight; latency from when a command's run is sent`
@@ -38,8 +36,8 @@ export function binaryText(report: BinaryReport): string {
     `           the loopback address; ${loop}.`,
     `           runs of at most ${runCommands} commands; ${warmupSeconds} s of warm-up; committed: the position in the leader's status`,
     `           after less that before, by the time between. echo service: same cluster and commands, no exchange.`,
-    `commands   ${share(lap.adds)} adds, ${share(lap.cancels)} cancels, ${share(lap.takers)} takers; ${markets} markets with about ` +
-      `${liveOrders} resting orders, ${accounts} accounts`,
+    `commands   ${shares};`,
+    `           ${markets} markets with about ${liveOrders} resting orders, ${accounts} accounts`,
     diskLine(diskSyncUs),
     `engine     alone, on one thread: ${thousands(engineNs)} ns a command, ${thousands(1e9 / engineNs)} a second`,
     "",

@@ -16,7 +16,8 @@ import { setUpVenue } from "../orders/venue-setup.ts";
 import { type HistoryLag, measureHistoryLag } from "./history-lag.ts";
 import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
 import { measureService } from "../matching/matching.ts";
-import { countOf, drawLap, type MarketOrders, type Mix, OrderKind } from "../orders/market-orders.ts";
+import type { MarketOrders } from "../orders/market-orders.ts";
+import { drawLapOf, type Mix, sharesText } from "../orders/order-mix.ts";
 import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
 import { measureDiskSync } from "../../bench/disk-sync.ts";
 import { DiskWatch } from "../../bench/watches/disk-watch.ts";
@@ -73,8 +74,8 @@ export interface BinaryMeasurement {
 }
 
 export interface BinaryReport extends Report<BinaryOptions> {
-  /** Commands by kind in a lap: the real mix, with filling and emptying the books. */
-  readonly lap: { readonly adds: number; readonly cancels: number; readonly takers: number };
+  /** Shares of the commands in a lap, with filling and emptying the books. */
+  readonly shares: string;
   readonly committedPerSecond: number;
   /** Time to write and sync a page, measured alone. */
   readonly diskSyncUs: LatencySummary;
@@ -105,8 +106,12 @@ export async function measureBinary(
   const diskSyncUs = measureDiskSync(workplace.directory);
   tell("the engine alone");
   const liveOrders = Math.min(ENGINE_LIVE_ORDERS_MAX, options.liveOrders * options.markets);
-  const engineNs = await measureService(liveOrders, { commands: ENGINE_COMMANDS, rounds: 3 });
-  const lap = drawLap(options.liveOrders, options.liveOrders * LAP_COMMANDS_PER_ORDER, options.mix);
+  const engineNs = await measureService(liveOrders, {
+    mix: options.mix,
+    commands: ENGINE_COMMANDS,
+    rounds: 3,
+  });
+  const lap = drawLapOf(options.mix, options.liveOrders, options.liveOrders * LAP_COMMANDS_PER_ORDER);
   const exchange = await measureExchange(workplace, exchangeNode, lap, options, tell);
   if (options.dailyLimit) tell("the same with the daily limit");
   const dailyLimit = options.dailyLimit
@@ -119,11 +124,7 @@ export async function measureBinary(
       : await measureExchange(workplace, sharedLogNode(options.log), lap, options, tell);
   const echo = options.echo ? await measureEcho(workplace, lap, options, tell) : undefined;
   return {
-    lap: {
-      adds: countOf(lap, OrderKind.Add),
-      cancels: countOf(lap, OrderKind.Cancel),
-      takers: countOf(lap, OrderKind.Take),
-    },
+    shares: sharesText(lap),
     committedPerSecond: exchange.committedPerSecond,
     diskSyncUs,
     exchange,

@@ -10,13 +10,13 @@ import { milliseconds, thousands } from "../../bench/report.ts";
 import { RunGenerator } from "../orders/run-generator.ts";
 import { table } from "../../bench/table.ts";
 import type { OrderFlow } from "../orders/order-flow.ts";
-import { openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
-import type { VenueSize } from "../orders/venue-setup.ts";
+import { mixName } from "../orders/order-mix.ts";
+import { type FlowLoad, openStandardFlow, STANDARD_LOOP } from "../orders/standard-flow.ts";
 import { flowProjections } from "../rows/rows.ts";
 import { PROJECT } from "../../workplace.ts";
 import { historyLagOf, measureHistoryLag } from "./history-lag.ts";
 
-export interface SustainedOptions extends VenueSize {
+export interface SustainedOptions extends FlowLoad {
   readonly nodes: number;
   /** Time for which the rate that was found must hold. */
   readonly seconds: number;
@@ -212,7 +212,7 @@ export function sustainedText(report: SustainedReport): string {
   const { machine, options, steps, sustainedPerSecond, slowestQuery, peakPerSecond, ratioToPeak } = report;
   return [
     `machine    ${machineLine(machine)}`,
-    `method     ${options.nodes} nodes under steady loads, open loop. A rate holds if it is answered, and no history lacks more than`,
+    `method     ${options.nodes} nodes under steady loads of ${mixName(options.mix)}, open loop. A rate holds if it is answered, and no history lacks more than`,
     `           ${LAG_SECONDS_MAX} s of it at some moment of the last quarter.`,
     "",
     table(

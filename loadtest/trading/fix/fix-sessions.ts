@@ -1,6 +1,7 @@
 import { socketRound, type SocketsLoad } from "../against/socket-turns.ts";
 import type { Builds, Round } from "../against/turns.ts";
 import type { SessionProtocol } from "../gateway/sessions.ts";
+import { PLAIN_SHARES } from "../orders/market-orders.ts";
 import { symbolOf } from "../orders/venue-setup.ts";
 import { FixGenerator } from "./fix-generator.ts";
 
@@ -15,4 +16,4 @@ export const fixSessions: SessionProtocol = {
 
 /** The load `fix` of `against`. */
 export const fixRound = (builds: Builds, load: Omit<SocketsLoad, "protocol">): Promise<Round> =>
-  socketRound(builds, { ...load, protocol: fixSessions });
+  socketRound(builds, { ...load, mix: PLAIN_SHARES, protocol: fixSessions });

@@ -79,7 +79,7 @@ export class LibraryGenerator implements ClosedLoop {
         await this.client.command(command, body);
       } catch (error) {
         const { code = String(error) } = error as { code?: string };
-        refused.set(code, (refused.get(code) ?? 0) + 1);
+        if (!this.flow.expects(code)) refused.set(code, (refused.get(code) ?? 0) + 1);
       }
       latency.record((performance.now() - sentMs) * 1_000, 1);
       this.answered++;

@@ -1,7 +1,8 @@
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import type { Answers, ClosedLoop } from "../../bench/closed-loops.ts";
-import { drawLap } from "../orders/market-orders.ts";
+import { PLAIN_SHARES } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
+import { drawLapOf, type Mix } from "../orders/order-mix.ts";
 import type { Form } from "../orders/place-order.ts";
 import type { OpenedVenue } from "../orders/venue-setup.ts";
 import { JsonFormat } from "./socket-frames.ts";
@@ -29,6 +30,8 @@ export interface SessionTarget {
   readonly protocol: SessionProtocol;
   /** Form of a WebSocket's orders; by default integers, the stricter baseline. */
   readonly form?: Form;
+  /** By default plain orders, which are all that a FIX session sends. */
+  readonly mix?: Mix;
   readonly url: string;
   readonly port: number;
   /** Requests in flight of each session. */
@@ -56,6 +59,7 @@ export const webSockets: SessionProtocol = {
 export function openSession(target: SessionTarget, index: number): Promise<Session> {
   const { accountIds } = target.venue;
   const venue = { ...target.venue, accountIds: [accountIds[index]!] };
-  const flow = new OrderFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), venue, { index, of: accountIds.length });
+  const lap = drawLapOf(target.mix ?? PLAIN_SHARES, LIVE_ORDERS, LAP_COMMANDS);
+  const flow = new OrderFlow(lap, venue, { index, of: accountIds.length });
   return target.protocol.open({ ...target, venue }, flow);
 }

@@ -1,7 +1,8 @@
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { OrderKind } from "../orders/market-orders.ts";
 import type { OrderFlow, TradingVenue } from "../orders/order-flow.ts";
-import { type Form, orderTerms } from "../orders/place-order.ts";
+import { type Form, type OrderTerms, orderTerms } from "../orders/place-order.ts";
+import { uuidOf } from "../orders/text-ids.ts";
 
 /** Binary subprotocol of the gateway, described in gateway/README.md. */
 export const SUBPROTOCOL = "lockstep.sbe.v1";
@@ -110,26 +111,37 @@ export function jsonCommandOf(
   form: Form,
 ): { command: string; body: object } {
   const accountId = venue.accountIds[flow.account];
-  const clientOrderId = String(flow.clientOrderId);
-  if (flow.kind === OrderKind.Cancel) {
-    const body = { accountId, clientOrderId };
-    return { command: "exchange.cancel-order", body };
+  const { isRealistic, kind, market } = flow;
+  const clientOrderId = isRealistic ? uuidOf(flow.clientOrderId) : String(flow.clientOrderId);
+  if (kind === OrderKind.Cancel || kind === OrderKind.LateCancel) {
+    return { command: "exchange.cancel-order", body: { accountId, clientOrderId } };
+  }
+  const place = { marketId: venue.marketIds[market], market };
+  const terms = orderTerms(form, place, flow.priceTicks, flow.quantityLots);
+  if (kind === OrderKind.Amend) {
+    return { command: "exchange.amend-order", body: { accountId, clientOrderId, ...terms } };
   }
   const body = {
     accountId,
     side: flow.side === 0 ? "buy" : "sell",
     type: "limit",
-    timeInForce: flow.kind === OrderKind.Add ? "goodTillCancelled" : "immediateOrCancel",
+    timeInForce: flow.mayRest ? "goodTillCancelled" : "immediateOrCancel",
     selfTradePrevention: "none",
-    postOnly: false,
+    postOnly: isRealistic && flow.mayRest,
     clientOrderId,
   };
-  const { market, priceTicks, quantityLots } = flow;
-  Object.assign(
-    body,
-    orderTerms(form, { marketId: venue.marketIds[market], market }, priceTicks, quantityLots),
-  );
+  Object.assign(body, kind === OrderKind.Stop ? stopTerms(terms) : terms);
+  if (kind === OrderKind.Iceberg) {
+    const { visibleLots } = flow;
+    Object.assign(body, form === "integers" ? { visibleLots } : { visible: `${visibleLots}` });
+  }
   return { command: "exchange.place-order", body };
+}
+
+/** Makes the terms of a stop market order, whose trigger is the given price. */
+function stopTerms({ price, priceTicks, ...others }: OrderTerms): object {
+  const triggerPrice = price === undefined ? { triggerPriceTicks: priceTicks } : { triggerPrice: price };
+  return { ...others, type: "market", trigger: "stop", ...triggerPrice };
 }
 
 type JsonAnswer =

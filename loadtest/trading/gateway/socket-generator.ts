@@ -97,7 +97,7 @@ export class SocketGenerator {
     const { format, latency, refused } = this.load;
     const frame = Math.floor((id - 1) / format.commandsPerFrame);
     latency.record((nowMs - this.sentAtMs[frame % this.sentAtMs.length]) * 1_000, 1);
-    if (refusal !== "") refused.set(refusal, (refused.get(refusal) ?? 0) + 1);
+    if (refusal !== "" && !this.flow.expects(refusal)) refused.set(refusal, (refused.get(refusal) ?? 0) + 1);
     this.answered++;
   }
 

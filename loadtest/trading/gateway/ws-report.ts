@@ -1,6 +1,7 @@
 import { machineLine } from "../../bench/machine.ts";
 import { latencyHeads, loopsCells, refusedLines, thousands, usageHeads } from "../../bench/report.ts";
 import { table } from "../../bench/table.ts";
+import { mixName } from "../orders/order-mix.ts";
 import { FORM_TEXTS } from "../orders/place-order.ts";
 import type { WsReport } from "./ws.ts";
 
@@ -17,7 +18,7 @@ export function wsText({ machine, options, formats }: WsReport): string {
     `machine    ${machineLine(machine)}`,
     `method     one node with its gateway in one process, ${connections} connections in another, each a closed loop with at most`,
     `           ${window} commands in flight; binary: ${commandsPerFrame} commands in a message, JSON: one; ${warmupSeconds} s of warm-up;`,
-    `           60 % adds, 30 % cancels, 10 % takers in ${markets} markets for ${accounts} accounts.`,
+    `           ${mixName(options.mix)} in ${markets} markets for ${accounts} accounts.`,
     `           A JSON order has ${FORM_TEXTS[options.form]}.`,
     `           echo: a WebSocket server that sends every message back.`,
     `latency    from sending a command's message to its reply`,

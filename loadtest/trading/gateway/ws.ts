@@ -3,14 +3,15 @@ import { startCluster } from "../../bench/cluster-processes.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { type LoopsMeasurement, measureLoops, noAnswers } from "../../bench/closed-loops.ts";
 import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
-import { drawLap, type MarketOrders } from "../orders/market-orders.ts";
+import type { MarketOrders } from "../orders/market-orders.ts";
 import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
 import type { Form } from "../orders/place-order.ts";
+import { type FlowLoad, standardLap } from "../orders/standard-flow.ts";
 import { READY, readyFacts } from "../../bench/server-ready.ts";
 import { BinaryFormat, JsonFormat, type SocketFormat } from "./socket-frames.ts";
 import { SocketGenerator, type SocketLoad } from "./socket-generator.ts";
 
-export interface WsOptions {
+export interface WsOptions extends FlowLoad {
   /** Form of the JSON orders. */
   readonly form: Form;
   readonly connections: number;
@@ -20,8 +21,6 @@ export interface WsOptions {
   readonly commandsPerFrame: number;
   /** Commands sent and not answered, of one connection. */
   readonly window: number;
-  readonly markets: number;
-  readonly accounts: number;
   readonly nodeFlags: readonly string[];
 }
 
@@ -37,9 +36,6 @@ export interface WsReport extends Report<WsOptions> {
   readonly formats: readonly WsComparison[];
 }
 
-const LIVE_ORDERS = 100;
-const LAP_COMMANDS = 2_000;
-
 export async function measureWs(
   options: WsOptions,
   { workplace, tell }: Bench,
@@ -50,7 +46,7 @@ export async function measureWs(
       `${markets} markets are too few for ${connections} connections: give each one at least`,
     );
   }
-  const lap = drawLap(LIVE_ORDERS, LAP_COMMANDS);
+  const lap = standardLap(options.mix);
   const echo = await workplace.start({
     script: "loadtest/dist/trading/baselines/echo-socket-process.js",
     args: [],

@@ -1,4 +1,3 @@
-import { hash } from "node:crypto";
 import { COMMAND_HEADER_BYTES } from "@lockstep/cluster/log/batches/batch";
 import {
   OutputBuffer,
@@ -7,7 +6,7 @@ import {
 } from "@lockstep/cluster/state-machine/tables/outputs";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import { EXTERNAL_ACCOUNT } from "@lockstep/domain/accounts/accounts";
-import { type Context, Role, type Service } from "@lockstep/domain/contract/context";
+import { type Context, type Output, Role, type Service } from "@lockstep/domain/contract/context";
 import { heap, type Memory } from "@lockstep/domain/contract/memory";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import {
@@ -23,7 +22,12 @@ import {
 import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
 import { Exchange } from "@lockstep/domain/exchange/exchange-service";
 import { BUY } from "@lockstep/domain/exchange/markets/order-book";
+import type { Market } from "@lockstep/domain/exchange/markets/market";
+import type { Trading } from "@lockstep/domain/exchange/trading/trading";
+import { NAMED_ORDER_VERSION, PLAIN_ORDER_VERSION } from "../orders/flow-encoding.ts";
 import { type MarketOrders, OrderKind } from "../orders/market-orders.ts";
+import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
+import { numberOfText, uuidOf } from "../orders/text-ids.ts";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 
 const ACCOUNTS = 128;
@@ -38,10 +42,12 @@ const ICEBERG_EVERY = 50;
 /** Distance between the last price and a trigger price, in ticks. */
 const TRIGGER_DISTANCE = 20;
 const FUNDS = 10_000_000_000_000;
-/** Version of an order without further terms, which is as short as before there were any. */
-const PLAIN_ORDER_VERSION = 1;
-/** Oldest version that can express a name, which is the one that a gateway writes. */
-const NAMED_ORDER_VERSION = 2;
+
+/** Market and traders of a `ServiceUnderLoad`. */
+export const ENGINE_VENUE: TradingVenue = {
+  marketIds: [1],
+  accountIds: Array.from({ length: ACCOUNTS }, (_, n) => FIRST_TRADER + n),
+};
 
 /** Orders as a batch has them. */
 export interface EncodedFlow {
@@ -98,13 +104,16 @@ export class ServiceUnderLoad {
     context.roles = Role.Trader;
   }
 
-  get trades(): number {
-    return this.exchange.trading.markets.find(1)?.tradeId ?? 0;
+  get trading(): Trading {
+    return this.exchange.trading;
   }
 
-  /** Last price in ticks; 0 before the first trade. */
-  get lastPrice(): number {
-    return this.exchange.trading.markets.find(1)?.lastPrice ?? 0;
+  get market(): Market {
+    return this.trading.markets.find(1)!;
+  }
+
+  get trades(): number {
+    return this.market.tradeId;
   }
 
   /** Applies commands from `begin` to before `end`, as batches of 256. */
@@ -135,10 +144,64 @@ export class ServiceUnderLoad {
   }
 }
 
+/** Writes commands as a batch has them, and applies each to a service. */
+export class FlowRecorder {
+  readonly encoded: EncodedFlow;
+  private readonly buffer = new MessageBuffer();
+  private readonly placed = new decoders.OrderPlaced();
+
+  constructor(
+    countMax: number,
+    private readonly load: ServiceUnderLoad = new ServiceUnderLoad(heap),
+  ) {
+    const bytes = new Uint8Array(countMax * COMMAND_BYTES_MAX); // Unwritten memory costs nothing.
+    this.encoded = {
+      bytes,
+      view: new DataView(bytes.buffer),
+      offsets: new Uint32Array(countMax + 1),
+      count: 0,
+    };
+  }
+
+  /** @returns the answer, whose `orderId` means something only for a new order */
+  add(accountId: number, encode: (output: Output) => void): { isRejected: boolean; orderId: number } {
+    const { encoded, load } = this;
+    const { context } = load;
+    encode(this.buffer);
+    const message = this.buffer.message();
+    const n = encoded.count++;
+    const offset = encoded.offsets[n];
+    const length = COMMAND_HEADER_BYTES + ((message.length + 7) & ~7);
+    encoded.view.setUint16(offset, length / 8, true);
+    encoded.view.setUint8(offset + 3, Role.Trader);
+    encoded.view.setUint32(offset + 4, 1_000 + accountId, true);
+    encoded.bytes.set(message, offset + COMMAND_HEADER_BYTES);
+    encoded.offsets[n + 1] = offset + length;
+
+    const replyOffset = n % BATCH_COMMANDS === 0 ? 0 : context.replies.end;
+    const { rejections } = context;
+    load.run(encoded, n, n + 1);
+    if (context.rejections > rejections) return { isRejected: true, orderId: 0 };
+    const { orderId } = this.placed.wrap(context.replies.view, replyOffset + RECORD_HEADER_BYTES);
+    return { isRejected: false, orderId };
+  }
+}
+
+/** Encodes orders as the load generators send them. */
+export function encodeMix(orders: MarketOrders): EncodedFlow {
+  const recorder = new FlowRecorder(orders.count);
+  const flow = new OrderFlow(orders, ENGINE_VENUE);
+  for (let n = 0; n < orders.count; n++) {
+    flow.next();
+    recorder.add(ENGINE_VENUE.accountIds[flow.account], (output) => flow.encode(output));
+  }
+  return recorder.encoded;
+}
+
 /**
- * Encodes a flow. It is run once through a service of its own, which gives the order ids that cancels name.
+ * Encodes plain orders, to measure the cost of one addition to them. Cancels name the exchange's ids.
  *
- * @param clientOrderIds true to number the orders. "uuid" gives each a text, and a hash as its number, as the gateways do
+ * @param clientOrderIds true to number the orders. "uuid" gives each a text, and a number in no order, as the gateways do
  * @param furtherTerms true to make some orders stops and icebergs. They trade later than the flow assumes, so that it
  *   cancels some orders too late.
  */
@@ -148,75 +211,58 @@ export function encodeFlow(
   furtherTerms = false,
 ): EncodedFlow {
   const load = new ServiceUnderLoad(heap);
-  const { context } = load;
-  const bytes = new Uint8Array(flow.count * COMMAND_BYTES_MAX); // Unwritten memory costs nothing.
-  const encoded: EncodedFlow = {
-    bytes,
-    view: new DataView(bytes.buffer),
-    offsets: new Uint32Array(flow.count + 1),
-    count: flow.count,
-  };
-  const buffer = new MessageBuffer();
-  const placed = new decoders.OrderPlaced();
+  const recorder = new FlowRecorder(flow.count, load);
   /** Ids of the orders, by the command that added them. */
   const ids = new Float64Array(flow.count);
-  const accounts = new Uint8Array(flow.count);
   let adds = 0;
+
+  const cancel = (target: number, accountId: number, output: Output): void => {
+    const message = new encoders.CancelOrder().claim(output, PLAIN_ORDER_VERSION);
+    message.accountId = accountId;
+    message.orderId = ids[target];
+  };
+  const place = (n: number, accountId: number, output: Output): void => {
+    const { lastPrice } = load.market;
+    const isAdd = flow.kinds[n] === OrderKind.Add;
+    const isStop = furtherTerms && isAdd && adds % STOP_EVERY === 0 && lastPrice > 0;
+    const isIceberg = furtherTerms && isAdd && adds % ICEBERG_EVERY === 1;
+    const isShort = !isStop && !isIceberg && clientOrderIds !== "uuid";
+    const message = new encoders.PlaceOrder().claim(
+      output,
+      isShort ? PLAIN_ORDER_VERSION : NAMED_ORDER_VERSION,
+    );
+    message.accountId = accountId;
+    message.marketId = 1;
+    if (clientOrderIds === true) message.clientOrderId = n + 1;
+    if (clientOrderIds === "uuid") {
+      message.clientOrderName = uuidOf(n);
+      message.clientOrderId = numberOfText(n);
+    }
+    message.priceTicks = flow.prices[n];
+    message.quantityLots = flow.quantities[n];
+    message.side = flow.sides[n] as Side;
+    message.type = OrderType.Limit;
+    message.timeInForce = isAdd ? TimeInForce.GoodTillCancelled : TimeInForce.ImmediateOrCancel;
+    message.selfTradePrevention = SelfTradePrevention.None;
+    if (isIceberg) message.visibleLots = Math.ceil(flow.quantities[n] / 4);
+    if (isStop) {
+      message.trigger = Trigger.Stop;
+      message.triggerPriceTicks = lastPrice + (flow.sides[n] === BUY ? 1 : -1) * TRIGGER_DISTANCE;
+    }
+    if (isAdd) adds++;
+  };
+
   for (let n = 0; n < flow.count; n++) {
-    let account = n % ACCOUNTS;
-    if (flow.kinds[n] === OrderKind.Cancel) {
-      account = accounts[flow.targets[n]];
-      const cancel = new encoders.CancelOrder().claim(buffer, PLAIN_ORDER_VERSION);
-      cancel.accountId = FIRST_TRADER + account;
-      cancel.orderId = ids[flow.targets[n]];
-    } else {
-      const isAdd = flow.kinds[n] === OrderKind.Add;
-      const isStop = furtherTerms && isAdd && adds % STOP_EVERY === 0 && load.lastPrice > 0;
-      const isIceberg = furtherTerms && isAdd && adds % ICEBERG_EVERY === 1;
-      const isPlain = !isStop && !isIceberg;
-      const version = clientOrderIds === "uuid" ? NAMED_ORDER_VERSION : PLAIN_ORDER_VERSION;
-      const place = new encoders.PlaceOrder().claim(buffer, isPlain ? version : undefined);
-      place.accountId = FIRST_TRADER + account;
-      place.marketId = 1;
-      if (clientOrderIds === true) place.clientOrderId = n + 1;
-      if (clientOrderIds === "uuid") {
-        const digits = hash("sha256", String(n));
-        place.clientOrderName = digits.replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, "$1-$2-$3-$4-$5");
-        place.clientOrderId = 2 ** 52 + Number.parseInt(digits.slice(0, 13), 16);
-      }
-      place.priceTicks = flow.prices[n];
-      place.quantityLots = flow.quantities[n];
-      place.side = flow.sides[n] as Side;
-      place.type = OrderType.Limit;
-      place.timeInForce = isAdd ? TimeInForce.GoodTillCancelled : TimeInForce.ImmediateOrCancel;
-      place.selfTradePrevention = SelfTradePrevention.None;
-      if (isIceberg) place.visibleLots = Math.ceil(flow.quantities[n] / 4);
-      if (isStop) {
-        place.trigger = Trigger.Stop;
-        place.triggerPriceTicks = load.lastPrice + (flow.sides[n] === BUY ? 1 : -1) * TRIGGER_DISTANCE;
-      }
+    const isCancel = flow.kinds[n] === OrderKind.Cancel;
+    const order = isCancel ? flow.targets[n] : n;
+    const accountId = FIRST_TRADER + (order % ACCOUNTS);
+    const reply = recorder.add(accountId, (output) => (isCancel ? cancel : place)(order, accountId, output));
+    if (reply.isRejected && !furtherTerms) {
+      throw new Error(`command ${n} of the flow is rejected: ${load.context.lastCode}`);
     }
-    const message = buffer.message();
-    const offset = encoded.offsets[n];
-    const length = COMMAND_HEADER_BYTES + ((message.length + 7) & ~7);
-    encoded.view.setUint16(offset, length / 8, true);
-    encoded.view.setUint8(offset + 3, Role.Trader);
-    encoded.view.setUint32(offset + 4, 1_000 + FIRST_TRADER + account, true);
-    bytes.set(message, offset + COMMAND_HEADER_BYTES);
-    encoded.offsets[n + 1] = offset + length;
-    accounts[n] = account;
-    const replyOffset = n % BATCH_COMMANDS === 0 ? 0 : context.replies.end;
-    load.run(encoded, n, n + 1);
-    if (context.rejections > 0 && !furtherTerms) {
-      throw new Error(`command ${n} of the flow is rejected: ${context.lastCode}`);
-    }
-    if (flow.kinds[n] === OrderKind.Add) {
-      placed.wrap(context.replies.view, replyOffset + RECORD_HEADER_BYTES);
-      ids[n] = placed.orderId;
-      adds++;
-    }
+    ids[n] = reply.orderId;
   }
-  return encoded;
+  return recorder.encoded;
 }
 
 /**

@@ -1,68 +1,71 @@
-import { BUY, OrderBook, SELL } from "@lockstep/domain/exchange/markets/order-book";
+import { BUY, OrderBook } from "@lockstep/domain/exchange/markets/order-book";
 import { NO_BID, NO_OFFER } from "@lockstep/domain/exchange/markets/price-ladder";
 import { OrderPool } from "@lockstep/domain/exchange/orders/order-pool";
 import { xorshift } from "../../bench/xorshift.ts";
 
-export const OrderKind = { Add: 0, Cancel: 1, Take: 2 } as const;
+/** Plain orders are of the first three kinds. The last two end in a rejection. */
+export const OrderKind = {
+  Add: 0,
+  Cancel: 1,
+  Take: 2,
+  Amend: 3,
+  Stop: 4,
+  Iceberg: 5,
+  CrossingAdd: 6,
+  LateCancel: 7,
+} as const;
 
 /** Percentages that add up to 100. */
-export interface Mix {
+export interface PlainShares {
   readonly adds: number;
   readonly cancels: number;
   readonly takers: number;
 }
 
-export const STANDARD_MIX: Mix = { adds: 60, cancels: 30, takers: 10 };
+export const PLAIN_SHARES: PlainShares = { adds: 60, cancels: 30, takers: 10 };
 export const REFERENCE_PRICE_TICKS = 1_000_000;
-const QUANTITY_LOTS_MAX = 100;
+export const QUANTITY_LOTS_MAX = 100;
 
 /** Orders of one market, one after the other, the same every time. All arrays are by command. */
 export interface MarketOrders {
   /** Number of adds at the beginning. About as many orders rest from then on. */
   readonly liveOrders: number;
+  /** True if ids are texts, and orders that may rest are post-only. */
+  readonly isRealistic: boolean;
   readonly kinds: Uint8Array;
   readonly sides: Uint8Array;
+  /** Of a stop, its trigger price. */
   readonly prices: Int32Array;
   readonly quantities: Int32Array;
-  /** Cancel: index of the command that added the cancelled order. */
+  /** Cancel or amendment: index of the command that placed the order. */
   readonly targets: Int32Array;
-  /** Cancel: slot of the order in a pool of its own. */
+  /** Plain cancel: slot of the order in a pool of its own. */
   readonly slots: Int32Array;
   count: number;
   fills: number;
 }
 
-/** Orders from an empty book to an empty book, so that they can be repeated: `drawOrders`, and a cancel for each order that is left. */
-export function drawLap(liveOrders: number, commands: number, mix: Mix = STANDARD_MIX): MarketOrders {
+/** Plain orders from an empty book to an empty book, so that they can be repeated: `drawOrders`, and a cancel for each order that is left. */
+export function drawLap(liveOrders: number, commands: number, mix: PlainShares = PLAIN_SHARES): MarketOrders {
   return drawOrders(liveOrders, commands, mix, true);
 }
 
 /**
  * Draws `liveOrders` adds, then `commands` of the mix. Cancels name a random resting order. Takers keep the number of
- * resting orders steady. The middle price walks; distances from it fall off quadratically. A book of its own knows which
+ * resting orders steady, and the middle price walks. A book of its own knows which
  * orders rest, so no cancel comes too late.
  */
 export function drawOrders(
   liveOrders: number,
   commands: number,
-  mix: Mix = STANDARD_MIX,
+  mix: PlainShares = PLAIN_SHARES,
   endsEmpty = false,
 ): MarketOrders {
   const drawn = liveOrders + commands;
-  const countMax = endsEmpty ? 2 * drawn : drawn;
-  const orders: MarketOrders = {
-    liveOrders,
-    kinds: new Uint8Array(countMax),
-    sides: new Uint8Array(countMax),
-    prices: new Int32Array(countMax),
-    quantities: new Int32Array(countMax),
-    targets: new Int32Array(countMax),
-    slots: new Int32Array(countMax),
-    count: drawn,
-    fills: 0,
-  };
+  const orders = emptyOrders(liveOrders, endsEmpty ? 2 * drawn : drawn, false);
+  orders.count = drawn;
   const random = xorshift(0x9e3779b9);
-  const spreadTicks = liveOrders < 10_000 ? 200 : 2_000;
+  const spreadTicks = spreadOf(liveOrders);
   /** Orders that a taker has to take on average. */
   const average = Math.max(1, (mix.adds - mix.cancels) / mix.takers);
   const pool = new OrderPool();
@@ -96,12 +99,7 @@ export function drawOrders(
     orders.sides[n] = side;
     if (live.length === 0 || dice < mix.adds) {
       if ((random() & 63) === 0) middle += (random() % 3) - 1;
-      const r = random() % spreadTicks;
-      const distance = 1 + Math.floor((r * r) / spreadTicks);
-      let price = side === BUY ? middle - distance : middle + distance;
-      // An add rests: one that would cross is put just behind the other side.
-      if (side === BUY && book.bestOffer !== NO_OFFER) price = Math.min(price, book.bestOffer - 1);
-      if (side === SELL && book.bestBid !== NO_BID) price = Math.max(price, book.bestBid + 1);
+      const price = restingPrice(book, side, middle, spreadTicks, random());
       const quantity = 1 + (random() % QUANTITY_LOTS_MAX);
       const slot = pool.take();
       pool.place(slot, 0, 1, side, price, quantity, 0, 0);
@@ -135,6 +133,38 @@ export function drawOrders(
   }
   while (endsEmpty && live.length > 0) cancel(orders.count++);
   return orders;
+}
+
+export function emptyOrders(liveOrders: number, count: number, isRealistic: boolean): MarketOrders {
+  return {
+    liveOrders,
+    isRealistic,
+    kinds: new Uint8Array(count),
+    sides: new Uint8Array(count),
+    prices: new Int32Array(count),
+    quantities: new Int32Array(count),
+    targets: new Int32Array(count),
+    slots: new Int32Array(count),
+    count,
+    fills: 0,
+  };
+}
+
+/** Returns the greatest distance of a resting order from the middle price, in ticks. */
+export function spreadOf(liveOrders: number): number {
+  return liveOrders < 10_000 ? 200 : 2_000;
+}
+
+/** Draws a price whose distance from the middle falls off quadratically. One that would cross is put just behind the other side. */
+export function restingPrice(
+  { bestBid, bestOffer }: Pick<OrderBook, "bestBid" | "bestOffer">,
+  side: number,
+  middle: number,
+  spreadTicks: number,
+  dice: number,
+): number {
+  const distance = 1 + Math.floor((dice % spreadTicks) ** 2 / spreadTicks);
+  return side === BUY ? Math.min(middle - distance, bestOffer - 1) : Math.max(middle + distance, bestBid + 1);
 }
 
 /** Counts the commands of a kind, from a command on. */

@@ -20,7 +20,7 @@ export class MessagePattern<Field extends string> {
   constructor(name: string, varying: readonly Field[], encode: (output: Output) => void) {
     const layout = exchangeLayouts.find(({ message }) => message === name)!;
     checkLayouts(exchangeContract, [
-      { ...layout, files: ["loadtest/trading/orders/order-flow.ts", ...layout.files] },
+      { ...layout, files: ["loadtest/trading/orders/flow-encoding.ts", ...layout.files] },
     ]);
     const buffer = new MessageBuffer();
     encode(buffer);

@@ -1,16 +1,18 @@
 import type { Output } from "@lockstep/domain/contract/context";
-import { writeU53 } from "@lockstep/domain/contract/values/integers";
-import {
-  encoders,
-  OrderType,
-  SelfTradePrevention,
-  TimeInForce,
-} from "@lockstep/domain/exchange/exchange-messages";
+import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
+import { RejectionCode } from "@lockstep/domain/exchange/exchange-messages";
+import { encodeCommand } from "./flow-encoding.ts";
 import { type MarketOrders, OrderKind } from "./market-orders.ts";
-import { MessagePattern } from "./message-pattern.ts";
 
-/** Version of an order without further terms, which is short enough for the room that the generator makes. */
-const PLAIN_ORDER_VERSION = 1;
+/** Rejections of crossing adds and late cancels, as the JSON and the binary protocols name them. */
+const DRAWN_REJECTIONS: ReadonlySet<string> = new Set([
+  "POST_ONLY_WOULD_TRADE",
+  "ORDER_CLOSED",
+  "UNKNOWN_ORDER",
+  ...[RejectionCode.PostOnlyWouldTrade, RejectionCode.OrderClosed, RejectionCode.UnknownOrder].map(
+    (code) => `${exchangeContract.schemaId}:${code}`,
+  ),
+]);
 
 /** Markets and accounts that a flow trades with, by the ids that the cluster gave them. */
 export interface TradingVenue {
@@ -35,11 +37,12 @@ export class OrderFlow {
   account = 0;
   /** Index in the venue's markets. */
   market: number;
-  /** Client id of the order that is placed or cancelled; never repeated. */
+  /** Number of the order that is placed or changed; never repeated. In the realistic mix, text-ids.ts makes an id of it. */
   clientOrderId = 0;
   side = 0;
   priceTicks = 0;
   quantityLots = 0;
+  private rejectionsDue = 0;
   /** Place in the lap and number of finished laps, by market. */
   private readonly places: Int32Array;
   private readonly laps: Int32Array;
@@ -52,6 +55,29 @@ export class OrderFlow {
     this.market = share.index;
     this.places = new Int32Array(venue.marketIds.length);
     this.laps = new Int32Array(venue.marketIds.length);
+  }
+
+  get isRealistic(): boolean {
+    return this.lap.isRealistic;
+  }
+
+  get isNewOrder(): boolean {
+    const { kind } = this;
+    return kind !== OrderKind.Cancel && kind !== OrderKind.Amend && kind !== OrderKind.LateCancel;
+  }
+
+  /** Of a new order: true if it is good till cancelled. */
+  get mayRest(): boolean {
+    return this.kind !== OrderKind.Take && this.kind !== OrderKind.Stop;
+  }
+
+  get isToBeRejected(): boolean {
+    return this.kind === OrderKind.CrossingAdd || this.kind === OrderKind.LateCancel;
+  }
+
+  /** Of an iceberg. */
+  get visibleLots(): number {
+    return Math.ceil(this.quantityLots / 4);
   }
 
   /** Number of commands until every market is at its place in the lap: market m of n has done m/n of it. */
@@ -82,22 +108,14 @@ export class OrderFlow {
 
   /** Encodes the command as its SBE message. */
   encode(output: Output): void {
-    const { accountIds, marketIds } = this.venue;
-    const isCancel = this.kind === OrderKind.Cancel;
-    const pattern = isCancel ? cancelOrder : placeOrder;
-    const at = pattern.claim(output);
-    const { view } = output;
-    view.setUint32(at + pattern.offsets.accountId, accountIds[this.account], true);
-    writeU53(view, at + pattern.offsets.clientOrderId, this.clientOrderId);
-    if (isCancel) return;
-    const { offsets } = placeOrder;
-    const timeInForce =
-      this.kind === OrderKind.Add ? TimeInForce.GoodTillCancelled : TimeInForce.ImmediateOrCancel;
-    view.setUint32(at + offsets.marketId, marketIds[this.market], true);
-    view.setUint8(at + offsets.side, this.side);
-    view.setUint8(at + offsets.timeInForce, timeInForce);
-    view.setUint32(at + offsets.priceTicks, this.priceTicks, true);
-    view.setUint32(at + offsets.quantityLots, this.quantityLots, true);
+    encodeCommand(this, output);
+  }
+
+  /** True if a command so far was drawn to get this rejection. Each such command accounts for one. */
+  expects(refusal: string): boolean {
+    if (this.rejectionsDue === 0 || !DRAWN_REJECTIONS.has(refusal)) return false;
+    this.rejectionsDue--;
+    return true;
   }
 
   /** @returns false when the first market's turn comes again */
@@ -118,7 +136,8 @@ export class OrderFlow {
     const at = this.places[market];
     const round = this.laps[market];
     this.kind = lap.kinds[at];
-    const order = this.kind === OrderKind.Cancel ? lap.targets[at] : at;
+    if (this.isToBeRejected) this.rejectionsDue++;
+    const order = this.isNewOrder ? at : lap.targets[at];
     this.account = (order * 31 + market * 17 + round * 7) % this.venue.accountIds.length;
     // The id rises from command to command, as with real clients, wherever in the lap the market began.
     const turn = (round + 1) * lap.count + order - this.startOf(market);
@@ -134,18 +153,3 @@ export class OrderFlow {
     }
   }
 }
-
-const placeOrder = new MessagePattern(
-  "PlaceOrder",
-  ["accountId", "clientOrderId", "marketId", "side", "timeInForce", "priceTicks", "quantityLots"],
-  (output) => {
-    const place = new encoders.PlaceOrder().claim(output, PLAIN_ORDER_VERSION);
-    place.type = OrderType.Limit;
-    place.selfTradePrevention = SelfTradePrevention.None; // The lap's own book knows no accounts.
-  },
-);
-const cancelOrder = new MessagePattern(
-  "CancelOrder",
-  ["accountId", "clientOrderId"],
-  (output) => void new encoders.CancelOrder().claim(output, PLAIN_ORDER_VERSION),
-);

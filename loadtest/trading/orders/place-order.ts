@@ -17,13 +17,15 @@ export const FORM_TEXTS: Readonly<Record<Form, string>> = {
   integers: "a market id, ticks and lots",
 };
 
+export type OrderTerms = Readonly<Record<string, string | number>>;
+
 /** Makes the fields of an order that depend on its form. `market` is the index of `marketId` in the venue. */
 export function orderTerms(
   form: Form,
   { marketId, market }: { readonly marketId: number; readonly market: number },
   priceTicks: number,
   quantityLots: number,
-): object {
+): OrderTerms {
   if (form === "integers") return { marketId, priceTicks, quantityLots };
   return { market: symbolOf(market), price: decimalPrice(priceTicks), quantity: `${quantityLots}` };
 }

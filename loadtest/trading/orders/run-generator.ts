@@ -26,6 +26,8 @@ export interface CommandFlow {
   next(): void;
   /** Encodes the command as its SBE message, of at most 256 bytes. */
   encode(output: Output): void;
+  /** True for a rejection that belongs to the flow, and so counts as no refusal. */
+  expects?(refusal: string): boolean;
 }
 
 export interface RunGeneratorOptions {
@@ -113,7 +115,7 @@ export class RunGenerator implements RunListener {
 
   onRunAnswer(tag: number, outcome: Outcome, view: DataView, offset: number): void {
     const refusal = refusalOf(outcome, view, offset);
-    if (refusal !== undefined) this.count(refusal);
+    if (refusal !== undefined && this.options.flow.expects?.(refusal) !== true) this.count(refusal);
     this.answered++;
     if (this.options.rate !== undefined) {
       const intendedMs = this.startMs + (tag / this.options.rate) * 1_000;

@@ -1,13 +1,12 @@
-import { machineLine } from "../../bench/machine.ts";
+import type { PeersOptions } from "../../bench/peers.ts";
 import { table } from "../../bench/table.ts";
-import { CLIENTS, type PeerResult, type PeersReport, RATE } from "./peers.ts";
+import { CLIENTS, type PeerResult, type PeersFigures, RATE } from "./peers.ts";
 import { PAYLOAD_BYTES } from "./peer.ts";
 
 /** Formats the report for display. */
-export function peersText({ machine, diskSyncUs, results, notRun, options }: PeersReport): string {
+export function peersText({ diskSyncUs, results, notRun }: PeersFigures, options: PeersOptions): string {
   const [ours] = results;
   return [
-    `machine    ${machineLine(machine)}`,
     `disk       a page written and synced by itself before the run: p50 ${ms(diskSyncUs.p50)}, p99 ${ms(diskSyncUs.p99)}`,
     `method     each by itself with ${PAYLOAD_BYTES} bytes a command, all processes on this machine, ${options.seconds} s each:`,
     `           batched at its best size; one by one from ${CLIENTS} clients; one by one, ${RATE} a second offered`,

@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { measureDiskSync } from "../../bench/disk-sync.ts";
 import type { LatencySummary } from "../../bench/latency.ts";
-import type { Bench, FiguresOf, Report } from "../../bench/bench.ts";
+import type { Bench } from "../../bench/bench.ts";
+import type { PeersOptions } from "../../bench/peers.ts";
 import { Workplace } from "../../workplace.ts";
 import { EtcdPeer } from "./etcd-peer.ts";
 import { JetStreamPeer } from "./jetstream-peer.ts";
@@ -9,12 +10,6 @@ import { LockstepPeer } from "./lockstep-peer.ts";
 import type { Peer } from "./peer.ts";
 import { closedLoop, failoverGap, openLoop, type PeerLoad } from "./peer-load.ts";
 import { RedisPeer } from "./redis-peer.ts";
-
-export interface PeersOptions {
-  readonly seconds: number;
-  /** Number of kills of the leader; the median gap is printed. */
-  readonly kills: number;
-}
 
 /** Requests of one payload under way in the second load, as from this number of clients. */
 export const CLIENTS = 256;
@@ -34,7 +29,7 @@ export interface PeerResult {
   readonly gapsMs: readonly number[];
 }
 
-export interface PeersReport extends Report<PeersOptions> {
+export interface PeersFigures {
   readonly diskSyncUs: LatencySummary;
   readonly results: readonly PeerResult[];
   /** Systems that could not be run, and what they need. */
@@ -87,10 +82,7 @@ const CANDIDATES: readonly Candidate[] = [
 ];
 
 /** Measures one system after the other, each alone on the machine, from the same process and with the same loads. */
-export async function measurePeers(
-  options: PeersOptions,
-  { workplace, tell }: Bench,
-): Promise<FiguresOf<PeersReport>> {
+export async function measurePeers(options: PeersOptions, { workplace, tell }: Bench): Promise<PeersFigures> {
   const results: PeerResult[] = [];
   const notRun: { name: string; needs: string }[] = [];
   const diskSyncUs = measureDiskSync(workplace.directory);

@@ -50,7 +50,14 @@ test("whole runs alternate in their order, and give a ratio for each of their co
 
 test("the report names both costs, the ratio and its spread", () => {
   const comparisons = [compared("binary", [{ thisNs: 1_200, releasedNs: 1_000 }])];
-  const options = { rounds: 1, seconds: 5, markets: 100, accounts: 1_000, form: "decimals" as const };
+  const options = {
+    rounds: 1,
+    seconds: 5,
+    markets: 100,
+    accounts: 1_000,
+    mix: "realistic",
+    form: "decimals",
+  } as const;
   const machine = describeMachine(".");
   const text = againstText({ load: "against", machine, options, commit: "abc", comparisons, isSlower: true });
   expect(text).toMatch(/binary +1.000 +1.200 +1\.20 +1\.20 +1\.20/);

@@ -23,7 +23,7 @@ const short = { seconds: 0.4, warmupSeconds: 0.1, nodeFlags: [] };
 const quiet = (): void => {};
 const venue = { markets: 5, accounts: 20 };
 const form = "decimals" as const;
-const mix = { adds: 60, cancels: 30, takers: 10 };
+const mix = "realistic" as const;
 const binary = {
   ...short,
   nodes: 1,
@@ -78,7 +78,7 @@ test("the HTTP load, beside routes without a cluster that answer alike", async (
 });
 
 test("the WebSocket load in both formats, beside an echo server", async () => {
-  const options = { ...short, ...venue, form, connections: 2, commandsPerFrame: 10, window: 100 };
+  const options = { ...short, ...venue, mix, form, connections: 2, commandsPerFrame: 10, window: 100 };
   const report = await reportOf(measureWs, options, quiet);
   expect(report.formats.map(({ format }) => format)).toEqual(["binary", "json"]);
   for (const { exchange, echo } of report.formats) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { matchingText, measureMatching } from "../matching/matching.ts";
 import { BareBook } from "../matching/matching-book.ts";
-import { drawOrders, OrderKind } from "../orders/market-orders.ts";
+import { drawOrders, OrderKind, PLAIN_SHARES } from "../orders/market-orders.ts";
 import { ServiceUnderLoad, decodeFlow, encodeFlow } from "../matching/matching-service.ts";
 
 describe("the flow for matching", () => {
@@ -44,13 +44,16 @@ describe("the flow for matching", () => {
   });
 });
 
-test("a measurement has its options and figures", async () => {
-  const options = { liveOrders: [100], commands: 2_000, rounds: 1 };
-  const report = await measureMatching(options, () => undefined);
-  expect(report.measurements).toHaveLength(1);
-  expect(report.measurements[0]).toMatchObject({ liveOrders: 100 });
-  const { bareBookNs, decodeNs, serviceNs } = report.measurements[0]!;
-  // Which of them is longer, a busy machine decides.
-  for (const timeNs of [bareBookNs, decodeNs, serviceNs]) expect(timeNs).toBeGreaterThan(0);
-  expect(matchingText(report)).toMatch(/bare book +service/);
+test.for([
+  ["realistic", "realistic mix, no core"],
+  [PLAIN_SHARES, "5 % stops, 2 % icebergs"],
+] as const)("a measurement of %j has each row beside plain orders", async ([mix, name]) => {
+  const report = await measureMatching(
+    { mix, liveOrders: [100], commands: 2_000, rounds: 1 },
+    () => undefined,
+  );
+  const [{ rows }] = report.measurements;
+  expect(rows.map((row) => row.name)).toEqual(expect.arrayContaining([name, "bare book", "decode"]));
+  expect(rows.find((row) => row.name === "plain orders")!.ratioToPlain).toBe(1);
+  expect(matchingText(report)).toContain(name);
 });

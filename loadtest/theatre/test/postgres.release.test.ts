@@ -1,0 +1,17 @@
+import { expect, onTestFinished, test } from "vitest";
+import { besidePostgres } from "../../bench/postgres/postgres-comparison.ts";
+import { postgresFolder } from "../../bench/postgres/postgres-server.ts";
+import { heldSeats } from "../holds-route.ts";
+import { Workplace } from "../../workplace.ts";
+
+test.skipIf(postgresFolder() === undefined)(
+  "Lockstep and PostgreSQL both hold and release seats without a failure",
+  async () => {
+    const workplace = new Workplace();
+    onTestFinished(() => workplace.close());
+    const options = { seconds: 0.2, kills: 0, nodeFlags: [] };
+    const { figures, text } = await besidePostgres(heldSeats)(options, { workplace, tell() {} });
+    expect(figures).toMatchObject({ lockstep: { non2xx: 0 }, postgres: { non2xx: 0 } });
+    expect(text).toMatch(/seats: [\d.]+ times PostgreSQL/);
+  },
+);
