@@ -145,7 +145,8 @@ export class RequestReader {
   /** Returns the request with the contract's numbers in place of its text ids. @throws Problem */
   withNumericIds(given: Fields): Fields {
     if (this.textIds?.areIn(given) !== true) return given;
-    const fields = copyOf(given, () => true);
+    const fields = { ...given };
+    keepDecimals(given, fields);
     this.textIds.read(fields);
     return fields;
   }
