@@ -50,6 +50,14 @@ test("memory grows by about 70 bytes a key besides its reply, and shrinks as the
   expect([table.count, table.replyBytes, table.memoryBytes]).toEqual([0, 0, 0]);
 });
 
+test("keys are found across the slabs of a large table", () => {
+  const table = new IdempotencyTable(limits);
+  add(table, 0, 50_000, 1_024);
+  expect(table.memoryBytes).toBeGreaterThan(50_000_000);
+  table.expire(KEPT_US + 9_999);
+  expect(foundIn(table, 50_000)).toEqual(range(10_000, 50_000));
+});
+
 test("keys with the largest replies are found while the page numbers wrap around", () => {
   const table = new IdempotencyTable(limits);
   Reflect.set(table, "firstPageNumber", 2 ** 15 - 3);

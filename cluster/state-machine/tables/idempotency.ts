@@ -43,6 +43,13 @@ const HASH_BYTES = 16;
 const PAGE_BYTES = 262_144;
 const PAGE_NUMBER_MASK = 0x7fff;
 
+/**
+ * A large table cuts its pages from slabs. glibc keeps freed blocks of less than 32 MiB for itself, so single pages would never
+ * return to the system. The part of a slab that no page has used takes no memory.
+ */
+const SLAB_BYTES = 33_554_432;
+const SINGLE_PAGES_MAX = 32;
+
 /** The index has so many parts, by hash. Each grows and shrinks by itself, in about a millisecond at the largest size. */
 const INDEX_PARTS = 256;
 const SMALLEST_INDEX_CELLS = 16;
@@ -228,9 +235,18 @@ export class IdempotencyTable {
     const { pages } = this;
     if (pages.length === 0 || pages[pages.length - 1].end + REPLY + replyBytes > PAGE_BYTES) {
       assert(REPLY + replyBytes <= PAGE_BYTES && pages.length <= PAGE_NUMBER_MASK);
-      pages.push(new Page(new Uint8Array(PAGE_BYTES)));
+      pages.push(new Page(this.newPageBytes()));
     }
     return pages[pages.length - 1];
+  }
+
+  private newPageBytes(): Uint8Array {
+    if (this.pages.length < SINGLE_PAGES_MAX) return new Uint8Array(PAGE_BYTES);
+    const { buffer, byteOffset } = this.pages[this.pages.length - 1].bytes;
+    const next = byteOffset + PAGE_BYTES;
+    return next < buffer.byteLength
+      ? new Uint8Array(buffer, next, PAGE_BYTES)
+      : new Uint8Array(new ArrayBuffer(SLAB_BYTES), 0, PAGE_BYTES);
   }
 
   /** Adds the entry whose hashes and reply are at the end of the last page. */
