@@ -184,7 +184,7 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           idle: CPU time in each second, and resident memory, of a node from half a minute after its start.",
     "           partitions, custom-field: wall time for a command, on one node.",
     "           large-book, disk, sustained, rows, failover: whole benchmarks, one build after the other.",
-    `           The orders are ${mixName(options.mix)}, but plain in http, fix, custom-field, large-book and rows.`,
+    `           http, fix, custom-field, large-book and rows always send plain orders. The others send ${mixName(options.mix)}.`,
     "           Times are in nanoseconds, memory and disk in bytes.",
     "",
     table(

@@ -110,7 +110,7 @@ async function sizeOf(directory: string): Promise<number> {
   let bytes = 0;
   for (const entry of await readdir(directory, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue;
-    const found = await stat(join(entry.parentPath, entry.name)).catch(() => undefined);
+    const found = await stat(join(entry.parentPath, entry.name)).catch(() => undefined); // It was deleted meanwhile.
     bytes += (found?.blocks ?? 0) * 512;
   }
   return bytes;
