@@ -4,6 +4,7 @@ import { afterSalePart } from "./after-sale/after-sale-part.ts";
 import { bankPart } from "./bank/bank-part.ts";
 import { journalPart } from "./bank/journal-part.ts";
 import { booksPart } from "./books/books-part.ts";
+import { counterPart } from "./counter/counter-part.ts";
 import { customersPart } from "./customers/customers-part.ts";
 import { doorPart } from "./door/door-part.ts";
 import { fairnessPart } from "./fairness/fairness-part.ts";
@@ -30,7 +31,7 @@ import { documentsPart } from "./documents/documents-part.ts";
 export const ticketingContract = defineContract({
   name: "ticketing",
   schemaId: 3,
-  version: 7,
+  version: 8,
   firstVersion: 0,
   doc: "A box office: seating charts, shows and their sale, seat holds, and tickets.",
   ...joinParts(
@@ -57,6 +58,7 @@ export const ticketingContract = defineContract({
     ordersPart,
     ledgerPart,
     journalPart,
+    counterPart,
   ),
   rejections: { ...accountsRejections, ...ticketingRejections },
 });

@@ -80,7 +80,7 @@ export class TicketingQueries {
       .map(({ fromUs }) => fromUs)
       .filter((fromUs) => fromUs > Math.max(afterUs, context.now));
     const fromUs = times.length === 0 ? undefined : Math.min(...times);
-    const prices = fromUs === undefined ? [] : lists[show.tariff.at(fromUs)].listed;
+    const prices = fromUs === undefined ? [] : lists[show.tariff.at(fromUs)].shown;
     new encoders.NextPriceDetails().reply(context).set({ showId, fromUs, prices });
   }
 
@@ -186,6 +186,9 @@ export class TicketingQueries {
     const { show } = hold;
     const feeAmount = context.version >= HOLD_FEES ? holdFee(hold) : 0;
     if (feeAmount > 0) details.feeAmount = feeAmount;
+    const { isFeeWaived, voucherCode } = hold.note;
+    if (isFeeWaived) details.isFeeWaived = true;
+    if (voucherCode !== "") details.code = voucherCode;
     const { seats } = details;
     let nth = 0;
     for (let seat = hold.firstSeat; seat !== noSeat; seat = show.seatAfter(seat)) {
@@ -330,7 +333,7 @@ function detailsOf(show: Show, now: number): Message<"ShowDetails"> {
     for (let seat = 0; seat < show.state.length; seat++) if (show.state[seat] === state) count++;
     return count;
   };
-  const { listed, fee } = tariff.lists[tariff.at(now)];
+  const { shown, fee } = tariff.lists[tariff.at(now)];
   return {
     ...others,
     showId: id,
@@ -350,6 +353,6 @@ function detailsOf(show: Show, now: number): Message<"ShowDetails"> {
     ...(organiserAccountId === payeeAccountId ? {} : { organiserAccountId }),
     feeAmount: fee.amount,
     feePpm: fee.ppm,
-    prices: listed,
+    prices: shown,
   };
 }

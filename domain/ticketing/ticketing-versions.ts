@@ -180,3 +180,12 @@ export const BANK_JOURNAL = 6;
 export const RECEIPT_SUMS = 7;
 /** Clerks book a bank entry on an order that has no invoice. */
 export const TRANSFERS_FOR_ORDERS = 7;
+
+/** A price can be for staff only. */
+export const STAFF_PRICES = 8;
+/** Clerks waive the booking fee of a hold, and give it a voucher. */
+export const COUNTER_TERMS = 8;
+/** No hold of the venue's account takes seats from another one, which may be another clerk's. */
+export const KEPT_COUNTER_HOLDS = 8;
+/** Staff change a reservation whose card payment is merely requested, and the order's timeline notes each change. */
+export const CHANGED_RESERVATIONS = 8;

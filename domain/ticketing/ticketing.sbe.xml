@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing" id="3" version="7" description="A box office: seating charts, shows and their sale, seat holds, and tickets." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing" id="3" version="8" description="A box office: seating charts, shows and their sale, seat holds, and tickets." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -488,6 +488,9 @@
       <validValue name="BankUploadOvertaken" description="Another statement is being booked. Try again.">263</validValue>
       <validValue name="BankPaymentGone" description="This payment has left memory, or the bank has recalled it. Undo the entry of a recall first.">264</validValue>
       <validValue name="BankGapChanged" description="This gap has changed, or was accepted. Reload the page.">265</validValue>
+      <validValue name="StaffOnlyPrice" description="Only the box office sells tickets at this price.">270</validValue>
+      <validValue name="FullPriceForStaff" description="The full price of category {value} cannot be for staff only.">271</validValue>
+      <validValue name="OnlyForGuests" description="Staff can do this for guests, but not for their own tickets.">272</validValue>
       <validValue name="BadIban" description="The IBAN is incomplete or mistyped.">195</validValue>
       <validValue name="TimesOutOfOrder" description="The sale must end after it begins, not at {value:time}.">146</validValue>
     </enum>
@@ -560,11 +563,12 @@
     <field name="limitsByAccount" id="17" description="true if each account counts as a customer with its own limits, such as for shops that have an account for each customer; absent if all accounts of a principal count as one customer" type="bool" presence="optional" sinceVersion="2"/>
     <field name="organiserAccountId" id="18" description="the account to which settle-show pays the earnings of the show; absent for the payee" type="u32Optional" presence="optional" sinceVersion="2"/>
     <field name="commissionPpm" id="19" description="commission that the payee keeps of the earnings (millionths)" type="u32Optional" presence="optional" sinceVersion="2"/>
-    <group name="prices" id="20" description="a price for each category of the chart" dimensionType="groupSizeMax256" blockLength="26">
+    <group name="prices" id="20" description="a price for each category of the chart" dimensionType="groupSizeMax256" blockLength="27">
       <field name="category" id="1" description="price category, from 1" type="u8"/>
       <field name="price" id="2" description="price of one seat or place (minor units)" type="u53"/>
       <field name="priceType" id="3" description="price type: 1 for full price, others for concessions; absent to number them in the order of the list" type="u8Optional" presence="optional" sinceVersion="2"/>
       <field name="priceName" id="4" description="name of the price type" type="text16Optional" presence="optional" sinceVersion="2"/>
+      <field name="isStaffOnly" id="5" description="true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may" type="bool" presence="optional" sinceVersion="8"/>
     </group>
     <data name="name" id="21" description="name of the show" type="utf8Max100"/>
   </sbe:message>
@@ -648,11 +652,12 @@
     <field name="fromUs" id="2" description="cluster time from which the prices apply; absent for immediately (microseconds since 1970)" type="u53Optional" presence="optional"/>
     <field name="feeAmount" id="3" description="booking fee added to each price that is not 0 (minor units)" type="u53Optional" presence="optional"/>
     <field name="feePpm" id="4" description="booking fee added to each price (millionths)" type="u32Optional" presence="optional"/>
-    <group name="prices" id="5" description="a price for each category of the chart" dimensionType="groupSizeMax256" blockLength="26">
+    <group name="prices" id="5" description="a price for each category of the chart" dimensionType="groupSizeMax256" blockLength="27">
       <field name="category" id="1" description="price category, from 1" type="u8"/>
       <field name="price" id="2" description="price of one seat or place (minor units)" type="u53"/>
       <field name="priceType" id="3" description="price type: 1 for full price, others for concessions; absent to number them in the order of the list" type="u8Optional" presence="optional" sinceVersion="2"/>
       <field name="priceName" id="4" description="name of the price type" type="text16Optional" presence="optional" sinceVersion="2"/>
+      <field name="isStaffOnly" id="5" description="true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may" type="bool" presence="optional" sinceVersion="8"/>
     </group>
   </sbe:message>
   <sbe:message name="CorrectTax" id="712" description="Corrects the tax rate of a show. Prices stay. Each sold ticket gets a receipt that cancels the old tax, and one with the new." sinceVersion="4" blockLength="8">
@@ -1085,6 +1090,14 @@
     <field name="cause" id="2" description="kind of the difference" type="BankCause"/>
     <field name="amount" id="3" description="the gap as BankReconciliation lists it: bank less ledger (minor units)" type="i53"/>
   </sbe:message>
+  <sbe:message name="WaiveFee" id="1970" description="Takes the booking fee off a hold, also for seats that it gains later." sinceVersion="8" blockLength="9">
+    <field name="holdId" id="1" description="the hold" type="id"/>
+    <field name="isWaived" id="2" description="false to charge the fee again" type="bool"/>
+  </sbe:message>
+  <sbe:message name="ApplyVoucher" id="1971" description="Gives one hold the discount of a voucher. That counts as a use of the voucher, unless the hold ends unsold." sinceVersion="8" blockLength="32">
+    <field name="holdId" id="1" description="the hold" type="id"/>
+    <field name="code" id="2" description="code of the voucher; absent to remove it" type="text24Optional" presence="optional"/>
+  </sbe:message>
   <sbe:message name="Chart" id="22" description="Returns the sections of a chart." blockLength="4">
     <field name="chartId" id="1" description="the chart" type="u32"/>
   </sbe:message>
@@ -1284,6 +1297,10 @@
   <sbe:message name="BankReconciliation" id="1914" description="Compares the transfers in the books with the bank's balance, and lists each difference." sinceVersion="6" blockLength="4">
     <field name="skipCount" id="1" description="differences to skip" type="u32"/>
   </sbe:message>
+  <sbe:message name="SeatHolder" id="1972" description="Returns the hold or ticket that has a seat, and its order." sinceVersion="8" blockLength="8">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="seat" id="2" description="index of the seat in the chart, from 0" type="u32"/>
+  </sbe:message>
   <sbe:message name="ChartChanged" id="40" description="The size of the chart so far." blockLength="15">
     <field name="chartId" id="1" description="the chart" type="u32"/>
     <field name="seatCount" id="2" description="seats so far" type="u32"/>
@@ -1364,11 +1381,12 @@
     <field name="limitsByAccount" id="21" description="true if each account counts as a customer with its own limits, such as for shops that have an account for each customer; absent if all accounts of a principal count as one customer" type="bool" presence="optional" sinceVersion="2"/>
     <field name="organiserAccountId" id="22" description="the account to which settle-show pays the earnings of the show; absent for the payee" type="u32Optional" presence="optional" sinceVersion="2"/>
     <field name="commissionPpm" id="23" description="commission that the payee keeps of the earnings (millionths)" type="u32Optional" presence="optional" sinceVersion="2"/>
-    <group name="prices" id="24" description="prices, by category" dimensionType="groupSizeMax256" blockLength="26">
+    <group name="prices" id="24" description="prices, by category" dimensionType="groupSizeMax256" blockLength="27">
       <field name="category" id="1" description="price category, from 1" type="u8"/>
       <field name="price" id="2" description="price of one seat or place (minor units)" type="u53"/>
       <field name="priceType" id="3" description="price type: 1 for full price, others for concessions; absent to number them in the order of the list" type="u8Optional" presence="optional" sinceVersion="2"/>
       <field name="priceName" id="4" description="name of the price type" type="text16Optional" presence="optional" sinceVersion="2"/>
+      <field name="isStaffOnly" id="5" description="true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may" type="bool" presence="optional" sinceVersion="8"/>
     </group>
     <data name="name" id="25" description="name of the show" type="utf8Max100"/>
   </sbe:message>
@@ -1411,7 +1429,7 @@
       <field name="state" id="3" description="state of all seats in the run" type="SeatState"/>
     </group>
   </sbe:message>
-  <sbe:message name="HoldDetails" id="65" description="A pending or ended hold." blockLength="70">
+  <sbe:message name="HoldDetails" id="65" description="A pending or ended hold." blockLength="95">
     <field name="holdId" id="1" description="the hold" type="id"/>
     <field name="showId" id="2" description="the show" type="u32"/>
     <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1425,13 +1443,15 @@
     <field name="paymentId" id="11" description="the pending payment for the hold, if there is one" type="idOptional" presence="optional" sinceVersion="2"/>
     <field name="orderId" id="12" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
     <field name="feeAmount" id="13" description="booking fees in the amount of a pending hold (minor units)" type="u53Optional" presence="optional" sinceVersion="4"/>
-    <group name="seats" id="14" description="the seats in ascending order; none after the hold has ended" dimensionType="groupSizeMax200" blockLength="28">
+    <field name="isFeeWaived" id="14" description="true if a clerk has waived the booking fee; otherwise absent" type="bool" presence="optional" sinceVersion="8"/>
+    <field name="code" id="15" description="code of the voucher that a clerk has applied" type="text24Optional" presence="optional" sinceVersion="8"/>
+    <group name="seats" id="16" description="the seats in ascending order; none after the hold has ended" dimensionType="groupSizeMax200" blockLength="28">
       <field name="seat" id="1" description="index of the seat in the chart, from 0" type="u32"/>
       <field name="price" id="2" description="price of one seat or place (minor units)" type="u53"/>
       <field name="rowName" id="3" description="name of the seat's row" type="text8Optional" presence="optional" sinceVersion="2"/>
       <field name="label" id="4" description="name of the seat in its row" type="text8Optional" presence="optional" sinceVersion="2"/>
     </group>
-    <group name="guests" id="15" description="a price type for each seat or place, in their order; the remaining ones are full price" dimensionType="groupSizeMax200" blockLength="1" sinceVersion="2">
+    <group name="guests" id="17" description="a price type for each seat or place, in their order; the remaining ones are full price" dimensionType="groupSizeMax200" blockLength="1" sinceVersion="2">
       <field name="priceType" id="1" description="chosen price type" type="u8"/>
     </group>
   </sbe:message>
@@ -1592,11 +1612,12 @@
   <sbe:message name="NextPriceDetails" id="267" description="Prices from a later time on." sinceVersion="3" blockLength="12">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="fromUs" id="2" description="time from which the prices apply; absent if no change follows (microseconds since 1970)" type="u53Optional" presence="optional"/>
-    <group name="prices" id="3" description="a price for each category of the chart" dimensionType="groupSizeMax256" blockLength="26">
+    <group name="prices" id="3" description="a price for each category of the chart" dimensionType="groupSizeMax256" blockLength="27">
       <field name="category" id="1" description="price category, from 1" type="u8"/>
       <field name="price" id="2" description="price of one seat or place (minor units)" type="u53"/>
       <field name="priceType" id="3" description="price type: 1 for full price, others for concessions; absent to number them in the order of the list" type="u8Optional" presence="optional" sinceVersion="2"/>
       <field name="priceName" id="4" description="name of the price type" type="text16Optional" presence="optional" sinceVersion="2"/>
+      <field name="isStaffOnly" id="5" description="true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may" type="bool" presence="optional" sinceVersion="8"/>
     </group>
   </sbe:message>
   <sbe:message name="TicketScanned" id="143" description="The ticket is valid. Contains its seat." sinceVersion="2" blockLength="59">
@@ -2330,6 +2351,11 @@
       <data name="name" id="9" description="name and address of the school or group" type="utf8Max643"/>
       <data name="purpose" id="10" description="text of the transfer" type="utf8Max588"/>
     </group>
+  </sbe:message>
+  <sbe:message name="SeatHolderDetails" id="1973" description="Who has a seat. All ids are absent for a seat that is neither held nor sold." sinceVersion="8" blockLength="24">
+    <field name="holdId" id="1" description="the pending hold" type="idOptional" presence="optional"/>
+    <field name="ticketId" id="2" description="the valid ticket" type="idOptional" presence="optional"/>
+    <field name="orderId" id="3" description="its order; absent for a hold that is not yet reserved or being paid" type="idOptional" presence="optional"/>
   </sbe:message>
   <sbe:message name="SaleChanged" id="80" description="A show was announced, or its sale has entered another phase." blockLength="13">
     <field name="showId" id="1" description="the show" type="u32"/>

@@ -9,7 +9,7 @@ export const NOT_PERSONAL: Readonly<Record<string, string>> = {
     BuildChart.plan SetTimeZone.timeZone CreateShow.name CreateShow.prices.priceName ChangeShow.name ChangePrices.prices.priceName
     RepeatShow.name StoreSeries.name NamePriceBands.bands.name WriteToGuests.subject WriteToGuests.text SetSiteText.language
     SetSiteText.production SetSiteText.text UploadSitePicture.production ResetSiteItem.language ResetSiteItem.production
-    StoreBankLayout.layoutId StoreBankLayout.mapping DefineLevel.name DefineLevel.instructions CreateVoucher.code
+    StoreBankLayout.layoutId StoreBankLayout.mapping DefineLevel.name DefineLevel.instructions CreateVoucher.code ApplyVoucher.code
     LimitVoucher.code WithdrawVoucher.code`,
   "the venue's own bank account and address": `
     SetBankAccount.iban SetBankAccount.holder SetBankAccount.street SetBankAccount.postcode SetBankAccount.town SetBankAccount.country

@@ -53,7 +53,7 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
   [everyone, "GET /v1/session /v1/session/provider /v1/session/provider/callback"],
   [everyone, "POST /v1/session/code /v1/session/passkey-challenge"],
   [everyone, "DELETE /v1/session"],
-  [needs(OFFICE, "read"), "GET /staff/money/sepa-files/:id /staff/orders/:id/clerks"],
+  [needs(OFFICE, "read"), "GET /staff/money/closing /staff/money/sepa-files/:id /staff/orders/:id/clerks"],
   [needs(OFFICE, "moveMoney"), "POST /staff/money/refund-accounts/:id /staff/money/discarded-files/:id"],
   [needs(OFFICE, "trade"), "POST /staff/money/sepa-files /staff/money/sepa-files/:id"],
   // These take a proof that no credential replaces. WebSockets without an upgrade are in the tests of their APIs.

@@ -294,9 +294,16 @@ export function saleOf({ show, asset }: Performance): Sale {
   return { showId, phase, onSaleAt, freeCount, asset, lowestPrice: lowest, isFree: highest === 0 };
 }
 
-/** Lists the prices of a category: one for each price type. */
-export const kindsIn = ({ show }: Performance, wanted: number): ticketing.ShowDetails["prices"] =>
-  show.prices.filter(({ category }) => category === wanted);
+/** Lists the prices of a category that a guest may choose. @param chosen price type that the guest has, maybe from a clerk */
+export const kindsIn = (
+  { show }: Performance,
+  wanted: number,
+  chosen?: number,
+): ticketing.ShowDetails["prices"] =>
+  show.prices.filter(
+    ({ category, priceType = 1, isStaffOnly }) =>
+      category === wanted && (isStaffOnly !== true || priceType === chosen),
+  );
 
 /** Price of a place in minor units, including the booking fee. */
 export const priceOf = ({ show }: Performance, category: number, priceType?: number): number =>

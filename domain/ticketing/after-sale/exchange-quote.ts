@@ -5,6 +5,7 @@ import { parsePlaces, priceExchange, type WantedPlaces } from "./exchanged-price
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
 import type { Office } from "../office/office.ts";
+import { checkExchangedPrices } from "../prices/staff-prices.ts";
 import { noSection } from "../holds/places.ts";
 
 /** Answers what an exchange would cost now, so that a customer knows the difference before it is paid. */
@@ -47,9 +48,11 @@ function quotedPrices(
   context: Context,
 ): number[] | Rejection {
   const { hooks, permissions } = office;
-  if (!hooks.setsPrices) return [];
   const buyer = permissions.authorize(selected.accountId, wanted.show, context);
   if (buyer instanceof Rejection) return buyer;
+  const tickets = selected.ticketIds.map((ticketId) => office.tickets.known(ticketId));
+  const rejection = checkExchangedPrices(tickets, wanted, buyer, context);
+  if (rejection || !hooks.setsPrices) return rejection ?? [];
   const draft = exchangeDraft(office, selected, wanted, buyer, context);
   if (draft instanceof Rejection) return draft;
   const prices = hooks.prices(draft, context);

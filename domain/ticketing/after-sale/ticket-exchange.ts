@@ -1,5 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { reject, Rejection } from "../../contract/rejection.ts";
+import { checkExchangedPrices } from "../prices/staff-prices.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
@@ -78,8 +79,11 @@ export class TicketExchange {
     if (buyer instanceof Rejection) return reject(buyer, context);
 
     this.release(selected);
+    const moving = ticketIds.map((ticketId) => tickets.known(ticketId));
     const priced =
-      this.check(selected, wanted, buyer, context) ?? this.review(selected, wanted, buyer, context);
+      this.check(selected, wanted, buyer, context) ??
+      checkExchangedPrices(moving, wanted, buyer, context) ??
+      this.review(selected, wanted, buyer, context);
     if (priced instanceof Rejection) {
       this.occupy(selected);
       return this.abort(priced, context);

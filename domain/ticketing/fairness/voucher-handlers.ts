@@ -1,10 +1,9 @@
-import { utf8Length } from "../../contract/values/text.ts";
 import type { Context } from "../../contract/context.ts";
 import { reject } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { LAPSED_VOUCHERS } from "../ticketing-versions.ts";
-import type { Voucher } from "./vouchers.ts";
+import { plainCode, type Voucher } from "./vouchers.ts";
 import type { Office } from "../office/office.ts";
 
 const million = 1_000_000;
@@ -12,18 +11,23 @@ const listMax = 500;
 
 /** Manages vouchers, which customers enter as codes. */
 export class VoucherHandlers {
-  constructor(private readonly office: Pick<Office, "shows" | "permissions">) {}
+  constructor(private readonly office: Pick<Office, "shows" | "holds" | "permissions">) {}
 
   onCreateVoucher(command: Decoder<"CreateVoucher">, context: Context): void {
     const { showId, code: typed, discountPpm = 0, allocation = 0, ...terms } = command.toObject();
     const show = this.office.permissions.findOwn(showId, context);
     if (show === undefined) return;
-    const code = plain(typed);
+    const code = plainCode(typed);
     if (code === "") return context.reject(RejectionCode.UnknownVoucher);
     const isTaken = show.vouchers.byCode.get(code)?.isWithdrawn === false;
     if (isTaken) return context.reject(RejectionCode.VoucherExists);
     if (discountPpm > million) return context.reject(RejectionCode.PriceOutOfRange, discountPpm);
+    const isReplaced = show.vouchers.byCode.has(code);
     show.vouchers.add({ ...terms, code, discountPpm, allocation, usedCount: 0, isWithdrawn: false });
+    // Holds with a withdrawn voucher of this code have no use of the new one to give back.
+    for (const hold of isReplaced ? this.office.holds.listPending("showId", showId) : []) {
+      if (hold.note.voucherCode === code) hold.changeNote({ voucherCode: "" });
+    }
     new encoders.VoucherStored().reply(context).set({ showId, code });
   }
 
@@ -44,7 +48,7 @@ export class VoucherHandlers {
     const { showId, afterCode = "" } = query.toObject();
     const show = this.office.permissions.findOwn(showId, context);
     if (show === undefined) return;
-    const after = plain(afterCode);
+    const after = plainCode(afterCode);
     const codes = [...show.vouchers.byCode.keys()].filter((code) => code > after).sort();
     new encoders.VoucherList().reply(context).set({
       showId,
@@ -60,7 +64,7 @@ export class VoucherHandlers {
   private change(showId: number, typed: string, changes: Partial<Voucher>, context: Context): void {
     const show = this.office.permissions.findOwn(showId, context);
     if (show === undefined) return;
-    const voucher = show.vouchers.byCode.get(plain(typed));
+    const voucher = show.vouchers.byCode.get(plainCode(typed));
     if (voucher === undefined || voucher.isWithdrawn) return context.reject(RejectionCode.UnknownVoucher);
     show.vouchers.byCode.set(voucher.code, { ...voucher, ...changes });
     new encoders.VoucherStored().reply(context).set({ showId, code: voucher.code });
@@ -72,7 +76,7 @@ export class VoucherHandlers {
     const rejection = permissions.checkOwner(accountId, context);
     if (rejection) return reject(rejection, context);
     const show = shows.get(showId);
-    const voucher = show?.vouchers.byCode.get(plain(typed));
+    const voucher = show?.vouchers.byCode.get(plainCode(typed));
     const isThere = voucher !== undefined && !voucher.isWithdrawn;
     if (show === undefined || !isThere) return context.reject(RejectionCode.UnknownVoucher);
     const { vouchers } = show;
@@ -113,13 +117,4 @@ function lapsedUses({ vouchers, customerSeats }: Show, code: string, now: number
     if (isIdle && vouchers.codeOf.get(customerId) === code) lapsed.push(customerId);
   }
   return lapsed.sort((a, b) => a - b);
-}
-
-/** Ignores case and surrounding blanks. Letters whose capitals take more bytes stay small, so that the code fits its field. */
-function plain(code: string): string {
-  const capitals = Array.from(code.trim(), (letter) => {
-    const capital = letter.toUpperCase();
-    return utf8Length(capital) > utf8Length(letter) ? letter : capital;
-  });
-  return capitals.join("");
 }

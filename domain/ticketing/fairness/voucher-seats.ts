@@ -35,6 +35,17 @@ export function discountOf(
   return discountPpm * discountedCount > 0 ? { discountPpm, discountedCount, discountedSeats } : noDiscount;
 }
 
+/** Calculates the discount of a voucher that a clerk has applied to one hold. */
+export function discountWith(voucher: Voucher | undefined, show: Show, places: HeldPlaces): Discount {
+  if (voucher === undefined) return noDiscount;
+  const { discountPpm, seatsMax, allocation } = voucher;
+  const seats = places.area === noSection ? Array.from(places.seats).slice(0, places.count) : [];
+  const ofAllocation = seats.filter((seat) => allocation !== 0 && show.allocations.get(seat) === allocation);
+  const discountedSeats = ofAllocation.slice(0, seatsMax);
+  const discountedCount = allocation === 0 ? Math.min(places.count, seatsMax) : discountedSeats.length;
+  return discountPpm * discountedCount > 0 ? { discountPpm, discountedCount, discountedSeats } : noDiscount;
+}
+
 /**
  * Calculates the discount of a hold that gets other places, or undefined if its terms stay: a subscription keeps its
  * discount.
@@ -46,7 +57,8 @@ export function changedDiscount(
   version: number,
 ): Discount | undefined {
   const { show } = hold;
-  const { subscriptionId, discountPpm } = hold.note;
+  const { subscriptionId, discountPpm, voucherCode } = hold.note;
+  if (voucherCode !== "") return discountWith(show.vouchers.withCode(voucherCode), show, places);
   if (show.vouchers.codeOf.size === 0 || subscriptionId !== 0) return undefined;
   const discount = discountOf(office, show, hold.accountId, places, version);
   return discount.discountPpm > 0 || discountPpm > 0 ? discount : undefined;

@@ -1,4 +1,5 @@
 import { flag, number, since, type StateOf, text } from "../../contract/services/state/stored-entity.ts";
+import { utf8Length } from "../../contract/values/text.ts";
 import { WITHDRAWN_VOUCHERS } from "../ticketing-versions.ts";
 
 export const voucherFields = {
@@ -51,8 +52,19 @@ export class Vouchers {
 
   of(customerId: number): Voucher | undefined {
     const code = this.codeOf.get(customerId);
-    const voucher = code === undefined ? undefined : this.byCode.get(code);
+    return code === undefined ? undefined : this.withCode(code);
+  }
+
+  /** Finds a voucher that is not withdrawn. */
+  withCode(code: string): Voucher | undefined {
+    const voucher = this.byCode.get(code);
     return voucher?.isWithdrawn === true ? undefined : voucher;
+  }
+
+  /** Counts the use of a hold at the counter, or its end. @param code empty for none */
+  countUse(code: string, change: 1 | -1): void {
+    const voucher = code === "" ? undefined : this.byCode.get(code);
+    if (voucher !== undefined) this.byCode.set(code, { ...voucher, usedCount: voucher.usedCount + change });
   }
 
   /** Stores a voucher for new customers. Those of a withdrawn one with the same code cannot use it. */
@@ -67,4 +79,13 @@ export class Vouchers {
     }
     this.byCode.set(code, voucher);
   }
+}
+
+/** Ignores case and surrounding blanks. Letters whose capitals take more bytes stay small, so that the code fits its field. */
+export function plainCode(code: string): string {
+  const capitals = Array.from(code.trim(), (letter) => {
+    const capital = letter.toUpperCase();
+    return utf8Length(capital) > utf8Length(letter) ? letter : capital;
+  });
+  return capitals.join("");
 }

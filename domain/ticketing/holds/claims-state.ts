@@ -6,6 +6,7 @@ import { HoldStatus } from "../ticketing-messages.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { WIDER_STATE } from "../ticketing-versions.ts";
 import { holdFields, type HoldsCopy, storedNote } from "./hold-table.ts";
+import { isBlank } from "./hold.ts";
 import { noSection } from "./places.ts";
 
 /** Holds, with their seats while they are pending. */
@@ -37,10 +38,7 @@ export const holdsPart: StatePart<TicketingState> = {
       rows.read(reader, holds, slot);
       if (version >= WIDER_STATE) {
         const note = storedNote.read(reader, version);
-        const isEmpty = Object.values(note).every(
-          (value) => (typeof value === "number" ? value : value.length) === 0,
-        );
-        if (!isEmpty) holds.notes.set(holdId, note);
+        if (!Object.values(note).every(isBlank)) holds.notes.set(holdId, note);
         holds.placedAt[slot] = reader.number("placedAt");
       }
       if (holds.status[slot] !== HoldStatus.Pending) continue;

@@ -1,6 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { priceTypesAt, reassignPriceTypes } from "../prices/price-types.ts";
+import { checkHeldPrices } from "../prices/staff-prices.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
 import { isWithin, mergeAscending } from "./seat-lists.ts";
@@ -15,6 +16,7 @@ import type { Office } from "../office/office.ts";
 import { areaPlaces, noChangedPlaces, noSection, type Places, seatPlaces } from "./places.ts";
 import type { HoldResult } from "./hold-lifecycle.ts";
 import type { Hold } from "./hold.ts";
+import type { HoldNote } from "./hold-table.ts";
 import type { PendingHold } from "./hold-checks.ts";
 
 /** Changes the seats, places and guests of pending holds. A method that returns a `Rejection` has changed nothing. */
@@ -42,7 +44,7 @@ export class HoldChanges {
       checks.seats(show, buyer, seats, hold, context) ??
       checks.neighbours(show, buyer, seats, wheelchairsAmong(show, old.seats), context) ??
       checks.hoarding(show, buyer, seats, context) ??
-      this.reviewPlaces(hold, old, seatPlaces(seats), context);
+      this.reviewPlaces(pending, old, seatPlaces(seats), context);
     if (extras instanceof Rejection) {
       show.holdSeats(old.seats, old.count, holdId);
       holdLifecycle.countSeats(hold, old.count);
@@ -88,7 +90,7 @@ export class HoldChanges {
     if (more > show.sectionFree[area]) return new Rejection(RejectionCode.SoldOut, show.sectionFree[area]);
     holdLifecycle.countSeats(hold, -hold.seatCount);
     const places = areaPlaces(area, count);
-    const extras = this.reviewPlaces(hold, hold.places, places, context);
+    const extras = this.reviewPlaces(pending, hold.places, places, context);
     if (extras instanceof Rejection) {
       holdLifecycle.countSeats(hold, hold.seatCount);
       return extras;
@@ -118,7 +120,11 @@ export class HoldChanges {
       if (!isPriced) return new Rejection(RejectionCode.UnknownPriceType, priceType);
       if (seat !== noSeat) seat = show.seatAfter(seat);
     }
-    return this.changeTerms(hold, { priceTypes }, context);
+    const { places } = hold;
+    return (
+      checkHeldPrices(pending, places, places, priceTypes, context) ??
+      this.changeTerms(hold, { priceTypes }, context)
+    );
   }
 
   /** Replaces the answers of a hold. */
@@ -155,25 +161,34 @@ export class HoldChanges {
   }
 
   /** Sets the price of a hold that keeps its places. */
-  private changeTerms(
+  changeTerms(
     hold: Hold,
-    terms: Pick<HoldChange, "priceTypes" | "customFields">,
+    terms: Partial<HoldNote> & Pick<HoldChange, "customFields">,
     context: Context,
   ): HoldResult | Rejection {
     const { review } = this.office;
     const extras = review.isNeededFor(hold) ? review.ofChange(hold, terms, context) : noExtras;
     if (extras instanceof Rejection) return extras;
-    if (terms.priceTypes !== undefined) hold.changeNote({ priceTypes: terms.priceTypes });
+    const { customFields: _answers, ...note } = terms;
+    if (Object.keys(note).length > 0) hold.changeNote(note);
     review.apply(hold, extras, context);
     return { hold, show: hold.show, changed: noChangedPlaces };
   }
 
-  /** Shows extensions a hold with other places, while it does not count for the customer. */
-  private reviewPlaces(hold: Hold, old: Places, places: Places, context: Context): HoldExtras | Rejection {
+  /** Checks the prices of a hold at other places, and shows it to extensions while it does not count for the customer. */
+  private reviewPlaces(
+    pending: PendingHold,
+    old: Places,
+    places: Places,
+    context: Context,
+  ): HoldExtras | Rejection {
     const { review } = this.office;
-    if (!review.isNeededFor(hold)) return noExtras;
+    const { hold } = pending;
+    if (hold.note.priceTypes.length === 0 && !review.isNeededFor(hold)) return noExtras;
     const priceTypes =
       places.area === noSection ? priceTypesAt(hold, old.seats, places.seats) : hold.note.priceTypes;
+    const rejection = checkHeldPrices(pending, old, places, priceTypes, context);
+    if (rejection || !review.isNeededFor(hold)) return rejection ?? noExtras;
     const discount = changedDiscount(this.office, hold, places, context.version);
     return review.ofChange(hold, { ...places, priceTypes, ...discount }, context);
   }

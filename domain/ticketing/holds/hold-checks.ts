@@ -4,9 +4,10 @@ import { keptSeat } from "../seating/kept-seats.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { seatLeftAlone } from "./single-seat-rule.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
-import { HoldStatus, RejectionCode, SalePhase, SeatState } from "../ticketing-messages.ts";
+import { HoldStatus, PaymentStatus, RejectionCode, SalePhase, SeatState } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import type { Buyer } from "../office/permissions.ts";
+import { isCardPayment, type Payment } from "../payments/payment-book.ts";
 import type { Hold } from "./hold.ts";
 
 /** A pending hold that the caller may act on. */
@@ -193,8 +194,20 @@ export class HoldChecks {
   changeable(holdId: number, context: Context): PendingHold | Rejection {
     const pending = this.pending(holdId, context);
     if (pending instanceof Rejection) return pending;
-    const paymentId = this.office.payments.underWayFor(holdId);
-    return paymentId === undefined ? pending : new Rejection(RejectionCode.PaymentUnderWay, paymentId);
+    const { payments } = this.office;
+    const payment = payments.open.get(payments.underWayFor(holdId) ?? 0);
+    return payment === undefined || this.overrules(pending, payment, context)
+      ? pending
+      : new Rejection(RejectionCode.PaymentUnderWay, payment.paymentId);
+  }
+
+  /**
+   * A reservation may wait days for a card payment that was merely requested, as every online one does without a payment
+   * service. Staff may change it meanwhile: money that comes for another price is refunded.
+   */
+  protected overrules({ hold, buyer }: PendingHold, payment: Payment, _context: Context): boolean {
+    const isMerelyRequested = isCardPayment(payment) && payment.status === PaymentStatus.Requested;
+    return buyer.isForVenue && hold.isReserved && isMerelyRequested && payment.exchangedIds.length === 0;
   }
 
   /** Finds a pending hold that the caller may buy: it has all required custom fields. */

@@ -95,7 +95,9 @@ export class HoldHandlers {
   onExchangeHold(command: Decoder<"ExchangeHold">, context: Context): void {
     const changed = this.exchangeHold(command, context);
     this.answerHold(changed, context);
-    if (!(changed instanceof Rejection)) this.office.waitingListHandlers.offerFreed(changed.show, context);
+    if (changed instanceof Rejection) return;
+    if (changed.hold.isReserved) this.office.placement.noteChange(changed.hold, context);
+    this.office.waitingListHandlers.offerFreed(changed.show, context);
   }
 
   protected exchangeHold(command: Decoder<"ExchangeHold">, context: Context): HoldResult | Rejection {
@@ -223,7 +225,8 @@ export class HoldHandlers {
     return buyer instanceof Rejection ? buyer : { reason: "hold", show, buyer, customFields };
   }
 
-  private answerHold(result: HoldResult | Rejection, context: Context): void {
+  /** Replies with a hold that was placed or changed, and publishes it. */
+  answerHold(result: HoldResult | Rejection, context: Context): void {
     if (result instanceof Rejection) return reject(result, context);
     const { hold, show } = result;
     const placed = this.holdPlaced.reply(context);

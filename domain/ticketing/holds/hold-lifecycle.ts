@@ -82,9 +82,10 @@ export class HoldLifecycle {
     return placed;
   }
 
-  /** True if the buyer may take seats from a pending hold into a new one. */
+  /** True if the buyer may take seats from a pending hold into a new one. All clerks hold with the venue's account. */
   protected isSource(hold: Hold, { accountId }: Buyer, _context: Context): boolean {
-    return hold.accountId === accountId && givesUpSeats(hold, this.office.payments);
+    const isAtCounter = hold.isByOffice && accountId === hold.show.terms.payeeAccountId;
+    return hold.accountId === accountId && !isAtCounter && givesUpSeats(hold, this.office.payments);
   }
 
   /** Checks that the buyer may hold the seats, which are in ascending order. */
@@ -262,7 +263,7 @@ export class HoldLifecycle {
   ): Hold | undefined {
     const { shows, holds, checks, review } = this.office;
     const { area, placeCount: count, priceList, priceTypes } = place;
-    const { discountPpm, discountedCount, discountedSeats, subscriptionId } = place;
+    const { discountPpm, discountedCount, discountedSeats, subscriptionId, isFeeWaived } = place;
     const show = shows.get(place.showId);
     const ended = holds.get(place.holdId);
     const isOver = ended !== undefined && this.isFinal(ended, context);
@@ -277,7 +278,14 @@ export class HoldLifecycle {
     if (!review.allowsAgain(show, accountId, place, extras, context)) return undefined;
     const { hold } = this.place(show, { accountId, isForVenue: false }, { area, seats, count }, context);
     hold.priceList = priceList;
-    hold.changeNote({ priceTypes, discountPpm, discountedCount, discountedSeats, subscriptionId });
+    hold.changeNote({
+      priceTypes,
+      discountPpm,
+      discountedCount,
+      discountedSeats,
+      subscriptionId,
+      isFeeWaived,
+    });
     hold.extras = extras;
     hold.amount = holdAmount(hold);
     return hold;
@@ -333,7 +341,7 @@ export class HoldLifecycle {
    */
   discount(hold: Hold, { version }: Context): void {
     const { show } = hold;
-    if (show.vouchers.codeOf.size === 0 || hold.note.subscriptionId !== 0) return;
+    if (show.vouchers.byCode.size === 0 || hold.note.subscriptionId !== 0) return;
     show.vouchers.onHeld(show.customerOf(hold.accountId), hold.isByOffice);
     const discount = changedDiscount(this.office, hold, hold.places, version);
     if (discount !== undefined) hold.changeNote(discount);
@@ -362,6 +370,7 @@ export class HoldLifecycle {
     for (const { hold: source } of sources) {
       if (source.seatCount > 0) continue;
       this.holdEnds.cancel(context, source.id);
+      source.show.vouchers.countUse(source.note.voucherCode, -1);
       source.end(HoldStatus.Voided);
     }
   }
@@ -411,6 +420,7 @@ export class HoldLifecycle {
     this.countSeats(hold, -count);
     if (hold.note.subscriptionId !== 0) this.leaveSubscription(hold, context);
     this.noteUnpaid(hold, seats, context);
+    show.vouchers.countUse(hold.note.voucherCode, -1);
     hold.end(status);
     return { hold, show, changed: places };
   }

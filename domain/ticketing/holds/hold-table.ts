@@ -9,16 +9,18 @@ import {
 } from "../../contract/services/state/stored-columns.ts";
 import {
   FieldList,
+  flag,
   number,
   numbers,
   since,
   type StateOf,
+  text,
   type Unchanged,
 } from "../../contract/services/state/stored-entity.ts";
 import { isWithinShare } from "../../contract/values/shares.ts";
 import { noSeat, type Show } from "../halls/show.ts";
 import { HoldStatus } from "../ticketing-messages.ts";
-import { ALLOCATION_DISCOUNTS, ORDERS, WIDER_STATE } from "../ticketing-versions.ts";
+import { ALLOCATION_DISCOUNTS, COUNTER_TERMS, ORDERS, WIDER_STATE } from "../ticketing-versions.ts";
 import { type HoldExtras, isEmpty, noExtras } from "../extensions/extension-records.ts";
 import { areaPlaces, noSection, type Places, seatPlaces } from "./places.ts";
 import { Hold } from "./hold.ts";
@@ -43,6 +45,9 @@ const noteFields = {
   subscriptionCount: number,
   /** Order of a hold that is reserved or being paid for; 0 for none. */
   orderId: since(ORDERS, number, 0),
+  isFeeWaived: since(COUNTER_TERMS, flag, false),
+  /** Voucher that a clerk has applied, and of which the hold has one use; empty for none. */
+  voucherCode: since(COUNTER_TERMS, text, ""),
 };
 export const storedNote = new FieldList(noteFields);
 export type HoldNote = Unchanged<StateOf<typeof noteFields>>;
@@ -56,6 +61,8 @@ export const emptyNote: HoldNote = {
   subscriptionId: 0,
   subscriptionCount: 0,
   orderId: 0,
+  isFeeWaived: false,
+  voucherCode: "",
 };
 
 /** Fields of a hold, in the order of snapshots. The note follows. */

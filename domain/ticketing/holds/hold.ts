@@ -199,9 +199,12 @@ export class Hold extends View {
       extension: nameOf(HoldExtension, this.extension),
       amount,
       priceList,
-      ...Object.fromEntries(
-        rare.filter(([, value]) => (typeof value === "number" ? value : value.length) > 0),
-      ),
+      ...Object.fromEntries(rare.filter(([, value]) => !isBlank(value))),
     };
   }
+}
+
+/** True for the value that a field of a note has in most holds. */
+export function isBlank(value: number | boolean | { readonly length: number }): boolean {
+  return typeof value === "object" ? value.length === 0 : !value;
 }

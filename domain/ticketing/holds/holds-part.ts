@@ -16,6 +16,7 @@ import type { ContractPart } from "../messages/contract-part.ts";
 import {
   accountId,
   amount,
+  code,
   deadline,
   freeCount,
   holdAnswers,
@@ -33,6 +34,7 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax, seatsPerSectionMax } from "../ticketing-limits.ts";
 import { buyers } from "../ticketing-roles.ts";
+import { COUNTER_TERMS } from "../ticketing-versions.ts";
 
 /** Holds part of the contract: reservations of seats and places, and their purchase. */
 export const holdsPart = {
@@ -248,6 +250,14 @@ export const holdsPart = {
         paymentId: since(2, optional(id("the pending payment for the hold, if there is one"))),
         orderId: ofOrder,
         feeAmount: since(4, optional(u53("booking fees in the amount of a pending hold", "minor units"))),
+        isFeeWaived: since(
+          COUNTER_TERMS,
+          optional(bool("true if a clerk has waived the booking fee; otherwise absent")),
+        ),
+        code: since(
+          COUNTER_TERMS,
+          optional({ ...code, doc: "code of the voucher that a clerk has applied" }),
+        ),
         seats: group(seatsPerHoldMax, "the seats in ascending order; none after the hold has ended", {
           seat,
           price,

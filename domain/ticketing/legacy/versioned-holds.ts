@@ -2,11 +2,13 @@
 import { type Decoder, type Encoder, HoldStatus, RejectionCode } from "../ticketing-messages.ts";
 import { type Buyer, Permissions } from "../office/permissions.ts";
 import {
+  CHANGED_RESERVATIONS,
   CLERKS_RUN_NO_SHOWS,
   COUNTED_CHANGES,
   DISCREET_REJECTIONS,
   EXTENDED_IN_A_PAUSE,
   FOUND_SEATS,
+  KEPT_COUNTER_HOLDS,
   KEPT_RESERVATIONS,
   LARGER_VENUES,
   MOVED_SHOWS,
@@ -32,7 +34,7 @@ import { HoldDeadlines } from "../holds/hold-deadlines.ts";
 import { HoldHandlers } from "../holds/hold-handlers.ts";
 import { OneRowFinder } from "./old-seating.ts";
 import { OutageWatch } from "../holds/outage-watch.ts";
-import type { PaymentBook } from "../payments/payment-book.ts";
+import type { Payment, PaymentBook } from "../payments/payment-book.ts";
 import type { Places } from "../holds/places.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { noSeat, type Show } from "../halls/show.ts";
@@ -111,6 +113,10 @@ export class VersionedHoldChecks extends HoldChecks {
       : super.changeable(holdId, context);
   }
 
+  protected override overrules(pending: PendingHold, payment: Payment, context: Context): boolean {
+    return context.version >= CHANGED_RESERVATIONS && super.overrules(pending, payment, context);
+  }
+
   override buyable(holdId: number, context: Context): PendingHold | Rejection {
     const isUnchecked = context.version < STRICT_LIMITS && !this.office.hooks.reviewsHolds;
     return isUnchecked ? this.pending(holdId, context) : super.buyable(holdId, context);
@@ -126,7 +132,7 @@ export class VersionedHoldLifecycle extends HoldLifecycle {
   private readonly oneRowFinder = new OneRowFinder();
 
   protected override isSource(hold: Hold, buyer: Buyer, context: Context): boolean {
-    if (context.version >= KEPT_RESERVATIONS) return super.isSource(hold, buyer, context);
+    if (context.version >= KEPT_COUNTER_HOLDS) return super.isSource(hold, buyer, context);
     return hold.accountId === buyer.accountId && givesUpSeatsIn(context.version, hold, this.office.payments);
   }
 

@@ -21,6 +21,7 @@ import {
   ORDER_LEDGER,
   ORDERS,
   SHARED_CHECKOUT,
+  STAFF_PRICES,
 } from "../ticketing-versions.ts";
 import { customFields } from "../../contract/services/extensions/custom-field-messages.ts";
 
@@ -126,6 +127,14 @@ export const listedPrice = {
     ),
   ),
   priceName: since(2, optional(kindText("name of the price type"))),
+  isStaffOnly: since(
+    STAFF_PRICES,
+    optional(
+      bool(
+        "true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may",
+      ),
+    ),
+  ),
 };
 
 export const wheelchairCount = since(

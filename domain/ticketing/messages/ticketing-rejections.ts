@@ -265,6 +265,9 @@ export const ticketingRejections = {
     doc: "This payment has left memory, or the bank has recalled it. Undo the entry of a recall first.",
   },
   BankGapChanged: { code: 265, doc: "This gap has changed, or was accepted. Reload the page." },
+  StaffOnlyPrice: { code: 270, doc: "Only the box office sells tickets at this price." },
+  FullPriceForStaff: { code: 271, doc: "The full price[ of category {value}] cannot be for staff only." },
+  OnlyForGuests: { code: 272, doc: "Staff can do this for guests, but not for their own tickets." },
   BadIban: { code: 195, doc: "The IBAN is incomplete or mistyped." },
   TimesOutOfOrder: { code: 146, doc: "The sale must end after it begins[, not at {value:time}]." },
 } as const satisfies Readonly<Record<string, RejectionDefinition>>;

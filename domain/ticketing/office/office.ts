@@ -11,6 +11,7 @@ import { DocumentIssuer } from "../documents/document-issuer.ts";
 import { DocumentMigration } from "../legacy/document-migration.ts";
 import type { ReceiptBook } from "../books/receipt-book.ts";
 import { ContactHandlers } from "../customers/contact-handlers.ts";
+import { CounterHandlers } from "../counter/counter-handlers.ts";
 import { DoorHandlers } from "../door/door-handlers.ts";
 import { QueueHandlers } from "../fairness/queue-handlers.ts";
 import { VoucherHandlers } from "../fairness/voucher-handlers.ts";
@@ -156,6 +157,7 @@ export class Office extends BoxOffice {
   readonly chartHandlers: ChartHandlers = new ChartHandlers(this);
   readonly showHandlers: ShowHandlers = new ShowHandlers(this);
   readonly holdHandlers: HoldHandlers = new VersionedHoldHandlers(this);
+  readonly counterHandlers: CounterHandlers = new CounterHandlers(this);
   readonly doorHandlers: DoorHandlers = new DoorHandlers(this);
   readonly voucherHandlers: VoucherHandlers = new VoucherHandlers(this);
   readonly seriesHandlers: SeriesHandlers = new SeriesHandlers(this);

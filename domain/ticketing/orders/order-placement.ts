@@ -1,6 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { encoders, OrderStep } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
+import { CHANGED_RESERVATIONS } from "../ticketing-versions.ts";
 import type { Buyer, Order } from "./order-book.ts";
 import { isEncrypted, storedBytesMax } from "../../contract/values/personal.ts";
 import { buyer } from "./orders-part.ts";
@@ -105,6 +106,13 @@ export class OrderPlacement {
     if (order.paymentId === 0) return false;
     new encoders.ReservationStands().schedule(context, context.now + checkoutUs, order.orderId);
     return true;
+  }
+
+  /** Notes that a reservation has other seats. */
+  noteChange({ accountId, deadline, note, seatCount, showId }: Hold, context: Context): void {
+    if (context.version < CHANGED_RESERVATIONS) return;
+    const details = { showId, deadline, ticketCount: seatCount };
+    this.office.timeline.note({ orderId: note.orderId, accountId }, OrderStep.Reserved, details, context);
   }
 
   assign(hold: Hold, orderId: number): void {

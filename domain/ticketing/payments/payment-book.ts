@@ -21,6 +21,7 @@ import {
   ALLOCATION_DISCOUNTS,
   BOOKS,
   CHECKED_REFUNDS,
+  COUNTER_TERMS,
   ORDER_LEDGER,
   ORDERS,
   REFUND_EFFECTS,
@@ -47,6 +48,7 @@ const placesFields = {
   taxAmount: since(BOOKS, number, 0),
   /** First hold of the subscription; 0 without one. */
   subscriptionId: since(ORDERS, number, 0),
+  isFeeWaived: since(COUNTER_TERMS, flag, false),
 };
 export type PaidPlaces = Unchanged<StateOf<typeof placesFields>>;
 
@@ -67,6 +69,7 @@ export const noPlaces: PaidPlaces = {
   taxPpm: 0,
   taxAmount: 0,
   subscriptionId: 0,
+  isFeeWaived: false,
 };
 
 const creditFields = {

@@ -94,6 +94,7 @@ export class PaymentRequests {
       discountedCount,
       discountedSeats,
       subscriptionId: hold.note.subscriptionId,
+      isFeeWaived: hold.note.isFeeWaived,
     };
   }
 }

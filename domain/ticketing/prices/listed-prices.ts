@@ -3,7 +3,7 @@ import type { Chart } from "../halls/chart.ts";
 import { categoriesMax, priceMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { type ListedPrice, normalPriceType, priceTypesMax, type ServiceFee } from "./tariff.ts";
-import { TYPED_PRICES } from "../ticketing-versions.ts";
+import { STAFF_PRICES, TYPED_PRICES } from "../ticketing-versions.ts";
 
 /** The price of a category, as operators list them. */
 export interface GivenPrice {
@@ -15,6 +15,7 @@ export interface GivenPrice {
    */
   readonly priceType?: number | undefined;
   readonly priceName?: string | undefined;
+  readonly isStaffOnly?: boolean | undefined;
 }
 
 /**
@@ -36,7 +37,7 @@ export function listPrices(
   version: number,
 ): ListedPrice[] | Rejection {
   const listed: ListedPrice[] = [];
-  for (const { category, price, priceType, priceName = "" } of given) {
+  for (const { category, price, priceType, priceName = "", isStaffOnly: isAsked } of given) {
     if (category < 1 || category > categoriesMax) {
       return new Rejection(RejectionCode.CategoryOutOfRange, category);
     }
@@ -50,7 +51,12 @@ export function listPrices(
     if (earlier.some((one) => one.priceType === type)) {
       return new Rejection(RejectionCode.PriceRepeated, category);
     }
-    listed.push({ category, priceType: type, price, priceName });
+    const isStaffOnly = isAsked === true && version >= STAFF_PRICES;
+    // Guests get the full price without choosing it.
+    if (isStaffOnly && type === normalPriceType) {
+      return new Rejection(RejectionCode.FullPriceForStaff, category);
+    }
+    listed.push({ category, priceType: type, price, priceName, isStaffOnly });
   }
   const needed = chart.categories();
   for (let category = 1; category <= categoriesMax; category++) {

@@ -19,13 +19,13 @@ export function seatPrice(hold: Hold, nth: number, seat: number): number {
   const category = categoryOf(show, seat, area);
   if (note === emptyNote && extras === noExtras) return prices.total(category);
   const price = extras.prices.at(nth) ?? officePrice(prices, category, note, nth, seat);
-  return price + feeOf(price, prices.fee);
+  return note.isFeeWaived ? price : price + feeOf(price, prices.fee);
 }
 
 /** Calculates the booking fee in the price of a seat. */
 export function seatFee(hold: Hold, nth: number, seat: number): number {
   const { prices } = hold;
-  if (prices.isWithoutFee) return 0;
+  if (prices.isWithoutFee || hold.note.isFeeWaived) return 0;
   const category = categoryOf(hold.show, seat, hold.area);
   const price = hold.extras.prices.at(nth) ?? officePrice(prices, category, hold.note, nth, seat);
   return feeOf(price, prices.fee);

@@ -6,6 +6,7 @@ interface ShownPrices {
     readonly category: number;
     readonly price: number;
     readonly priceType?: number | undefined;
+    readonly isStaffOnly?: boolean | undefined;
   }[];
   readonly feeAmount?: number | undefined;
   readonly feePpm?: number | undefined;
@@ -28,6 +29,7 @@ export function shownPrice(
 export function priceRange(show: ShownPrices): { readonly lowest: number; readonly highest: number } {
   const { prices, feeAmount: amount = 0, feePpm: ppm = 0 } = show;
   const totals = prices
+    .filter(({ isStaffOnly }) => isStaffOnly !== true)
     .filter(({ price, priceType = normalPriceType }) => price > 0 || priceType === normalPriceType)
     .map(({ price }) => price + feeOf(price, { amount, ppm }));
   const highest = Math.max(0, ...totals);

@@ -1,5 +1,7 @@
-import { number, type StateOf, text } from "../../contract/services/state/stored-entity.ts";
+import { flag, number, since, type StateOf, text } from "../../contract/services/state/stored-entity.ts";
 import { categoriesMax } from "../ticketing-limits.ts";
+import { STAFF_PRICES } from "../ticketing-versions.ts";
+import type { GivenPrice } from "./listed-prices.ts";
 import { shareOf } from "./share.ts";
 
 /** Price type of guests without another one, usually adults. */
@@ -27,8 +29,10 @@ export const priceFields = {
   price: number,
   /** Name of the price type for customers, such as child; empty if it has none. */
   priceName: text,
+  isStaffOnly: since(STAFF_PRICES, flag, false),
 };
-export type ListedPrice = Readonly<StateOf<typeof priceFields>>;
+type StoredPrice = Readonly<StateOf<typeof priceFields>>;
+export type ListedPrice = Omit<StoredPrice, "isStaffOnly"> & Partial<StoredPrice>;
 
 /**
  * Prices and fees that hold from a certain time on. A list never changes, because holds and tickets refer to
@@ -67,8 +71,20 @@ export class PriceList {
 
   /** Returns the name of a price type; empty if it has none. */
   nameOf(category: number, priceType: number): string {
-    const named = this.listed.find((price) => price.category === category && price.priceType === priceType);
-    return named?.priceName ?? "";
+    return this.find(category, priceType)?.priceName ?? "";
+  }
+
+  isStaffOnly(category: number, priceType: number): boolean {
+    return this.find(category, priceType)?.isStaffOnly === true;
+  }
+
+  /** The prices as replies have them, where `isStaffOnly` is true or absent. */
+  get shown(): GivenPrice[] {
+    return this.listed.map((price) => ({ ...price, isStaffOnly: price.isStaffOnly || undefined }));
+  }
+
+  private find(category: number, priceType: number): ListedPrice | undefined {
+    return this.listed.find((price) => price.category === category && price.priceType === priceType);
   }
 }
 

@@ -99,7 +99,8 @@ export const showParts: readonly StatePart<TicketingState>[] = [
     },
     ({ tariff }) =>
       tariff.lists.map(({ fromUs, fee, listed }, index) => {
-        return { index, fromUs, feeAmount: fee.amount, feePpm: fee.ppm, listed };
+        const prices = listed.map((price) => ({ isStaffOnly: false, ...price }));
+        return { index, fromUs, feeAmount: fee.amount, feePpm: fee.ppm, listed: prices };
       }),
     ({ tariff }, { fromUs, feeAmount: amount, feePpm: ppm, listed }) =>
       tariff.lists.push(new PriceList(fromUs, listed, { amount, ppm })),

@@ -307,3 +307,7 @@ export interface KnownBankEntryList extends JsonOf<Contract, "KnownBankEntryList
 export interface BankMatchDetails extends JsonOf<Contract, "BankMatchDetails"> {}
 export interface DocumentIssued extends JsonOf<Contract, "DocumentIssued"> {}
 export interface LetterheadRead extends JsonOf<Contract, "LetterheadRead"> {}
+export interface WaiveFee extends JsonOf<Contract, "WaiveFee"> {}
+export interface ApplyVoucher extends JsonOf<Contract, "ApplyVoucher"> {}
+export interface SeatHolder extends JsonOf<Contract, "SeatHolder"> {}
+export interface SeatHolderDetails extends JsonOf<Contract, "SeatHolderDetails"> {}

@@ -182,7 +182,7 @@ function heldPart(visit: Visit, { hold, performance, places }: HeldPerformance):
         const name = language.place(place);
         const mayDrop = hold.seatCount > 1 && (hold.seats.length > 0 || at === places.length - 1);
         const chosen = hold.guests[at]?.priceType ?? 1;
-        const kinds = kindsIn(performance, category);
+        const kinds = kindsIn(performance, category, chosen);
         return html`<li>
           <span>${name}</span>
           ${

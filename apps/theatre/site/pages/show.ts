@@ -5,7 +5,7 @@ import { type Content, type Html, html } from "@lockstep/host/features/pages/htm
 import { notice, type Page, paragraphs, type Visit } from "../layout.ts";
 import { type Offer, offersForm } from "../other-ways/offers.ts";
 import { type Waiting, waitingForm } from "../other-ways/waiting-list.ts";
-import { type Listing, type Performance, priceOf, type Section, whenOf } from "../programme.ts";
+import { kindsIn, type Listing, type Performance, priceOf, type Section, whenOf } from "../programme.ts";
 import { NO_CONTACT } from "./contact.ts";
 import { dateList, poster } from "./listings.ts";
 import { saleText } from "./programme.ts";
@@ -139,7 +139,7 @@ function priceTable(visit: Visit, performance: Performance): Html {
   const { prices } = performance.show;
   const categories = [...new Set(prices.map(({ category }) => category))];
   const line = (category: number): Html[] => {
-    const kinds = prices.filter((price) => price.category === category);
+    const kinds = kindsIn(performance, category);
     return kinds.map(({ priceType, priceName = "" }) => {
       const amount = priceOf(performance, category, priceType);
       const kind = kinds.length > 1 && (priceName === "" ? language.say("normalPrice") : priceName);

@@ -95,7 +95,10 @@ const wild: readonly Draw[] = [
     true,
   ],
   ({ random }) => {
-    const prices = [1, 2, 3, 4].map((category) => ({ category, price: random.below(900) }));
+    const prices = [1, 2, 3, 4].flatMap((category) => [
+      { category, price: random.below(900) },
+      { category, price: 0, isStaffOnly: random.chance(0.7) },
+    ]);
     return [
       messages.encoders.ChangePrices,
       { showId, prices, feeAmount: random.below(9), feePpm: 10_000 },
@@ -108,6 +111,13 @@ const wild: readonly Draw[] = [
     true,
   ],
   ({ holdId }) => [messages.encoders.ReserveHold, { holdId }],
+  ({ holdId, random }) => [
+    messages.encoders.ChoosePriceTypes,
+    { holdId, guests: [{ priceType: 2 }] },
+    random.chance(0.5),
+  ],
+  ({ holdId, random }) => [messages.encoders.WaiveFee, { holdId, isWaived: random.chance(0.8) }, true],
+  ({ holdId, random }) => [messages.encoders.ApplyVoucher, { holdId, code: `code ${random.below(4)}` }, true],
   ({ random }) => [
     messages.encoders.CreateVoucher,
     {

@@ -25,9 +25,9 @@ const OWN_NUMBERS: Readonly<Record<string, OwnNumbers>> = {
     counts: { messages: 106, fields: 782, "enum values": 52, rejections: 57 },
   },
   ticketing: {
-    versions: [1, 2, 3, 4, 5, 6, 7],
+    versions: [1, 2, 3, 4, 5, 6, 7, 8],
     unnotedVersion: 6,
-    counts: { messages: 295, fields: 1_438, "enum values": 114, rejections: 116 },
+    counts: { messages: 299, fields: 1_453, "enum values": 114, rejections: 119 },
   },
 };
 
