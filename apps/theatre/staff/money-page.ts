@@ -5,6 +5,7 @@ import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { confirmed, NO_DEFAULT_BUTTON } from "../site/confirmation.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import { BANK_PATH, STATEMENT_FORM } from "./bank/transfer-pages.ts";
+import { CLOSING_PATH } from "./closing-page.ts";
 import { staffTable } from "./staff-table.ts";
 import type { VenueClock } from "./venue-clock.ts";
 import { moneyText } from "./money-text.ts";
@@ -114,6 +115,7 @@ export function moneyPage(facts: MoneyFacts): Html {
       <h2>Cash and receipts</h2>
       <form action="/staff/money">
         <label>Day <input type="date" name="day" value="${day}" /></label> <button class="quiet">Show</button>
+        <a href="${CLOSING_PATH}?day=${day}">Close the day</a>
       </form>
       ${staffTable(
         "Cash by clerk",

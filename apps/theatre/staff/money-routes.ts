@@ -10,6 +10,7 @@ import { type Html, html } from "@lockstep/host/features/pages/html";
 import { hasLedger, type Office, officeFor, unlessRejected } from "../site/office.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "./staff-forms.ts";
 import { VenueClock } from "./venue-clock.ts";
+import { CLOSING_PATH, closingPage } from "./closing-page.ts";
 import { bookkeeperOf, BOX_OFFICE, mayRead } from "./money-access.ts";
 import { isOwedMoney, moneyFacts, staffName } from "./money-facts.ts";
 import { booksForm, moneyPage } from "./money-page.ts";
@@ -104,6 +105,13 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
         today(),
       ),
     );
+  });
+
+  app.get<MoneyRoute>(CLOSING_PATH, page, async (request, reply) => {
+    if (!hasHistory) throw new Problem("NOT_FOUND", "This node has no history, which holds the receipts.");
+    const { principal, query } = request;
+    const closing = { day: dayIn(query.day ?? today()), callerId: principal!.principalId, typed: query };
+    return sendPage(reply, "Close the day", await closingPage(bookkeeperOf(request), clock, closing));
   });
 
   refundRoutes(app, async () => (await issuer()).bankAccount);

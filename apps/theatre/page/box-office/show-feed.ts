@@ -12,7 +12,9 @@ import { nextShow } from "./next-show.ts";
 import { type PriceType, priceTypesIn } from "./purchase/price-types.ts";
 
 /** Largest hall that is drawn at once; larger ones are drawn section by section. */
-const SEATS_AT_ONCE_MAX = 3_000;
+const SEATS_AT_ONCE_MAX = 8_000;
+/** Each section is a subscription, of which a connection has a limited number. */
+const SECTIONS_AT_ONCE_MAX = 40;
 const INTERVAL_MS = 50;
 /** Interval at which the free places of a larger hall's sections are read. */
 const COUNTS_MS = 5_000;
@@ -89,7 +91,7 @@ export class ShowFeed {
     this.show = show;
     this.hall = hall;
     this.sections = hall.sections.map((section) => new SectionFeed(section));
-    this.isDrawnWhole = hall.seatCount <= SEATS_AT_ONCE_MAX;
+    this.isDrawnWhole = hall.seatCount <= SEATS_AT_ONCE_MAX && hall.sections.length <= SECTIONS_AT_ONCE_MAX;
   }
 
   /** Reads the free places of all sections. Those that are followed know them better. */
@@ -135,7 +137,12 @@ export class ShowFeed {
 
   seatAt(index: number): { readonly section: Section; readonly seat: Seat | undefined } | undefined {
     const found = this.sectionOf(index);
-    return found && { section: found.section, seat: found.seats.peek()[index - found.section.firstSeat] };
+    return found && { section: found.section, seat: found.seats.value[index - found.section.firstSeat] };
+  }
+
+  stateOf(index: number): ticketing.SeatState | undefined {
+    const found = this.sectionOf(index);
+    return found?.states.value[index - found.section.firstSeat];
   }
 
   /** Names a seat, such as `Stalls A 12`. */
@@ -226,20 +233,25 @@ export function followSelectedShow(): () => void {
     if (from === undefined || showId === 0) return undefined;
     // Closed first, so that a quick click does not apply to the previous show.
     if (showFeed.peek()?.show.showId !== showId) closeShow();
-    const state = { isGone: false };
-    void keepTrying(from, async () => {
-      const show = await from.query("ticketing.show", { showId });
-      const hall = await hallOf(from, show.chartId);
-      if (state.isGone) return;
+    return openShow(from, showId, (opened) => {
       closeShow();
-      const opened = new ShowFeed(show, hall);
-      opened.open(from);
       showFeed.value = opened;
     });
-    return () => {
-      state.isGone = true;
-    };
   });
+}
+
+/** Loads a show and follows its seats. The receiver closes the feed. @returns a function that gives up loading */
+export function openShow(from: LockstepClient, showId: number, onOpen: (feed: ShowFeed) => void): () => void {
+  let isWanted = true;
+  void keepTrying(from, async () => {
+    const show = await from.query("ticketing.show", { showId });
+    const hall = await hallOf(from, show.chartId);
+    if (!isWanted) return;
+    const opened = new ShowFeed(show, hall);
+    onOpen(opened);
+    opened.open(from);
+  });
+  return () => void (isWanted = false);
 }
 
 export function closeShow(): void {

@@ -8,7 +8,8 @@ import type { ticketing } from "../../client/index.ts";
 import { hallOf } from "../box-office/hall/hall.ts";
 import { selectedShowId } from "../box-office/show-feed.ts";
 import { money } from "../orders/order-texts.ts";
-import { act, ANYWHERE, chooseGuests, findPlaces, offer } from "../tickets/office.ts";
+import { ANYWHERE } from "../box-office/hall/seat-map.tsx";
+import { act, chooseGuests, findPlaces, offer, reloadOffer } from "../tickets/office.ts";
 import { giftCards, useCardShows } from "./gift-cards.ts";
 
 /** Starts the sale of a gift card, and looks up a balance. */
@@ -56,8 +57,9 @@ export function CounterCards(): JSX.Element {
 async function holdCard(show: ticketing.ShowDetails, category: number, priceType: number): Promise<string> {
   const hall = await hallOf(client.peek()!, show.chartId);
   const sectionNumber = hall.sections.find((section) => section.category === category)?.number ?? ANYWHERE;
-  await findPlaces({ show, hall }, { seatCount: 1, wheelchairCount: 0, sectionNumber, seatNames: "" });
+  await findPlaces({ show, hall }, { seatCount: 1, wheelchairCount: 0, sectionNumber });
   await chooseGuests(offer.peek()!, [{ priceType }]);
+  await reloadOffer(offer.peek()!);
   selectedShowId.value = show.showId;
   return "";
 }

@@ -28,6 +28,8 @@ export function MoneyScreen(): JSX.Element {
     if (screenOfAddress() !== screen) return; // A late answer must not pull the user back from another screen.
     const parts = page.querySelectorAll("#staff-page-style, .staff-page");
     if (parts.length === 0) throw new Error(`The node answered with status ${response.status}.`);
+    // Without the web UI, these pages have no script that could print.
+    page.querySelector("[data-prints]")?.removeAttribute("hidden");
     frame.current?.replaceChildren(...parts);
     frame.current?.focus({ preventScroll: true });
     frame.current?.parentElement?.scrollTo(0, 0);
@@ -53,6 +55,7 @@ export function MoneyScreen(): JSX.Element {
   }, [place.value, client.value]);
 
   const onClick = (event: MouseEvent): void => {
+    if ((event.target as Element).matches("[data-prints]")) return print();
     const path = (event.target as Element).closest("a")?.getAttribute("href");
     if (path?.startsWith(ROOT) !== true || event.ctrlKey || event.metaKey) return;
     event.preventDefault();

@@ -6,8 +6,8 @@ import { readTypedAmount, type ticketing } from "../../client/index.ts";
 import type { JSX } from "preact";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { act, isBusy } from "./open-order.ts";
-import { money, PAYMENT_METHODS, ticketsText } from "./order-texts.ts";
-import { deadlineText, showTitle } from "./show-titles.ts";
+import { money, PAYMENT_METHODS } from "./order-texts.ts";
+import { ReservedSeats } from "./reserved-seats.tsx";
 import { useSignal } from "@preact/signals";
 import { RedeemForm } from "../gift-cards/redeem-form.tsx";
 import { moneyLink } from "../money/money-link.ts";
@@ -85,10 +85,8 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
         </p>
       )}
       {depositAmount > 0 && <p>{money(depositAmount, assetId)} is already paid.</p>}
-      {holds.map(({ holdId, showId, seatCount, deadline }) => (
-        <p key={holdId}>
-          {ticketsText(seatCount)} for {showTitle(showId)}, reserved until {deadlineText(showId, deadline)}
-        </p>
+      {holds.map((hold) => (
+        <ReservedSeats key={hold.holdId} reserved={hold} isInvoiced={invoiceNumber !== undefined} />
       ))}
       <TextField
         label="Received"

@@ -5,6 +5,7 @@ import { followShows } from "../box-office/show-feed.ts";
 import { followOrder, opened } from "./open-order.ts";
 import { OrderList } from "./order-list.tsx";
 import { OrderPage } from "./order-page.tsx";
+import "../box-office/box-office.css";
 import "../tickets/tickets.css";
 import "./orders.css";
 

@@ -11,6 +11,7 @@ export interface PriceRow {
   readonly name: string;
   /** Amounts by category; a category without one has no price for these guests. */
   readonly amounts: Readonly<Record<number, string>>;
+  readonly isStaffOnly?: boolean;
 }
 
 export const NORMAL_ROW: PriceRow = { priceType: 1, name: "", amounts: {} };
@@ -23,9 +24,10 @@ export const ROWS_MAX = 8;
 /** Lists the prices of a show by price type. */
 export function rowsOf(prices: readonly ListedPrice[], asset: Asset): readonly PriceRow[] {
   const rows = new Map<number, PriceRow>();
-  for (const { category, price, priceType = 1, priceName = "" } of prices) {
-    const { name = priceName, amounts = {} } = rows.get(priceType) ?? {};
-    rows.set(priceType, { priceType, name, amounts: { ...amounts, [category]: writeAmount(asset, price) } });
+  for (const { category, price, priceType = 1, priceName = "", isStaffOnly } of prices) {
+    const row = rows.get(priceType) ?? { priceType, name: priceName, amounts: {} };
+    const amounts = { ...row.amounts, [category]: writeAmount(asset, price) };
+    rows.set(priceType, { ...row, amounts, ...(isStaffOnly === true && { isStaffOnly }) });
   }
   return [...rows.values()].toSorted((one, other) => one.priceType - other.priceType);
 }
@@ -41,7 +43,7 @@ export function readPrices(
   asset: Asset,
 ): readonly ListedPrice[] | string {
   const prices: ListedPrice[] = [];
-  for (const { priceType, name, amounts } of rows) {
+  for (const { priceType, name, amounts, isStaffOnly } of rows) {
     const priceName = name.trim().normalize("NFC");
     if (priceType > 1 && priceName === "") return "Each price type needs a name.";
     if (!isFixedUtf8Text(priceName, NAME_BYTES)) {
@@ -52,7 +54,7 @@ export function readPrices(
       if (typed === "" && priceType > 1) continue;
       try {
         const price = readTyped(typed, (decimal) => readTypedAmount(asset, decimal));
-        prices.push({ category, price, priceType, priceName });
+        prices.push({ category, price, priceType, priceName, ...(isStaffOnly === true && { isStaffOnly }) });
       } catch (error) {
         const place = categories.length > 1 ? ` for category ${category}` : "";
         return `The ${priceName === "" ? "full" : priceName} price${place} ${(error as Error).message}.`;

@@ -19,6 +19,7 @@ export function PriceTable({ rows, categories, currency }: PriceTableProps): JSX
     const priceType = 1 + Math.max(...rows.peek().map((row) => row.priceType));
     rows.value = [...rows.peek(), { priceType, name: "", amounts: {} }];
   };
+  const hasTypes = rows.value.length > 1;
   return (
     <>
       <table class="price-table">
@@ -31,10 +32,11 @@ export function PriceTable({ rows, categories, currency }: PriceTableProps): JSX
                 Category {category}
               </th>
             ))}
+            {hasTypes && <th scope="col">Staff only</th>}
           </tr>
         </thead>
         <tbody>
-          {rows.value.map(({ priceType, name, amounts }) => (
+          {rows.value.map(({ priceType, name, amounts, isStaffOnly = false }) => (
             <tr key={priceType}>
               <th scope="row">
                 {priceType === 1 ? (
@@ -60,6 +62,18 @@ export function PriceTable({ rows, categories, currency }: PriceTableProps): JSX
                   />
                 </td>
               ))}
+              {hasTypes && (
+                <td>
+                  {priceType !== 1 && (
+                    <input
+                      type="checkbox"
+                      aria-label={`${name || "Concession"} is for staff only`}
+                      checked={isStaffOnly}
+                      onChange={() => change(priceType, { isStaffOnly: !isStaffOnly })}
+                    />
+                  )}
+                </td>
+              )}
             </tr>
           ))}
         </tbody>

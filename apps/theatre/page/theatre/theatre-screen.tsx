@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { togglePicked } from "../box-office/hall/seat-status.ts";
+import { picked, togglePicked } from "../box-office/hall/seat-status.ts";
 import { SeatMap } from "../box-office/hall/seat-map.tsx";
 import { ShowChoice, useSelectedShow } from "../box-office/show-choice.tsx";
 import { shows } from "../box-office/show-feed.ts";
@@ -87,7 +87,9 @@ export function TheatreScreen(): JSX.Element {
         ) : part.value === "site" ? (
           <VenuePreview />
         ) : (
-          feed !== undefined && <SeatMap feed={feed} onPick={togglePicked} />
+          feed !== undefined && (
+            <SeatMap feed={feed} picking={{ picked: picked.value, onPick: togglePicked }} />
+          )
         )}
       </section>
     </main>

@@ -80,7 +80,10 @@ export function DoorScreen(): JSX.Element {
       </section>
       <ol class="panel scans" aria-live="polite" aria-label="Scans">
         {answers.value.map(({ isGood, text }, at) => (
-          <li key={answers.value.length - at} class={isGood ? "buy" : "complaint"}>
+          <li
+            key={answers.value.length - at}
+            class={isGood === undefined ? "" : isGood ? "buy" : "complaint"}
+          >
             {text}
           </li>
         ))}

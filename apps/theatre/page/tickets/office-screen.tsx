@@ -1,65 +1,114 @@
+import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { ShowChoice, useSelectedShow } from "../box-office/show-choice.tsx";
-import { selectedShowId } from "../box-office/show-feed.ts";
+import { typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { optionsOf, Segments } from "@lockstep/web/page/controls/segments.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { roles } from "@lockstep/web/page/session/reference-data.ts";
-import { isOnline } from "@lockstep/web/page/session/session.ts";
+import { SeatMap } from "../box-office/hall/seat-map.tsx";
+import { ShowChoice, useSelectedShow } from "../box-office/show-choice.tsx";
+import type { ShowFeed } from "../box-office/show-feed.ts";
 import { CounterCards } from "../gift-cards/counter-cards.tsx";
 import { useHasGiftCards } from "../gift-cards/gift-cards.ts";
 import { SoldCards } from "../gift-cards/sold-cards.tsx";
-import { answer, lastOrderId, loadTickets, restoreOffer, soldTickets, tickets } from "./office.ts";
-import { OfficeTickets, printable } from "./office-tickets.tsx";
-import { SaleForm } from "./sale-form.tsx";
+import { moneyLink } from "../money/money-link.ts";
+import { Today } from "../today/today.tsx";
+import { BestSeats, sectionNumber } from "./best-seats.tsx";
+import { act, answer, clicks, lastOrderId, offer, openSeat, restoreOffer, soldTickets } from "./office.ts";
+import { OfficeTickets } from "./office-tickets.tsx";
+import { focusPayment, PaymentForm } from "./payment-form.tsx";
 import { Takings } from "./takings.tsx";
 import { printTickets } from "./ticket-sheet.tsx";
 import "../box-office/box-office.css";
 import "./tickets.css";
-import { Today } from "../today/today.tsx";
 
-/** Screen of the ticket office: sales to guests without an account, and a show's tickets and takings. */
+const VIEWS = { map: "Seat map", list: "Tickets" };
+const view = signal<keyof typeof VIEWS>("map");
+const search = signal("");
+
+/** The counter: sales on the live seat map to guests without an account, and a show's tickets and takings. */
 export function OfficeScreen(): JSX.Element {
   const feed = useSelectedShow();
   useEffect(restoreOffer, []);
-  const showId = selectedShowId.value;
-  useEffect(() => void loadTickets(showId), [showId, isOnline.value]);
   const canSell = roles.value?.some((role) => role === "operator" || role === "clerk") ?? true;
   const hasGiftCards = useHasGiftCards();
-  const orderId = lastOrderId.value;
-  const result = useRef<HTMLParagraphElement>(null);
-  useEffect(() => {
-    // The payment form may be longer than the screen.
-    if (answer.value?.isRefusal === true) result.current?.scrollIntoView({ block: "nearest" });
-  }, [answer.value]);
+  const hold = offer.value;
   return (
-    <main class="tickets-screen">
+    <main class="tickets-screen counter">
       <Today />
       <section class="panel form-column scroll" aria-label="Counter">
         <h1>Office</h1>
         <ShowChoice />
-        {feed !== undefined && canSell && <SaleForm feed={feed} />}
-        <p
-          ref={result}
-          role="status"
-          class={`result ${answer.value?.isRefusal === true ? "complaint" : "buy"}`}
-        >
-          {answer.value?.text}
-        </p>
-        {orderId !== undefined && <SoldCards key={orderId} orderId={orderId} />}
-        {soldTickets.value.length > 0 && (
-          <button
-            type="button"
-            class="action quiet"
-            onClick={() => void printTickets(soldTickets.peek().map(printable))}
-          >
-            Print {soldTickets.value.length === 1 ? "the ticket" : `the ${soldTickets.value.length} tickets`}
-          </button>
-        )}
-        {orderId !== undefined && <a href={`#orders/${orderId}`}>Open order {orderId}</a>}
+        {feed !== undefined &&
+          canSell &&
+          (hold?.showId === feed.show.showId ? (
+            <PaymentForm key={hold.holdId} feed={feed} hold={hold} />
+          ) : (
+            <BestSeats feed={feed} onHeld={focusPayment} />
+          ))}
+        <Result />
         {canSell && hasGiftCards && <CounterCards />}
         {feed !== undefined && <Takings feed={feed} />}
-        {canSell && <a href="#money">Invoices, refunds and cash</a>}
+        {canSell && <a href={moneyLink("/closing")}>Close the day</a>}
       </section>
-      <OfficeTickets tickets={tickets.value} feed={feed} />
+      <section class="panel hall" aria-label="Seats and tickets of the show">
+        {feed !== undefined && <Hall feed={feed} canSell={canSell} />}
+      </section>
     </main>
+  );
+}
+
+function Hall({ feed, canSell }: { readonly feed: ShowFeed; readonly canSell: boolean }): JSX.Element {
+  const isList = view.value === "list" || search.value.trim() !== "";
+  const picking = {
+    picked: clicks.picked,
+    onPick: (seat: number) => void act(() => clicks.toggle(seat).then(() => "")),
+    onOpen: (seat: number) => void act(() => openSeat(feed, seat)),
+    onDone: focusPayment,
+  };
+  return (
+    <>
+      <div class="hall-head">
+        <Segments
+          label="View"
+          options={optionsOf(VIEWS)}
+          value={isList ? "list" : "map"}
+          onChange={(chosen) => ([view.value, search.value] = [chosen, ""])}
+        />
+        <TextField label="Find" placeholder="guest, seat or ticket" {...typedInto(search)} />
+      </div>
+      {isList ? (
+        <OfficeTickets key={feed.show.showId} feed={feed} search={search.value} />
+      ) : (
+        <SeatMap feed={feed} picking={canSell ? picking : undefined} section={sectionNumber} />
+      )}
+    </>
+  );
+}
+
+/** What the last action has done, and what the guest gets. */
+function Result(): JSX.Element {
+  const [orderId, sold] = [lastOrderId.value, soldTickets.value];
+  const isRefusal = answer.value?.isRefusal === true;
+  const result = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    // The payment form may be longer than the screen.
+    if (isRefusal) result.current?.scrollIntoView({ block: "nearest" });
+    // The button that had the focus is gone with the form.
+    if (orderId !== undefined && document.activeElement === document.body) result.current?.focus();
+  }, [answer.value]);
+  return (
+    <>
+      <p ref={result} role="status" tabIndex={-1} class={`result ${isRefusal ? "complaint" : "buy"}`}>
+        {answer.value?.text}
+      </p>
+      {orderId !== undefined && <SoldCards key={orderId} orderId={orderId} />}
+      {sold.length > 0 && (
+        <button type="button" class="action quiet" onClick={() => void printTickets(sold)}>
+          Print {sold.length === 1 ? "the ticket" : `the ${sold.length} tickets`}
+        </button>
+      )}
+      {orderId !== undefined && <a href={`#orders/${orderId}`}>Open order {orderId}</a>}
+    </>
   );
 }

@@ -1,14 +1,17 @@
 import { seatKey, spellingsOf } from "@lockstep/domain/ticketing/seating/seat-keys";
-import { signal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
 import { showFeed, type ShowFeed } from "../box-office/show-feed.ts";
-import { typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
-import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
-import { act, type OfficeTicket, refund } from "./office.ts";
+import { showingFailure, unlessRefused } from "@lockstep/web/page/session/failed-loads.ts";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { ticketsText } from "../orders/order-texts.ts";
+import { act, answer, refund } from "./office.ts";
+import { type OfficeTicket, ticketsOf } from "./show-tickets.ts";
 import { TicketCode } from "./ticket-code.tsx";
 import { type PrintableTicket, printTickets } from "./ticket-sheet.tsx";
 import { searchable } from "@lockstep/domain/ticketing/orders/searchable";
@@ -17,33 +20,37 @@ import { roles } from "@lockstep/web/page/session/reference-data.ts";
 /** Greatest number of rows; a search finds the others. */
 const ROWS_MAX = 200;
 
-const wanted = signal("");
-
 interface OfficeTicketsProps {
-  readonly tickets: readonly OfficeTicket[] | "loading" | "refused";
-  readonly feed: ShowFeed | undefined;
+  readonly feed: ShowFeed;
+  /** A seat, a guest or a ticket's number; empty for all. */
+  readonly search: string;
 }
 
-/** Tickets of a show, with a search by seat, guest or number. */
-export function OfficeTickets({ tickets, feed }: OfficeTicketsProps): JSX.Element {
-  if (typeof tickets === "string") {
-    return (
-      <section class="panel" aria-label="Tickets of the show">
-        {tickets === "refused" && <p class="empty">Only this show’s organiser can see its tickets.</p>}
-      </section>
+/** Tickets of a show. Give it the show's id as its key. */
+export function OfficeTickets({ feed, search }: OfficeTicketsProps): JSX.Element {
+  const loaded = useSignal<readonly OfficeTicket[] | "refused" | undefined>(undefined);
+  useEffect(() => {
+    if (!isOnline.value) return undefined;
+    let isCurrent = true;
+    const asked = ticketsOf(client.peek()!, feed.show.showId).catch(
+      (error: unknown) => unlessRefused(error) ?? ("refused" as const),
     );
-  }
-  const [words, seat] = [searchable(wanted.value).split(" "), seatKey(wanted.value)];
+    void showingFailure("the tickets", asked).then((all) => isCurrent && (loaded.value = all));
+    return () => void (isCurrent = false);
+  }, [isOnline.value, answer.value]);
+  const tickets = loaded.value;
+  if (tickets === undefined) return <p class="empty">Loading the tickets…</p>;
+  if (tickets === "refused") return <p class="empty">Only this show’s organiser can see its tickets.</p>;
+  const [words, seat] = [searchable(search).split(" "), seatKey(search)];
   const found = tickets.filter((ticket) => {
     const text = searchable(textOf(ticket));
     return words.every((word) => text.includes(word)) || namesOf(ticket).has(seat);
   });
   const valid = found.filter(({ status }) => status === "valid");
   return (
-    <section class="panel office-tickets" aria-label="Tickets of the show">
-      <PanelHead title={`${tickets.length.toLocaleString("en")} tickets`}>
-        <TextField label="Find" placeholder="guest, seat or ticket" {...typedInto(wanted)} />
-        {wanted.value.trim() !== "" && valid.length > 0 && valid.length <= ROWS_MAX && (
+    <div class="office-tickets">
+      <PanelHead title={ticketsText(found.length)}>
+        {search.trim() !== "" && valid.length > 0 && valid.length <= ROWS_MAX && (
           <SmallButton onClick={() => void printTickets(valid.map(printable))}>
             Print {valid.length}
           </SmallButton>
@@ -69,7 +76,7 @@ export function OfficeTickets({ tickets, feed }: OfficeTicketsProps): JSX.Elemen
           <p class="empty">{(found.length - ROWS_MAX).toLocaleString("en")} more: type to search.</p>
         )}
       </div>
-    </section>
+    </div>
   );
 }
 
@@ -86,7 +93,7 @@ function namesOf({ sectionNumber, rowName, label }: OfficeTicket): ReadonlySet<s
 }
 
 /** Converts a ticket of the selected show for printing. */
-export function printable(ticket: OfficeTicket): PrintableTicket {
+function printable(ticket: OfficeTicket): PrintableTicket {
   const { ticketId, guestName } = ticket;
   return { ticketId, showId: showFeed.peek()?.show.showId ?? 0, place: placeOf(ticket), guest: guestName };
 }
@@ -101,7 +108,7 @@ const textOf = (ticket: OfficeTicket): string =>
 
 interface TicketRowProps {
   readonly ticket: OfficeTicket;
-  readonly feed: ShowFeed | undefined;
+  readonly feed: ShowFeed;
 }
 
 function TicketRow({ ticket, feed }: TicketRowProps): JSX.Element {
@@ -127,7 +134,7 @@ function TicketRow({ ticket, feed }: TicketRowProps): JSX.Element {
           <ConfirmButton
             text="Refund"
             question="Refund it?"
-            onConfirm={() => void (feed && act(() => refund(feed, ticketId)))}
+            onConfirm={() => void act(() => refund(feed, ticketId))}
           />
         ) : (
           <span class="dim">refunded</span>

@@ -1,5 +1,5 @@
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
-import { type LockstepClient, LockstepError, type ticketing } from "../../client/index.ts";
+import type { LockstepError, ticketing } from "../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
 
 import type { PriceSplit } from "../../client/price-split.ts";
@@ -9,33 +9,24 @@ import type { Buyer } from "../orders/buyer.ts";
 import { ticketsText } from "../orders/order-texts.ts";
 import type { Guests } from "../box-office/purchase/held-places.tsx";
 import { moneyText } from "../box-office/purchase/money.ts";
-import type { ShowFeed } from "../box-office/show-feed.ts";
+import { selectedShowId, showFeed, type ShowFeed } from "../box-office/show-feed.ts";
+import { SeatClicks } from "../box-office/hall/seat-clicks.ts";
+import { unless } from "../orders/show-titles.ts";
+import type { PrintableTicket } from "./ticket-sheet.tsx";
 import { type Answer, answered } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
-import { showingFailure, unlessRefused } from "@lockstep/web/page/session/failed-loads.ts";
+import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { partsOf, refundText } from "../orders/refund-text.ts";
-
-export type OfficeTicket = ticketing.ShowTicketList["tickets"][number] & {
-  /** Custom fields of its purchase, such as `Membership number: 7`; empty for none. */
-  readonly answers: string;
-};
-
-/** In place of a section's number: the whole hall. */
-export const ANYWHERE = 0;
 
 /** Request of a guest at the window. */
 export interface GuestRequest {
   readonly seatCount: number;
   readonly wheelchairCount: number;
   readonly sectionNumber: number;
-  /** `F 12, F 13`; empty unless the guest names the seats. */
-  readonly seatNames: string;
 }
 
 export type Hold = Reply<"ticketing.hold">;
 
-/** Tickets of the selected show, newest first; an organizer may not see those of others. */
-export const tickets: Signal<readonly OfficeTicket[] | "loading" | "refused"> = signal("loading");
 /** Places that are held for the guest at the window until payment. */
 export const offer: Signal<Hold | undefined> = signal();
 /** Keeps the hold for the guest at the window over a reload. */
@@ -61,7 +52,7 @@ function keepOffer(hold: Hold | undefined): void {
 }
 
 /** Tickets of the last sale, to be printed for the guest. */
-export const soldTickets: Signal<readonly OfficeTicket[]> = signal([]);
+export const soldTickets: Signal<readonly PrintableTicket[]> = signal([]);
 /** Order of the last sale or reservation. */
 export const lastOrderId: Signal<string | undefined> = signal();
 /** Result of the last sale or refund. */
@@ -71,31 +62,72 @@ export function complain({ message }: Error): void {
   answer.value = { isRefusal: true, text: message };
 }
 
-/** Holds places for the account that the show pays, because cash belongs to the venue. */
+/** Clicks on the seat map of the selected show. */
+export const clicks: SeatClicks = new SeatClicks(
+  () => (offer.value?.showId === selectedShowId.value ? offer.value.seats.map(({ seat }) => seat) : []),
+  holdSeats,
+);
+
+/** Rejections of a hold that has expired, or that someone else has ended. */
+const HOLD_ENDED = ["HOLD_TIMED_OUT", "HOLD_VOIDED", "HOLD_POSTED", "UNKNOWN_HOLD", "SHOW_CANCELLED"];
+
+/** The holds of the counter are in the account that the show pays, because cash belongs to the venue. */
+const ofVenue = ({ showId, payeeAccountId }: ShowFeed["show"]): { showId: number; accountId: number } => ({
+  showId,
+  accountId: payeeAccountId,
+});
+
+/** Gives the guest at the window exactly these seats of the selected show. */
+async function holdSeats(indexes: readonly number[]): Promise<void> {
+  const [from, hold, { show }] = [client.peek()!, offer.peek(), showFeed.peek()!];
+  if (indexes.length === 0) return release();
+  const seats = indexes.map((seat) => ({ seat }));
+  const isOfShow = hold?.showId === show.showId;
+  if (isOfShow && hold.sectionNumber !== undefined) {
+    throw new Error("Finish or release the general-admission tickets first.");
+  }
+  const changed = isOfShow
+    ? await from
+        .command("ticketing.exchange-hold", { holdId: hold.holdId, seats })
+        .catch(unless(...HOLD_ENDED))
+    : undefined;
+  await serve(changed ?? (await from.command("ticketing.hold-seats", { ...ofVenue(show), seats })));
+}
+
 export async function findPlaces(
   { show, hall }: Pick<ShowFeed, "show" | "hall">,
-  request: GuestRequest,
-): Promise<string> {
-  const from = client.peek()!;
-  const { sectionNumber, seatNames, seatCount, wheelchairCount } = request;
-  const own = { showId: show.showId, accountId: show.payeeAccountId };
+  { sectionNumber, ...party }: GuestRequest,
+): Promise<void> {
   const sections = hall.sections.map(({ number, capacity }) => ({ number, isArea: capacity > 0 }));
-  const { holdId } =
-    seatNames !== ""
-      ? await from.command("ticketing.hold-seats", { ...own, seatNames })
-      : await holdBestPlaces(from, { ...own, seatCount, wheelchairCount }, sections, sectionNumber);
-  keepOffer(await from.query("ticketing.hold", { holdId }));
+  await serve(await holdBestPlaces(client.peek()!, { ...ofVenue(show), ...party }, sections, sectionNumber));
+}
+
+/** Makes a hold that of the guest at the window, and releases any other that the guest had. */
+async function serve({ holdId }: ticketing.HoldPlaced): Promise<void> {
+  const hold = await client.peek()!.query("ticketing.hold", { holdId });
+  const released = offer.peek()?.holdId === holdId ? undefined : release();
+  keepOffer(hold);
+  await released;
+}
+
+/** Opens the order that has a seat. @returns a sentence if there is none */
+export async function openSeat(feed: ShowFeed, seat: number): Promise<string> {
+  const { orderId } = await client.peek()!.query("ticketing.seat-holder", { showId: feed.show.showId, seat });
+  if (orderId === undefined) {
+    throw new Error(`${feed.nameOf(seat)} is held for a guest who is still choosing.`);
+  }
+  location.hash = `orders/${orderId}`;
   return "";
 }
 
-export async function chooseGuests(hold: Hold, guests: Guests): Promise<string> {
-  await client.peek()!.command("ticketing.choose-price-types", { holdId: hold.holdId, guests });
-  return reloadOffer(hold);
+export async function chooseGuests({ holdId }: Hold, guests: Guests): Promise<void> {
+  await client.peek()!.command("ticketing.choose-price-types", { holdId, guests });
 }
 
 /** Reads the price of the held places again. */
 export async function reloadOffer({ holdId }: Hold): Promise<string> {
-  offer.value = await client.peek()!.query("ticketing.hold", { holdId });
+  const hold = await client.peek()!.query("ticketing.hold", { holdId });
+  if (offer.peek()?.holdId === holdId) offer.value = hold;
   return "";
 }
 
@@ -123,12 +155,12 @@ export async function sell(
   keepOffer(undefined);
   const trouble = orderId === undefined || buyer.mail === "" ? "" : await tellBuyer(orderId, buyer);
   lastOrderId.value = orderId;
-  await loadTickets(showId);
-  const first = BigInt(firstTicketId);
-  soldTickets.value = ticketsNow().filter(({ ticketId }) => {
-    return BigInt(ticketId) >= first && BigInt(ticketId) < first + BigInt(seatCount);
-  });
   const places = seats.length === 0 ? [ticketsText(seatCount)] : seats.map(({ seat }) => feed.nameOf(seat));
+  const area = feed.hall.sections.find(({ number }) => number === hold.sectionNumber);
+  soldTickets.value = Array.from({ length: seatCount }, (_, nth) => {
+    const ticketId = String(BigInt(firstTicketId) + BigInt(nth));
+    return { ticketId, showId, place: area?.name ?? places[nth]!, guest: buyer.name };
+  });
   const share = prepaidAmount === 0 ? "" : ` The gift card has paid ${moneyText(feed, prepaidAmount)}.`;
   return `Sold for ${moneyText(feed, amount)}: ${places.join(", ")}.${share}${trouble}`;
 }
@@ -171,45 +203,21 @@ export function handOver(): void {
   keepOffer(undefined);
 }
 
-export async function release({ holdId }: Hold): Promise<string> {
+/** Puts the places of the guest at the window back on sale. */
+export async function release(): Promise<void> {
+  const holdId = offer.peek()?.holdId;
   keepOffer(undefined);
-  await client.peek()!.command("ticketing.release-hold", { holdId });
-  return "";
+  if (holdId === undefined) return;
+  await client
+    .peek()!
+    .command("ticketing.release-hold", { holdId })
+    .catch(unless(...HOLD_ENDED));
 }
 
 /** @returns instructions for returning the money */
 export async function refund(feed: ShowFeed, ticketId: string): Promise<string> {
   const made = await client.peek()!.command("ticketing.refund-tickets", { ticketId, ticketCount: 1 });
-  await loadTickets(feed.show.showId);
   return `Ticket ${ticketId}: ${refundText(partsOf(made), feed.show.assetId)}`;
-}
-
-function ticketsNow(): readonly OfficeTicket[] {
-  return typeof tickets.peek() === "string" ? [] : (tickets.peek() as readonly OfficeTicket[]);
-}
-
-export async function loadTickets(showId: number): Promise<void> {
-  const from = client.peek();
-  if (from === undefined || !isOnline.peek() || showId === 0) return;
-  const asked = ticketsOf(from, showId).catch(
-    (error: unknown) => unlessRefused(error) ?? ("refused" as const),
-  );
-  tickets.value = (await showingFailure("the tickets", asked)) ?? "loading";
-}
-
-async function ticketsOf(from: LockstepClient, showId: number): Promise<OfficeTicket[]> {
-  const answers = await answersOf(from, showId);
-  const list: OfficeTicket[] = [];
-  for (let isLast = false; !isLast;) {
-    const after = list.at(-1)?.ticketId;
-    const page = await from.query("ticketing.tickets-of-show", {
-      showId,
-      ...(after === undefined ? {} : { afterTicketId: after }),
-    });
-    list.push(...page.tickets.map((ticket) => ({ ...ticket, answers: answers.get(ticket.ticketId) ?? "" })));
-    ({ isLast } = page);
-  }
-  return list.toReversed();
 }
 
 export function act(work: () => Promise<string>): Promise<void> {
@@ -223,33 +231,3 @@ export function act(work: () => Promise<string>): Promise<void> {
     }
   });
 }
-
-/** Loads the custom fields of a show's tickets as text, by ticket. Those of a removed extension have no label any more. */
-async function answersOf(from: LockstepClient, showId: number): Promise<ReadonlyMap<string, string>> {
-  const answers = new Map<string, string>();
-  try {
-    const { fields } = await from.query("ticketing.custom-fields", {});
-    const labels = new Map(fields.map(({ name, label }) => [name, label]));
-    for (let afterTicketId: string | undefined, isLast = false; !isLast;) {
-      const page = await from.query("ticketing.ticket-fields", {
-        showId,
-        ...(afterTicketId !== undefined && { afterTicketId }),
-      });
-      for (const { ticketId, customFields = {} } of page.tickets) {
-        const lines = Object.entries(customFields).map(
-          ([name, value]) => `${labels.get(name) ?? name}: ${inWords(value)}`,
-        );
-        answers.set(ticketId, lines.join(" · "));
-      }
-      afterTicketId = page.tickets.at(-1)?.ticketId;
-      ({ isLast } = page);
-    }
-  } catch (error) {
-    // An usher may not read them, and the active version may have none. The list of tickets reports any other trouble.
-    if (!(error instanceof LockstepError)) throw error;
-  }
-  return answers;
-}
-
-const inWords = (value: unknown): string =>
-  typeof value === "boolean" ? (value ? "yes" : "no") : String(value);

@@ -1,6 +1,6 @@
-import { useSignal } from "@preact/signals";
+import { signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
@@ -16,11 +16,30 @@ import { type ShowFeed, zoneOf } from "../box-office/show-feed.ts";
 import { chosenHallTime, hallTimeValue } from "../hall-time.ts";
 import { moneyLink } from "../money/money-link.ts";
 import { type Buyer, complaintsAbout } from "../orders/buyer.ts";
-import { act, chooseGuests, handOver, type Hold, release, reloadOffer, reserve, sell } from "./office.ts";
+import { HoldTerms } from "./hold-terms.tsx";
+import {
+  act,
+  chooseGuests,
+  clicks,
+  handOver,
+  type Hold,
+  release,
+  reloadOffer,
+  reserve,
+  sell,
+} from "./office.ts";
 
 const RESERVED_US = 3 * DAY_US;
 const BEFORE_VERSION_6 =
   "To pay with this gift card, clear its code, reserve the seats, and redeem it on the order’s page.";
+
+/** True from a key that asks for the payment until its button can take the focus. */
+const isAwaited = signal(false);
+
+/** Moves the focus to the button that takes cash, as soon as the price is known. */
+export function focusPayment(): void {
+  isAwaited.value = true;
+}
 
 interface PaymentProps {
   readonly feed: ShowFeed;
@@ -33,7 +52,22 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
   const [name, mail] = [useSignal(""), useSignal("")];
   const questions = useHoldQuestions(hold.holdId);
   const { split, complaint } = useSplit(hold);
-  const isBarred = !isOnline.value || leftUs <= 0 || questions.isChanged || split === undefined;
+  const changeCount = useSignal(0);
+  const isChanging = clicks.isBusy || changeCount.value > 0 || questions.isChanged;
+  const isBarred = !isOnline.value || leftUs <= 0 || isChanging || split === undefined;
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    if (isBarred || !isAwaited.value) return;
+    isAwaited.value = false;
+    // The clerk may have begun to type meanwhile.
+    if (!(document.activeElement instanceof HTMLInputElement)) form.current!.querySelector("button")!.focus();
+  }, [isBarred, isAwaited.value]);
+  /** Bars the payment until the form has the new price. */
+  const change = async (work: () => Promise<unknown>): Promise<void> => {
+    changeCount.value++;
+    await act(() => work().then(() => reloadOffer(hold)));
+    changeCount.value--;
+  };
   const dueAmount = split?.dueAmount ?? hold.amount;
   const finish = (work: (buyer: Buyer) => Promise<string>): void =>
     void act(async () => {
@@ -43,17 +77,17 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
       return work(buyer);
     });
   const take = (isByCard: boolean): void => finish((buyer) => sell(feed, hold, split!, buyer, isByCard));
-  const storeAnswers = (): void => void act(() => questions.store().then(() => reloadOffer(hold)));
   return (
     <div class="form-column" role="form" aria-label="Payment">
       <div class="offered-places">
-        <HeldPlaces feed={feed} hold={hold} onChoose={(guests) => act(() => chooseGuests(hold, guests))} />
+        <HeldPlaces feed={feed} hold={hold} onChoose={(guests) => change(() => chooseGuests(hold, guests))} />
       </div>
       <p class="field">
         <span>Held for the guest</span>
         <b class="warning countdown">{countdownText(leftUs)}</b>
       </p>
-      <QuestionInputs questions={questions} onStore={storeAnswers} />
+      <HoldTerms feed={feed} hold={hold} onChange={(work) => void change(() => work(client.peek()!))} />
+      <QuestionInputs questions={questions} onStore={() => void change(questions.store)} />
       {complaint !== undefined && (
         <p role="alert" class="complaint">
           {complaint}
@@ -62,15 +96,17 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
       {split !== undefined && split.prepaidAmount > 0 && (
         <GiftCardShare feed={feed} hold={hold} split={split} />
       )}
-      <form class="form-column" onSubmit={submitted(() => take(false))}>
+      <form ref={form} class="form-column" onSubmit={submitted(() => take(false))}>
         <TextField label="Guest" placeholder="name (optional)" {...typedInto(name)} />
         <TextField label="Email" placeholder="optional" {...typedInto(mail)} />
         <ActionButton type="submit" class="buying" disabled={isBarred}>
-          Take {moneyText(feed, dueAmount)} in cash
+          {hold.amount === 0 ? "Issue free of charge" : `Take ${moneyText(feed, dueAmount)} in cash`}
         </ActionButton>
-        <ActionButton class="quiet" disabled={isBarred} onClick={() => take(true)}>
-          Paid at card terminal
-        </ActionButton>
+        {hold.amount > 0 && (
+          <ActionButton class="quiet" disabled={isBarred} onClick={() => take(true)}>
+            Paid at card terminal
+          </ActionButton>
+        )}
       </form>
       {dueAmount > 0 && (
         <ReservationForm
@@ -81,10 +117,10 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
           }
         />
       )}
-      <ActionButton class="quiet" onClick={() => void act(() => release(hold))}>
+      <ActionButton class="quiet" onClick={() => void act(() => release().then(() => ""))}>
         Release seats
       </ActionButton>
-      {!isBarred && (
+      {!isBarred && hold.amount > 0 && (
         <a href={moneyLink(`?hold=${hold.holdId}`)} onClick={handOver}>
           Create an invoice for these seats
         </a>

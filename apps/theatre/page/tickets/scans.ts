@@ -17,7 +17,8 @@ import { keepScan, type KeptScan, reportScans } from "./kept-scans.ts";
 type Scanned = ticketing.TicketScanned;
 
 interface Answer {
-  readonly isGood: boolean;
+  /** Undefined for a scan that has no verdict yet, and for news. */
+  readonly isGood?: boolean;
   readonly text: string;
 }
 
@@ -76,30 +77,41 @@ export async function scan(text: string): Promise<void> {
   const showId = showAtDoor();
   const request = { code: text.trim(), isLeaving, ...(showId === ANY_SHOW ? {} : { showId }) };
   const once = { idempotencyKey: newIdempotencyKey() };
-  try {
+  await judge(async () => {
     // A browser without any network can still reach a node on its own machine.
     const isReachable = navigator.onLine || isOnline.peek();
     const answer = isReachable
       ? await inTime(http.peek()!.command("ticketing.scan", request, once))
       : undefined;
-    if (answer === undefined) await scanAlone({ ...request, ...once });
-    else await welcome(answer as unknown as Scanned, isLeaving);
-  } catch (error) {
-    note({ isGood: false, text: refusedText(error as LockstepError) });
-  }
+    return answer === undefined
+      ? scanAlone({ ...request, ...once })
+      : welcome(answer as unknown as Scanned, isLeaving);
+  });
+}
+
+/**
+ * Shows the verdict of one scan. It takes the first place at once and keeps its place, so the large verdict is never that of
+ * another guest, however late or in whichever order the answers come.
+ */
+async function judge(check: () => Promise<Answer>): Promise<void> {
+  const waiting = { text: "Checking…" };
+  answers.value = [waiting, ...answers.peek()].slice(0, KEPT_MAX);
+  const verdict = await check().catch((error: LockstepError) => ({
+    isGood: false,
+    text: refusedText(error),
+  }));
+  answers.value = answers.peek().map((each) => (each === waiting ? verdict : each));
 }
 
 /** Checks a ticket in or out without its code. */
 export async function passByHand({ ticketId, showId }: Pick<Scanned, "ticketId" | "showId">): Promise<void> {
   const [from, isLeaving] = [client.peek()!, direction.peek() === "out"];
-  try {
+  await judge(async () => {
     const scanned = isLeaving
       ? await from.command("ticketing.check-out", { ticketId })
       : await from.command("ticketing.check-in", { ticketId, showId });
-    await welcome(scanned, isLeaving);
-  } catch (error) {
-    note({ isGood: false, text: refusedText(error as LockstepError) });
-  }
+    return welcome(scanned, isLeaving);
+  });
 }
 
 /** Waits for the ticket office as long as a guest can wait. @returns undefined if no node answers */
@@ -113,31 +125,26 @@ async function inTime<Answer>(asked: Promise<Answer>): Promise<Answer | undefine
 }
 
 /** Checks a code without the ticket office, and keeps the scan for a later report. */
-async function scanAlone(request: Omit<KeptScan, "scannedAt">): Promise<void> {
+async function scanAlone(request: Omit<KeptScan, "scannedAt">): Promise<Answer> {
   const coded = await list.read(request.code);
   if (coded === undefined) {
-    return note({
-      isGood: false,
-      text: "Refused: this is not a ticket code, or this page has never been online.",
-    });
+    return { isGood: false, text: "Refused: this is not a ticket code, or this page has never been online." };
   }
   const scannedAt = Math.round(clusterNowUs());
   const passed = list.pass(coded, request.showId ?? ANY_SHOW, request.isLeaving, scannedAt);
-  if ("code" in passed) {
-    return note({ isGood: false, text: reasonText(passed.code, passed.value) });
-  }
+  if ("code" in passed) return { isGood: false, text: reasonText(passed.code, passed.value) };
   keepScan({ ...request, scannedAt });
-  await welcome(passed, request.isLeaving);
+  return welcome(passed, request.isLeaving);
 }
 
 async function welcome(
   ticket: Pick<Scanned, "showId" | "sectionNumber" | "rowName" | "label" | "priceName" | "ticketId">,
   isLeaving: boolean,
-): Promise<void> {
+): Promise<Answer> {
   const priceType = ticket.priceName === "" ? "" : ` (${ticket.priceName})`;
   const place = [`${await placeOf(ticket)}${priceType}`, `ticket ${ticket.ticketId}`];
   const text = place.filter((part) => part !== "").join(", ");
-  note({ isGood: true, text: `${isLeaving ? "Goodbye" : "Welcome"}: ${text}` });
+  return { isGood: true, text: `${isLeaving ? "Goodbye" : "Welcome"}: ${text}` };
 }
 
 /**
@@ -153,7 +160,7 @@ export function followDoor(): () => void {
     const load = async (): Promise<void> => {
       const reported = await reportScans();
       const text = `${reported.count} offline scans synced.`;
-      if (reported.count > 0) note({ isGood: true, text });
+      if (reported.count > 0) note({ text });
       for (const refusal of reported.refusals) note({ isGood: false, text: refusedText(refusal) });
       const key = (await http.peek()!.query("ticketing.ticket-key", {})) as unknown as { publicKey: string };
       await list.trust(key.publicKey);
@@ -213,7 +220,7 @@ function reasonText(code: string, value: number | undefined): string {
   return `Refused: ${rejectionSentence(rejection.doc, value, word)}`;
 }
 
-/** Shows a result to the usher. */
+/** Shows news to the usher, below the verdict for the guest at the door. */
 export function note(answer: Answer): void {
-  answers.value = [answer, ...answers.peek()].slice(0, KEPT_MAX);
+  answers.value = answers.peek().toSpliced(1, 0, answer).slice(0, KEPT_MAX);
 }

@@ -5,7 +5,7 @@ import { moneyText, priceColour } from "../box-office/purchase/money.ts";
 import type { ShowFeed } from "../box-office/show-feed.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
-import { tickets } from "./office.ts";
+import { answer } from "./office.ts";
 import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
 import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 
@@ -23,7 +23,7 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
     load();
     const timer = setInterval(() => !document.hidden && load(), LOOK_MS);
     return () => clearInterval(timer);
-  }, [showId, tickets.value]);
+  }, [showId, answer.value?.text]);
   const bands = useSignal<Reply<"ticketing.price-bands">["bands"]>([]);
   useEffect(() => {
     client

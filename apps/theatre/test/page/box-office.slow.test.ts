@@ -36,13 +36,14 @@ describe.skipIf(!hasBrowser)("the box office, in a browser", () => {
     await page.getByText("480 free").waitFor();
   });
 
-  test("the keyboard alone holds a named seat", async () => {
+  test("the keyboard alone sells two seats for cash", async () => {
     const page = await theatre.open("office/1");
-    await tabTo(page, page.getByLabel("Specific seats"));
-    await page.keyboard.type("Stalls F 1");
+    await tabTo(page, page.getByRole("application", { name: "Seat map" }));
+    for (const key of ["f", "1", "Space", "ArrowRight", "Space", "Enter"]) await page.keyboard.press(key);
+    await page.getByRole("button", { name: "Take 130.00 USD in cash" }).and(page.locator(":focus")).waitFor();
     await page.keyboard.press("Enter");
-    expect(await page.getByRole("form", { name: "Payment" }).innerText()).toMatch(
-      /Stalls F 1\s[^]*65\.00 USD/,
+    expect(await page.getByText(/^Sold for/).innerText()).toBe(
+      "Sold for 130.00 USD: Stalls F 1, Stalls F 2.",
     );
   });
 
@@ -53,7 +54,7 @@ describe.skipIf(!hasBrowser)("the box office, in a browser", () => {
     const page = await theatre.open("office", { colorScheme, viewport: { width, height: 880 } });
     for (const [screen, sign] of [
       ["Theatre", "Date and sale"],
-      ["Office", /^\d+ tickets$/],
+      ["Office", /^Arrow keys move/],
       ["Door", "Check ticket"],
       ["Keys", "Audit trail"],
     ] as const) {

@@ -110,9 +110,8 @@ describe.skipIf(!hasBrowser)("a clerk's morning", () => {
     await reads("Refunded 43.00 EUR to the card");
     await seats.nth(1).check();
     await press("Exchange…");
-    await page.getByRole("form", { name: "Exchange" }).getByLabel("Show").selectOption(String(TOSCA));
-    await page.getByLabel("New seats").fill("B 1");
-    await press("Check price");
+    await page.getByRole("group", { name: "Exchange" }).getByLabel("Show").selectOption(String(TOSCA));
+    await page.getByRole("application", { name: "Seat map" }).pressSequentially("b1 ");
     await reads("The guest pays 10.00 EUR more.");
     expect(await violations(page)).toEqual([]);
     await confirm("Exchange, paid in cash", "Exchange now?");

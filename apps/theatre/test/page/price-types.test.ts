@@ -23,7 +23,7 @@ test("a price has the booking fee in it, as the office adds it", () => {
   }
 });
 
-test("guests without a name for their price pay the normal one", () => {
+test("guests without a name for their price pay the full one", () => {
   const show = { prices } as unknown as ticketing.ShowDetails;
-  expect(priceTypesIn(show, 1).map(({ name }) => name)).toEqual(["normal", "child"]);
+  expect(priceTypesIn(show, 1).map(({ name }) => name)).toEqual(["Full price", "child"]);
 });

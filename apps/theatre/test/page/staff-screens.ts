@@ -10,7 +10,7 @@ const FOREIGN_WORDS = /.{0,40}(?:exchang|\btrade|trading|market|time machine|ris
 const SIGNS: Readonly<Record<string, RegExp>> = {
   Cluster: /consistent ✓/,
   Theatre: /^Date and sale$/,
-  Office: /^Find \d seats$|^Only this show’s organiser/,
+  Office: /^Find \d seats$|^Seat map$/,
   Orders: /^Choose an order/,
   Money: /^Refunds to pay$|^Books$/,
   Door: /^Check ticket$/,

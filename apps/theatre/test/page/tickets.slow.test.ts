@@ -39,6 +39,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await page.getByRole("button", { name: "Find 1 seat" }).click();
     await page.getByLabel("Guest", { exact: true }).fill("Grace");
     await page.getByRole("button", { name: "Paid at card terminal" }).click();
+    await page.getByLabel("Find", { exact: true }).fill("grace");
     await page.getByRole("row").filter({ hasText: "Grace" }).getByRole("button", { name: /code/i }).click();
     await page.getByRole("img", { name: /^Code of ticket/ }).waitFor();
     const code = await page.locator("main code").innerText();
@@ -58,6 +59,27 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     expect(await scans.count()).toBe(3);
   });
 
+  test("on a slow network, a scan takes the last guest's welcome away before it has a verdict of its own", async () => {
+    const { holdId } = (await ask("hold-best-available", { showId: 1, accountId: 1, seatCount: 1 })).body;
+    const [{ ticketId }] = (await ask("buy-hold", { holdId })).body["tickets"] as [{ ticketId: number }];
+    const code = String((await ask(`ticket-code?ticketId=${ticketId}`)).body["code"]);
+    const page = await theatre.open("door");
+    await page.getByText(/^Ready to scan offline/).waitFor();
+    const verdict = page.getByRole("list", { name: "Scans" }).getByRole("listitem").first();
+    const scan = async (): Promise<void> => {
+      await page.getByLabel("Code", { exact: true }).fill(code);
+      await page.keyboard.press("Enter");
+    };
+    await scan();
+    await verdict.getByText(/^Welcome/).waitFor();
+
+    await page.route("**/v1/ticketing/scan*", () => undefined);
+    const sent = page.waitForRequest("**/v1/ticketing/scan*");
+    await scan();
+    await sent;
+    expect(await verdict.innerText()).toMatch(/^Checking/);
+  });
+
   test("a clerk sells for cash, and refunds a ticket", async () => {
     const page = await theatre.open("office");
     await page.getByRole("region", { name: "Counter" }).getByLabel("Show").selectOption(SHOW);
@@ -74,6 +96,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await page.locator(".ticket-sheet img").nth(1).waitFor({ state: "attached" });
     const printed = await page.locator(".ticket-sheet section").first().textContent();
     expect(printed).toMatch(/^A show for families.* at 19:30Main HallStalls .*Ada/);
+    await page.getByRole("radio", { name: "Tickets" }).click();
     const row = page.getByRole("row").filter({ hasText: "Ada" }).last();
     await row.getByRole("button", { name: "Refund", exact: true }).click();
     await row.getByRole("button", { name: "Refund it?" }).click();

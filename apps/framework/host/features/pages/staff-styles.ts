@@ -239,7 +239,8 @@ export const STAFF_STYLES: Html = html`<style>
         }
       }
       @media print {
-        nav {
+        nav,
+        .unprinted {
           display: none;
         }
         .bill {

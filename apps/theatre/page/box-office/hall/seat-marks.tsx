@@ -1,27 +1,31 @@
 import type { JSX } from "preact";
+import type { ticketing } from "../../../client/index.ts";
 import { priceColour } from "../purchase/money.ts";
 import type { SectionFeed } from "../show-feed.ts";
 import { extentOf, rowsOf, type Seat } from "./hall.ts";
-import { type SeatStatus, statusOf } from "./seat-status.ts";
 
 /** Diameter of a free seat. */
 export const SEAT_SIZE = 40;
 
-interface SectionSeatsProps {
-  readonly feed: SectionFeed;
-  /** True for the present state, in which the user may have picked seats. */
-  readonly isLive: boolean;
-}
+type Status = ticketing.SeatState | "picked";
 
-export function SectionSeats({ feed, isLive }: SectionSeatsProps): JSX.Element {
+const RADII: Readonly<Record<Status, number>> = {
+  free: SEAT_SIZE / 2,
+  picked: 23,
+  house: 16,
+  held: 14,
+  sold: 11,
+  blocked: 5,
+};
+
+/** The seats of a section. Picked seats are drawn over them, so that a click draws no section again. */
+export function SectionSeats({ feed }: { readonly feed: SectionFeed }): JSX.Element {
   const states = feed.states.value;
-  const statusAt = (seat: Seat, at: number): SeatStatus =>
-    isLive ? statusOf(seat, states[at]) : states[at] === "free" ? "free" : "taken";
   return (
     <g>
       <SectionNames feed={feed} />
       {feed.seats.value.map((seat, at) => (
-        <SeatMark key={seat.index} seat={seat} status={statusAt(seat, at)} />
+        <SeatMark key={seat.index} seat={seat} status={states[at] ?? "blocked"} />
       ))}
     </g>
   );
@@ -50,14 +54,14 @@ function SectionNames({ feed: { section, seats } }: { readonly feed: SectionFeed
 }
 
 interface SeatMarkProps {
-  readonly seat: Seat;
-  readonly status: SeatStatus;
+  readonly seat: Pick<Seat, "x" | "y" | "index" | "category" | "isAccessible">;
+  readonly status: Status;
 }
 
 /** Mark of a seat. States differ in shape and size as well as in colour. */
-function SeatMark({ seat, status }: SeatMarkProps): JSX.Element {
+export function SeatMark({ seat, status }: SeatMarkProps): JSX.Element {
   const { x, y, index, category, isAccessible } = seat;
-  const size = { free: SEAT_SIZE / 2, picked: 23, taken: 11 }[status];
+  const size = RADII[status];
   const shared = {
     class: "seat",
     "data-seat": index,
@@ -68,5 +72,23 @@ function SeatMark({ seat, status }: SeatMarkProps): JSX.Element {
     <rect {...shared} x={x - size} y={y - size} width={2 * size} height={2 * size} rx={4} />
   ) : (
     <circle {...shared} cx={x} cy={y} r={size} />
+  );
+}
+
+const LEGEND = { free: "Free", picked: "Selected", held: "Held", sold: "Sold", house: "House seat" } as const;
+const SAMPLE = { x: 0, y: 0, index: -1, category: 1, isAccessible: false };
+
+export function Legend(): JSX.Element {
+  return (
+    <ul class="legend" aria-hidden="true">
+      {Object.entries(LEGEND).map(([status, name]) => (
+        <li key={status}>
+          <svg viewBox="-30 -30 60 60">
+            <SeatMark seat={SAMPLE} status={status as Status} />
+          </svg>
+          {name}
+        </li>
+      ))}
+    </ul>
   );
 }

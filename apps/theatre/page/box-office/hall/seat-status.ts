@@ -1,19 +1,27 @@
 import { type Signal, signal } from "@preact/signals";
 import type { ticketing } from "../../../client/index.ts";
-import type { Seat } from "./hall.ts";
 
-export type SeatStatus = "free" | "picked" | "taken";
-
-/** Seats that the user has picked on the map, by index. */
+/** Seats that the organiser has picked on the map, by index. */
 export const picked: Signal<ReadonlySet<number>> = signal(new Set());
 
 export function togglePicked(seat: number): void {
-  const next = new Set(picked.peek());
-  if (!next.delete(seat)) next.add(seat);
-  picked.value = next;
+  picked.value = toggled(picked.peek(), seat);
 }
 
-export function statusOf({ index }: Seat, state: ticketing.SeatState | undefined): SeatStatus {
-  if (state !== "free") return "taken";
-  return picked.value.has(index) ? "picked" : "free";
+export function toggled(seats: ReadonlySet<number>, seat: number): ReadonlySet<number> {
+  const next = new Set(seats);
+  if (!next.delete(seat)) next.add(seat);
+  return next;
 }
+
+/** True for a seat that staff can hold. */
+export const isAvailable = (state: ticketing.SeatState | undefined): boolean =>
+  state === "free" || state === "house";
+
+export const STATE_NAMES: Readonly<Record<ticketing.SeatState, string>> = {
+  free: "free",
+  held: "held or reserved",
+  sold: "sold",
+  house: "house seat",
+  blocked: "blocked",
+};

@@ -15,7 +15,7 @@ export function priceTypesIn({ prices }: ShowDetails, category: number): readonl
   return prices
     .filter((price) => price.category === category)
     .map(({ priceType = NORMAL_PRICE, priceName = "" }) => {
-      const unnamed = priceType === NORMAL_PRICE ? "normal" : `price ${priceType}`;
+      const unnamed = priceType === NORMAL_PRICE ? "Full price" : `price ${priceType}`;
       return { priceType, name: priceName === "" ? unnamed : priceName };
     });
 }

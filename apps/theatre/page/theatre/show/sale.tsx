@@ -7,7 +7,7 @@ import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
-import { act, loadTickets } from "../../tickets/office.ts";
+import { act } from "../../tickets/office.ts";
 import { hallTimeValue, chosenHallTime } from "../../hall-time.ts";
 import { hallDateText } from "../../hall-date.ts";
 
@@ -28,7 +28,6 @@ export function Sale({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const cancel = (): Promise<void> =>
     act(async () => {
       await client.peek()!.command("ticketing.cancel-show", { showId });
-      await loadTickets(showId);
       return `${name} is cancelled. Refunds go to the original payment method. Cash is refunded at the box office.`;
     });
   const isStopped = phase === "paused" || phase === "closed";

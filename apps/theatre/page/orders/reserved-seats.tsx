@@ -1,0 +1,106 @@
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect, useMemo } from "preact/hooks";
+import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { client } from "@lockstep/web/page/session/session.ts";
+import type { LockstepClient, ticketing } from "../../client/index.ts";
+import { SeatClicks } from "../box-office/hall/seat-clicks.ts";
+import { SeatMap } from "../box-office/hall/seat-map.tsx";
+import { HeldPlaces } from "../box-office/purchase/held-places.tsx";
+import { useShowFeed } from "../box-office/show-choice.tsx";
+import { HoldTerms } from "../tickets/hold-terms.tsx";
+import { act, complain } from "./open-order.ts";
+import { ticketsText } from "./order-texts.ts";
+import { deadlineText, showTitle } from "./show-titles.ts";
+
+interface ReservedSeatsProps {
+  readonly reserved: ticketing.OrderDetails["holds"][number];
+  /** An invoice fixes the seats and their prices. */
+  readonly isInvoiced: boolean;
+}
+
+/** The seats that an order has reserved in one show, which the clerk can change on the seat map. Give it the hold's id as its key. */
+export function ReservedSeats({ reserved, isInvoiced }: ReservedSeatsProps): JSX.Element {
+  const { holdId, showId, seatCount, deadline } = reserved;
+  const feed = useShowFeed(showId);
+  const hold = useSignal<ticketing.HoldDetails | undefined>(undefined);
+  const isChanging = useSignal(false);
+  const load = async (from: LockstepClient): Promise<void> => {
+    hold.value = await from.query("ticketing.hold", { holdId });
+  };
+  useEffect(() => void load(client.peek()!).catch(complain), [reserved]);
+  const change = async (work: (from: LockstepClient) => Promise<unknown>): Promise<void> => {
+    await act(async (from) => {
+      await work(from);
+      await load(from);
+      return "The reservation is changed. Resend it to tell the guest.";
+    });
+  };
+  const exchange = (wanted: Omit<ticketing.ExchangeHold, "holdId">): Promise<void> =>
+    change(async (from) => {
+      if ((wanted.seatCount ?? wanted.seats?.length) === 0) {
+        throw new Error("To give up the last seat, cancel the order.");
+      }
+      await from.command("ticketing.exchange-hold", { holdId, ...wanted });
+    });
+  const clicks = useMemo(
+    () =>
+      new SeatClicks(
+        () => hold.value?.seats.map(({ seat }) => seat) ?? [],
+        (seats) => exchange({ seats: seats.map((seat) => ({ seat })) }),
+      ),
+    [],
+  );
+  const details = hold.value;
+  const isShown = feed !== undefined && details?.status === "pending";
+  return (
+    <div class="reserved-seats" role="group" aria-label="Reserved seats">
+      <p>
+        {ticketsText(seatCount)} for {showTitle(showId)}, reserved until {deadlineText(showId, deadline)}
+      </p>
+      {isShown && (
+        <HeldPlaces
+          feed={feed}
+          hold={details}
+          onChoose={
+            isInvoiced
+              ? undefined
+              : (guests) => change((from) => from.command("ticketing.choose-price-types", { holdId, guests }))
+          }
+        />
+      )}
+      {isInvoiced ? (
+        <p class="dim">
+          To change these seats, first <a href="#money">cancel the invoice</a>.
+        </p>
+      ) : (
+        <div class="button-row">
+          <SmallButton
+            aria-expanded={isChanging.value}
+            onClick={() => (isChanging.value = !isChanging.value)}
+          >
+            Change the reservation…
+          </SmallButton>
+        </div>
+      )}
+      {isShown && isChanging.value && !isInvoiced && (
+        <div class="ticket-form">
+          {details.sectionNumber === undefined ? (
+            <SeatMap
+              feed={feed}
+              picking={{ picked: clicks.picked, onPick: (seat) => void clicks.toggle(seat) }}
+            />
+          ) : (
+            <div class="button-row">
+              <SmallButton onClick={() => void exchange({ seatCount: seatCount + 1 })}>
+                One more ticket
+              </SmallButton>
+              <SmallButton onClick={() => void exchange({ seatCount: seatCount - 1 })}>One fewer</SmallButton>
+            </div>
+          )}
+          <HoldTerms feed={feed} hold={details} onChange={(work) => void change(work)} />
+        </div>
+      )}
+    </div>
+  );
+}
