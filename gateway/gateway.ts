@@ -25,6 +25,7 @@ import { loadLimits } from "./http/load-limits.ts";
 import { localLinks } from "./local/local-links.ts";
 import { createLogger } from "./logger.ts";
 import { metricsPlugin } from "./metrics/metrics.ts";
+import type { ApiGroup } from "./documentation/api-groups.ts";
 import { documentation } from "./documentation/openapi.ts";
 import { pageAccess } from "./access/page-access.ts";
 import { routeAccess } from "./access/route-access.ts";
@@ -71,6 +72,8 @@ export interface GatewayOptions {
   readonly feed?: FeedOptions;
   /** True to serve OpenAPI, AsyncAPI and the page at `/docs`. Default true. */
   readonly documentation?: boolean;
+  /** Headings and titles of `/docs`; without them it lists the requests by service. */
+  readonly apiGroups?: readonly ApiGroup[] | undefined;
   /** Further routes, such as a page or another API. */
   readonly plugins?: readonly GatewayPlugin[];
   /** Returns milliseconds since 1970. */

@@ -13,6 +13,7 @@ import {
 } from "@lockstep/domain/ticketing/ticketing-messages";
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { defineFeature, type Feature } from "@lockstep/host/feature";
+import { theatreApiGroups } from "./api-groups.ts";
 import { theatreDemo } from "./demo/demo.ts";
 import { withKnownZones } from "./hall-zones.ts";
 import { paymentOptions } from "./payments/payment-options.ts";
@@ -55,6 +56,7 @@ export const theatre: Feature<
     return (await LiveVenue.of(cluster, directory, publicUrl, brand).refresh()).name;
   },
   screens: "theatre",
+  apiGroups: theatreApiGroups,
   commands: {
     heading: "Sell tickets:",
     modules: [

@@ -17,6 +17,7 @@ import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statem
 import { positions } from "@lockstep/domain/exchange/positions/positions";
 import type { PositionsMessages } from "@lockstep/domain/exchange/positions/positions-messages";
 import { defineFeature, type Feature } from "@lockstep/host/feature";
+import { tradingApiGroups } from "./api-groups.ts";
 import { booksReport } from "./books-report.ts";
 import { checkedCoreMemory } from "./core/checked-core.ts";
 import { autocannonLine } from "./demo/autocannon-line.ts";
@@ -56,6 +57,7 @@ export const trading: Feature<
   units: [marketUnit],
   feed: async (setup) => (await import("./feed/trading-feed.ts")).tradingFeed(setup),
   screens: "trading",
+  apiGroups: tradingApiGroups,
   commands: {
     heading: TRADING_COMMANDS,
     modules: [

@@ -8,12 +8,13 @@ import Fastify, { type FastifyInstance, type RouteOptions } from "fastify";
 import type { FastifySchema } from "fastify";
 import { WELL_KNOWN_KEY } from "../access/authenticator.ts";
 import { KEY_HEADER, SIGNATURE_HEADER, TIMESTAMP_HEADER } from "../access/request-signature.ts";
-import { type Catalog, type ChannelEntry, type RequestEntry, statusOf } from "../catalog.ts";
+import { API_PREFIX, type Catalog, type ChannelEntry, type RequestEntry, statusOf } from "../catalog.ts";
 import type { Feed } from "../feed/feed.ts";
 import type { FieldForm, FieldForms } from "../http/field-forms.ts";
 import { embeddedRejectionsOf } from "../requests/embedded-rejections.ts";
 import { DEFAULT_NAME } from "../brand.ts";
 import { escapeHtml } from "../http/html-text.ts";
+import { type Chapter, chaptersOf, type Operation, type TitledRequest } from "./api-groups.ts";
 import { asyncApiDocument, type RequestSchemas } from "./asyncapi.ts";
 import {
   commandSchema,
@@ -22,13 +23,14 @@ import {
   PROBLEM_CONTENT,
   PROBLEM_SCHEMA,
   querySchema,
+  withExample,
 } from "./openapi.ts";
 
 /** Makes a server without a socket that has the page at `/docs`, and the OpenAPI and AsyncAPI documents of a gateway. */
 export async function documentationServer(
   routes: readonly RouteOptions[],
   catalog: Catalog,
-  { version, brand, developmentKeys }: DocumentationOptions,
+  { version, brand, developmentKeys, apiGroups = [] }: DocumentationOptions,
   forms?: FieldForms,
   feed?: Feed,
 ): Promise<FastifyInstance> {
@@ -39,14 +41,23 @@ export async function documentationServer(
   // These routes are described, and never called.
   app.setValidatorCompiler(() => () => true);
   app.setSerializerCompiler(() => (body) => JSON.stringify(body));
+  const entries = new Map(catalog.requests.map((entry) => [entry.url, entry]));
+  const chapters = chaptersOf(
+    routes.map((route) => operationOf(route, entries.get(route.url))),
+    apiGroups,
+    new Map(
+      catalog.services.map(({ name, doc }) => [
+        name,
+        `${doc}${rejectionsText(catalog, name)}${channelsText(catalog, name)}`,
+      ]),
+    ),
+  );
   await app.register(swagger, {
     openapi: {
       openapi: "3.1.0",
       info: { title, version, description: DESCRIPTION },
-      tags: catalog.services.map(({ name, doc }) => ({
-        name,
-        description: `${doc}${rejectionsText(catalog, name)}${channelsText(catalog, name)}`,
-      })),
+      tags: chapters.map(({ name, description }) => ({ name, ...(description && { description }) })),
+      ...tagGroupsOf(chapters),
       components: {
         schemas: eventSchemas(catalog),
         securitySchemes: {
@@ -59,12 +70,15 @@ export async function documentationServer(
       security: [{ key: [] }, { key: [], timestamp: [], signature: [] }],
     },
   });
-  const entries = new Map(catalog.requests.map((entry) => [entry.url, entry]));
-  for (const route of routes) {
-    const entry = entries.get(route.url);
-    const schema = entry === undefined ? routeSchema(route) : requestSchema(catalog, entry, forms);
-    app.route({ ...route, schema, handler: () => undefined });
-    await nextTurn();
+  // The document lists operations in the order of their routes.
+  for (const { name, operations } of chapters) {
+    for (const { route, entry, ...titled } of operations) {
+      const schema = entry === undefined ? routeSchema(route) : requestSchema(catalog, entry, forms);
+      const example = titled.example ?? entry?.example;
+      const shown = { ...withExample(withTitle(schema, titled), example), tags: [name] };
+      app.route({ ...route, schema: shown, handler: () => undefined });
+      await nextTurn();
+    }
   }
   if (feed !== undefined) {
     const schemasOf = (entry: RequestEntry): RequestSchemas => socketSchemas(entry, forms);
@@ -79,9 +93,14 @@ export async function documentationServer(
       },
     );
   }
+  app.get("/docs/page.json", { schema: { hide: true } }, (_request, reply) =>
+    reply.type("application/json").send(JSON.stringify(app.swagger(), requiringExamples)),
+  );
   await app.register(apiReference, {
     routePrefix: "/docs",
     configuration: {
+      sources: [{ url: "./page.json" }],
+      documentDownloadType: "none", // Clients are generated from openapi.json, to which the description links.
       withDefaultFonts: false,
       telemetry: false,
       hideClientButton: true,
@@ -101,6 +120,43 @@ export async function documentationServer(
   app.swagger(); // It keeps the result.
   await nextTurn();
   return app;
+}
+
+/**
+ * Replacer that marks each parameter with an example as required, because the page shows and sends no others. A query
+ * needs `market` or `marketId`, which OpenAPI can only describe as two optional parameters.
+ */
+function requiringExamples(_name: string, value: unknown): unknown {
+  const { in: place, schema } = (value ?? {}) as { readonly in?: unknown; readonly schema?: object };
+  return place === "query" && "example" in (schema ?? {}) ? { ...(value as object), required: true } : value;
+}
+
+interface RouteOperation extends Operation {
+  readonly route: RouteOptions;
+  /** Undefined for a route that is not derived from a contract. */
+  readonly entry: RequestEntry | undefined;
+}
+
+function operationOf(route: RouteOptions, entry: RequestEntry | undefined): RouteOperation {
+  const path = route.url.replace(`${API_PREFIX}/`, "").replaceAll("/", ".");
+  // The page hides an operation whose tag is in no section, so each has a tag.
+  return { path, tag: entry?.service ?? route.schema?.tags?.[0] ?? "other", route, entry };
+}
+
+/** Lists the sections in the extension that Scalar and Redoc read. A single section needs no heading. */
+function tagGroupsOf(chapters: readonly Chapter<unknown>[]): object {
+  const sections = [...new Set(chapters.map(({ section }) => section))].map((name) => ({
+    name,
+    tags: chapters.filter(({ section }) => section === name).map((chapter) => chapter.name),
+  }));
+  return sections.length > 1 ? { "x-tagGroups": sections } : {};
+}
+
+/** A route that has only a summary keeps that as its description. */
+function withTitle(schema: FastifySchema, { title }: Partial<TitledRequest>): FastifySchema {
+  if (title === undefined) return schema;
+  const description = schema.description ?? schema.summary;
+  return { ...schema, summary: title, ...(description !== undefined && { description }) };
 }
 
 function requestSchema(catalog: Catalog, entry: RequestEntry, forms: FieldForms | undefined): FastifySchema {
@@ -144,6 +200,7 @@ function operationIdOf({ method, url }: RouteOptions): string {
 const DESCRIPTION =
   "Commands change the state and respond once they are committed; queries read it. " +
   "Errors are RFC 9457 problems with a stable `code`. Every response includes its position in the log. " +
+  "Generate a client from the [OpenAPI document](/docs/openapi.json). " +
   "The WebSocket and its feed are in the [AsyncAPI document](/docs/asyncapi.json).";
 
 /** Lists a service's rejections in Markdown, once for all of its operations. */

@@ -13,6 +13,7 @@ import type { Catalog, RequestEntry } from "../catalog.ts";
 import type { DevelopmentKey } from "../access/authenticator.ts";
 import { columnsOf } from "../http/csv.ts";
 import { UNLIMITED } from "../http/load-limits.ts";
+import type { ApiGroup } from "./api-groups.ts";
 
 export interface DocumentationOptions {
   readonly version: string;
@@ -20,6 +21,7 @@ export interface DocumentationOptions {
   /** Other hosts that the page may send to: a command that is tried there is redirected to the leader. */
   readonly corsOrigins: readonly string[];
   readonly developmentKeys: readonly DevelopmentKey[];
+  readonly apiGroups?: readonly ApiGroup[] | undefined;
 }
 
 /**
@@ -29,12 +31,13 @@ export interface DocumentationOptions {
 export const documentation: FastifyPluginAsync<DocumentationOptions> = sharedPlugin(async (app, options) => {
   const routes: RouteOptions[] = [];
   app.addHook("onRoute", (route) => {
-    if (route.method !== "HEAD" && route.schema?.hide !== true) routes.push(route);
+    if (route.method !== "HEAD") routes.push(route);
   });
   let server: Promise<FastifyInstance> | undefined;
   const makeServer = async (): Promise<FastifyInstance> => {
     const { documentationServer } = await import("./documentation-server.ts");
-    return documentationServer(routes, app.cluster.catalog, options, app.fieldForms, app.feed);
+    const listed = routes.filter(({ schema }) => schema?.hide !== true); // A plugin's hook may hide one after ours.
+    return documentationServer(listed, app.cluster.catalog, options, app.fieldForms, app.feed);
   };
   // Anybody may ask, and making a document takes tens of milliseconds. Few addresses have one.
   const documents = new Map<string, LightMyRequestResponse>();
@@ -76,8 +79,7 @@ function documentUrlOf({ params, query }: FastifyRequest): string {
 export function commandSchema(catalog: Catalog, entry: RequestEntry): FastifySchema {
   return {
     ...operation(entry),
-    // Twice: the page uses one for the request that it sends, the other for the one that it shows.
-    body: { ...entry.schema, example: entry.example, examples: [entry.example] },
+    body: entry.schema,
     querystring: {
       type: "object",
       properties: {
@@ -111,7 +113,7 @@ export function querySchema(catalog: Catalog, entry: RequestEntry): FastifySchem
     querystring: {
       type: "object",
       properties: {
-        ...withExamples(properties, entry.example),
+        ...properties,
         consistency: {
           type: "string",
           enum: ["linearizable", "local"],
@@ -142,22 +144,29 @@ const FORMAT_SCHEMA = {
     "csv: the rows of the response as text/csv; the X-Cursor header has the cursor of the next page.",
 };
 
-/** Gives each parameter its own example, because parameters are tried one by one. */
-function withExamples(properties: object, example: Readonly<Record<string, unknown>>): object {
-  return Object.fromEntries(
-    Object.entries(properties).map(([name, schema]: [string, object]) => [
-      name,
-      name in example ? { ...schema, example: example[name] } : schema,
-    ]),
-  );
+/** Puts an example into a route's body, or else into its parameters, which are tried one by one. */
+export function withExample(
+  route: FastifySchema,
+  example: Readonly<Record<string, unknown>> | undefined,
+): FastifySchema {
+  if (example === undefined) return route;
+  // Twice: the page uses one for the request that it sends, the other for the one that it shows.
+  if (route.body !== undefined) return { ...route, body: { ...route.body, example, examples: [example] } };
+  const query = route.querystring as { readonly properties?: object } | undefined;
+  if (query?.properties === undefined) return route;
+  const properties = Object.entries(query.properties).map(([name, schema]: [string, object]) => [
+    name,
+    name in example ? { ...schema, example: example[name] } : schema,
+  ]);
+  return { ...route, querystring: { ...query, properties: Object.fromEntries(properties) } };
 }
 
-function operation(entry: RequestEntry): FastifySchema {
+function operation({ service, name, doc }: RequestEntry): FastifySchema {
   return {
-    tags: [entry.service],
-    summary: entry.name,
-    description: entry.doc,
-    operationId: `${entry.service}-${entry.name}`,
+    tags: [service],
+    summary: name[0]!.toUpperCase() + name.slice(1).replaceAll("-", " "),
+    description: doc,
+    operationId: `${service}-${name}`,
   };
 }
 
@@ -170,7 +179,7 @@ function responses(catalog: Catalog, entry: RequestEntry): object {
     },
     default: {
       // Handlers do not declare their rejections, so a list for each operation could only be a guess.
-      description: `An error, or one of the rejections in the description of ${entry.service}.`,
+      description: `An error, or one of the rejections that are listed under the service ${entry.service}.`,
       content: PROBLEM_CONTENT,
     },
   };

@@ -24,7 +24,7 @@ test("the document describes every command and query with its replies", async ()
     "/v1/kiosk/wallet",
   ]);
   const { post } = document.paths["/v1/kiosk/sell"];
-  expect(post.summary).toBe("sell");
+  expect(post.summary).toBe("Sell");
   expect(post.requestBody.content["application/json"].schema.required).toEqual([
     "shelfId",
     "quantity",
@@ -47,6 +47,45 @@ test("the document describes every command and query with its replies", async ()
     "format",
     "minPosition",
   ]);
+});
+
+test("groups order and title the operations, and leave the others under their service", async () => {
+  const other = await startTestGateway({
+    apiGroups: [
+      {
+        title: "Restock",
+        section: "operators",
+        requests: { "kiosk.stock": "Fill a shelf", "kiosk.wallet": "Moved" },
+      },
+      {
+        title: "Shop",
+        requests: { "kiosk.shelf": { title: "Look", example: { shelfId: 7 } }, "kiosk.gone": "Gone" },
+      },
+      { title: "Absent", requests: { "other.thing": "Not served" } },
+      { title: "Shop", requests: { "kiosk.sell": "Buy", "kiosk.wallet": "Count your money" } },
+    ],
+    plugins: [async (app) => void app.get("/own", { config: { access: "public" } }, () => "")],
+  });
+  const document = (await other.gateway.app.inject("/docs/openapi.json")).json();
+  await other.gateway.close();
+  const operations = Object.values<Record<string, { tags: string[]; summary?: string; operationId: string }>>(
+    document.paths,
+  ).flatMap((path) => Object.values(path));
+  expect(operations.map(({ tags, summary, operationId }) => [...tags, summary, operationId])).toEqual([
+    ["Shop", "Look", "kiosk-shelf"],
+    ["Shop", "Buy", "kiosk-sell"],
+    ["Shop", "Count your money", "kiosk-wallet"],
+    ["kiosk", "Inspect", "kiosk-inspect"],
+    ["kiosk", "Search", "kiosk-search"],
+    ["other", undefined, "get-own"],
+    ["Restock", "Fill a shelf", "kiosk-stock"],
+  ]);
+  expect(document["x-tagGroups"]).toEqual([
+    { name: "For customers", tags: ["Shop"] },
+    { name: "By service", tags: ["kiosk", "other"] },
+    { name: "For operators", tags: ["Restock"] },
+  ]);
+  expect(document.paths["/v1/kiosk/shelf"].get.parameters[0].schema.example).toBe(7);
 });
 
 test("the page needs nothing from another host", async () => {

@@ -58,6 +58,7 @@ export async function startPartitionGateway(options: PartitionGatewayOptions): P
   const gateway = await createGateway({
     version: RELEASE,
     brand: readBrand(whole),
+    apiGroups: whole.apiGroups,
     protocols,
     port,
     keySource: accessKeySource,

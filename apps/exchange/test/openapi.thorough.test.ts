@@ -25,7 +25,7 @@ async function ask(path: string, fields: Message): Promise<Message> {
   const response = await (post === undefined
     ? fetch(`${node.url}${path}?${new URLSearchParams(fields).toString()}`, { headers })
     : fetch(node.url + path, { method: "POST", headers, body: JSON.stringify(fields) }));
-  const { responses, tags } = post ?? get;
+  const { responses } = post ?? get;
   const type = response.headers.get("content-type")!.split(";")[0];
   const { content } = responses[response.status] ?? responses.default;
   expect(Object.keys(content), path).toContain(type);
@@ -33,7 +33,7 @@ async function ask(path: string, fields: Message): Promise<Message> {
   const answer = (await response.json()) as Message;
   expect(errorsOf(content[type].schema, answer), path).toEqual([]);
   expect(response.status === 400 ? answer : undefined, path).toBeUndefined();
-  const { description } = document.tags.find(({ name }: Message) => name === tags[0]);
+  const { description } = document.tags.find(({ name }: Message) => name === path.split("/")[2]);
   const isRejection = answer.title === "The service refused the request";
   expect(description, path).toContain(isRejection ? `| \`${answer.code}\` | ${response.status} |` : "");
   return answer;
@@ -45,6 +45,40 @@ function operations(method: "get" | "post"): [path: string, operation: Message][
     operation?.responses[200]?.headers?.["X-Log-Position"] !== undefined ? [[path, operation]] : [],
   );
 }
+
+test("trading and buying tickets come first, and operators last", () => {
+  const sections = document["x-tagGroups"] as Message[];
+  expect(sections[0]).toEqual({ name: "Start here", tags: ["Trade", "Buy tickets"] });
+  expect(sections.at(-1)!.name).toBe("For operators");
+  expect(sections.flatMap(({ tags }) => tags)).not.toContain("other");
+});
+
+test("every request that a group names exists, and has one group", () => {
+  const named = application.apiGroups!.flatMap(({ requests }) => Object.keys(requests));
+  const always = named.filter((path) => path !== "ticketing.payment-page"); // It needs a payment service.
+  expect(always.filter((path) => !(`/v1/${path.replace(".", "/")}` in document.paths))).toEqual([]);
+  expect(new Set(named).size).toBe(named.length);
+});
+
+test("the first ten examples run against the demo as the page sends them, and the hold can be bought", async () => {
+  const { paths } = (await (await fetch(`${node.url}/docs/page.json`)).json()) as Message;
+  const answers: Record<string, Message> = {};
+  for (const [path, { get, post }] of Object.entries<Message>(paths).slice(0, 10)) {
+    const sent = ((get?.parameters ?? []) as Message[]).filter(({ required }) => required);
+    const parameters = Object.fromEntries(sent.map(({ name, schema }) => [name, schema.example]));
+    answers[path] = await ask(path, post?.requestBody.content["application/json"].example ?? parameters);
+    expect(answers[path], path).not.toHaveProperty("code");
+  }
+  expect(answers["/v1/exchange/open-orders"]!.orders).toHaveLength(1);
+  const { holdId } = answers["/v1/ticketing/hold-best-available"]!;
+  expect(await ask("/v1/ticketing/buy-hold", { holdId })).not.toHaveProperty("code");
+});
+
+test("generated clients need not send a parameter just because it has an example", () => {
+  expect(document.paths["/v1/exchange/book"].get.parameters).toContainEqual(
+    expect.objectContaining({ name: "market", required: false }),
+  );
+});
 
 test("orders in every form, and their partly rejected replies, match the document", async () => {
   const own = { accountId: 1, market: "BTC-USD" };

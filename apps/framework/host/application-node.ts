@@ -33,7 +33,7 @@ import {
   versionOf,
 } from "./application.ts";
 import type { NodeHooks, NodeSetup } from "./feature.ts";
-import { featuresOf, withImpliedFeatures } from "./node-features.ts";
+import { builtInFeaturesOf, featuresOf, withImpliedFeatures } from "./node-features.ts";
 import { ChangedAnswersError } from "./node/versions/changed-answer.ts";
 import { notationOf } from "./node/notation/notation.ts";
 import { claimDirectory } from "./node/files/data-owner.ts";
@@ -343,6 +343,7 @@ function gatewayOptionsOf(started: Started): GatewayOptions {
   return {
     version: RELEASE,
     brand: started.brand,
+    apiGroups: [application, ...builtInFeaturesOf(application)].flatMap(({ apiGroups = [] }) => apiGroups),
     ...forClients,
     protocols: history === undefined ? application.protocols : allProtocolsOf(application),
     port,

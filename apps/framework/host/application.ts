@@ -24,6 +24,7 @@ import type { Extensions } from "@lockstep/domain/contract/services/extensions/e
 import type { AnyRequests } from "@lockstep/domain/contract/services/extensions/product-requests";
 import type { AnyFork } from "@lockstep/domain/contract/services/forks/fork";
 import type { ServedBrand } from "@lockstep/gateway/brand";
+import type { ApiGroup } from "@lockstep/gateway/documentation/api-groups";
 import type { FeedLoader, FeedOptions } from "@lockstep/gateway/feed/feed";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { Command } from "commander";
@@ -86,6 +87,8 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly effects?: readonly EffectsLoader[];
   /** Additional routes of every node's gateway: a page, another API. */
   readonly plugins?: readonly GatewayPlugin[];
+  /** Headings and titles of its requests in `/docs`. */
+  readonly apiGroups?: readonly ApiGroup[];
   /** @deprecated list a feature that has a `site`. Makes the routes that replace `plugins` under `--site`. */
   readonly site?: (directory: string) => readonly GatewayPlugin[];
   /** @deprecated list the feature `fix`; see node-features.ts */
@@ -209,6 +212,8 @@ export interface Feature<
   readonly effects?: EffectsLoader;
   /** Loads its routes and hooks for every node's gateway. */
   readonly plugins?: () => Promise<readonly GatewayPlugin[]>;
+  /** Headings and titles of its requests in `/docs`. */
+  readonly apiGroups?: readonly ApiGroup[];
   /** Loads the public site that `--site` puts at `/`; the web UI then moves to `/staff`. */
   readonly site?: (directory: string) => Promise<GatewayPlugin>;
   /** Reads the name by which people know that site, for sign-in emails and passkeys; by default the brand's. */

@@ -48,6 +48,7 @@ import { RunningExtension } from "@lockstep/domain/contract/services/extensions/
 import type { ApiOf } from "@lockstep/domain/contract/wire/json/api-types";
 import { type MessageTypes, type Protocol, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
+import type { ApiGroup } from "@lockstep/gateway/documentation/api-groups";
 import { defineEffects, type EffectCall } from "./ports/effect-functions.ts";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
 import { withMigrationParts } from "@lockstep/domain/contract/services/declaration/migrations";
@@ -152,6 +153,8 @@ export function defineExtension<
     readonly roles?: Roles;
     /** Where its requests go with `--partitions`, unless they name a market, show or order. */
     readonly partitions?: NoInfer<PartitionRouting<CN | QN>>;
+    /** Headings and titles of its requests in `/docs`. */
+    readonly apiGroups?: readonly ApiGroup[];
     /** Values, and tables by key. */
     readonly state?: S;
     /** Fields that requests may have in `customFields`. The description of each is its label in forms. */
@@ -217,6 +220,7 @@ export function defineExtension<
     effects: async () => defineEffects(contract, extension.effects ?? {}),
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
     ...(declaration.partitions !== undefined && { partitions: declaration.partitions }),
+    ...(declaration.apiGroups !== undefined && { apiGroups: declaration.apiGroups }),
     numbers: numbersMember(extension, numbered, path),
     extends: { product: product.name, contract, customFields: allCustomFields(extension, numbers), module },
   };

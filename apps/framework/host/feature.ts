@@ -39,7 +39,15 @@ export function defineFeature(feature: Feature): Feature {
 
 export interface ApplicationDefinition<Features extends readonly Feature[] = readonly Feature[]> extends Pick<
   Application,
-  "name" | "description" | "brand" | "module" | "version" | "dataDirectory" | "startCommand" | "roles"
+  | "name"
+  | "description"
+  | "brand"
+  | "module"
+  | "version"
+  | "dataDirectory"
+  | "startCommand"
+  | "roles"
+  | "apiGroups"
 > {
   /** The order is part of the stored data: services and projections follow it. Add new features at the end. */
   readonly features: Features;
@@ -99,6 +107,7 @@ export function defineApplication(listed: ApplicationDefinition): Application {
     protocols: withRoleNames(all("protocols").flat().map(extended), roles),
     options: all("options").flat(),
     commands: all("commands"),
+    apiGroups: [...all("apiGroups").flat(), ...(definition.apiGroups ?? [])],
     effects: all("effects"),
     units: all("units").flat(),
     subjects: all("subjects").flat(),

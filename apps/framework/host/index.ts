@@ -32,6 +32,7 @@ export { Access } from "@lockstep/domain/access/access-service";
 
 // Routes and pages.
 export { ANONYMOUS, type GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+export type { ApiGroup } from "@lockstep/gateway/documentation/api-groups";
 export { pagePlugin } from "@lockstep/web/page-plugin";
 
 // Demo data.

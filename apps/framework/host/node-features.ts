@@ -53,6 +53,18 @@ const effects = (): Feature => ({
 
 const past = ({ projections }: Application): Feature => ({
   name: "past",
+  apiGroups: [
+    {
+      title: "Look into the past",
+      section: "operators",
+      requests: {
+        past: "Get the range of the log",
+        "past.actions": "List the audit trail",
+        "past.:position": "Get a command and its changes",
+        "past.:position.:service.:query": "Query a past state",
+      },
+    },
+  ],
   options: [
     {
       flags: "--no-history",

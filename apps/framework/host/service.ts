@@ -13,6 +13,7 @@ import { withFormerMessages } from "@lockstep/domain/contract/services/declarati
 import { withMigrationParts } from "@lockstep/domain/contract/services/declaration/migrations";
 import { type Codecs, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
+import type { ApiGroup } from "@lockstep/gateway/documentation/api-groups";
 import type { Application, Brand } from "./application.ts";
 import { defineEffects, type EffectCall } from "./ports/effect-functions.ts";
 import { withSignIn } from "./features/sign-in/with-sign-in.ts";
@@ -72,6 +73,8 @@ export function defineService<
     readonly signIn?: boolean;
     /** Name, logo and colour that visitors see. */
     readonly brand?: Brand;
+    /** Headings and titles of its requests in `/docs`. */
+    readonly apiGroups?: readonly ApiGroup[];
   },
 ): Application<MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR>>> {
   const { name, doc, module } = declaration;
@@ -95,6 +98,7 @@ export function defineService<
     effects: [async () => defineEffects(contract, any.effects ?? {})],
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
     ...(declaration.brand !== undefined && { brand: declaration.brand }),
+    ...(declaration.apiGroups !== undefined && { apiGroups: declaration.apiGroups }),
     numbers: numbersMember(any, numbered, path),
     // The history keeps the events, so that a subscriber can resume after a restart.
     ...(Object.keys(contract.events).length > 0 && { projections: [] }),

@@ -3,6 +3,7 @@ import { accessCodecs, type AccessMessages, accessService } from "@lockstep/doma
 import { Access } from "@lockstep/domain/access/access-service";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { defineFeature, type Feature } from "../feature.ts";
+import { accessApiGroups } from "./access-api-groups.ts";
 
 /** Principals, API keys and sign-in. Without it, an application has only the development key. */
 export const access: Feature<unknown, AccessMessages> = defineFeature({
@@ -13,4 +14,5 @@ export const access: Feature<unknown, AccessMessages> = defineFeature({
     return [accessService(service)];
   },
   protocols: [protocol(accessContract, accessCodecs)],
+  apiGroups: accessApiGroups,
 });

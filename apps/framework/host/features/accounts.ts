@@ -5,6 +5,7 @@ import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
 import { accountInKey, assetInKey } from "@lockstep/domain/accounts/balances/balance-key";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { defineFeature, type Feature } from "../feature.ts";
+import { accountsApiGroups } from "./accounts-api-groups.ts";
 
 const accountSubject: Subject = {
   name: "account",
@@ -23,6 +24,7 @@ export const accounts: Feature<unknown, AccountsMessages> = defineFeature({
   name: "accounts",
   services: ({ ledger, extensions }) => [createAccounts(ledger, extensions)],
   protocols: [protocol(accountsContract, accountsCodecs)],
+  apiGroups: accountsApiGroups,
   plugins: async () => [(await import("./funding/default-provider.ts")).defaultProviderPlugin],
   feed: async (setup) => [(await import("./balances/balances-channel.ts")).balancesChannel(setup)],
   subjects: [accountSubject],

@@ -1,6 +1,7 @@
 import { fromHome } from "@lockstep/host/node/options/home-path";
 import type {} from "@lockstep/host/node/options/options";
 import { defineFeature, type EffectCall, type Feature } from "@lockstep/host/index";
+import { customersApiGroups } from "./api-groups.ts";
 import { customersExtension } from "./service/extension.ts";
 
 declare module "@lockstep/host/node/options/options" {
@@ -20,6 +21,7 @@ export const customers: typeof customersExtension = {
   needs: ["trading", "access", "email"],
   needsOneLog: true, // A block must stop a customer's orders in all markets at once.
   screens: "customers",
+  apiGroups: customersApiGroups,
   options: [
     {
       flags: "--sign-up",

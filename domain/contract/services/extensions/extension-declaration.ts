@@ -101,6 +101,6 @@ export interface AnyExtension extends AnyDeclaration {
 
 /** Members of a declaration beside its hooks. */
 export const EXTENSION_MEMBERS: readonly string[] =
-  "name renamedFrom doc module version oldestVersion dropped immediate migrations beforeEncryption roles state commands queries events timers effects channels rejections enums sets customFields partitions access history uses".split(
+  "name renamedFrom doc module version oldestVersion dropped immediate migrations beforeEncryption roles state commands queries events timers effects channels rejections enums sets customFields partitions access history uses apiGroups".split(
     " ",
   );

@@ -12,6 +12,7 @@ export function withSignIn<Types extends MessageTypes>(own: Application<Types>):
   return withEmail({
     ...own,
     services: (isCompiled) => [...own.services(isCompiled), ...added.services()],
+    apiGroups: added.apiGroups!,
     protocols: protocols as unknown as Application<Types>["protocols"],
   });
 }
