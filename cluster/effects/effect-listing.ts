@@ -40,7 +40,8 @@ export interface EffectFilter {
 
 export interface EffectList {
   readonly isPaused: boolean;
-  readonly kinds: readonly EffectFigures[];
+  /** `doc` is the contract's sentence; absent for a kind that no running service has. */
+  readonly kinds: readonly (EffectFigures & { readonly doc?: string | undefined })[];
   /** The oldest that the filter selects. */
   readonly effects: readonly ListedEffect[];
   readonly hasMore: boolean;
@@ -63,6 +64,13 @@ export function effectFigures(machine: StateMachine, nowUs: number = machine.clu
       };
     },
   );
+}
+
+/** Adds to each kind what its contract says of it. */
+export function withDocs(machine: StateMachine, kinds: readonly EffectFigures[]): EffectList["kinds"] {
+  const declared = machine.services.inOrder.flatMap((service) => [...(service.effectKinds?.values() ?? [])]);
+  const docs = new Map(declared.map((kind) => [labelOf(machine, kind), kind.definition.doc]));
+  return kinds.map((figures) => ({ ...figures, doc: docs.get(figures.kind) }));
 }
 
 /** Finds the oldest effects that the filter selects. */

@@ -10,6 +10,7 @@ import {
   EFFECTS_LISTED_MAX,
   listed,
   selectEffects,
+  withDocs,
 } from "../../effects/effect-listing.ts";
 import type { MembershipRequest } from "../../members/membership-plans.ts";
 import type { SnapshotTasks } from "../../snapshots/snapshot-tasks.ts";
@@ -334,7 +335,7 @@ export class AdminRequests {
     caller.reply({
       effects: {
         isPaused: report.isPaused,
-        kinds: effectFigures(machine, nodeState.clusterTimeUs),
+        kinds: withDocs(machine, effectFigures(machine, nodeState.clusterTimeUs)),
         effects: selected.slice(0, EFFECTS_LISTED_MAX).map((effect) => listed(machine, runner, effect)),
         hasMore: selected.length > EFFECTS_LISTED_MAX,
       },

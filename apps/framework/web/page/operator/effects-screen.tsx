@@ -12,6 +12,7 @@ import "./operator.css";
 
 interface Kind {
   readonly kind: string;
+  readonly doc?: string;
   readonly waiting: number;
   readonly unknown: number;
   readonly heldUntilUs?: number;
@@ -100,6 +101,30 @@ export function EffectsScreen(): JSX.Element {
           <code>lockstep effects resume</code>.
         </p>
       )}
+      <section aria-label="Pending effects">
+        <PanelHead title="Pending effects" />
+        <p role="status" class={answer.value?.isRefusal === true ? "complaint" : "empty"}>
+          {answer.value?.text ??
+            "Effects are emails, refunds and other external calls. If the outcome is unknown, the call may have succeeded: check before you retry or abandon it."}
+        </p>
+        <div class="selection">
+          <Tick label="Only unknown outcomes" value={isUnknownOnly} />
+        </div>
+        {effects?.length === 0 && <p class="empty">No pending effects.</p>}
+        <ul>
+          {effects?.map((effect) => (
+            <EffectRow
+              key={effect.id}
+              title={titleOf(kinds.find(({ kind }) => kind === effect.kind) ?? effect)}
+              {...effect}
+            />
+          ))}
+        </ul>
+        <div class="selection">
+          {after.value > 0 && <LinkButton onClick={() => (after.value = 0)}>Oldest</LinkButton>}{" "}
+          {hasMore && <LinkButton onClick={() => (after.value = effects!.at(-1)!.id)}>Newer</LinkButton>}
+        </div>
+      </section>
       <section aria-label="Effect types">
         <PanelHead title="Effect types" />
         <ul>
@@ -108,50 +133,41 @@ export function EffectsScreen(): JSX.Element {
           ))}
         </ul>
       </section>
-      <p role="status" class={answer.value?.isRefusal === true ? "complaint" : "empty"}>
-        {answer.value?.text ??
-          "Effects are emails, refunds and other external calls. If the outcome is unknown, the call may have succeeded: check before you retry or abandon it."}
-      </p>
-      <section aria-label="Pending effects">
-        <PanelHead title="Pending effects" />
-        <div class="selection">
-          <Tick label="Only unknown outcomes" value={isUnknownOnly} />
-        </div>
-        {effects?.length === 0 && <p class="empty">No pending effects.</p>}
-        <ul>
-          {effects?.map((effect) => (
-            <EffectRow key={effect.id} {...effect} />
-          ))}
-        </ul>
-        <div class="selection">
-          {after.value > 0 && <LinkButton onClick={() => (after.value = 0)}>Oldest</LinkButton>}{" "}
-          {hasMore && <LinkButton onClick={() => (after.value = effects!.at(-1)!.id)}>Newer</LinkButton>}
-        </div>
-      </section>
     </main>
   );
 }
 
-function KindRow({ kind, waiting, unknown, heldUntilUs }: Kind): JSX.Element {
+/** Returns the first sentence of a kind's description, or else its name. */
+function titleOf({ kind, doc = kind }: Pick<Kind, "kind" | "doc">): string {
+  return doc.replace(/\.(?: .*)?$/, "");
+}
+
+function KindRow(props: Kind): JSX.Element {
+  const { kind, waiting, unknown, heldUntilUs } = props;
   return (
     <li>
       <span>
-        <b>{kind}</b> {waiting} waiting, {unknown} unknown
+        {titleOf(props)} <span class="dim">· {kind}</span>
+      </span>
+      <span class={waiting === 0 ? "dim" : ""}>
+        {waiting === 0 ? "idle" : `${waiting.toLocaleString("en")} pending`}
+        {unknown > 0 && `, ${unknown.toLocaleString("en")} with unknown outcome`}
         {heldUntilUs !== undefined && `, postponed until ${dateText(heldUntilUs)}`}
       </span>
-      <ConfirmButton
-        text="Retry all"
-        question="Retry all now?"
-        disabled={waiting === 0}
-        onConfirm={() => void decide("retry", { kind })}
-      />
+      {waiting > 0 && (
+        <ConfirmButton
+          text="Retry all"
+          question="Retry all now?"
+          onConfirm={() => void decide("retry", { kind })}
+        />
+      )}
     </li>
   );
 }
 
 function EffectRow({
+  title,
   id,
-  kind,
   state,
   attempts,
   reason,
@@ -159,19 +175,17 @@ function EffectRow({
   dueUs,
   idempotencyKey,
   fields,
-}: Effect): JSX.Element {
+}: Effect & { readonly title: string }): JSX.Element {
   const disabled = state === "running";
   return (
     <li>
       <div>
-        <b>
-          {kind} {id}
-        </b>{" "}
+        <b>{title}</b>{" "}
         <span class={state === "unknown" ? "complaint" : ""}>
           {STATES[state]} {state === "retrying" && dateText(dueUs)}
         </span>{" "}
         <span class="dim">
-          started {dateText(startedUs)} · attempts: {attempts} · key {idempotencyKey}
+          effect {id} · started {dateText(startedUs)} · attempts: {attempts} · key {idempotencyKey}
         </span>
         {reason !== "" && <div>Last failure: {reason}</div>}
         <div class="dim">{fields}</div>
