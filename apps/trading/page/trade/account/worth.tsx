@@ -13,6 +13,8 @@ import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { amountText } from "@lockstep/web/page/units/decimal.ts";
 import { momentText } from "@lockstep/web/page/units/time.ts";
+import { shownTicksOf } from "../market/market-list.tsx";
+import { valuationOf } from "./valuation.ts";
 import "./worth.css";
 import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 
@@ -33,7 +35,7 @@ const chosenAssetId: Signal<number> = keptSignal("worth-asset", 0);
 const stretch: Signal<Stretch> = signal("day");
 const loaded: Signal<Worth | undefined> = signal();
 
-/** Worth of everything that the account has, with its curve. */
+/** Worth of everything that the account has, at the market list's prices. The curve is the history's, from trades alone. */
 export function Worth(): JSX.Element | null {
   const quotes = [...new Set(markets.value.map(({ quoteAssetId }) => quoteAssetId))];
   const assetId = quotes.includes(chosenAssetId.value) ? chosenAssetId.value : quotes[0];
@@ -45,15 +47,20 @@ export function Worth(): JSX.Element | null {
     return () => clearInterval(timer);
   }, [account, assetId, stretch.value, balances.value]);
   const asset = assets.value.get(assetId ?? 0);
-  const { values = [], isWhole = true } = loaded.value ?? {};
+  const { values = [] } = loaded.value ?? {};
   if (asset === undefined || values.length === 0) return null;
   const amounts = values.map(({ amount }) => amount).reverse();
-  const [first, last] = [values.at(-1)!, values[0]!];
+  const first = values.at(-1)!;
+  const priced = markets.value
+    .map((market) => ({ rate: (shownTicksOf(market) * market.tickSize) / market.lotSize, ...market }))
+    .filter(({ rate }) => rate > 0);
+  const { amount: total, unpricedAssetIds } = valuationOf(balances.value, priced, asset.assetId);
+  const unpriced = unpricedAssetIds.flatMap((id) => assets.value.get(id)?.code ?? []);
   return (
     <div class="worth">
       <div class="worth-line">
         <span>Total value</span>
-        <b>{amountText(last.amount, asset)}</b>
+        <b>{amountText(total, asset)}</b>
         <PlainChoice
           label="Valuation currency"
           options={quotes.map((id) => [id, assets.value.get(id)?.code ?? ""] as const)}
@@ -61,7 +68,7 @@ export function Worth(): JSX.Element | null {
           onChange={(id) => (chosenAssetId.value = id)}
         />
       </div>
-      {!isWhole && <p class="dim">Excludes assets without a price.</p>}
+      {unpriced.length > 0 && <p class="dim">Excludes {unpriced.join(", ")}: no price yet.</p>}
       {values.length > 1 && (
         <div title={`${momentText(first.timeUs)}: ${amountText(first.amount, asset)} ${asset.code}`}>
           <Sparkline values={amounts} width={240} height={36} lowest={Math.min(...amounts)} />

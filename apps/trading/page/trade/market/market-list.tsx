@@ -172,16 +172,24 @@ function byActivity(one: Market, other: Market): number {
 }
 
 /** Returns the last price; for the selected market from its latest trade. */
-export function lastPriceText({ marketId, units }: Market): string {
-  const current = feed.value?.market.marketId === marketId ? feed.value.trades.at(-1) : undefined;
-  const ticks = current?.priceTicks ?? tickers.value.get(marketId)?.lastTicks ?? 0;
-  return ticks === 0 ? "–" : units.priceText(ticks);
+export function lastPriceText(market: Market): string {
+  const ticks = lastTicksOf(market);
+  return ticks === 0 ? "–" : market.units.priceText(ticks);
 }
 
-/** Returns the last price or, before the first trade, the mid price. */
+function lastTicksOf({ marketId }: Market): number {
+  const current = feed.value?.market.marketId === marketId ? feed.value.trades.at(-1) : undefined;
+  return current?.priceTicks ?? tickers.value.get(marketId)?.lastTicks ?? 0;
+}
+
+/** Returns the last price or, before the first trade, the mid price; 0 without either. */
+export function shownTicksOf(market: Market): number {
+  return lastTicksOf(market) || (midTicks.value.get(market.marketId) ?? 0);
+}
+
 export function shownPriceText(market: Market): string {
-  const [last, mid] = [lastPriceText(market), midTicks.value.get(market.marketId)];
-  return last === "–" && mid !== undefined ? market.units.priceText(mid) : last;
+  const ticks = shownTicksOf(market);
+  return ticks === 0 ? "–" : market.units.priceText(ticks);
 }
 
 /** Change of the price within 24 hours. */
