@@ -8,7 +8,7 @@ import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { assets, loadReferenceData } from "@lockstep/web/page/session/reference-data.ts";
 import { markets } from "../markets.ts";
-import { act } from "./managed-market.ts";
+import { act, NO_LIMIT } from "./managed-market.ts";
 
 /** Chosen assets; 0 before a choice. */
 const base: Signal<number> = signal(0);
@@ -17,8 +17,6 @@ const lot = signal("1");
 const step = signal("0.01");
 const feeAccount = signal("1");
 
-const LOTS_MAX = 2 ** 31 - 1;
-const NOTIONAL_MAX = 1e15;
 const OPEN_ORDERS_MAX = 10_000;
 
 /** Form that lists a market. All other rules begin without bounds, and can be changed afterwards. */
@@ -30,8 +28,9 @@ export function ListingPanel(): JSX.Element {
     all.find(({ assetId }) => assetId === base.value) ?? all.find((one) => one !== quoteAsset);
   const sizes = sizesOf(baseAsset, quoteAsset);
   const symbol = `${baseAsset?.code}-${quoteAsset?.code}`;
+  const isListed = markets.value.some((market) => market.symbol === symbol);
   const list = (): void => {
-    if (typeof sizes === "string") return;
+    if (typeof sizes === "string" || isListed) return;
     void act(`${symbol} is listed and open.`, async (from) => {
       await from.command("exchange.create-market", {
         symbol,
@@ -42,9 +41,8 @@ export function ListingPanel(): JSX.Element {
         referencePriceTicks: 0,
         priceBandPpm: 0,
         minimumQuantityLots: 1,
-        maximumQuantityLots: LOTS_MAX,
         minimumNotional: 0,
-        maximumNotional: NOTIONAL_MAX,
+        ...NO_LIMIT,
         openOrdersMax: OPEN_ORDERS_MAX,
         makerFeePpm: 0,
         takerFeePpm: 0,
@@ -78,8 +76,8 @@ export function ListingPanel(): JSX.Element {
           complaint={typeof sizes === "string" ? sizes : undefined}
         />
         <TextField label="Fee account" {...typedInto(feeAccount)} />
-        <SmallButton type="submit" disabled={typeof sizes === "string"}>
-          List {symbol}
+        <SmallButton type="submit" disabled={typeof sizes === "string" || isListed}>
+          {isListed ? `${symbol} is already listed` : `List ${symbol}`}
         </SmallButton>
       </form>
     </section>

@@ -4,6 +4,9 @@ import { operate } from "@lockstep/web/page/operator/operate.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 
+/** Maximums that stand for no limit, because a market must have some. */
+export const NO_LIMIT = { maximumQuantityLots: 0x7fff_ffff, maximumNotional: 1e15 } as const;
+
 /** Market whose rules are shown; 0 for the one on the trade screen. */
 export const managedId: Signal<number> = signal(0);
 export const managed: Signal<exchange.MarketState | undefined> = signal();

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { SmallButton, TextButton } from "@lockstep/web/page/controls/buttons.tsx";
-import { Change, lastPriceText, phases, tickers } from "../trade/market/market-list.tsx";
+import { Change, phases, shownPriceText, tickers } from "../trade/market/market-list.tsx";
 import { later } from "@lockstep/web/page/controls/later.tsx";
 import { PHASE_TEXTS } from "../trade/market/market-day.ts";
 import { selectedMarketId } from "../trade/market/market-feed.ts";
@@ -42,7 +42,7 @@ export function OperatorScreen(): JSX.Element {
           <span>24 h</span>
         </div>
         <table>
-          <ColumnHeads names={["Market", "Phase", "Last", "Change", "Volume"]} spoken={["Actions"]} />
+          <ColumnHeads names={["Market", "Phase", "Price", "Change", "Volume"]} spoken={["Actions"]} />
           <tbody>
             {all
               .filter((each, at) => at < SHOWN_MARKETS_MAX || each === market)
@@ -95,7 +95,7 @@ function MarketRow({ market, isManaged }: MarketRowProps): JSX.Element {
         </TextButton>
       </td>
       <td class={phase === "open" ? "buy" : "warning"}>{PHASE_TEXTS[phase]}</td>
-      <td>{lastPriceText(market)}</td>
+      <td>{shownPriceText(market)}</td>
       <td>
         <Change marketId={marketId} />
       </td>

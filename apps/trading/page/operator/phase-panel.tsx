@@ -14,20 +14,24 @@ import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
 /** Phases that an operator can set in place of the trading hours' phase. */
 const ORDERED = ["auction", "preOpen", "postOnly", "limitOnly", "halted"] as const;
 
-const phase: Signal<exchange.MarketPhase> = signal("auction");
+/** Empty before a choice, so that the form cannot be read as the present phase. */
+const phase: Signal<(typeof ORDERED)[number] | ""> = signal("");
 const minutes = signal("");
 
 /** Form that sets a market's phase, for a time or until it is resumed. */
 export function PhasePanel({ market }: { readonly market: Market }): JSX.Element {
   const { marketId, symbol } = market;
+  const now = managed.value?.marketId === marketId ? managed.value : undefined;
   const duration = Number(minutes.value.replace(",", "."));
   const isWrong = minutes.value.trim() !== "" && !(duration > 0);
   const set = (): void => {
-    if (isWrong) return;
+    const chosen = phase.peek();
+    if (isWrong || chosen === "") return;
     const lasting = duration > 0 ? { durationUs: Math.round(duration * 60_000_000) } : {};
-    void act(`${symbol}: ${PHASE_TEXTS[phase.peek()]}.`, (from) =>
-      from.command("exchange.set-market-phase", { marketId, phase: phase.peek(), ...lasting }),
-    );
+    void act(`${symbol}: ${PHASE_TEXTS[chosen]}.`, async (from) => {
+      await from.command("exchange.set-market-phase", { marketId, phase: chosen, ...lasting });
+      phase.value = "";
+    });
   };
   const cancelOrders = (): void =>
     void act(`All orders in ${symbol} were cancelled.`, (from) =>
@@ -35,15 +39,12 @@ export function PhasePanel({ market }: { readonly market: Market }): JSX.Element
     );
   return (
     <section aria-label="Phase">
-      <PanelHead
-        title={symbol}
-        note={`${managed.value?.openOrderCount.toLocaleString("en") ?? ""} open orders`}
-      />
+      <PanelHead title={symbol} note={now === undefined ? "" : stateText(now)} />
       <form class="row-form" onSubmit={submitted(set)}>
         <Choice
-          label="Phase"
-          options={ORDERED.map((each) => [each, PHASE_TEXTS[each]] as const)}
-          value={phase.value as (typeof ORDERED)[number]}
+          label="New phase"
+          options={[["", "choose"], ...ORDERED.map((each) => [each, PHASE_TEXTS[each]] as const)]}
+          value={phase.value}
           onChange={(value) => (phase.value = value)}
         />
         <TextField
@@ -54,8 +55,11 @@ export function PhasePanel({ market }: { readonly market: Market }): JSX.Element
           {...typedInto(minutes)}
           complaint={isWrong ? "Enter a number of minutes, or leave it empty." : undefined}
         />
-        <SmallButton type="submit">Set</SmallButton>
+        <SmallButton type="submit" disabled={phase.value === ""}>
+          Set phase
+        </SmallButton>
         <SmallButton
+          disabled={now?.phase === "open"}
           onClick={() =>
             void act(`${symbol} follows its trading hours again.`, (from) =>
               from.command("exchange.resume-market", { marketId }),
@@ -72,4 +76,9 @@ export function PhasePanel({ market }: { readonly market: Market }): JSX.Element
       </form>
     </section>
   );
+}
+
+function stateText({ phase: present, openOrderCount }: exchange.MarketState): string {
+  const orders = `${openOrderCount.toLocaleString("en")} open ${openOrderCount === 1 ? "order" : "orders"}`;
+  return `${PHASE_TEXTS[present]} · ${orders}`;
 }

@@ -6,7 +6,7 @@ import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import type { Market } from "../markets.ts";
 import type { MarketUnits } from "../market-units.ts";
 import { readCount } from "@lockstep/web/page/controls/typed-number.ts";
-import { act, managed } from "./managed-market.ts";
+import { act, managed, NO_LIMIT } from "./managed-market.ts";
 import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
 import { submitted } from "@lockstep/web/page/controls/bound.ts";
 
@@ -29,6 +29,8 @@ interface Rule {
   readonly write: (value: number, units: MarketUnits) => string;
   /** @throws RangeError whose text ends a sentence about the rule */
   readonly read: (text: string, units: MarketUnits) => number;
+  /** Value that switches the rule off, and that an empty field stands for. */
+  readonly off?: number;
 }
 
 const price = {
@@ -43,8 +45,9 @@ const quantity = {
 };
 const amount = {
   unit: ({ quote }: MarketUnits) => quote,
+  // Spaces, because "1,000" could also be read as one.
   write: (value: number, units: MarketUnits) =>
-    units.amountText(value).replaceAll(",", "").replace(/\.0+$/, ""),
+    units.amountText(value).replaceAll(",", " ").replace(/\.0+$/, ""),
   read: (text: string, units: MarketUnits) => (isZero(text) ? 0 : units.minorUnitsOf(text)),
 };
 const percent = {
@@ -61,13 +64,13 @@ const count = {
 const isZero = (text: string): boolean => Number(plainDecimal(text)) === 0;
 
 const RULES: readonly Rule[] = [
-  { name: "referencePriceTicks", label: "Reference price", ...price },
-  { name: "priceBandPpm", label: "Price band ±", ...percent },
+  { name: "openOrdersMax", label: "Max open per account", ...count },
+  { name: "referencePriceTicks", label: "Reference price", off: 0, ...price },
+  { name: "priceBandPpm", label: "Price band ±", off: 0, ...percent },
   { name: "minimumQuantityLots", label: "Min quantity", ...quantity },
-  { name: "maximumQuantityLots", label: "Max quantity", ...quantity },
-  { name: "minimumNotional", label: "Min notional", ...amount },
-  { name: "maximumNotional", label: "Max notional", ...amount },
-  { name: "openOrdersMax", label: "Max open orders", ...count },
+  { name: "maximumQuantityLots", label: "Max quantity", off: NO_LIMIT.maximumQuantityLots, ...quantity },
+  { name: "minimumNotional", label: "Min notional", off: 0, ...amount },
+  { name: "maximumNotional", label: "Max notional", off: NO_LIMIT.maximumNotional, ...amount },
   { name: "makerFeePpm", label: "Maker fee", ...percent },
   { name: "takerFeePpm", label: "Taker fee", ...percent },
 ];
@@ -104,16 +107,14 @@ export function RulesPanel({ market }: { readonly market: Market }): JSX.Element
         </SmallButton>
       </PanelHead>
       <div class="row-form rules">
-        {RULES.map(({ name, label, unit, write }) => (
+        {RULES.map(({ name, label, unit, write, off }) => (
           <TextField
             key={name}
             label={label}
             unit={unit(units)}
             inputMode="decimal"
-            value={
-              texts[name] ??
-              (now[name] === 0 && name === "referencePriceTicks" ? "" : write(now[name], units))
-            }
+            placeholder={off === undefined ? "" : "none"}
+            value={texts[name] ?? (now[name] === off ? "" : write(now[name], units))}
             complaint={complaints[name]}
             onInput={(text) => (typed.value = { marketId, texts: { ...texts, [name]: text } })}
           />
@@ -135,11 +136,11 @@ function changesOf(
 ): Changes {
   const changes: Partial<Record<RuleName, number>> = {};
   const complaints: Partial<Record<RuleName, string>> = {};
-  for (const { name, read } of RULES) {
+  for (const { name, read, off } of RULES) {
     const text = texts[name];
     if (text === undefined) continue;
     try {
-      const value = read(text, units);
+      const value = off !== undefined && text.trim() === "" ? off : read(text, units);
       if (value !== now[name]) changes[name] = value;
     } catch (error) {
       complaints[name] = `The value ${(error as Error).message}.`;

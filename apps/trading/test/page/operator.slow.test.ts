@@ -27,6 +27,31 @@ describe.skipIf(!hasBrowser)("the operator's screen", () => {
     await expect.poll(() => market.count()).toBe(0);
   });
 
+  test("shows a market's present phase, and a rule that is off as an empty field", async () => {
+    const page = await exchange.open("markets");
+    await page.getByRole("button", { name: "AAPL-USD", exact: true }).click();
+    await page.getByRole("region", { name: "Phase" }).getByText("open · 0 open orders").waitFor();
+    expect(await page.getByLabel("New phase").inputValue()).toBe("");
+    expect(await page.getByText("minutes", { exact: true }).count()).toBe(0);
+
+    const [maximum, save] = [
+      page.getByLabel("Max quantity"),
+      page.getByRole("button", { name: "Save rules" }),
+    ];
+    const client = new LockstepClient({ urls: [exchange.url], key: "dev" });
+    onTestFinished(() => client.close());
+    const stored = async (): Promise<number> =>
+      (await client.query("exchange.market", { marketId: 1 })).maximumQuantityLots;
+    expect(await maximum.inputValue()).toBe("");
+    await maximum.fill("500");
+    await save.click();
+    await page.getByText("The rules of AAPL-USD were saved.").waitFor();
+    expect(await stored()).toBe(500);
+    await maximum.fill("");
+    await save.click();
+    await expect.poll(stored).toBe(2 ** 31 - 1);
+  });
+
   test("makes a key with fewer rights, and shows its secret", async () => {
     const page = await exchange.open("markets");
     const keys = page.getByRole("region", { name: "API keys" });
@@ -41,7 +66,7 @@ describe.skipIf(!hasBrowser)("the operator's screen", () => {
   test("shows who did what", async () => {
     const page = await exchange.open("markets");
     const actions = page.getByRole("region", { name: "Audit trail" }).getByRole("listitem");
-    const limited = actions.filter({ hasText: /Developer LimitApiKey/ });
+    const limited = actions.filter({ hasText: /Developer Limit API key/ });
     await limited.waitFor();
     expect(await limited.innerText()).toContain("10.0.0.0/8");
   });

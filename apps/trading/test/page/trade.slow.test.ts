@@ -264,7 +264,8 @@ describe.skipIf(!hasBrowser)("the exchange's page, in a browser in front of thre
 
     await page.getByRole("link", { name: "Markets" }).click();
     await page.getByRole("button", { name: "BTC-USD", exact: true }).click();
-    await page.getByRole("button", { name: "Set", exact: true }).click();
+    await page.getByLabel("New phase").selectOption("auction");
+    await page.getByRole("button", { name: "Set phase" }).click();
     await page.getByRole("cell", { name: "auction" }).waitFor();
     await page.getByRole("link", { name: "Trade" }).click();
     await page.getByRole("radio", { name: "Buy", exact: true }).click();

@@ -33,6 +33,8 @@ export function TextField(props: TextFieldProps): JSX.Element {
     onStep,
   } = props;
   const id = useId();
+  // A placeholder such as "no limit" is no amount of the unit.
+  const hasUnit = unit !== undefined && (value !== "" || placeholder === "" || /\d$/.test(placeholder));
   const step = (event: KeyboardEvent): void => {
     const direction = { ArrowUp: 1, ArrowDown: -1 }[event.key];
     if (onStep === undefined || direction === undefined) return;
@@ -56,7 +58,7 @@ export function TextField(props: TextFieldProps): JSX.Element {
           onKeyDown={step}
           onInput={(event) => onInput(event.currentTarget.value)}
         />
-        {unit !== undefined && <span class="dim">{unit}</span>}
+        {hasUnit && <span class="dim">{unit}</span>}
       </label>
       {complaint !== undefined && (
         <p id={id} class="complaint">

@@ -7,6 +7,8 @@ import { client, isOnline } from "../session/session.ts";
 import type { Labels } from "../shell/features.ts";
 import { hasScreen } from "../shell/shell.tsx";
 import { askPast } from "../time-machine/ask-past.ts";
+import { entryText, nameText } from "../time-machine/field-text.ts";
+import { loadPastViews } from "../time-machine/past-view.ts";
 import { dateText } from "../units/time.ts";
 import { answer } from "./operate.ts";
 import { showingFailure } from "../session/failed-loads.ts";
@@ -26,15 +28,17 @@ interface Found {
 
 const FIELDS_LENGTH_MAX = 120;
 
-const actions: Signal<readonly Action[]> = signal([]);
+/** Undefined until the node has searched its log. */
+const actions: Signal<readonly Action[] | undefined> = signal();
 const next: Signal<number | undefined> = signal();
 const names: Signal<ReadonlyMap<number, string>> = signal(new Map());
 
 async function load(before?: number): Promise<void> {
   const { principals } = await client.peek()!.query("access.principals", {});
   names.value = new Map(principals.map(({ principalId, name }) => [principalId, name]));
+  await loadPastViews(); // They know the units of prices and quantities.
   const found = await askPast<Found>("past.actions", before === undefined ? {} : { before });
-  actions.value = before === undefined ? found.actions : [...actions.peek(), ...found.actions];
+  actions.value = before === undefined ? found.actions : [...(actions.peek() ?? []), ...found.actions];
   next.value = found.next;
 }
 
@@ -46,15 +50,16 @@ export function ActionsPanel({ labels = {} }: { readonly labels?: Labels }): JSX
   return (
     <section aria-label="Audit trail">
       <PanelHead title="Audit trail" />
+      {actions.value === undefined && <p class="empty">Searching the log…</p>}
       <ul class="actions">
-        {actions.value.map(({ command, isRefused, position, principalId, timeUs }) => (
+        {actions.value?.map(({ command, isRefused, position, principalId, timeUs }) => (
           <li key={position}>
             {hasScreen("time-machine") ? (
               <a href={`#time-machine/${position}`}>{dateText(timeUs)}</a>
             ) : (
               dateText(timeUs)
             )}{" "}
-            <b>{names.value.get(principalId) ?? principalId}</b> {command.name}{" "}
+            <b>{names.value.get(principalId) ?? principalId}</b> {nameText(command.name)}{" "}
             <span class="dim">{shortened(command.fields, labels)}</span>
             {isRefused && <span class="warning"> denied: the key lacks this permission</span>}
           </li>
@@ -70,11 +75,10 @@ function shortened(fields: object, labels: Labels): string {
     Array.isArray(value) && (name === "roles" || name === "rights")
       ? (value as string[]).map((each) => labels[each] ?? each)
       : value;
-  const text = Object.entries(fields)
-    .map(
-      ([name, value]) =>
-        `${name} ${typeof value === "object" ? JSON.stringify(labelled(name, value)) : value}`,
-    )
-    .join(", ");
-  return text.length > FIELDS_LENGTH_MAX ? `${text.slice(0, FIELDS_LENGTH_MAX)}…` : text;
+  const shown = Object.entries(fields).filter(([, value]) => value !== "");
+  const named = Object.fromEntries(shown.map(([name, value]) => [name, labelled(name, value)]));
+  const text = entryText(named, {});
+  return text.length > FIELDS_LENGTH_MAX
+    ? `${text.slice(0, FIELDS_LENGTH_MAX).replace(/, [^,]*$/, ", ")}…`
+    : text;
 }

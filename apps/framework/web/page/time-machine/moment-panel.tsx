@@ -1,8 +1,7 @@
 import type { JSX } from "preact";
 import { PanelHead } from "../controls/panel-head.tsx";
 import { assets } from "../session/reference-data.ts";
-import { shortAmountText } from "../units/decimal.ts";
-import { momentText } from "../units/time.ts";
+import { nameText, subjectFields, valueText } from "./field-text.ts";
 import type { Change, FieldChange, Fields, Moment } from "./moment.ts";
 import { pastViews } from "./past-view.ts";
 
@@ -63,12 +62,6 @@ const withoutKey = (change: Change): Change => ({
 });
 
 const isTold = ({ change, fields }: Change): boolean => change !== "changed" || fields.length > 0;
-
-/** Returns the fields that name a subject, which determines the units of other numbers. */
-function subjectFields(fields: Fields): Fields {
-  const isId = (name: string): boolean => pastViews.value.some(({ idField }) => idField === name);
-  return Object.fromEntries(Object.entries(fields).filter(([name]) => isId(name)));
-}
 
 interface FactListProps {
   readonly first: readonly (readonly [string, string])[];
@@ -136,54 +129,4 @@ function fieldText({ name, before, after }: FieldChange, known: Fields): string 
 function toneOf({ name, before, after }: FieldChange): string {
   if (name !== "free" || typeof before !== "number" || typeof after !== "number") return "";
   return after > before ? "buy" : "sell";
-}
-
-/** Formats a field's name, such as `selfTradePrevention`, as words. */
-function nameText(name: string): string {
-  const words = wordsOf(name.replace(/(Ticks|Lots|Us)$/, ""));
-  return words.charAt(0).toUpperCase() + words.slice(1);
-}
-
-const wordsOf = (name: string): string =>
-  name
-    .replaceAll(/([A-Z])/g, " $1")
-    .toLowerCase()
-    .trim();
-
-/** Formats a field's value with its unit, as far as its name and the other fields tell the unit. */
-function valueText(name: string, value: unknown, fields: Fields): string {
-  if (typeof value === "number") {
-    const [ofFeature] = pastViews.value.flatMap((view) => view.valueText?.(name, value, fields) ?? []);
-    if (ofFeature !== undefined) return ofFeature;
-    if (/(At|Us|Until|deadline)$/.test(name) && value > 1e15) return momentText(value);
-    if (/[rR]ejection$/.test(name) && value === 0) return "none";
-    const asset = assets.value.get(Number(fields["assetId"]));
-    if (name === "assetId" && asset !== undefined) return asset.code;
-    if (/^(amount|free|held)$/.test(name) && asset !== undefined) {
-      return `${shortAmountText(value, asset)} ${asset.code}`;
-    }
-    return value.toLocaleString("en");
-  }
-  if (Array.isArray(value)) {
-    if (value.length === 0) return "none";
-    return value.length > 8
-      ? `${value.length} entries`
-      : value.map((entry) => entryText(entry, fields)).join("; ");
-  }
-  if (typeof value === "boolean") return value ? "yes" : "no";
-  if (typeof value !== "string") return JSON.stringify(value);
-  // A name of the contract, such as goodTillCancelled.
-  return /^[a-z]+([A-Z][a-z]+)+$/.test(value) ? wordsOf(value) : value;
-}
-
-/** Formats an entry with fields as `account 2, amount 179.63 USD`, in the units of its message. */
-function entryText(entry: unknown, fields: Fields): string {
-  if (typeof entry !== "object" || entry === null) return String(entry);
-  const known = { ...subjectFields(fields), assetId: fields["assetId"], ...entry };
-  return Object.entries(entry)
-    .map(
-      ([name, value]) =>
-        `${wordsOf(name.replace(/(Id|Ticks|Lots|Us)$/, ""))} ${valueText(name, value, known)}`,
-    )
-    .join(", ");
 }

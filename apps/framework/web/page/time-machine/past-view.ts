@@ -1,5 +1,6 @@
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { ComponentType } from "preact";
+import { features } from "../shell/features.ts";
 import type { Fields } from "./moment.ts";
 
 /** A feature's part of the time machine: it draws one kind of entity as it was after a command. */
@@ -35,6 +36,10 @@ export interface Subject {
 }
 
 export const pastViews: Signal<readonly PastView[]> = signal([]);
+
+export async function loadPastViews(): Promise<void> {
+  pastViews.value = await Promise.all(features.flatMap(({ loadPastView }) => loadPastView?.() ?? []));
+}
 
 /** Undefined until the user chooses one; then it stays for all commands. */
 export const chosenSubject: Signal<Subject | undefined> = signal();

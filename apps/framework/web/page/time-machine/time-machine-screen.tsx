@@ -4,7 +4,6 @@ import { useEffect } from "preact/hooks";
 import { LinkButton, SmallButton } from "../controls/buttons.tsx";
 import { clusterPosition } from "../session/nodes.ts";
 import { isOnline } from "../session/session.ts";
-import { features } from "../shell/features.ts";
 import { place } from "../shell/shell.tsx";
 import { dayText, timeText } from "../units/time.ts";
 import { MomentPanel } from "./moment-panel.tsx";
@@ -19,7 +18,7 @@ import {
   replayCommand,
 } from "./moment.ts";
 import { PastState } from "./past-state.tsx";
-import { pastViews } from "./past-view.ts";
+import { loadPastViews, pastViews } from "./past-view.ts";
 import "./time-machine.css";
 
 const COPY = "copy debugger command";
@@ -27,7 +26,7 @@ const copyLabel = signal(COPY);
 
 /** Loads the views of the features. @returns the screen */
 export async function loadTimeMachine(): Promise<ComponentType> {
-  pastViews.value = await Promise.all(features.flatMap(({ loadPastView }) => loadPastView?.() ?? []));
+  await loadPastViews();
   return TimeMachineScreen;
 }
 
