@@ -182,6 +182,14 @@ export const STAFF_STYLES: Html = html`<style>
         font-weight: 600;
         cursor: pointer;
       }
+      ::file-selector-button {
+        margin-right: 8px;
+        border: 0;
+        border-radius: 5px;
+        background: var(--selected);
+        color: var(--text);
+        font: inherit;
+      }
       button.quiet {
         background: var(--selected);
         color: var(--text);

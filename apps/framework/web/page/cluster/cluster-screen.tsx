@@ -39,7 +39,7 @@ export function ClusterScreen(): JSX.Element {
       <section class="panel rate" aria-label="Commands per second">
         <PanelHead
           title="Commands per second"
-          note={`last two minutes · ${Math.round(last).toLocaleString("en")}`}
+          note={`now ${Math.round(last).toLocaleString("en")} · last two minutes`}
         />
         <RateChart />
       </section>

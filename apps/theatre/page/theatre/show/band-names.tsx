@@ -38,7 +38,7 @@ export function BandNames({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       {categories.map((category) => (
         <TextField
           key={category}
-          label={`Band ${category}, ${moneyText(feed, feed.priceOf(category))}`}
+          label={`Category ${category}, ${moneyText(feed, feed.priceOf(category))}`}
           placeholder={`Price band ${category}`}
           value={names.value[category] ?? ""}
           onInput={(name) => (names.value = { ...names.peek(), [category]: name })}

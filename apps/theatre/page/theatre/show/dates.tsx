@@ -43,7 +43,7 @@ export function Dates({ feed }: { readonly feed: ShowFeed }): JSX.Element {
         />
       ))}
       <ActionButton type="submit" class="quiet" disabled={times.length === 0 || !isOnline.value}>
-        Announce {times.length === 1 ? "this date" : `${times.length} dates`}
+        Announce {times.length > 1 ? `${times.length} dates` : "this date"}
       </ActionButton>
     </form>
   );

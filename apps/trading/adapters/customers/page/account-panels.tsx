@@ -69,7 +69,7 @@ export function Balances({ accountId }: OfAccount): JSX.Element {
         empty="No funds yet."
         columns={{
           Asset: ({ assetId }) => codeOf(assetId),
-          Free: ({ free, assetId }) => formatAmount(free, assetId),
+          Available: ({ free, assetId }) => formatAmount(free, assetId),
           "In orders and withdrawals": ({ held, assetId }) => formatAmount(held, assetId),
         }}
       />

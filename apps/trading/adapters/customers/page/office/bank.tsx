@@ -146,7 +146,7 @@ function Open({
   const facts = {
     Day: day,
     ...(!isHeld && { Bank: formatAmount(bankAmount, assetId), Ledger: formatAmount(ledgerAmount, assetId) }),
-    ...(accountId !== 0 && { Of: <AccountLink accountId={accountId} /> }),
+    ...(accountId !== 0 && { Customer: <AccountLink accountId={accountId} /> }),
     ...(text !== "" && { Text: text }),
   };
   return (
