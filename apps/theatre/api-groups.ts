@@ -97,6 +97,9 @@ export const theatreApiGroups: readonly ApiGroup[] = [
     section: "staff",
     requests: {
       "ticketing.sell-hold": "Sell held seats",
+      "ticketing.waive-fee": "Waive the booking fee",
+      "ticketing.apply-voucher": "Apply a voucher to one sale",
+      "ticketing.seat-holder": "Find who has a seat",
       "ticketing.find-orders": "Find orders",
       "ticketing.order-record": "Get an order's full record",
       "ticketing.order-payments": "List an order's payments",

@@ -1,6 +1,6 @@
 // Written by `npm run generate`. Do not edit; after a merge conflict, take either side and run it again.
 export const fingerprints: Readonly<Record<string, string>> = {
-  "apps/trading/feature.ts": "70648f11fccd f1d356003d93",
+  "apps/trading/feature.ts": "fa0eaedd6750 1bb03812a220",
   "domain/accounts/accounts-contract.ts": "c720f88c778c 8728aea5a891",
   "domain/accounts/accounts-limits.ts": "a396d009630d c00d9c627da2",
   "domain/accounts/accounts-messages.ts": "09251305d244 47addb9b825a",
