@@ -61,7 +61,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
 
   test("on a slow network, a scan takes the last guest's welcome away before it has a verdict of its own", async () => {
     const { holdId } = (await ask("hold-best-available", { showId: 1, accountId: 1, seatCount: 1 })).body;
-    const [{ ticketId }] = (await ask("buy-hold", { holdId })).body["tickets"] as [{ ticketId: number }];
+    const ticketId = Number((await ask("buy-hold", { holdId })).body["firstTicketId"]);
     const code = String((await ask(`ticket-code?ticketId=${ticketId}`)).body["code"]);
     const page = await theatre.open("door");
     await page.getByText(/^Ready to scan offline/).waitFor();
