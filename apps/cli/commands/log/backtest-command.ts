@@ -33,7 +33,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .argument("[capture]", "file that `lockstep capture` wrote; default: the log in --data")
     .option(
       "--from <snapshot>",
-      "start from this snapshot file, or from the nearest snapshot before this position",
+      "try it from this snapshot file, or from the nearest snapshot before this position; default: from the last activation",
     )
     .option("--to <position>", "stop after this position", positiveInteger)
     .option("--json", "print JSON")
@@ -55,6 +55,7 @@ function run(application: Application, name: string, past: Past, options: Backte
       protocols: application.protocols,
       begin: (replayable) => machineToBeginWith(past, replayable, options, (line) => starts.add(line)),
       toPosition: options.to,
+      isFromStart: options.from !== undefined,
       onBatch: (index) => bar.update(index),
     });
     bar.stop();

@@ -42,7 +42,7 @@ async function pastOf(
 }
 
 /** @param version of the extension at the start of the past */
-function tried(extension: Feature, past: MachineRun, version = 0): BacktestReport {
+function tried(extension: Feature, past: MachineRun, version = 0, isFromStart = false): BacktestReport {
   const application = applicationWith(extension);
   const { batches } = past;
   const log: PastLog = {
@@ -68,6 +68,7 @@ function tried(extension: Feature, past: MachineRun, version = 0): BacktestRepor
     past: opened,
     application: replayableOf(application, opened),
     protocols: application.protocols,
+    isFromStart,
     begin(replayable) {
       const machine = emptyMachine(opened, replayable, new Skips());
       machine.version = start.version;
@@ -230,21 +231,43 @@ test("a migration at the start of the range counts among what the draft would ha
   expect(tried(rule, underBoth, 1)).toMatchObject({ hasMigrated: true, sent: { "accounts.transfer": 1 } });
 });
 
-test("a command that a draft commits takes effect, and changes what follows", () => {
+test("a command that a draft commits takes effect, and the figures end at the first order that it makes fail", () => {
   const rule = defineExtension(trading, {
     ...named,
     uses: ["exchange.halt-market"],
     afterTrade: ({ marketId }, { commit }) => void commit("exchange.halt-market", { marketId }),
   });
-  const { sent, commands } = tried(rule, past);
+  const { sent, commands, balances, lastPosition, shift } = tried(rule, past);
   expect(sent).toEqual({ "exchange.halt-market": 1 });
+  const halted = { command: "exchange.PlaceOrder", would: expect.stringContaining("MARKET_HALTED") };
   expect(commands).toContainEqual(
-    expect.objectContaining({
-      command: "exchange.PlaceOrder",
-      would: expect.stringContaining("MARKET_HALTED"),
-      count: 8,
-    }),
+    expect.objectContaining({ ...halted, count: 1, firstPosition: shift!.position }),
   );
+  expect(shift).toMatchObject({ position: lastPosition - 7, reversed: [{ ...halted, count: 7 }] });
+  // The rejected offer would have held its bitcoin. The four trades after it are not in the figures.
+  expect(balances.map(({ part }) => part)).toEqual(["held"]);
+});
+
+test("an order that a draft places shifts the ids, so the figures end at the next one", () => {
+  const rule = defineExtension(trading, {
+    ...named,
+    uses: ["exchange.place-order"],
+    afterTrade({ marketId }, { commit }) {
+      commit("exchange.place-order", {
+        accountId: 2,
+        marketId,
+        side: "buy",
+        priceTicks: 29_000,
+        quantityLots: 9,
+      });
+    },
+  });
+  const report = tried(rule, past);
+  expect(report).toMatchObject({
+    sent: { "exchange.place-order": 1 },
+    shift: { position: report.lastPosition - 7, reversed: [] },
+  });
+  expect(backtestLines(report).at(-1)).toContain("there are no figures: ids may have shifted");
 });
 
 test("a draft that only sets another timer is not said to change nothing", () => {
@@ -293,4 +316,21 @@ test("a draft is compared with the version that it replaces, and not with earlie
     void run.play({ kind: "activate", version: 2, service: "rule" });
   const underBoth = await pastOf({ ...applicationWith(rule), activeVersions: { rule: 1 } }, activate);
   expect(tried(rule, underBoth, 1).fields).toEqual([{ path: "rule.earned", rows: 1, was: 230, would: 233 }]);
+  expect(tried(rule, underBoth, 1, true).fields).toMatchObject([{ was: 230, would: 55 }]);
+});
+
+test("a draft that has not run is not said to change nothing", async () => {
+  const rule = defineExtension(trading, {
+    ...named,
+    version: 3,
+    state: { earned: u53("so far") },
+    afterTrade: (_, { state, version }) => void (state.earned += version),
+  });
+  const underFirst = await pastOf({ ...applicationWith(rule), activeVersions: { rule: 1 } });
+  underFirst.play({ kind: "activate", version: 2, service: "rule" });
+  expect(backtestLines(tried(rule, underFirst, 1))).toEqual([
+    `rule, version 3, after position ${underFirst.machine.appliedPosition}, where the log ends:`,
+    "  the draft was not tried: none of its commands or hooks ran there",
+    "  the draft stands in for the last version only; to try it on the earlier ones too, add --from 1",
+  ]);
 });

@@ -1,21 +1,13 @@
 /*
  * A backtest replays the log twice, batch by batch: as it was, compared with what the node recorded, and with a draft in the place of
  * the version that it would replace. It then activates the draft on the first replay's state, to see what its migrations would do.
+ * If the draft shifts ids, both replays run again up to that command, and the figures are those of that moment.
  */
-import { ReplayComparison } from "@lockstep/cluster/consistency/replay-comparison";
-import type { Batch } from "@lockstep/cluster/log/batches/batch";
-import { CommandCursor } from "@lockstep/cluster/log/batches/command-cursor";
 import type { BatchVisitor } from "@lockstep/cluster/log/log-store";
 import { versionsActivatedFrom } from "@lockstep/cluster/state-machine/replay";
 import type { HandlerFailure } from "@lockstep/cluster/state-machine/services/service-context";
 import type { ServedService } from "@lockstep/cluster/state-machine/services/service-table";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
-import type { Outputs } from "@lockstep/cluster/state-machine/tables/outputs";
-import {
-  type CommandOutputs,
-  commandOutputs,
-  messageOf,
-} from "@lockstep/cluster/time-travel/command-outputs";
 import {
   comparisonFor,
   HaltedError,
@@ -29,12 +21,11 @@ import type { Protocol } from "@lockstep/domain/contract/protocol";
 import { MIGRATION_PARTS } from "@lockstep/domain/contract/services/declaration/migrations";
 import { RunningExtension } from "@lockstep/domain/contract/services/extensions/running-extension";
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
-import { type DecodedMessage, decodedMessageAt } from "../../node/decoded-message.ts";
-import { type Answer, messageChanges } from "../changes/answer-changes.ts";
-import { type CommandChange, CommandChanges } from "../changes/command-changes.ts";
+import { decodedMessageAt } from "../../node/decoded-message.ts";
+import type { CommandChange } from "../changes/command-changes.ts";
 import { comparedState, type StateChanges, stateChanges } from "../changes/state-changes.ts";
-import { withDates } from "../changes/with-dates.ts";
 import { activateNow, hasUrgentWork } from "./activation.ts";
+import { ChangedAnswers } from "./changed-answers.ts";
 import { type Change, type Failure, Findings } from "./findings.ts";
 import { Shadow } from "./shadow.ts";
 
@@ -53,6 +44,12 @@ export interface BacktestReport extends Outcome {
   readonly version: number;
   readonly firstPosition: number;
   readonly lastPosition: number;
+  /** First position that was replayed, if the draft was not tried from there because earlier versions ran. */
+  readonly replayedFrom?: number;
+  /** Set if the draft may have given other ids before the last position. All figures but the activation's then end there. */
+  readonly shift?: Shift;
+  /** Number of commands to the service itself. */
+  readonly commandCount: number;
   /** True if its migrations have changed the state before the first position. The differences include that. */
   readonly hasMigrated: boolean;
   /** Number of calls by hook. */
@@ -64,21 +61,41 @@ export interface BacktestReport extends Outcome {
   readonly activation?: Outcome;
 }
 
+export interface Shift {
+  /** The last command that means what its sender meant. */
+  readonly position: number;
+  /** Later commands that would have been rejected instead of accepted, or the reverse, perhaps only because of the ids. */
+  readonly reversed: readonly CommandChange[];
+}
+
 export interface BacktestOptions {
   readonly past: Past;
   readonly application: Replayable;
   readonly protocols: readonly Protocol[];
-  /** Makes a machine at the start of the range. It is called twice. */
+  /** Makes a machine at the start of the range. It is called for each replay. */
   readonly begin: (application: Replayable) => StateMachine;
   readonly toPosition?: number | undefined;
+  /** Tries the draft from the start of the range, and not only in place of the last version that the range activates. */
+  readonly isFromStart?: boolean;
   readonly onBatch?: (index: number) => void;
 }
 
 /** @throws CodedError if the application has no such service; HaltedError; DifferenceError */
 export function backtest(name: string, options: BacktestOptions): BacktestReport {
+  const whole = compareReplays(name, options);
+  const { shift, lastPosition, activation } = whole;
+  if (shift === undefined) return whole;
+  const { activation: _early, ...known } = compareReplays(name, { ...options, toPosition: shift.position });
+  return { ...known, lastPosition, shift, ...(activation && { activation }) };
+}
+
+function compareReplays(name: string, options: BacktestOptions): BacktestReport {
   const { past, application, protocols, toPosition = Infinity } = options;
   const [recorded, draft] = [new Run(name, options), new Run(name, options)];
-  const replaced = versionReplacedBy(draft.served, past.log, draft.machine.appliedIndex + 1, toPosition);
+  const replayedFrom = draft.machine.appliedPosition + 1;
+  const replaced = options.isFromStart
+    ? 0
+    : versionReplacedBy(draft.served, past.log, draft.machine.appliedIndex + 1, toPosition);
   let trial: Trial | undefined;
   // Until then both replays are the same, so no earlier version's change counts as the draft's.
   const beginIfDue = (): void => {
@@ -87,7 +104,7 @@ export function backtest(name: string, options: BacktestOptions): BacktestReport
       trial = beginTrial(recorded, draft);
     }
   };
-  const commands = new CommandChanges(protocols);
+  const answers = new ChangedAnswers(past.log, protocols);
   beginIfDue();
   comparisonFor(past, application).replay({
     machine: recorded.machine,
@@ -95,7 +112,7 @@ export function backtest(name: string, options: BacktestOptions): BacktestReport
     onOutputs(was, batch) {
       const is = draft.machine.apply(batch, toPosition);
       if (is === undefined) throw new HaltedError(draft.machine);
-      if (is.checksum !== was.checksum) addChanges(commands, batch, was, draft.machine, options);
+      if (is.checksum !== was.checksum) answers.add(batch, was, draft.machine);
       trial?.shadow?.endBatch();
       beginIfDue();
       options.onBatch?.(batch.index);
@@ -108,13 +125,17 @@ export function backtest(name: string, options: BacktestOptions): BacktestReport
   const outcome = draft.outcomeAgainst(end, findings);
   const ofActivation = recorded.watch();
   const activation = recorded.activate() ? recorded.outcomeAgainst(end, ofActivation) : undefined;
-  const { calls, changes } = findings;
+  const { calls, changes, commandCount } = findings;
+  const { commands, reversed, shiftPosition: position } = answers;
   const { version } = draft.served.supported;
   return {
     extension: name,
     version,
     firstPosition,
     lastPosition,
+    ...(replaced > 1 && { replayedFrom }),
+    ...(position < lastPosition && { shift: { position, reversed: reversed.all } }),
+    commandCount,
     hasMigrated,
     calls,
     changes,
@@ -159,39 +180,6 @@ function beginTrial(recorded: Run, draft: Run): Trial {
   };
 }
 
-function addChanges(
-  changes: CommandChanges,
-  batch: Batch,
-  was: Outputs,
-  draft: StateMachine,
-  { past, protocols }: BacktestOptions,
-): void {
-  const recorded = commandOutputs(was, batch);
-  const comparison = new ReplayComparison({
-    log: past.log,
-    outputsAt: (position) => recorded[position - batch.firstPosition],
-  });
-  const decode = (view: DataView, offset = 0): DecodedMessage =>
-    withDates(decodedMessageAt(view, offset, protocols), protocols);
-  const cursor = new CommandCursor(batch);
-  for (const difference of comparison.compare(draft, draft.outputs, batch)) {
-    if (difference.kind !== "outputs") continue;
-    while (cursor.position < difference.position) cursor.next();
-    const command = decode(batch.view, cursor.messageOffset);
-    const isOwn = command.service === "cluster"; // Its reply differs if it activates a version that the draft has passed.
-    const answerOf = ({ reply, events }: CommandOutputs): Answer => ({
-      reply: isOwn ? command : decode(messageOf(reply)),
-      events: events.map((event) => decode(messageOf(event))),
-    });
-    const subject = isOwn ? "timers and effects" : `${command.service}.${command.name}`;
-    changes.add(
-      subject,
-      difference.position,
-      messageChanges(answerOf(difference.was), answerOf(difference.is)),
-    );
-  }
-}
-
 interface CopiedState {
   readonly entities: ReturnType<typeof comparedState>;
   /** Digests of all writes so far, by the path of the part. */
@@ -221,7 +209,7 @@ class Run {
     this.served = served;
     const { optional } = served.service;
     this.extension = optional instanceof RunningExtension ? optional : undefined;
-    if (this.extension !== undefined) this.countRequests(this.extension, protocols);
+    this.countRequests(protocols);
   }
 
   /** Collects failures and requests from now on. */
@@ -264,11 +252,13 @@ class Run {
     return { ...(Object.keys(sent).length > 0 && { sent }), failures, otherWrites, ...changes };
   }
 
-  private countRequests({ name, extensions }: RunningExtension, protocols: readonly Protocol[]): void {
+  private countRequests(protocols: readonly Protocol[]): void {
+    const { extension, served } = this;
     for (const { service } of this.machine.services.all) {
       const onCommand = service.onCommand.bind(service);
       service.onCommand = (view, offset, length, context) => {
-        if (this.findings !== undefined && extensions.actor?.name === name) {
+        if (this.findings !== undefined && service === served.service) this.findings.commandCount++;
+        if (this.findings !== undefined && extension?.extensions.actor?.name === served.service.name) {
           const request = decodedMessageAt(view, offset, protocols);
           this.findings.noteSent(`${request.service}.${kebab(request.name)}`);
         }

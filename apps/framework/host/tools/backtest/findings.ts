@@ -39,6 +39,8 @@ export interface Failure {
 export class Findings {
   /** Number of calls by hook. */
   readonly calls: Record<string, number> = {};
+  /** Number of commands to the tried service. */
+  commandCount = 0;
   /** Number of commands to the product, by path. */
   readonly sent: Record<string, number> = {};
   private readonly changed = new Map<string, { readonly change: Change; readonly accounts: Set<number> }>();

@@ -2,14 +2,13 @@ import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { amountText, changeTable, counted, number } from "../changes/change-table.ts";
 import type { CommandChange } from "../changes/command-changes.ts";
 import type { Asset } from "../changes/state-changes.ts";
-import type { BacktestReport, Outcome } from "./backtest.ts";
+import type { BacktestReport, Outcome, Shift } from "./backtest.ts";
 import type { Change } from "./findings.ts";
 
 /** Describes a backtest: "3,112 of 2,400,000 orders would have been rejected (…), in 14 accounts; the first is at …". */
 export function backtestLines(report: BacktestReport): string[] {
-  const { extension, version, firstPosition, lastPosition, calls, changes, commands, assets, activation } =
-    report;
-  const called = Object.entries(calls).map(([hook, count]) => `${hook} ${counted(count, "time")}`);
+  const { extension, version, firstPosition, lastPosition, replayedFrom, shift } = report;
+  const { calls, changes, commands, assets, activation } = report;
   const found = [
     ...changes.map((change) => changeLine(change, calls[change.hook]!, assets)),
     ...outcomeLines(report, commands, "would have failed"),
@@ -21,15 +20,41 @@ export function backtestLines(report: BacktestReport): string[] {
     activation === undefined
       ? []
       : [...sentLines(activation, "would send"), ...outcomeLines(activation, [], "would fail")];
-  const nothing = `${ofActivation.length === 0 ? "nothing" : "no command"} would have changed; ${called.length === 0 ? "no hook ran" : `it ran ${called.join(", ")}`}`;
+  const range =
+    firstPosition > lastPosition
+      ? `after position ${number(lastPosition)}, where the log ends`
+      : `on positions ${number(firstPosition)} to ${number(shift?.position ?? lastPosition)}`;
+  const earlier = `the draft stands in for the last version only; to try it on the earlier ones too, add --from ${replayedFrom}`;
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   return [
-    ...section(
-      `${extension}, version ${version}, on positions ${number(firstPosition)} to ${number(lastPosition)}:`,
-      [...(found.length === 0 ? [nothing] : found), ...sentLines(report, "would have sent")],
-    ),
+    ...section(`${extension}, version ${version}, ${range}:`, [
+      ...(found.length === 0 ? [nothingLine(report, ofActivation.length > 0)] : found),
+      ...sentLines(report, "would have sent"),
+      ...(replayedFrom !== undefined ? [earlier] : []),
+    ]),
+    ...(shift === undefined ? [] : section(`after position ${number(shift.position)}:`, shiftLines(shift))),
     ...section(`its activation after position ${number(lastPosition)}:`, ofActivation),
+  ];
+}
+
+/** Says that nothing differs, which is good news only if the draft has run. */
+function nothingLine({ calls, commandCount }: BacktestReport, hasActivation: boolean): string {
+  const ran = [
+    ...(commandCount > 0 ? [counted(commandCount, "command")] : []),
+    ...Object.entries(calls).map(([hook, count]) => `${hook} ${counted(count, "time")}`),
+  ];
+  if (ran.length === 0) return "the draft was not tried: none of its commands or hooks ran there";
+  return `${hasActivation ? "no command" : "nothing"} would have changed; it ran ${ran.join(", ")}`;
+}
+
+function shiftLines({ reversed }: Shift): string[] {
+  return [
+    "there are no figures: ids may have shifted, so later commands no longer mean what their senders meant",
+    ...(reversed.length === 0
+      ? []
+      : ["these would have ended otherwise, some perhaps only for that reason:"]),
+    ...changeTable(reversed, { fields: [], balances: [], assets: [] }),
   ];
 }
 
