@@ -64,6 +64,26 @@ test("the exchange starts on directories of which released builds noted the fing
   expect(() => checkContracts(data, application)).not.toThrow();
 });
 
+test.each([
+  [{ demo: true }, true],
+  [{ demo: false }, false],
+  [{ demo: true, production: true }, false],
+  [{ demo: true, site: "my-theatre" }, false],
+])("with %j, the terminal names the demo's public site: %s", (options, isNamed) => {
+  const node = {
+    nodeId: 1,
+    url: "http://host",
+    nativeAddress: "",
+    developmentKey: "dev",
+    position: 0,
+    halted: undefined,
+  };
+  const text = readyText(application, [node], { data: "data", ...options });
+  expect(/public site +http:\/\/host\/programme\n +emails +http:\/\/host\/staff\/mails/.test(text)).toBe(
+    isNamed,
+  );
+});
+
 test("a theatre begins on the page of its organisers", () => {
   const text = readyText(
     application,

@@ -1,10 +1,12 @@
 import { demoHall } from "@lockstep/domain/ticketing/halls/demo-hall";
-import { DEMO_CHART_ID } from "@lockstep/domain/ticketing/halls/demo-shows";
+import { DEMO_CHART_ID, DEMO_SHOW_IDS } from "@lockstep/domain/ticketing/halls/demo-shows";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { decodeTicketingReply, TicketingClient } from "@lockstep/domain/ticketing/ticketing-messages";
 import { accepted } from "@lockstep/host/cluster-channel";
 import { BOTS_PRINCIPAL_ID, type DemoData, type FeatureDemo } from "@lockstep/host/ports/demo-data";
 
+/** Path of the programme on the demo's public site. */
+export const DEMO_SITE_PATH = "/programme";
 /** Number of bots that buy tickets. They have the last accounts of the bots' principal. */
 export const THEATREGOER_COUNT = 2;
 /** Time from the first start to the sale of the last show. */
@@ -14,6 +16,10 @@ const LAST_SHOW_AFTER_US = 10 * 60 * 1_000_000;
  * months.
  */
 const SEASON_AFTER_DAYS = 180;
+const BANDS = ["Front stalls", "Rear stalls and balcony", "Box", "Standing"].map((name, at) => ({
+  category: at + 1,
+  name,
+}));
 
 /** A hall with its shows. One of them is for the theatregoers (main.ts). */
 export const theatreDemo: FeatureDemo = {
@@ -23,6 +29,7 @@ export const theatreDemo: FeatureDemo = {
     const hall = await new TicketingClient(channel).chart({ chartId: DEMO_CHART_ID });
     return hall.template !== "Rejected" && hall.isSealed;
   },
+  sitePath: DEMO_SITE_PATH,
   bots: { name: "Demo guests", program: new URL("./main.js", import.meta.url).href },
 };
 
@@ -37,7 +44,9 @@ async function fill(data: DemoData): Promise<void> {
     accepted(decodeTicketingReply(await channel.request(ticketingContract.schemaId, message)));
   }
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
-  await new TicketingClient(channel).setTimeZone({ chartId: DEMO_CHART_ID, timeZone });
+  const ticketing = new TicketingClient(channel);
+  await ticketing.setTimeZone({ chartId: DEMO_CHART_ID, timeZone });
+  for (const showId of DEMO_SHOW_IDS) await ticketing.namePriceBands({ showId, bands: BANDS });
 }
 
 /** Returns the next evening at half past seven, by the clock of this machine. */

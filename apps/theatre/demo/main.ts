@@ -13,6 +13,6 @@ const PAYMENT_MS = 1_500;
  * in a thread beside the nodes.
  */
 const { client, chance } = connectBots();
-const { payments } = (workerData ?? {}) as Partial<NodeOptions>;
+const { payments, mail } = (workerData ?? {}) as Partial<NodeOptions>;
 if (payments === undefined) runPayments(client, new SandboxProvider({ delayMs: PAYMENT_MS }));
-await startTheatregoers(client, chance);
+await startTheatregoers(client, chance, mail === undefined);

@@ -1,4 +1,5 @@
 import type { LockstepClient } from "../client/index.ts";
+import { demoGuest } from "../client/demo-guests.ts";
 import type { Chance } from "@lockstep/host/features/demo/chance";
 
 /** Share of sold seats from which on tickets are returned, so that the show is never sold out for a visitor. */
@@ -11,10 +12,19 @@ export class Theatregoer {
   readonly #chance: Chance;
   readonly #accountId: number;
   readonly #showId: number;
+  readonly #hasAddresses: boolean;
   /** Tickets up to this one were returned. */
   #afterTicketId: string | undefined;
 
-  constructor(client: LockstepClient, chance: Chance, accountId: number, showId: number) {
+  /** @param hasAddresses false for guests without email addresses, to whom no mail server must write */
+  constructor(
+    client: LockstepClient,
+    chance: Chance,
+    accountId: number,
+    showId: number,
+    hasAddresses = true,
+  ) {
+    this.#hasAddresses = hasAddresses;
     this.#client = client;
     this.#chance = chance;
     this.#accountId = accountId;
@@ -30,14 +40,26 @@ export class Theatregoer {
 
   /** Holds seats for a party and buys them at once. */
   async buyAtOnce(): Promise<void> {
-    await this.#client.command("ticketing.buy-hold", { holdId: await this.#hold() });
+    await this.#pay(await this.#hold());
   }
 
   async #buy(): Promise<void> {
     const holdId = await this.#hold();
     await new Promise((resolve) => setTimeout(resolve, this.#chance.between(2_000, 8_000)));
-    if (this.#chance.next() < 0.75) await this.#client.command("ticketing.buy-hold", { holdId });
+    if (this.#chance.next() < 0.75) await this.#pay(holdId);
     else await this.#client.command("ticketing.release-hold", { holdId });
+  }
+
+  /** Names the guest after the purchase, which spares the nodes an email with a PDF for each. */
+  async #pay(holdId: string): Promise<void> {
+    const { orderId } = await this.#client.command("ticketing.buy-hold", { holdId });
+    if (orderId === undefined) return; // The log's version has no orders yet.
+    const { name, mail } = demoGuest(this.#chance.between(0, 999));
+    await this.#client.command("ticketing.change-order", {
+      orderId,
+      name,
+      mail: this.#hasAddresses ? mail : "",
+    });
   }
 
   async #hold(): Promise<string> {

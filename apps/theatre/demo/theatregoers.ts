@@ -11,14 +11,24 @@ const THEATREGOER_MS = 30_000;
 const PARTIES = 60;
 const PURSE = new Map([["USD", 20_000_000_00]]);
 
-/** Runs the demo's theatregoers until the client is closed. A log without their accounts or their show stays unchanged. */
-export function startTheatregoers(client: LockstepClient, chance: Chance): Promise<void> {
+/**
+ * Runs the demo's theatregoers until the client is closed. A log without their accounts or their show stays unchanged.
+ *
+ * @param hasAddresses see `Theatregoer`
+ */
+export function startTheatregoers(
+  client: LockstepClient,
+  chance: Chance,
+  hasAddresses = true,
+): Promise<void> {
   // The show of an old demo is over and has left memory.
   return unlessRefused(async () => {
     const accountIds = await theatregoerAccountIds(client);
     if (accountIds.length === 0 || !(await isDemo(client))) return;
     await refill(client, accountIds, PURSE);
-    const theatregoers = accountIds.map((id) => new Theatregoer(client, chance, id, BUSY_SHOW_ID));
+    const theatregoers = accountIds.map(
+      (id) => new Theatregoer(client, chance, id, BUSY_SHOW_ID, hasAddresses),
+    );
     const { soldCount } = await client.query("ticketing.show", { showId: BUSY_SHOW_ID });
     if (soldCount === 0) void openSale(theatregoers);
     for (const each of theatregoers) void keepActing(client, chance, THEATREGOER_MS, () => each.act());

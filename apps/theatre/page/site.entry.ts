@@ -14,8 +14,10 @@ const task = document.querySelector<HTMLFormElement>("[data-challenge]");
 if (task !== null) void solveProof(task);
 const waiting = document.querySelector<HTMLElement>("main[data-refresh]");
 if (waiting !== null) void pollForChanges(waiting);
+// The offline copy stands in for `/`, which in the demo is the web UI.
+const isAtRoot = document.querySelector("a.house[href='/']") !== null;
 // Without a network, the device has the page already.
-if (location.pathname === "/tickets") keepTickets().catch(() => undefined);
+if (location.pathname === "/tickets" && isAtRoot) keepTickets().catch(() => undefined);
 
 const updates = document.querySelector<HTMLButtonElement>("[data-updates]");
 if (updates !== null) updates.hidden = true; // The choice of a price sends the form.

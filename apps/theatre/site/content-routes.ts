@@ -14,8 +14,8 @@ import { type Picture, translated, type Venue } from "./venue.ts";
 export function pictureRoutes(app: FastifyInstance, site: Site): void {
   // For the header of the back office, also before the sign-in.
   app.get("/brand.json", PAGE, () => {
-    const { name, logo } = site.venue;
-    return { name, logo: logo && `/logo?v=${logo.tag}` };
+    const { name, logo, home } = site.venue;
+    return { name, logo: logo && `/logo?v=${logo.tag}`, home };
   });
   app.get("/logo", PAGE, (_request, reply) => sendPicture(reply, site.venue.logo));
   app.get<{ Params: { showId: string } }>("/shows/:showId/picture", PAGE, async ({ params }, reply) => {
@@ -25,7 +25,7 @@ export function pictureRoutes(app: FastifyInstance, site: Site): void {
 }
 
 /** Tells the back office what the site shows now, and what is wrong in this node's folder. */
-export function contentRoutes(site: Site, folder: string): GatewayPlugin {
+export function contentRoutes(site: Site, folder: string = "."): GatewayPlugin {
   return async (app) => {
     const withoutFolder = (problem: string): string => problem.replaceAll(join(resolve(folder), sep), "");
     const roles = Role.Operator | Role.Organiser;

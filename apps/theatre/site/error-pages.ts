@@ -22,7 +22,7 @@ export function answerErrorsWithPages(app: FastifyInstance, site: Site): void {
     const refreshS = failure.status >= 500 && request.method === "GET" ? RETRY_S : undefined;
     const body = html`${notice(language.say(text))}
       <p class="more">
-        <a class="button" href="/">${language.say("toProgramme")}</a>
+        <a class="button" href="${site.venue.home}">${language.say("toProgramme")}</a>
         <a class="button quiet" href="/tickets">${language.say("yourTickets")}</a>
       </p>`;
     return site.send(request, reply.code(failure.status), { title: language.say(title), refreshS, body });
@@ -31,6 +31,7 @@ export function answerErrorsWithPages(app: FastifyInstance, site: Site): void {
   app.setErrorHandler<FastifyError>((error, request, reply) =>
     send(request, reply, toProblem(error, app.log)),
   );
+  if (site.venue.home !== "/") return; // An unknown address then belongs to the application, not to its site.
   app.errorPage.send = async (request, reply, failure) => {
     await site.liveVenue.refresh();
     await send(request, reply, failure);

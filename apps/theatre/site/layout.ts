@@ -80,12 +80,12 @@ export function layout(visit: Visit, page: Page, assets: string): string {
       </head>
       <body>
         <header>
-          <a class="house" href="/">
+          <a class="house" href="${venue.home}">
             ${venue.logo !== undefined && html`<img src="/logo" alt="" />`}
             <span>${venue.name}</span>
           </a>
           <nav>
-            ${link("/", language.say("programme"))} ${link("/cart", language.say("yourSeats"))}
+            ${link(venue.home, language.say("programme"))} ${link("/cart", language.say("yourSeats"))}
             ${link("/tickets", language.say("yourTickets"))}
           </nav>
         </header>

@@ -39,10 +39,17 @@ export class LiveVenue {
 
   /** Returns the one venue of a gateway. The first call reads the folder. @throws CodedError SITE_FOLDER */
   static of(cluster: GatewayCluster, folder: string, publicUrl?: string, brand?: ServedBrand): LiveVenue {
+    return LiveVenue.from(cluster, () => ({
+      ...readVenue(folder, brand),
+      ...(publicUrl !== undefined && { url: publicUrl }),
+    }));
+  }
+
+  /** Returns the one venue of a gateway. Only the first call asks `read` for the venue without edits. */
+  static from(cluster: GatewayCluster, read: () => Venue): LiveVenue {
     let venue = byCluster.get(cluster);
     if (venue === undefined) {
-      const read = { ...readVenue(folder, brand), ...(publicUrl !== undefined && { url: publicUrl }) };
-      byCluster.set(cluster, (venue = new LiveVenue(officeFor(cluster, ANONYMOUS), read)));
+      byCluster.set(cluster, (venue = new LiveVenue(officeFor(cluster, ANONYMOUS), read())));
     }
     return venue;
   }

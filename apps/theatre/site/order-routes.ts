@@ -92,7 +92,7 @@ export function orderRoutes(app: FastifyInstance, site: Site): void {
   app.post("/sign-out", FORM, (request, reply) => {
     guests.leave(request, reply);
     orderLinks.leave(request, reply);
-    return reply.redirect("/", 303);
+    return reply.redirect(site.venue.home, 303);
   });
 
   for (const [path, type, write] of [

@@ -94,7 +94,7 @@ export function programmeRoutes(app: FastifyInstance, site: Site): void {
     return monthPage(visit, cells, neighbours);
   });
 
-  app.get<ProgrammeRoute>("/", PAGE, productions);
+  app.get<ProgrammeRoute>(site.venue.home, PAGE, productions);
   app.get<ProgrammeRoute>("/shows/:showId/dates", PAGE, production);
   app.get<ProgrammeRoute>("/calendar", PAGE, calendar);
   app.get<ProgrammeRoute>("/calendar/:date", PAGE, calendar);

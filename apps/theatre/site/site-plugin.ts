@@ -1,3 +1,4 @@
+import type { FastifyInstance } from "fastify";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
 import { provideEmailEffects } from "../emails/email-effects.ts";
@@ -35,14 +36,19 @@ export function theatreSite(folder: string): GatewayPlugin {
         `${folder} has no site.json: the default settings apply. If it is a volume, check that it is mounted`,
       );
     }
-    const site = new Site(app, venue);
-    provideEmailEffects(app, site, sendUntilVersion4(app, site));
     if (app.nodeOptions.production && app.nodeOptions.mail === undefined) {
       app.log.warn("guests get no emails: without --mail, their tickets stay in the outbox");
     }
-    await app.register(contentRoutes(site, folder));
-    await app.register(publicPages(site));
+    await serveSite(app, venue, folder);
   };
+}
+
+/** Adds the pages of a venue's site, and sends its emails. @param folder undefined for a venue without files */
+export async function serveSite(app: FastifyInstance, venue: LiveVenue, folder?: string): Promise<void> {
+  const site = new Site(app, venue);
+  provideEmailEffects(app, site, sendUntilVersion4(app, site));
+  await app.register(contentRoutes(site, folder));
+  await app.register(publicPages(site));
 }
 
 function publicPages(site: Site): GatewayPlugin {

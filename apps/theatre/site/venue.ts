@@ -17,6 +17,8 @@ export { slugOf };
 
 /** The venue behind a site: its settings, languages, texts and pictures. */
 export interface Venue extends Settings {
+  /** Path of the programme: `/`, unless the web UI is there, as in the demo. */
+  readonly home: string;
   readonly languages: ReadonlyMap<string, Language>;
   readonly logo: Picture | undefined;
   /** Logo as PNG or JPEG, for tickets and emails. */
@@ -48,12 +50,13 @@ const KNOWN = "site.json, logo.png, font.ttf, invoice.txt, shows, languages and 
  * Reads the folder of a venue: `site.json`, `logo.svg`, `font.ttf`, `invoice.txt`, `shows/othello.txt` and `.jpg`,
  * `languages/it.json`, `wallet/certificate.pem`. All files are optional; a damaged one is left out and named in `problems`.
  *
+ * @param folder undefined for a venue without files
  * @param brand gives the name, colour and logo that the folder lacks
  * @throws CodedError SITE_FOLDER for a wrong setting or certificate, and for a file that exists but cannot be read: a
  *   default in its place would sell on other terms
  */
-export function readVenue(folder: string, brand?: ServedBrand): Venue {
-  if (readListed(folder, () => lstatSync(folder, { throwIfNoEntry: false })) === undefined) {
+export function readVenue(folder: string | undefined, brand?: ServedBrand): Venue {
+  if (folder !== undefined && !readListed(folder, () => lstatSync(folder, { throwIfNoEntry: false }))) {
     throw folderError(folder, "there is no such folder; create it, it may be empty");
   }
   const reader = new FolderReader();
@@ -89,6 +92,7 @@ export function readVenue(folder: string, brand?: ServedBrand): Venue {
   return {
     ...settings,
     ...logos,
+    home: "/",
     languages,
     printedFont: font && checkedFont(reader, font),
     invoiceTerms: (invoice && reader.text(invoice)) ?? "",

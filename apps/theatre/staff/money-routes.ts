@@ -5,7 +5,8 @@ import { Problem } from "@lockstep/gateway/problem";
 import type {} from "@lockstep/host/node/node-plugin"; // app.nodeOptions
 import { allPages } from "../books/all-pages.ts";
 import { Bills, type Issuer } from "../books/bills.ts";
-import { LiveVenue, storedSettings } from "../site/live-venue.ts";
+import { storedSettings } from "../site/live-venue.ts";
+import { servedVenue } from "../site/served-venue.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import { hasLedger, type Office, officeFor, unlessRejected } from "../site/office.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "./staff-forms.ts";
@@ -38,9 +39,8 @@ interface MoneyRoute {
 
 /** Pages about the money of the ticket office, for clerks and the accountant. */
 export const moneyRoutes: GatewayPlugin = async (app) => {
-  const { site, history: hasHistory = true } = app.nodeOptions;
-  const liveVenue =
-    site === undefined ? undefined : LiveVenue.of(app.cluster, site, app.publicUrl, app.brand);
+  const { history: hasHistory = true } = app.nodeOptions;
+  const liveVenue = servedVenue(app);
   const venue = liveVenue?.folder;
   const issuer = async (): Promise<Issuer> =>
     liveVenue?.refresh() ?? {
@@ -73,7 +73,7 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     sendPage(
       reply,
       "Box office",
-      html`<nav><a href="/staff/money">Money</a></nav>
+      html`<nav><a href="/staff/money">Accounting</a></nav>
         ${bill}`,
     );
   explainErrors(app, "/staff/money");
@@ -85,12 +85,12 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     { said }: { readonly said?: string } = {},
   ): Promise<FastifyReply> {
     if (!mayRead(request)) {
-      return sendPage(reply, "Money", html`<p>${said ?? "Done."}</p>`);
+      return sendPage(reply, "Accounting", html`<p>${said ?? "Done."}</p>`);
     }
     const { day = today(), hold: holdId = "" } = request.query;
     const facts = await moneyFacts(officeOf(request), clock, dayIn(day), hasHistory, bookkeeperOf(request));
     const [{ bankAccount }, hasFixedFiles] = await Promise.all([issuer(), hasLedger(officeOf(request))]);
-    return sendPage(reply, "Money", moneyPage({ ...facts, bankAccount, hasFixedFiles, holdId, said }));
+    return sendPage(reply, "Accounting", moneyPage({ ...facts, bankAccount, hasFixedFiles, holdId, said }));
   }
 
   app.get<MoneyRoute>("/staff/money", books, async (request, reply) => {

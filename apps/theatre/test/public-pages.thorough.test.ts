@@ -187,7 +187,7 @@ test("no public page asks for more, or sends more, when the season is five times
     ...routes
       .filter((route) => !route.startsWith("/staff"))
       .map((route) => route.replace(":date", month).replaceAll(/:\w+/g, "1")),
-    ...`/?q=play /?q=nothing /?page=2 /calendar/${day} /tickets/1/exchange /tickets/1/gift /tickets.ics /missing`.split(
+    ...`/ /?q=play /?q=nothing /?page=2 /calendar/${day} /tickets/1/exchange /tickets/1/gift /tickets.ics /missing`.split(
       " ",
     ),
   ];

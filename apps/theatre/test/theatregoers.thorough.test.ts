@@ -29,6 +29,19 @@ test("the theatregoers sell a part of their own show, and leave a visitor's as i
   expect(await soldOf(1)).toBe(0);
 });
 
+test.each([
+  [true, /^[a-z]+\.[a-z]+@example\.com$/],
+  [false, /^$/],
+])("an order has an invented guest, with an address: %s", async (hasAddresses, mail) => {
+  const [accountId] = await theatregoerAccountIds(client);
+  await client.command("accounts.deposit", { accountId, assetId: 1, amount: 1_000_00 });
+  await new Theatregoer(client, new Chance(7), accountId, BUSY_SHOW_ID, hasAddresses).buyAtOnce();
+  expect(await client.query("ticketing.order", { orderId: "1" })).toMatchObject({
+    name: expect.stringMatching(/^\w+ \w+$/),
+    mail: expect.stringMatching(mail),
+  });
+});
+
 test("in a hall that gets full, tickets come back", async () => {
   const show = { showId: BUSY_SHOW_ID };
   const [accountId] = await theatregoerAccountIds(client);

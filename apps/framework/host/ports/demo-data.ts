@@ -2,6 +2,7 @@ import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
 import { accepted } from "../cluster-channel.ts";
 import { DEVELOPER_PRINCIPAL_ID } from "../node/developer.ts";
+import type { NodeOptions } from "../node/options/options.ts";
 
 /** Principal of the business that runs the demo. */
 export const HOUSE_PRINCIPAL_ID = 2;
@@ -14,6 +15,8 @@ export interface FeatureDemo {
   fill(data: DemoData): Promise<void>;
   /** True when the last item that `fill` creates exists. Absent for a part that the demo of an earlier release lacks. */
   isComplete?(channel: ClientChannel): Promise<boolean>;
+  /** Path of the public site that the feature serves beside the web UI if `hasDemoSite`. The terminal prints it. */
+  readonly sitePath?: string;
   /** Bots that keep its data moving. */
   readonly bots?: {
     /** Name of their principal, if this is the first feature with bots. */
@@ -21,6 +24,11 @@ export interface FeatureDemo {
     /** URL of their compiled module; see `Demo.program`. */
     readonly program: string;
   };
+}
+
+/** True if nodes with these options serve the demo's public site: they run the demo, and have no site of their own. */
+export function hasDemoSite(options: Partial<Pick<NodeOptions, "demo" | "production" | "site">>): boolean {
+  return options.demo === true && options.production !== true && options.site === undefined;
 }
 
 /** The demo's sample data that features share. They are ordinary commands in the log, so a replay has them, too. */

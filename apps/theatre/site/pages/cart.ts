@@ -51,7 +51,7 @@ export function cartPage(
   const title = language.say("yourSeats");
   if (held.length === 0) {
     const empty = html`<p>${language.say("cartEmpty")}</p>
-      <p><a class="button" href="/">${language.say("toProgramme")}</a></p>`;
+      <p><a class="button" href="${visit.venue.home}">${language.say("toProgramme")}</a></p>`;
     return { title, body: html`${said}${empty}` };
   }
   const total = held.reduce((sum, { hold }) => sum + hold.amount, 0);

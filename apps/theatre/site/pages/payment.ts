@@ -53,7 +53,7 @@ export function paymentPage(
 
 /** Confirms a reservation at a venue without a payment service. */
 export function boxOfficePage(
-  { language }: Visit,
+  { language, venue }: Visit,
   { paymentId, orderId, amount, deadline }: ticketing.PaymentDetails & { readonly deadline: number },
   { asset, timeZone }: Performance,
   seats: Content,
@@ -65,7 +65,7 @@ export function boxOfficePage(
     body: html`<form class="cart" method="post" action="/payments/${paymentId}/give-up">
       ${orderId !== undefined && html`<h2>${language.say("order", { number: orderId })}</h2>`} ${seats}
       <p role="status">${language.say("payAtTheatre", due)}</p>
-      <p><a class="button" href="/">${language.say("toProgramme")}</a></p>
+      <p><a class="button" href="${venue.home}">${language.say("toProgramme")}</a></p>
       ${confirmed(language.say("cancelReservation"), language.say("cancelReservationText"), html`<button>${language.say("cancelReservationNow")}</button>`)}
     </form>`,
   };

@@ -41,14 +41,14 @@ export function programmePage(
 }
 
 /** Switch between the productions and the month view, and the search. */
-export function programmeBar({ language, path }: Visit, searched: string = ""): Html {
+export function programmeBar({ language, path, venue: { home } }: Visit, searched: string = ""): Html {
   const current = html`aria-current="true"`;
   return html`<div class="bar">
     <p class="views">
-      <a href="/" ${path === "/" && current}>${language.say("productions")}</a>
-      <a href="/calendar" ${path !== "/" && current}>${language.say("calendar")}</a>
+      <a href="${home}" ${path === home && current}>${language.say("productions")}</a>
+      <a href="/calendar" ${path !== home && current}>${language.say("calendar")}</a>
     </p>
-    <form role="search" action="/">
+    <form role="search" action="${home}">
       <input
         type="search"
         name="q"

@@ -5,7 +5,8 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { violations } from "../../../framework/web/test/accessibility.ts";
 import { hasBrowser, PageInBrowser } from "../../../framework/web/test/browser.ts";
 import { LockstepClient } from "../../client/index.ts";
-import { announceShowcase, posterOf, showcaseFolder } from "./showcase.ts";
+import { posterOf } from "../../demo/posters.ts";
+import { announceShowcase, showcaseFolder } from "./showcase.ts";
 
 /** `npm run pictures` sets it, and writes the pictures of the manual. */
 const arePicturesWanted = process.env["PICTURES"] !== undefined;
@@ -107,7 +108,7 @@ describe.skipIf(!hasBrowser)("a theatre with a season", () => {
     await saved();
     await look(page, "editor", false);
 
-    await page.getByRole("link", { name: "Money", exact: true }).click();
+    await page.getByRole("link", { name: "Accounting", exact: true }).click();
     await page.getByRole("region", { name: "Receipts" }).waitFor();
     await look(page, "money", false);
     const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Download CSV")]);

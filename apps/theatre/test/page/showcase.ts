@@ -2,21 +2,13 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import type { LockstepClient } from "../../client/index.ts";
+import { posterOf, posters } from "../../demo/posters.ts";
 import { slugOf } from "../../site/venue.ts";
 
 const DAY_US = 86_400_000_000;
 const HALL =
   "Stalls, category 1\nA: 1w 2c 3-10 | 11-18 19c 20w\nB-H: 1-10 | 11-20\nCircle, category 2\nJ-M: 1-10 | 11-20";
 
-/** Draws a poster: some shapes above the title. */
-export const posterOf = (title: string, ground: string, ink: string, shapes: string): string =>
-  `<svg xmlns="http://www.w3.org/2000/svg" width="800" height="1000" viewBox="0 0 400 500">
-    <rect width="400" height="500" fill="${ground}"/>${shapes}
-    <text x="200" y="452" fill="${ink}" font-family="Georgia, serif" font-size="29" letter-spacing="3" text-anchor="middle">${title.toUpperCase()}</text>
-  </svg>`;
-
-const wave = (y: number, fill: string): string =>
-  `<path d="M0 ${y}q50-70 100 0t100 0 100 0 100 0V500H0z" fill="${fill}"/>`;
 const blossoms = Array.from({ length: 60 }, (_, nth) => {
   const [radius, angle] = [17 * Math.sqrt(nth), 2.4 * nth];
   return `<circle cx="${200 + radius * Math.cos(angle)}" cy="${175 + radius * Math.sin(angle)}" r="${7 + (nth % 4) * 2}" fill="${nth % 3 === 0 ? "#c2405a" : "#fff"}"/>`;
@@ -27,29 +19,27 @@ const PRODUCTIONS = [
   {
     name: "The Tempest",
     days: [8, 9, 12, 16, 23, 30],
-    poster: [
-      "#dfe9e6",
-      "#fff",
-      `<circle cx="290" cy="130" r="62" fill="#e2a33a"/>${wave(230, "#5c9ea6")}${wave(290, "#2b6b7f")}${wave(350, "#12364d")}`,
-    ],
+    poster: posters.tempest,
   },
   {
     name: "La Bohème",
     days: [10, 14, 21, 28],
-    poster: [
+    poster: posterOf(
+      "La Bohème",
       "#1c1b3a",
       "#f4d58d",
       '<circle cx="200" cy="170" r="125" fill="#2c2a56"/><circle cx="200" cy="170" r="75" fill="#4a3f6b"/><path d="M200 105q42 70 0 105-42-35 0-105" fill="#f4b942"/><rect x="176" y="220" width="48" height="165" fill="#f6efe0"/>',
-    ],
+    ),
   },
   {
     name: "The Cherry Orchard",
     days: [13, 15, 20],
-    poster: [
+    poster: posterOf(
+      "Cherry Orchard",
       "#f0c9c4",
       "#4a2328",
       `<rect x="193" y="200" width="14" height="190" fill="#4a2328"/>${blossoms.join("")}`,
-    ],
+    ),
   },
   { name: "An Evening of Jazz", days: [17] },
 ] as const;
@@ -72,14 +62,7 @@ export function showcaseFolder(): string {
       "By William Shakespeare. A storm wrecks a king’s ship on an island, where the duke he once betrayed has waited twelve years.\n\nOur new production sets the last great play to live music.\n\nTwo hours and 20 minutes, with one interval.",
   };
   for (const production of PRODUCTIONS) {
-    if (!("poster" in production)) continue;
-    const [ground, ink, shapes] = production.poster;
-    files[`shows/${slugOf(production.name)}.svg`] = posterOf(
-      production.name.replace("The Cherry", "Cherry"),
-      ground,
-      ink,
-      shapes,
-    );
+    if ("poster" in production) files[`shows/${slugOf(production.name)}.svg`] = production.poster;
   }
   for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
   return folder;

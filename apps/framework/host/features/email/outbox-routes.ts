@@ -42,7 +42,7 @@ export function outboxRoutes(
 
     app.get("/staff/mails", options, async ({ principal }, reply) => {
       const reports = await Promise.all(sections.map((section) => section(principal)));
-      return sendPage(reply, "Mails", html`${reports}${outbox !== undefined && listOf(outbox)}`);
+      return sendPage(reply, "Emails", html`${reports}${outbox !== undefined && listOf(outbox)}`);
     });
     if (outbox === undefined) return;
     app.get<OutboxRoute>("/staff/mails/:name", options, ({ params: { name } }, reply) => {

@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { isInstalled, repositoryRoot } from "../application-folder.ts";
 import { type Application, dataDirectoryOf } from "../../application.ts";
+import { hasDemoSite } from "../../ports/demo-data.ts";
 import { shellWord, toolCommandOf } from "../options/command-lines.ts";
 import type { NodeOptions } from "../options/options.ts";
 import { ownFirst } from "../versions/package-contracts.ts";
@@ -24,8 +25,9 @@ export interface Ready {
 export function readyText(
   application: Application,
   nodes: readonly Ready[],
-  { data, members, site }: Pick<NodeOptions, "data" | "members" | "site">,
+  options: Pick<NodeOptions, "data" | "members" | "site"> & Partial<Pick<NodeOptions, "demo" | "production">>,
 ): string {
+  const { data, members, site } = options;
   const { url, developmentKey, firstSteps = [] } = nodes[0]!;
   const tool = toolCommandOf(application);
   const first =
@@ -34,8 +36,15 @@ export function readyText(
       : (application.firstSteps?.({ url, developmentKey, tool, site }) ??
         defaultFirstSteps(application, tool));
   const steps = [...settings(application, data), ...first, ...(nodes.length > 1 ? [`${tool} status`] : [])];
+  const sitePath = hasDemoSite(options) ? demoSitePathOf(application) : undefined;
   const rows = [
     ["in a browser", `${url}/`],
+    ...(sitePath === undefined
+      ? []
+      : [
+          ["public site", url + sitePath],
+          ["emails", `${url}/staff/mails`],
+        ]),
     ["HTTP and WebSocket", ...nodes.map((node) => `${node.url}/v1`)],
     ["API documentation", `${url}/docs`],
     ["manual", `${url}/manual`],
@@ -52,6 +61,10 @@ ${steps.map((step) => `  ${step}`).join("\n")}
 
 Ctrl-C stops ${nodes.length === 1 ? "it" : "all of them"}.
 `;
+}
+
+function demoSitePathOf({ features = [] }: Application): string | undefined {
+  return features.find(({ demo }) => demo?.sitePath !== undefined)?.demo?.sitePath;
 }
 
 /** Default first steps: list the contract, then send its first command and query. They work for any contract. */
