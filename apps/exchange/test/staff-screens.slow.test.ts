@@ -15,8 +15,8 @@ describe.skipIf(!hasBrowser)("the staff's page of a theatre that shares its node
 
   test.each([
     ["usher", ["Door"], "Door"],
-    ["clerk", ["Office", "Orders", "Money", "Door"], "Office"],
-    ["organiser", ["Office", "Money", "Door", "Theatre"], "Theatre"],
+    ["clerk", ["Box office", "Ticket orders", "Accounting", "Door"], "Box office"],
+    ["organiser", ["Box office", "Accounting", "Door", "Theatre"], "Theatre"],
   ])("shows nothing of trading to the role %s, even at its address", async (role, screens, home) => {
     const page = await openAs(both, role, { screen: "trade" });
     await expect.poll(() => page.title()).toBe(`${home} · Theatre`);
@@ -25,27 +25,24 @@ describe.skipIf(!hasBrowser)("the staff's page of a theatre that shares its node
 
   test("shows nothing of trading to an usher's key without an account, whose roles it cannot ask for", async () => {
     const page = await openAs(both, "usher", { screen: "time-machine", hasAccount: false });
-    await expect.poll(() => page.title()).toMatch(/^Office · /);
-    await expectScreens(page, ["Office", "Orders", "Money", "Door", "Theatre"]);
+    await expect.poll(() => page.title()).toMatch(/^Box office · /);
+    await expectScreens(page, ["Box office", "Ticket orders", "Accounting", "Door", "Theatre"]);
   });
 
-  test.each([true, false])("shows all screens to an operator (with an account: %s)", async (hasAccount) => {
+  test.each([true, false])("shows both products to an operator (with an account: %s)", async (hasAccount) => {
     const page = await openAs(both, "operator", { screen: "markets", hasAccount });
     await page.getByRole("region", { name: "API keys" }).waitFor();
     await expectScreens(page, [
-      "Office",
-      "Orders",
-      "Money",
-      "Door",
-      "Theatre",
       "Trade",
       "Time machine",
       "Markets",
       "Wallet",
-      "Back office",
+      "Customer funds",
       "Cluster",
       "Effects",
     ]);
+    const products = page.getByRole("navigation", { name: "Products" }).getByRole("link");
+    expect(await products.allInnerTexts()).toEqual(["Tickets", "Exchange"]);
   });
 
   test("shows a past hall to an operator, beside the order books", async () => {

@@ -1,7 +1,13 @@
+import { signal } from "@preact/signals";
+import { later } from "@lockstep/web/page/controls/later.tsx";
 import { addFeature } from "@lockstep/web/page/shell/features.ts";
-import { firstScreen } from "@lockstep/web/page/shell/visible-features.ts";
+import type { LockstepClient } from "../client/index.ts";
 import { ACCESS_LABELS } from "./access-labels.ts";
-import { loadBrand } from "./venue-brand.ts";
+
+const site = import("./site-part.ts");
+
+/** Set once, so that the page does not leave its first screen when a show is announced. */
+const beganWithoutShows = signal<boolean>();
 
 addFeature({
   name: "theatre",
@@ -9,21 +15,21 @@ addFeature({
   screens: [
     {
       name: "office",
-      title: "Office",
+      title: "Box office",
       order: 20,
       roles: ["operator", "clerk", "organiser"],
       load: () => import("./tickets/office-screen.tsx").then((module) => module.OfficeScreen),
     },
     {
       name: "orders",
-      title: "Orders",
+      title: "Ticket orders",
       order: 22,
       roles: ["operator", "clerk"],
       load: () => import("./orders/orders-screen.tsx").then((module) => module.OrdersScreen),
     },
     {
       name: "money",
-      title: "Money",
+      title: "Accounting",
       order: 24,
       roles: ["operator", "clerk", "organiser"],
       load: () => import("./money/money-screen.tsx").then((module) => module.MoneyScreen),
@@ -40,14 +46,18 @@ addFeature({
       title: "Theatre",
       order: 28,
       homeOf: ["organiser"],
+      isNextStep: () => beganWithoutShows.value === true,
       roles: ["operator", "organiser"],
       load: () => import("./theatre/theatre-screen.tsx").then((module) => module.TheatreScreen),
     },
   ],
-  start() {
-    // Without an answer, the header keeps the application's name.
-    if (firstScreen() !== undefined) loadBrand().catch(console.warn);
+  start: () => void site.then(({ followBrand }) => followBrand()),
+  async loadReferenceData(client) {
+    if (beganWithoutShows.peek() !== undefined) return () => {};
+    const { shows } = await (client as LockstepClient).query("ticketing.shows", {});
+    return () => (beganWithoutShows.value = shows.length === 0);
   },
+  Footer: later(site.then(({ DemoFooter }) => DemoFooter)),
   loadPastView: () => import("./past-hall.tsx").then((module) => module.pastHall),
   staffRoles: ["clerk", "usher", "organiser"],
   accessLabels: ACCESS_LABELS,

@@ -52,7 +52,7 @@ export async function closingPage(
   const options = [...names].map(
     ([id, name]) => html`<option value="${id}" ${id === drawer && "selected"}>${name}</option>`,
   );
-  return html`<nav><a href="/staff/money">Money</a></nav>
+  return html`<nav><a href="/staff/money">Accounting</a></nav>
     <section class="unprinted">
       <form action="${CLOSING_PATH}">
         <label>Day <input type="date" name="day" value="${day}" required /></label>

@@ -180,7 +180,7 @@ function reservationSection({ reservations = [], assets, clock }: MoneyFacts): H
 
 function invoiceForm(holdId: string, day: string): Html {
   if (holdId === "") {
-    return html`<p class="dim">To create an invoice, find its seats on the Office screen.</p>`;
+    return html`<p class="dim">To create an invoice, find its seats on the Box office screen.</p>`;
   }
   return html`<form id="invoice" method="post" action="/staff/money/invoices">
     <input type="hidden" name="hold" value="${holdId}" />

@@ -43,7 +43,7 @@ export function refundSection(facts: RefundFacts, titleOf: (showId: number) => s
       ticketCount === 1 ? "1 ticket" : `${ticketCount} tickets`,
       titleOf(showId),
       money(assetId, amount),
-      "at the box office: refund the tickets on the Office screen, which says how to pay",
+      "at the box office: refund the tickets on the Box office screen, which says how to pay",
       "",
     ]),
   ];

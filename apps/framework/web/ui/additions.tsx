@@ -42,7 +42,7 @@ const ORDER = 29;
 const screens: Screen[] = [];
 const panels: PanelDefinition[] = [];
 
-addFeature({ name: "ui", title: "More", screens, Footer: Panels });
+addFeature({ name: "ui", screens, Footer: Panels });
 
 function Panels(): JSX.Element {
   const shown = panels.filter((panel) => isOpen(panel.screen) && isOpenToUs(panel));

@@ -7,7 +7,7 @@ import { staffFetch } from "../staff-fetch.ts";
 import "../tickets/tickets.css";
 
 const ROOT = "/staff/money";
-/** Address of the answer to a form, so that Back and the link "Money" lead away from it. A reload opens the first page. */
+/** Address of the answer to a form, so that Back and the link "Accounting" lead away from it. A reload opens the first page. */
 const ANSWER = "answer";
 
 /** Shows the pages below `/staff/money` inside the web UI. The node writes them, so they also work without scripts. */

@@ -38,7 +38,9 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
       if (isDebt) return `${recorded} Nothing is due.`;
       const { tickets } = await from.query("ticketing.order", { orderId });
       if (tickets.length === 0) {
-        throw new Error(`The seats are no longer available. The money is listed under Money as a refund.`);
+        throw new Error(
+          `The seats are no longer available. The money is listed under Accounting as a refund.`,
+        );
       }
       return `${recorded} The tickets are issued.`;
     });

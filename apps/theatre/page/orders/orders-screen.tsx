@@ -16,7 +16,7 @@ export function OrdersScreen(): JSX.Element {
   const order = opened.value;
   return (
     <main class="tickets-screen orders-screen" data-open={place.value !== ""}>
-      <h1 class="spoken">Orders</h1>
+      <h1 class="spoken">Ticket orders</h1>
       <OrderList />
       <section class="panel scroll order" aria-label="Order" tabIndex={0}>
         <a class="to-list" href="#orders">

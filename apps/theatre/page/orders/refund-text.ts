@@ -7,7 +7,7 @@ const INSTRUCTIONS: Readonly<Record<ticketing.PaymentWay, string>> = {
   cash: "in cash: pay it from the drawer",
   terminal: "to the card: enter it at the terminal",
   card: "to the card that paid",
-  transfer: "by bank transfer: it waits under Money",
+  transfer: "by bank transfer: it waits under Accounting",
   account: "to the customer's account",
   prepaid: "to the gift card",
 };

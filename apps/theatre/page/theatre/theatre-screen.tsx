@@ -52,7 +52,11 @@ export function TheatreScreen(): JSX.Element {
     if (from === undefined) return;
     void keepTrying(from, async () => {
       await loadHalls(from);
-      if (halls.peek().length === 0) part.value = "halls"; // A new theatre begins with its hall.
+      // A new theatre begins with its hall, and then with its first show.
+      if (halls.peek().length === 0) part.value = "halls";
+      else if ((await from.query("ticketing.shows", {})).shows.length === 0 && part.peek() === "show") {
+        part.value = "newShow";
+      }
     });
   }, [client.value]);
   const parts = optionsOf(PARTS).filter(

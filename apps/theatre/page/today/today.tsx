@@ -3,9 +3,9 @@ import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { assets } from "@lockstep/web/page/session/reference-data.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
-import { firstScreen } from "@lockstep/web/page/shell/visible-features.ts";
 import { beginningOf, shows } from "../box-office/show-feed.ts";
 import { answer } from "../tickets/office.ts";
+import { siteHome } from "../venue-brand.ts";
 import { type DayFacts, type Fact, loadDayFacts } from "./day-facts.ts";
 
 const LOOK_MS = 15_000;
@@ -36,12 +36,12 @@ export function Today(): JSX.Element {
       )}
       <div>
         <h2>For guests</h2>
-        {firstScreen() === undefined ? (
+        {siteHome.value === undefined ? (
           <a href="/manual/open-a-theatre" target="_blank">
             Set up the public site
           </a>
         ) : (
-          <a href="/" target="_blank">
+          <a href={siteHome.value} target="_blank">
             Public site
           </a>
         )}

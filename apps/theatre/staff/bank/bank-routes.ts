@@ -32,8 +32,8 @@ const FILE_BYTES_MAX = 20_000_000;
 
 const NOTICES: Readonly<Record<string, string>> = {
   assigned: "The assignment is saved.",
-  late: "The invoice is paid, but its seats are no longer available. The refund is listed under Money.",
-  unneeded: "The order has nothing to pay. The refund is listed under Money.",
+  late: "The invoice is paid, but its seats are no longer available. The refund is listed under Accounting.",
+  unneeded: "The order has nothing to pay. The refund is listed under Accounting.",
   dismissed: "The transfer is dismissed.",
   undone: "The booking is undone.",
   saved: "Saved.",

@@ -37,7 +37,7 @@ export const sendBankPage = (reply: FastifyReply, body: Content): FastifyReply =
   sendPage(
     reply,
     "Bank",
-    html`<nav><a href="/staff/money">Money</a> <a href="${BANK_PATH}">Bank</a></nav>
+    html`<nav><a href="/staff/money">Accounting</a> <a href="${BANK_PATH}">Bank</a></nav>
       ${body}`,
   );
 

@@ -54,7 +54,7 @@ describe.skipIf(!hasBrowser)("the box office, in a browser", () => {
     const page = await theatre.open("office", { colorScheme, viewport: { width, height: 880 } });
     for (const [screen, sign] of [
       ["Theatre", "Date and sale"],
-      ["Office", /^Arrow keys move/],
+      ["Box office", /^Arrow keys move/],
       ["Door", "Check ticket"],
       ["Keys", "Audit trail"],
     ] as const) {

@@ -199,7 +199,7 @@ describe.skipIf(!hasBrowser)("an evening at the box office, in production on thr
     { name: "Ben", counted: "85", expected: "85.15 EUR", difference: "0.15 EUR short" },
   ])("$name counts the drawer: $difference", async ({ name, counted, expected, difference }) => {
     const page = name === "Ann" ? ann : ben;
-    await go(page, "Office");
+    await go(page, "Box office");
     await go(page, "Close the day");
     await page.getByLabel("Opening float in EUR").fill("100");
     await page.getByLabel("Counted cash in EUR").fill(counted);

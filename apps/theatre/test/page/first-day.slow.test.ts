@@ -39,11 +39,19 @@ test.skipIf(!hasBrowser)(
     await page.getByLabel("Your name").fill("Olga");
     await page.getByLabel("Email address").fill("olga@example.org");
     await page.getByRole("button", { name: "Create and sign in" }).click();
-    await page.getByRole("region", { name: "At a glance" }).getByText("Owed to guests: nothing").waitFor();
-    expect(await claim(link!)).toBe(422);
-
-    await page.getByRole("link", { name: "Theatre", exact: true }).click();
+    // A theatre without shows opens on its next step.
     await page.getByRole("radio", { name: "Halls", checked: true }).waitFor();
+    expect(await claim(link!)).toBe(422);
+    await page.getByLabel("Hall name").fill("Old Town Hall");
+    await page.getByRole("button", { name: "Create hall" }).click();
+    await page.getByText("Old Town Hall has 140 seats.").waitFor();
+    await page.goto(new URL("/staff/", address).href);
+    await page.getByRole("radio", { name: "New show", checked: true }).waitFor();
+
+    await page.getByRole("link", { name: "Box office", exact: true }).click();
+    await page.getByRole("region", { name: "At a glance" }).getByText("Owed to guests: nothing").waitFor();
+    expect(await page.getByText("Try this").count()).toBe(0);
+    await page.getByRole("link", { name: "Theatre", exact: true }).click();
     await page.getByRole("radio", { name: "Settings" }).click();
     await page.getByLabel("Account holder").fill("Old Town Theatre");
     for (const [iban, answer] of [

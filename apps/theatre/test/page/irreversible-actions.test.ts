@@ -22,7 +22,7 @@ const QUESTIONS: Readonly<Record<string, string>> = {
 const WITHOUT_QUESTION = `
   access: add-user change-principal
   accounts: create-asset open-account
-  ticketing: change-order check-in check-out resend-order reserve-hold exchange-hold apply-voucher waive-fee
+  ticketing: buy-hold change-order check-in check-out resend-order reserve-hold exchange-hold apply-voucher waive-fee
   ticketing: assign-seats build-chart change-capacity change-prices change-sale choose-price-types create-show
     create-voucher hold-best-available hold-places hold-seats name-price-bands open-queue release-hold repeat-show scan
     sell-hold set-time-zone store-series set-bank-account set-return-policy

@@ -126,7 +126,7 @@ export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<v
   await press("Announce the show");
   await reads(/^Faust is announced/);
 
-  await page.getByRole("link", { name: "Office", exact: true }).click();
+  await page.getByRole("link", { name: "Box office", exact: true }).click();
   await press("Find 2 seats");
   await press("Take 83.00 EUR in cash");
   await reads("Sold for 83.00 EUR");
@@ -136,7 +136,7 @@ export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<v
   await page.getByRole("button", { name: /^Pay the company/ }).click();
   await reads(/^68\.00 EUR was paid/);
 
-  await page.getByRole("link", { name: "Office", exact: true }).click();
+  await page.getByRole("link", { name: "Box office", exact: true }).click();
   await press("Find 2 seats");
   await page.getByRole("link", { name: "Create an invoice for these seats" }).click();
   await page.getByLabel("Hold the seats until").fill(inTwoWeeks);

@@ -17,9 +17,13 @@ describe.skipIf(!hasBrowser)("the staff of a theatre without an exchange", () =>
 
   test.each([
     ["usher", ["Door"], "Door"],
-    ["clerk", ["Office", "Orders", "Money", "Door"], "Office"],
-    ["organiser", ["Office", "Money", "Door", "Theatre"], "Theatre"],
-    ["operator", ["Office", "Orders", "Money", "Door", "Theatre", "Cluster", "Effects", "Keys"], "Office"],
+    ["clerk", ["Box office", "Ticket orders", "Accounting", "Door"], "Box office"],
+    ["organiser", ["Box office", "Accounting", "Door", "Theatre"], "Theatre"],
+    [
+      "operator",
+      ["Box office", "Ticket orders", "Accounting", "Door", "Theatre", "Cluster", "Effects", "Keys"],
+      "Box office",
+    ],
   ])("read no word of trading as %s on %j, and begin on %s", async (role, screens, home) => {
     const page = await openAs(theatre, role);
     await expect.poll(() => page.title()).toBe(`${home} · ${application.brand?.name ?? "Theatre"}`);
@@ -29,8 +33,17 @@ describe.skipIf(!hasBrowser)("the staff of a theatre without an exchange", () =>
 
   test.each(["trade", "time-machine", "markets"])("find the box office at #%s", async (screen) => {
     const page = await theatre.open(screen, { address: `${theatre.url}/staff/` });
-    await expectScreens(page, ["Office", "Orders", "Money", "Door", "Theatre", "Cluster", "Effects", "Keys"]);
-    expect(await page.title()).toMatch(/^Office · /);
+    await expectScreens(page, [
+      "Box office",
+      "Ticket orders",
+      "Accounting",
+      "Door",
+      "Theatre",
+      "Cluster",
+      "Effects",
+      "Keys",
+    ]);
+    expect(await page.title()).toMatch(/^Box office · /);
   });
 
   test("read no word of trading on the money page", async () => {

@@ -10,9 +10,9 @@ const FOREIGN_WORDS = /.{0,40}(?:exchang|\btrade|trading|market|time machine|ris
 const SIGNS: Readonly<Record<string, RegExp>> = {
   Cluster: /consistent ✓/,
   Theatre: /^Date and sale$/,
-  Office: /^Find \d seats$|^Seat map$/,
-  Orders: /^Choose an order/,
-  Money: /^Refunds to pay$|^Books$/,
+  "Box office": /^Find \d seats$|^Seat map$/,
+  "Ticket orders": /^Choose an order/,
+  Accounting: /^Refunds to pay$|^Books$/,
   Door: /^Check ticket$/,
   Effects: /Pending effects/,
   Keys: /Developer/,

@@ -120,7 +120,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await form.getByLabel("Full price for category 1").fill("70,5");
     await form.getByRole("button", { name: "Announce the show" }).click();
     await page.getByText("Late & <i>loud</i> is announced for").waitFor();
-    await page.getByRole("link", { name: "Office", exact: true }).click();
+    await page.getByRole("link", { name: "Box office", exact: true }).click();
     const takings = page.getByRole("region", { name: "Takings" });
     await takings.getByRole("cell", { name: "70.50 USD" }).waitFor();
     expect(await violations(page)).toEqual([]);
@@ -139,7 +139,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
         "Late & <i>loud</i> is cancelled. Refunds go to the original payment method. Cash is refunded at the box office.",
       )
       .waitFor();
-    await page.getByRole("link", { name: "Office", exact: true }).click();
+    await page.getByRole("link", { name: "Box office", exact: true }).click();
     await takings.getByText("2 to refund at the box office: 141.00 USD").waitFor();
   });
 });

@@ -143,7 +143,7 @@ function faultsOf({ cluster: { operator, world }, stripe, cancelledIds }: Venue)
   };
 }
 
-/** Lists the refunds to these guests on the Money screen. */
+/** Lists the refunds to these guests on the Accounting screen. */
 async function owedTo(guests: readonly Guest[], { operator }: SystemCluster) {
   const { refunds } = await (operator as unknown as Office).query("ticketing.owed-money", {});
   return refunds.filter(({ accountId }) => guests.some((guest) => guest.accountId === accountId));

@@ -308,7 +308,7 @@ describe.skipIf(!hasBrowser)("the exchange's page, in a browser in front of thre
       "Time machine",
       "Markets",
       "Wallet",
-      "Back office",
+      "Customer funds",
       "Cluster",
       "Effects",
     ]);

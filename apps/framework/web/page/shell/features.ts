@@ -17,6 +17,8 @@ export interface Screen {
   readonly isInternal?: boolean;
   /** Roles for which the page opens on this screen, and not on the first one that they can use. */
   readonly homeOf?: readonly string[];
+  /** Returns true while its feature cannot be used before something is done here. The feature then opens on it. */
+  readonly isNextStep?: () => boolean;
   /** True if the page opens on it after a sign-up. */
   readonly isForNewUsers?: boolean;
   /** Component of a screen in the first bundle; others are loaded when they are opened. */
@@ -28,7 +30,7 @@ export interface Screen {
 export interface PageFeature {
   /** Name of its folder in `apps`. */
   readonly name: string;
-  /** Heading of its screens, on a page with several features. */
+  /** Product in the header's switch that has its screens; features may share one. Absent: they appear with every product. */
   readonly title?: string;
   readonly screens: readonly Screen[];
   /** Starts what runs on every screen, such as subscriptions. Called once, after all features were added. */

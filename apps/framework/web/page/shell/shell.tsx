@@ -5,9 +5,11 @@ import { isOperator, roles } from "../session/reference-data.ts";
 import { ignoreRepeatedPresses } from "../controls/repeated-presses.ts";
 import { clientState } from "../session/session.ts";
 import { brand, features, type PageFeature, type Screen } from "./features.ts";
+import { HelpLinks } from "./help-links.tsx";
 import { SettingsMenu } from "./settings-menu.tsx";
 import { ConnectionNotice, StatusLine } from "./status-line.tsx";
 import { firstScreen, isCustomer, seesCluster, workplace } from "./visible-features.ts";
+import "../look/look.ts"; // Sets the theme before the first drawing.
 import "./shell.css";
 import { forgetFailedLoads, showingFailure } from "../session/failed-loads.ts";
 
@@ -42,11 +44,21 @@ const current: ReadonlySignal<Screen | undefined> = computed(() => {
 function homeScreen(): Screen | undefined {
   const open = screens.value.filter(isOpenToUs);
   if (isOperator.value === undefined && open[0]?.roles !== undefined) return undefined;
-  return open.find(({ homeOf }) => roles.value?.some((role) => homeOf?.includes(role))) ?? open[0];
+  return homeAmong(open);
+}
+
+function homeAmong(open: readonly Screen[]): Screen | undefined {
+  const home = open.find(({ homeOf }) => roles.value?.some((role) => homeOf?.includes(role))) ?? open[0];
+  return open.find((screen) => screen.isNextStep?.() && featureOf(screen) === featureOf(home!)) ?? home;
 }
 
 const featureOf = (screen: Screen): PageFeature | undefined =>
   features.find((feature) => feature.screens.includes(screen));
+const productOf = (screen: Screen): string | undefined => featureOf(screen)?.title;
+/** Product whose screens the header lists. It stays while a screen of no product is open. */
+const lastProduct: Signal<string | undefined> = signal();
+/** Screen of each product to which the switch returns. */
+const lastScreens = new Map<string, Screen>();
 const loaded: Signal<ReadonlyMap<string, ComponentType>> = signal(new Map());
 
 /** Part of the address after the screen's name: `64` of `#time-machine/64`. */
@@ -79,6 +91,8 @@ export function openScreens(all: readonly Screen[]): void {
   effect(() => {
     const screen = current.value;
     if (screen === undefined) return;
+    const product = productOf(screen);
+    if (product !== undefined) lastScreens.set((lastProduct.value = product), screen);
     document.title = `${screen.title} · ${brand.value?.name ?? applicationName}`;
     void showingFailure("the page’s code", loadScreen(screen));
   });
@@ -114,27 +128,38 @@ export function isOpenToUs({ roles: wanted }: Pick<Screen, "roles">): boolean {
   );
 }
 
-/** Links to the user's screens, grouped by feature. */
+/** A switch between the user's products, if there are several; links to the screens of one, and to those of none. */
 function Navigation(): JSX.Element {
   const open = screens.value.filter(isOpenToUs);
-  const groups = [...new Set(open.map(featureOf))];
+  const screensOf = (product?: string): Screen[] => open.filter((screen) => productOf(screen) === product);
+  const products = [...new Set(open.flatMap((screen) => productOf(screen) ?? []))];
+  const shown = products.find((product) => product === lastProduct.value) ?? products[0];
+  const entranceOf = (product: string): Screen =>
+    open.find((screen) => screen === lastScreens.get(product)) ?? homeAmong(screensOf(product))!;
+  const isHidden = clientState.value === "refused";
   return (
-    <nav aria-label="Screens" hidden={clientState.value === "refused"}>
-      {groups.map((feature) => (
-        <div
-          key={feature?.name}
-          data-title={groups.length > 2 ? (feature === undefined ? "System" : feature.title) : undefined}
-        >
-          {open
-            .filter((screen) => featureOf(screen) === feature)
-            .map(({ name, title }) => (
+    <>
+      {products.length > 1 && (
+        <nav class="products" aria-label="Products" hidden={isHidden}>
+          {products.map((product) => (
+            <a key={product} href={`#${entranceOf(product).name}`} aria-current={product === shown}>
+              {product}
+            </a>
+          ))}
+        </nav>
+      )}
+      <nav class="screens" aria-label="Screens" hidden={isHidden}>
+        {[...new Set([shown, undefined])].map((product) => (
+          <div key={product}>
+            {screensOf(product).map(({ name, title }) => (
               <a key={name} href={`#${name}`} aria-current={isOpen(name) ? "page" : undefined}>
                 {title}
               </a>
             ))}
-        </div>
-      ))}
-    </nav>
+          </div>
+        ))}
+      </nav>
+    </>
   );
 }
 
@@ -151,6 +176,7 @@ export function Shell(): JSX.Element {
         </b>
         <Navigation />
         {seesCluster.value ? <StatusLine /> : <div class="status-line" />}
+        {seesCluster.value && <HelpLinks />}
         <SettingsMenu />
       </header>
       <ConnectionNotice />

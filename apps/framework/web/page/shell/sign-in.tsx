@@ -6,6 +6,7 @@ import { enter, refusal, signIn } from "../session/session.ts";
 import { askForCode, signInByEmail, signInByPasskey, signUpByPasskey } from "../session/sign-in-steps.ts";
 import { submitted, typedInto } from "../controls/bound.ts";
 import { features } from "./features.ts";
+import "./sign-in.css";
 
 const key = signal("");
 const secret = signal("");

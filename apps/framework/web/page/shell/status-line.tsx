@@ -13,9 +13,10 @@ export function StatusLine(): JSX.Element {
   const isLeaderKnown = leaderId.value !== 0;
   return (
     <div class="status-line">
+      {isReached && <span class="log-position">position {clusterPosition.value.toLocaleString("en")}</span>}
       <span class="wide-only">
         {isReached
-          ? `position ${clusterPosition.value.toLocaleString("en")} · ${views.filter(isEqual).length} of ${views.length} nodes consistent`
+          ? `${views.filter(isEqual).length} of ${views.length} nodes consistent`
           : views.length > 0 && "no node is reachable"}
       </span>
       <span class="round-trip" hidden={clientState.value === "refused"} title="Round-trip time">

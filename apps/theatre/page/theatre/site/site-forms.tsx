@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { ShowFeed } from "../../box-office/show-feed.ts";
+import { siteHome } from "../../venue-brand.ts";
 import { PictureField } from "./picture-field.tsx";
 import { loaded, useSiteContent } from "./site-content.ts";
 import { TextsForm, type TextTopic } from "./texts-form.tsx";
@@ -39,7 +40,7 @@ export function VenuePreview(): JSX.Element | null {
         {logo[""] !== undefined && <img src={`/logo?v=${logo[""]}`} alt="" />}
         <b style={{ color: `lch(from ${headerColour[""]!} calc((49.44 - l) * infinity) 0 0)` }}>{name[""]}</b>
       </p>
-      <a href="/" target="_blank">
+      <a href={siteHome.value ?? "/"} target="_blank">
         Open the site
       </a>
       {content.problems.length > 0 && <h2 class="warning">Check these files in the venue’s folder</h2>}

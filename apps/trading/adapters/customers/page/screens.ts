@@ -5,7 +5,7 @@ const load = () => import("./customers-part.ts");
 
 addFeature({
   name: "customers",
-  title: "Funds",
+  title: "Exchange",
   customerRoles: ["trader", "marketMaker"],
   screens: [
     {
@@ -17,7 +17,7 @@ addFeature({
     },
     {
       name: "back-office",
-      title: "Back office",
+      title: "Customer funds",
       order: 16,
       roles: ["operator"],
       load: async () => (await load()).OfficeScreen,

@@ -174,7 +174,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
   test("a customer signs up, pays in, trades and is paid out, and the books match until a deposit is reversed", async () => {
     const [staff, ann] = [await open(), await open()];
     await signIn(staff, "staff@example.org");
-    await tab(staff, "Back office");
+    await tab(staff, "Customer funds");
     await tab(staff, "Settings");
     const method = {
       IBAN: VENUE_IBAN,
@@ -299,7 +299,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
 
     const staff = await open();
     await signIn(staff, "staff@example.org");
-    await tab(staff, "Back office");
+    await tab(staff, "Customer funds");
     await tab(staff, "Ben");
     await pressTwice(panel(staff, "Ben"), "Close account");
     await ben.getByText("Your account is closed.").waitFor();

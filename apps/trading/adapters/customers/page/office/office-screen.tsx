@@ -21,8 +21,8 @@ export function OfficeScreen(): JSX.Element {
   const [Tab, accountId] = [TABS[tab]!, Number(place.value)];
   return (
     <main class="customers ui-screen scroll">
-      <h1>Back office</h1>
-      <nav class="tabs" aria-label="Back office">
+      <h1>Customer funds</h1>
+      <nav class="tabs" aria-label="Customer funds">
         {Object.keys(TABS).map((name) => (
           <a
             key={name}
