@@ -59,10 +59,10 @@ describe("the trading fork", () => {
     copyCompiled(path("")); // The start has compiled only the application.
     rmSync(path("apps/trading/dist"), { recursive: true }); // It must compile without the deleted layers.
     await reader.follow(changing);
-    for (const text of ['"status":"filled"', "requests in", "Kept trading"]) {
+    for (const text of ['"status":"filled"', '"holdId"', "requests in", "Kept trading"]) {
       expect(reader.transcript).toContain(text);
     }
-    expect(reader.transcript).toMatch(/"bids":\[\["6\d{4}\.00","/); // The bots move the price.
+    expect(reader.transcript).toMatch(/"bids":\[\["3\d{3}\.\d0","/); // The bots move the price.
     const answer = await fetch(`${folder.url}/v1/counter/total`, { headers: { "X-Lockstep-Key": "dev" } });
     expect(await answer.json()).toEqual({ total: 0 });
     await shell("git commit -qam Keep");
