@@ -37,7 +37,7 @@ export function OfficeScreen(): JSX.Element {
     <main class="tickets-screen counter">
       <Today />
       <section class="panel form-column scroll" aria-label="Counter">
-        <h1>Office</h1>
+        <h1>Box office</h1>
         <ShowChoice />
         {feed !== undefined &&
           canSell &&

@@ -122,6 +122,7 @@ describe.skipIf(!hasBrowser)("an evening at the box office, in production on thr
     await signIn(ann, "ann@example.org");
     ben = await open(`${cluster.urlOf(followerId)}/staff/#sign-in`, { hasTouch: true, width: 1_024 });
     await signIn(ben, "ben@example.org");
+    expect(await ben.locator('.plan [data-status="free"]').count()).toBe(50);
   });
 
   test("an online guest is offered no complimentary ticket, and the counter sees the seats go", async () => {
@@ -156,7 +157,7 @@ describe.skipIf(!hasBrowser)("an evening at the box office, in production on thr
       await ben.getByLabel(`Price type for Stalls ${name}`).selectOption("Complimentary");
     }
     await press(ben, "Issue free of charge");
-    await reads(ben, /Stalls C 5, Stalls C 6\.$/);
+    expect(await ben.getByText(/^Sold for/).innerText()).toBe("Sold for 0.00 EUR: Stalls C 5, Stalls C 6.");
     await shows(ann, "C 6", "sold");
     await chooseOnline("D 9", "D 10");
     await shows(ann, "D 10", "held");
@@ -191,7 +192,12 @@ describe.skipIf(!hasBrowser)("an evening at the box office, in production on thr
     await press(ben, "Refund…");
     await press(ben, "Refund 1 ticket");
     await press(ben, "Refund, and put back on sale?");
-    await reads(ben, "Refunded 29.90 EUR in cash");
+    expect(
+      await ben
+        .getByText(/^Refunded/)
+        .first()
+        .innerText(),
+    ).toContain("Refunded 29.90 EUR in cash");
   });
 
   test.each([
