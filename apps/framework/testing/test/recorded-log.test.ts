@@ -1,8 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, expect, test } from "vitest";
+import { defineService, u32 } from "@lockstep/host/service";
+import { afterAll, describe, expect, test, vi } from "vitest";
 import { testKit } from "../test-kit.ts";
 import { operator, withAccounts } from "./accounts.ts";
 
@@ -62,4 +63,52 @@ test("fields that only one of the builds knows are no difference", () => {
 
 test("a command without an answer asks for a recording", () => {
   expect(() => play({ ...first, reply: undefined })).toThrow("RECORD=1");
+});
+
+describe("after a new version", () => {
+  const file = join(folder, "rides.jsonl");
+  const ride = `${JSON.stringify({ at: "2026-01-01T09:00:00Z", principalId: 1, roles: 1, command: "Ride", fields: {} })}\n`;
+  const playWith = (version: number, priceIn: (version: number) => number): void =>
+    testKit(
+      defineService({
+        name: "bikes",
+        doc: "Charges for rides.",
+        module: import.meta.url,
+        version,
+        state: {},
+        commands: {
+          Ride: {
+            reply: { price: u32("its price") },
+            handle: (_, context) => ({ price: priceIn(context.version) }),
+          },
+        },
+      }),
+    ).past(pathToFileURL(file));
+  function record(text: string, ...build: Parameters<typeof playWith>): string {
+    writeFileSync(file, text);
+    vi.stubEnv("RECORD", "1");
+    playWith(...build);
+    vi.unstubAllEnvs();
+    return readFileSync(file, "utf8");
+  }
+  const raised = (version: number): number => (version >= 2 ? 12 : 10);
+
+  test("the past passes with the branch, and fails without it", () => {
+    record(ride, 1, () => 10);
+    expect(() => playWith(2, raised)).not.toThrow();
+    expect(() => playWith(2, () => 12)).toThrow('line 1, Ride {}, was accepted with {"price":10}');
+  });
+
+  test("appended lines are recorded in it, and the others stay", () => {
+    const before = record(ride, 1, () => 10);
+    expect(record(before + ride + ride, 2, raised).startsWith(before)).toBe(true);
+    expect(() => playWith(3, (version) => (version >= 3 ? 15 : raised(version)))).not.toThrow();
+    expect(() => playWith(2, () => 10)).toThrow(/^2 commands[^]*line 2[^]*line 3/);
+  });
+
+  test("a file without versions runs in the newest, and its failure says how to name them", () => {
+    writeFileSync(file, record(ride, 1, () => 10).replace(/,"versions":{.*?}/, ""));
+    expect(() => playWith(1, raised)).not.toThrow();
+    expect(() => playWith(2, raised)).toThrow("The file names no versions");
+  });
 });
