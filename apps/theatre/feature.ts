@@ -48,8 +48,7 @@ export const theatre: Feature<
   projections: ({ statement }) => [statement, ticketingHistory],
   statementLines: ticketingStatementLines,
   options: paymentOptions,
-  plugins: async () =>
-    [(await import("./routes.ts")).plugins, (await import("./demo/demo-site.ts")).demoSite].flat(),
+  plugins: async () => (await import("./routes.ts")).plugins,
   site: async (directory) => (await import("./site/site-plugin.ts")).theatreSite(directory),
   siteName: async (directory, brand) => (await import("./site/venue.ts")).readVenue(directory, brand).name,
   async currentSiteName({ cluster, publicUrl, brand }, directory) {

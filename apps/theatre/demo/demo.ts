@@ -29,7 +29,7 @@ export const theatreDemo: FeatureDemo = {
     const hall = await new TicketingClient(channel).chart({ chartId: DEMO_CHART_ID });
     return hall.template !== "Rejected" && hall.isSealed;
   },
-  sitePath: DEMO_SITE_PATH,
+  site: { path: DEMO_SITE_PATH, plugin: async () => (await import("./demo-site.ts")).demoSite },
   bots: { name: "Demo guests", program: new URL("./main.js", import.meta.url).href },
 };
 

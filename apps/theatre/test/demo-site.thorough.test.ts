@@ -1,6 +1,8 @@
+import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import type { NodeOptions } from "@lockstep/host/node/options/options";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
+import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
 import { expect, onTestFinished, test } from "vitest";
 import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "../application.ts";
@@ -33,6 +35,17 @@ test("beside the demo's site, the web UI and unknown addresses stay the applicat
     expect((await visitor.open(path, { accept: "text/html" })).body).not.toContain("/programme");
   }
   expect((await visitor.open("/staff/")).headers.location).toBe("/");
+});
+
+test("an application keeps its own routes where the demo's site has the same", async () => {
+  const own: GatewayPlugin = async (app) => {
+    for (const path of ["/cart", "/shows/:id", "/staff"]) app.get(path, UNLISTED_ROUTE, () => "mine");
+  };
+  const node = await startNodeInProcess({ ...application, plugins: [...application.plugins!, own] });
+  onTestFinished(() => node.stop());
+  const visitor = new SiteVisitor(node);
+  for (const path of ["/cart", "/shows/1", "/staff"]) expect((await visitor.open(path)).body).toBe("mine");
+  expect((await visitor.open("/programme")).body).toContain("Twelfth Night");
 });
 
 test.each([{ production: true }, { publicUrl: "https://tickets.example" }, { demo: false }])(

@@ -6,6 +6,7 @@ import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { contractPage } from "@lockstep/web/contract-page";
 import { manualPlugin } from "@lockstep/web/manual-plugin";
 import type { NodeHooks, NodeSetup } from "../feature.ts";
+import { demoSiteOf } from "../ports/demo-data.ts";
 import { clusterMetrics } from "./cluster-metrics.ts";
 import { clusterRoutes } from "./cluster-routes.ts";
 import { deploymentRoute } from "./deployment-route.ts";
@@ -60,6 +61,8 @@ export function nodePlugin(
     for (const feature of features) await feature.addRoutes?.(app, node);
     const { plugins } = features.find((feature) => feature.plugins !== undefined) ?? application;
     for (const plugin of plugins ?? []) await app.register(plugin);
+    const demoSite = demoSiteOf(application, options);
+    if (demoSite !== undefined) await app.register(await demoSite.plugin());
     await app.register(manualPlugin);
     if (app.hasRoute({ method: "GET", url: "/" })) return;
     const contracts = ownFirst(application.protocols).map(({ contract }) => contract);

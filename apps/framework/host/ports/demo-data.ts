@@ -1,5 +1,7 @@
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
+import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import type { Application } from "../application.ts";
 import { accepted } from "../cluster-channel.ts";
 import { DEVELOPER_PRINCIPAL_ID } from "../node/developer.ts";
 import type { NodeOptions } from "../node/options/options.ts";
@@ -15,8 +17,8 @@ export interface FeatureDemo {
   fill(data: DemoData): Promise<void>;
   /** True when the last item that `fill` creates exists. Absent for a part that the demo of an earlier release lacks. */
   isComplete?(channel: ClientChannel): Promise<boolean>;
-  /** Path of the public site that the feature serves beside the web UI if `hasDemoSite`. The terminal prints it. */
-  readonly sitePath?: string;
+  /** Public site beside the web UI, if `hasDemoSite`. The terminal prints its path. Its routes are the last to be added. */
+  readonly site?: { readonly path: string; plugin(): Promise<GatewayPlugin> };
   /** Bots that keep its data moving. */
   readonly bots?: {
     /** Name of their principal, if this is the first feature with bots. */
@@ -26,9 +28,16 @@ export interface FeatureDemo {
   };
 }
 
+type SiteOptions = Partial<Pick<NodeOptions, "demo" | "production" | "site">>;
+
 /** True if nodes with these options serve the demo's public site: they run the demo, and have no site of their own. */
-export function hasDemoSite(options: Partial<Pick<NodeOptions, "demo" | "production" | "site">>): boolean {
+export function hasDemoSite(options: SiteOptions): boolean {
   return options.demo === true && options.production !== true && options.site === undefined;
+}
+
+/** Finds the demo's public site, if nodes with these options serve one. */
+export function demoSiteOf({ features = [] }: Application, options: SiteOptions): FeatureDemo["site"] {
+  return hasDemoSite(options) ? features.find(({ demo }) => demo?.site !== undefined)?.demo?.site : undefined;
 }
 
 /** The demo's sample data that features share. They are ordinary commands in the log, so a replay has them, too. */

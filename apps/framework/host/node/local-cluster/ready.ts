@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { isInstalled, repositoryRoot } from "../application-folder.ts";
 import { type Application, dataDirectoryOf } from "../../application.ts";
-import { hasDemoSite } from "../../ports/demo-data.ts";
+import { demoSiteOf } from "../../ports/demo-data.ts";
 import { shellWord, toolCommandOf } from "../options/command-lines.ts";
 import type { NodeOptions } from "../options/options.ts";
 import { ownFirst } from "../versions/package-contracts.ts";
@@ -36,7 +36,7 @@ export function readyText(
       : (application.firstSteps?.({ url, developmentKey, tool, site }) ??
         defaultFirstSteps(application, tool));
   const steps = [...settings(application, data), ...first, ...(nodes.length > 1 ? [`${tool} status`] : [])];
-  const sitePath = hasDemoSite(options) ? demoSitePathOf(application) : undefined;
+  const sitePath = demoSiteOf(application, options)?.path;
   const rows = [
     ["in a browser", `${url}/`],
     ...(sitePath === undefined
@@ -61,10 +61,6 @@ ${steps.map((step) => `  ${step}`).join("\n")}
 
 Ctrl-C stops ${nodes.length === 1 ? "it" : "all of them"}.
 `;
-}
-
-function demoSitePathOf({ features = [] }: Application): string | undefined {
-  return features.find(({ demo }) => demo?.sitePath !== undefined)?.demo?.sitePath;
 }
 
 /** Default first steps: list the contract, then send its first command and query. They work for any contract. */
