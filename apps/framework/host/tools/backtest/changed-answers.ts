@@ -64,8 +64,9 @@ export class ChangedAnswers {
 
   private note(subject: string, position: number, was: Answer, is: Answer): void {
     const ofReply = messageChanges({ ...was, events: [] }, { ...is, events: [] });
-    if (position > this.shiftPosition)
+    if (position > this.shiftPosition) {
       return this.reversed.add(subject, position, ofReply.filter(isReversed));
+    }
     this.commands.add(subject, position, messageChanges(was, is));
     if (ofReply.some((change) => isReversed(change) || hasOtherId(change, this.protocols))) {
       this.shiftPosition = position;
