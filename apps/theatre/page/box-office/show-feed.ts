@@ -15,7 +15,8 @@ import { type PriceType, priceTypesIn } from "./purchase/price-types.ts";
 const SEATS_AT_ONCE_MAX = 8_000;
 /** Each section is a subscription, of which a connection has a limited number. */
 const SECTIONS_AT_ONCE_MAX = 40;
-const INTERVAL_MS = 50;
+/** Time between updates of the seats. Each paints the whole plan again, so a large hall gets fewer. */
+const intervalMsOf = ({ seatCount }: Hall): number => Math.min(500, Math.max(50, Math.round(seatCount / 12)));
 /** Interval at which the free places of a larger hall's sections are read. */
 const COUNTS_MS = 5_000;
 
@@ -48,7 +49,7 @@ export class SectionFeed {
       });
     }
     this.subscription = from.subscribe(
-      { channel: "ticketing.seats", key: 1_000 * showId + number, intervalMs: INTERVAL_MS },
+      { channel: "ticketing.seats", key: 1_000 * showId + number, intervalMs: intervalMsOf(hall) },
       {
         onImage: (image) => this.take(image),
         onEvent: ({ body }) => this.take(body, this.states.peek()),

@@ -1,4 +1,5 @@
-import type { JSX } from "preact";
+import type { JSX, VNode } from "preact";
+import { useMemo } from "preact/hooks";
 import type { ticketing } from "../../../client/index.ts";
 import { priceColour } from "../purchase/money.ts";
 import type { SectionFeed } from "../show-feed.ts";
@@ -20,13 +21,21 @@ const RADII: Readonly<Record<Status, number>> = {
 
 /** The seats of a section. Picked seats are drawn over them, so that a click draws no section again. */
 export function SectionSeats({ feed }: { readonly feed: SectionFeed }): JSX.Element {
-  const states = feed.states.value;
+  const [seats, states] = [feed.seats.value, feed.states.value];
+  // Preact skips an element that it has drawn before, so a sale costs only its own seats.
+  const { names, marks } = useMemo(
+    () => ({ names: <SectionNames feed={feed} />, marks: [] as VNode<SeatMarkProps>[] }),
+    [seats],
+  );
+  for (const [at, seat] of seats.entries()) {
+    const status = states[at] ?? "blocked";
+    if (marks[at]?.props.status !== status)
+      marks[at] = <SeatMark key={seat.index} seat={seat} status={status} />;
+  }
   return (
     <g>
-      <SectionNames feed={feed} />
-      {feed.seats.value.map((seat, at) => (
-        <SeatMark key={seat.index} seat={seat} status={states[at] ?? "blocked"} />
-      ))}
+      {names}
+      {[...marks]}
     </g>
   );
 }
