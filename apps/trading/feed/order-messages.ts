@@ -2,6 +2,7 @@ import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { stateAfter, type StatedEvent } from "@lockstep/domain/exchange/order-life";
 import type { Catalog } from "@lockstep/gateway/catalog";
 import { decimalSchema, type Fields, type JsonSchema, type MessageShape } from "@lockstep/gateway/feed/feed";
+import { givenIdOf } from "../adapters/order-numbers.ts";
 import type { Market } from "../client/market.ts";
 import { type DecimalShape, decimalShape } from "./decimal-shape.ts";
 
@@ -116,7 +117,7 @@ function commonOf(
     typeof lots === "number" ? market.quantity(lots) : undefined;
   return {
     orderId: body["orderId"],
-    clientOrderId: body["clientOrderName"] || body["clientOrderId"],
+    clientOrderId: givenIdOf(body),
     symbol: market.symbol,
     status,
     executedQuantity: quantityOf(executedLots),

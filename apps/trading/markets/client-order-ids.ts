@@ -3,12 +3,17 @@ import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { Problem } from "@lockstep/gateway/problem";
 import type { TextIds } from "@lockstep/host/node/notation/unit";
-import { orderNumberOf, standsForText } from "../adapters/order-numbers.ts";
+import {
+  CLIENT_ID,
+  givenIdOf,
+  isNumericId,
+  orderNumberOf,
+  standsForText,
+} from "../adapters/order-numbers.ts";
 
 type Definitions = Readonly<Record<string, FieldDefinition>>;
 
 const ID_FIELD = /^clientOrderId$|ClientOrderId$/;
-const TEXT = /^[!-~]{1,36}$/;
 const EXPECTED = "a number, or 1 to 36 printable ASCII characters without spaces";
 
 /**
@@ -52,15 +57,14 @@ export function clientOrderIdsOf(entry: RequestEntry): TextIds | undefined {
 const idFieldsOf = (fields: Definitions): string[] =>
   Object.keys(fields).filter((name) => fields[name].kind === "id" && ID_FIELD.test(name));
 
-/** True for a string that the contract does not take as a number. */
-function isText(id: unknown): id is string {
-  return typeof id === "string" && !(/^(?:0|[1-9]\d{0,15})$/.test(id) && Number.isSafeInteger(Number(id)));
-}
+const isText = (id: unknown): id is string => typeof id === "string" && !isNumericId(id);
 
 function readId(entry: RequestEntry, fields: Record<string, unknown>, field: string): void {
   const text = fields[field];
   if (!isText(text)) return;
-  if (!TEXT.test(text)) throw invalid(field, text, EXPECTED);
+  // Beside an order's own id, 0 stands for "none", as in the binary protocols.
+  if (text === "0" && (fields[field.replace("clientO", "o").replace("Client", "")] ?? "0") !== "0") return;
+  if (!CLIENT_ID.test(text)) throw invalid(field, text, EXPECTED);
   fields[field] = orderNumberOf(text);
   const nameField = field.replace(/Id$/, "Name");
   if (!(nameField in entry.fields)) return;
@@ -68,20 +72,21 @@ function readId(entry: RequestEntry, fields: Record<string, unknown>, field: str
   fields[nameField] = text;
 }
 
-/** Finds the text in the order's name, or else in the request: the exchange has no name of an order from an old log. */
+/**
+ * Finds the text in the order's name, or else in the request: the exchange has no name of an order from an old log. An order
+ * under a former number keeps showing that, because only that finds it here.
+ */
 function withText(order: Fields, given: Fields): Fields {
-  const number = order["clientOrderId"] as string | undefined;
-  if (!standsForText(number)) return order;
-  const text = [order["clientOrderName"], given["clientOrderId"]].find(
-    (each) => isText(each) && orderNumberOf(each) === number,
-  );
-  return text === undefined ? order : { ...order, clientOrderId: text };
+  const clientOrderId = order["clientOrderId"] as string | undefined;
+  if (!standsForText(clientOrderId)) return order;
+  const clientOrderName = [order["clientOrderName"], given["clientOrderId"]].find(isText);
+  return { ...order, clientOrderId: givenIdOf({ clientOrderId, clientOrderName }) };
 }
 
 function schemaOf({ doc, optional }: FieldDefinition): object {
   return {
     type: optional === true ? ["string", "null"] : "string",
-    pattern: TEXT.source,
+    pattern: CLIENT_ID.source,
     description: `${doc}: a number, or a text such as a UUID`,
   };
 }

@@ -6,17 +6,22 @@ import { BinanceError, illegal } from "../requests/binance-error.ts";
 import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { ChannelFeed, readPast } from "../streams/channel-feed.ts";
 import { ListedOrders } from "./listed-orders.ts";
-import { orderNumberOf, standsForText } from "@lockstep/trading/adapters/order-numbers";
+import {
+  CLIENT_ID,
+  givenIdOf,
+  orderNumberOf,
+  standsForText,
+  type StoredId,
+  storedIdOf,
+} from "@lockstep/trading/adapters/order-numbers";
 
+/** Binance allows fewer characters in a new id than the other protocols. */
 const TEXT = /^[A-Za-z0-9._:/-]{1,36}$/;
 
 const TEXTS_KNOWN_MIN = 250_000;
 /** Number of ids to remember: more than the number of closed orders that an exchange remembers. */
 const ORDERS_KNOWN_MIN = 50_000;
 const ACCOUNTS_MAX = 10_000;
-/** Longest wait for an order's name, which reaches a node at about the same time as the order. */
-const NAME_TIMEOUT_MS = 1_000;
-const LOOK_AGAIN_MS = 20;
 
 type NamesEvent =
   | { readonly event: "order-named"; readonly body: exchange.OrderNamed }
@@ -29,22 +34,21 @@ interface FollowedAccount {
   past: Promise<void>;
 }
 
-interface Numbered {
+interface Numbered extends StoredId {
   readonly orderId: string;
-  readonly clientOrderId?: string;
   readonly marketId?: number;
   readonly placedAtUs?: number;
 }
 
 /**
  * Ids that clients give their orders: up to 36 characters, such as `x-TKT5PX2F0b1c`. An order's number is derived from
- * its id, equally on every node. The log has the id, too: an event reports it, and the history keeps it.
+ * its id, equally on every node. Its state and events have the id as their name; before version 7, a separate event has it.
  */
 export class ClientOrderIds {
   readonly lists: ListedOrders = new ListedOrders();
   readonly #cluster: GatewayCluster;
   readonly #channel: ChannelEntry;
-  /** Texts by number. */
+  /** Ids by account and number, for orders without a name. */
   readonly #texts = new RecentValues<string>(TEXTS_KNOWN_MIN);
   /** Orders that this node has placed, by account and number. */
   readonly #orders = new RecentValues<string>(ORDERS_KNOWN_MIN);
@@ -59,10 +63,7 @@ export class ClientOrderIds {
 
   /** Gives a new order its client's id. @param parameter in which the client sent the id */
   nameOrder(order: exchange.PlaceOrder, text: string, parameter: string): void {
-    order.clientOrderId = orderNumberOf(readId(parameter, text));
-    if (order.clientOrderId === text) return;
-    order.clientOrderName = text;
-    this.#texts.set(order.clientOrderId, text);
+    Object.assign(order, storedIdOf(readId(parameter, text)));
   }
 
   /** Creates an id for an order or list without one. */
@@ -75,16 +76,18 @@ export class ClientOrderIds {
    * would take for one more order.
    * @throws BinanceError
    */
-  checkNew({ accountId, clientOrderId }: exchange.PlaceOrder, orderId: string): void {
+  checkNew({ accountId, clientOrderId, clientOrderName }: exchange.PlaceOrder, orderId: string): void {
     if (clientOrderId === undefined) return;
     const key = `${accountId} ${clientOrderId}`;
+    if (standsForText(clientOrderId)) this.#texts.set(key, clientOrderName ?? clientOrderId);
     if (this.#orders.get(key) === orderId) throw new BinanceError(-2010, "Duplicate order sent.");
     this.#orders.set(key, orderId);
   }
 
   /** Returns the field that identifies an order by its client's id. */
   forLookUp(parameter: string, text: string): { readonly clientOrderId: string } {
-    return { clientOrderId: orderNumberOf(readId(parameter, text)) };
+    if (!CLIENT_ID.test(text)) throw illegal(parameter, TEXT.source);
+    return { clientOrderId: orderNumberOf(text) };
   }
 
   /** Adds the clients' ids to the orders of an account, and the lists that contain them. */
@@ -92,11 +95,12 @@ export class ClientOrderIds {
     accountId: number,
     orders: readonly Order[],
   ): Promise<(Order & { readonly orderListId?: number; readonly wantedAmount?: number })[]> {
-    const unknown = orders.filter((order) => this.#isUnknown(order));
+    const unknown = orders.filter((order) => this.#isUnknown(accountId, order));
     if (unknown.length > 0) await this.#learn(accountId, unknown);
     return orders.map((order) => {
       const { clientOrderId: number, ...others } = order;
-      const clientOrderId = standsForText(number) ? this.#texts.get(number) : number;
+      const clientOrderName = order.clientOrderName || this.#texts.get(`${accountId} ${number}`);
+      const clientOrderId = givenIdOf({ clientOrderId: number, clientOrderName });
       const orderListId = this.lists.listOf(order.orderId)?.orderListId;
       const wantedAmount = this.#amounts.get(order.orderId);
       return Object.assign(
@@ -136,8 +140,8 @@ export class ClientOrderIds {
     await account.past;
   }
 
-  #isUnknown({ clientOrderId }: Numbered): boolean {
-    return standsForText(clientOrderId) && this.#texts.get(clientOrderId) === undefined;
+  #isUnknown(accountId: number, { clientOrderId: number, clientOrderName: name }: Numbered): boolean {
+    return !name && standsForText(number) && this.#texts.get(`${accountId} ${number}`) === undefined;
   }
 
   async #learn(accountId: number, orders: readonly Numbered[]): Promise<void> {
@@ -145,9 +149,15 @@ export class ClientOrderIds {
       (one.placedAtUs ?? 0) <= (other.placedAtUs ?? 0) ? one : other,
     );
     await this.listen(accountId, await this.#positionBefore(accountId, oldest));
-    const deadlineMs = performance.now() + NAME_TIMEOUT_MS;
-    while (orders.some((order) => this.#isUnknown(order)) && performance.now() < deadlineMs) {
-      await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS));
+    const isUnknown = (order: Numbered): boolean => this.#isUnknown(accountId, order);
+    if (!orders.some(isUnknown)) return;
+    // The answer to a query may be ahead of the events.
+    const { position } = this.follow(accountId).feed.cursor;
+    const read = (event: NamesEvent): void => void (event.event === "order-named" && this.#read(event));
+    await readPast(this.#cluster, "exchange.order-names", accountId, position, read, Infinity);
+    // The rest are numbers that their clients chose.
+    for (const { clientOrderId: number } of orders.filter(isUnknown)) {
+      this.#texts.set(`${accountId} ${number}`, number!);
     }
   }
 
@@ -165,7 +175,7 @@ export class ClientOrderIds {
   }
 
   #read({ event, body }: NamesEvent): void {
-    if (event === "order-named") this.#texts.set(body.clientOrderId, body.name);
+    if (event === "order-named") this.#texts.set(`${body.accountId} ${body.clientOrderId}`, body.name);
     else this.readNote(body);
   }
 

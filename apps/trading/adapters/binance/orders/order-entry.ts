@@ -8,6 +8,7 @@ import { BinanceError, filterFailure, illegal, missingBoth } from "../requests/b
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import type { Parameters } from "../requests/parameters.ts";
 import { amountNote } from "./client-order-ids.ts";
+import { openFormerId } from "./order-queries.ts";
 import {
   clientOrderIdOf,
   NOT_WORKING,
@@ -154,6 +155,11 @@ export async function sendOrder(
 ): Promise<object> {
   const { exchange, caller } = request;
   terms.accountId = await request.accountId();
+  const ownId = terms.clientOrderName ?? terms.clientOrderId;
+  if (ownId?.length === 16) {
+    const former = await openFormerId(request, ownId);
+    if (former !== undefined) Object.assign(terms, former, { clientOrderName: ownId });
+  }
   const key = request.idempotencyKey(step);
   // The time is taken before the command, so that a query for trades since then includes those of this order.
   const transactTime = Math.floor(exchange.nowMs());
@@ -162,7 +168,6 @@ export async function sendOrder(
   exchange.clientOrderIds.checkNew(terms, orderId);
   const { marketId, accountId, clientOrderNote: note } = terms;
   if (note !== undefined) exchange.clientOrderIds.readNote({ accountId, marketId, orderId, note });
-  const ownId = terms.clientOrderName ?? terms.clientOrderId;
   const clientOrderId = ownId ?? clientOrderIdOf({ orderId });
   if (response === "ACK") {
     return { symbol, orderId: toBotOrderId(orderId), orderListId: -1, clientOrderId, transactTime };

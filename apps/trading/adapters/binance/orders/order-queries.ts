@@ -1,5 +1,7 @@
 import type { exchange, Market } from "@lockstep/trading/client";
+import { formerNumberOf } from "@lockstep/trading/adapters/order-numbers";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
+import type { ReadOptions } from "@lockstep/gateway/requests/requests";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import { BinanceError, missingBoth } from "../requests/binance-error.ts";
 import type { Exchange } from "../exchange.ts";
@@ -123,18 +125,38 @@ async function readNamed(
   clientOrderId: string,
 ): Promise<exchange.OrderState | undefined> {
   const { clientOrderIds } = request.exchange;
-  const named = await readOrder(request, clientOrderIds.forLookUp(parameter, clientOrderId));
+  const id = clientOrderIds.forLookUp(parameter, clientOrderId);
+  const former = formerNumberOf(clientOrderId);
+  const named =
+    (await readOrder(request, (await openFormerId(request, clientOrderId)) ?? id)) ??
+    (former === undefined ? undefined : await readOrder(request, { clientOrderId: former }));
   // An order without a client's id is found by the exchange's id.
   if (named !== undefined || !/^\d{1,15}$/.test(clientOrderId)) return named;
   return readOrder(request, { orderId: toOrderId(Number(clientOrderId)) });
 }
 
+/** Returns the number under which an earlier release stored an id, if the account has an open order with it. */
+export async function openFormerId(
+  request: BinanceRequest,
+  id: string,
+): Promise<{ readonly clientOrderId: string } | undefined> {
+  const clientOrderId = formerNumberOf(id);
+  if (clientOrderId === undefined) return undefined;
+  const order = await readOrder(
+    request,
+    { clientOrderId },
+    { consistency: "linearizable", skipsHistory: true },
+  );
+  return order !== undefined && isOpen(order.status) ? { clientOrderId } : undefined;
+}
+
 export async function readOrder(
   request: BinanceRequest,
   id: Pick<exchange.Order, "orderId" | "clientOrderId">,
+  read?: ReadOptions,
 ): Promise<exchange.OrderState | undefined> {
   const fields = { accountId: await request.accountId(), ...id };
-  return request.exchange.query(request.caller, "exchange.order", fields).catch((error: unknown) => {
+  return request.exchange.query(request.caller, "exchange.order", fields, read).catch((error: unknown) => {
     if (error instanceof RejectedError && UNKNOWN.has(error.code)) return undefined;
     throw error;
   });

@@ -69,6 +69,7 @@ export class ChannelFeed<Path extends keyof Channels> {
  *
  * @param key empty for a channel without keys
  * @param position in the log from which on events are wanted
+ * @param lastPosition Infinity to read all that the node has applied, also what this gateway has not received yet
  * @returns resolves when all events that are still available were read
  */
 export async function readPast(
@@ -77,6 +78,7 @@ export async function readPast(
   key: number | "",
   position: number,
   read: (event: never) => void,
+  lastPosition?: number,
 ): Promise<void> {
   const channel = cluster.catalog.channel(path)!;
   const reading = cluster.logsOf(channel, String(key)).map(
@@ -87,6 +89,7 @@ export async function readPast(
           String(key),
           { position, step: 0 },
           {
+            lastPosition,
             onEvent: ({ event, body }) => read({ event, body } as never),
             onGap: resolve, // Without a history, the oldest events are lost.
             onCaughtUp: resolve,

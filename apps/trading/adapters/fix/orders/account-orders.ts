@@ -7,6 +7,7 @@ import type { Handler, Request } from "../session/answers.ts";
 import type { SessionOutbox } from "../session/outbox.ts";
 import type { AccountEvents } from "./account-events.ts";
 import { ClientIds } from "./client-ids.ts";
+import { learnFormerIds, mayHaveFormerId } from "./former-ids.ts";
 import { hasSeveralCommands, ListEntry } from "./list-entry.ts";
 import type { KeptOrderReport } from "./kept-markets.ts";
 import { tellAllStates } from "./mass-status.ts";
@@ -44,6 +45,7 @@ export class AccountOrders {
   readonly #events: AccountEvents;
   readonly #algos: AlgoOrders;
   readonly #queue = new RequestQueue();
+  #knowsFormerIds = false;
 
   constructor(options: AccountOrdersOptions) {
     const { client, accountId, events, markets, outbox, identities, hasPrivateTags, nowMs, onFailed } =
@@ -85,7 +87,7 @@ export class AccountOrders {
     this.handlers = Object.fromEntries(
       Object.entries(handlers).map(([type, handler]) => [
         type,
-        this.#queue.ordered(handler, hasSeveralCommands),
+        this.#withFormerIds(this.#queue.ordered(handler, hasSeveralCommands)),
       ]),
     );
   }
@@ -111,6 +113,19 @@ export class AccountOrders {
 
   close(): void {
     for (const part of [this.#events, this.#account.ids, this.#algos]) part.close();
+  }
+
+  /** Lets the first request that may need the former ids wait for them, and all later ones behind it. */
+  #withFormerIds(handler: Handler): Handler {
+    const learn = this.#queue.ordered(
+      () => learnFormerIds(this.#account),
+      () => true,
+    );
+    return (request, markets) => {
+      if (this.#knowsFormerIds || !mayHaveFormerId(request.message)) return handler(request, markets);
+      this.#knowsFormerIds = true;
+      return Promise.all([learn(request, markets), handler(request, markets)]).then(() => undefined);
+    };
   }
 
   #place(request: Request, markets: Markets): Promise<void> | void {

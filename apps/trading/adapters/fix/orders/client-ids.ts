@@ -1,5 +1,5 @@
 import type { ChannelSubscription, LockstepClient } from "@lockstep/trading/client";
-import { standsForText } from "@lockstep/trading/adapters/order-numbers";
+import { givenIdOf, standsForText, type StoredId } from "@lockstep/trading/adapters/order-numbers";
 import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { ALGO_PREFIX, type ReportedOrder } from "./reported-order.ts";
 
@@ -39,7 +39,10 @@ export class ClientIds {
       { channel: "exchange.order-names", key: accountId, from },
       {
         onEvent: ({ event, body }) => {
-          if (event === "order-named") this.#texts.set(body.clientOrderId, body.name);
+          if (event !== "order-named") return;
+          const { clientOrderId, name: clientOrderName } = body;
+          if (this.#texts.get(clientOrderId) !== undefined || !standsForText(clientOrderId)) return;
+          this.#texts.set(clientOrderId, givenIdOf({ clientOrderId, clientOrderName })!);
         },
         onResumed: () => (this.#caughtUpAtMs = performance.now() + CATCH_UP_MS_MAX),
       },
@@ -84,6 +87,13 @@ export class ClientIds {
   /** Returns the client's text for a number; undefined if the text is not known here. */
   textOf(number: string | undefined): string | undefined {
     return standsForText(number) ? this.#texts.get(number) : number;
+  }
+
+  /** Returns the id that the client gave an order, from a state or an event; its number if the text is lost. */
+  givenId(order: StoredId): string | undefined {
+    return order.clientOrderName
+      ? givenIdOf(order)
+      : (this.textOf(order.clientOrderId) ?? order.clientOrderId);
   }
 
   /** Waits for the name of an order that was just placed. @returns the number itself for an order without a name */

@@ -1,6 +1,12 @@
-import { numberOfListed } from "@lockstep/trading/adapters/order-numbers";
+import { formerNumberOf } from "@lockstep/trading/adapters/order-numbers";
 import { RecentValues } from "@lockstep/trading/adapters/recent-values";
-import { type exchange, type LockstepClient, type Market, writeAmount } from "@lockstep/trading/client";
+import {
+  type exchange,
+  type LockstepClient,
+  type LockstepError,
+  type Market,
+  writeAmount,
+} from "@lockstep/trading/client";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { type Field, type FixMessage, writeFields } from "../codec/message.ts";
 import { type PrivateTags, Tag } from "../dictionary/fields.ts";
@@ -140,11 +146,17 @@ export class OrderReports {
   /** Asks the exchange for the present state of an order. @throws LockstepError */
   async present(order: OrderReference, clientId?: string): Promise<ReportedOrder | undefined> {
     const { client, accountId, ids, markets } = this.#options;
-    const state = await client.query("exchange.order", { accountId, ...order });
+    const state = await client
+      .query("exchange.order", { accountId, ...order })
+      .catch((error: LockstepError) => {
+        const clientOrderId = order.orderId === undefined ? formerNumberOf(clientId ?? "") : undefined;
+        if (error.code !== "UNKNOWN_ORDER" || clientOrderId === undefined) throw error;
+        return client.query("exchange.order", { accountId, clientOrderId });
+      });
     const known = this.known(state.orderId);
     if (known !== undefined && isClosed(known)) return known;
     const market = await markets.byId(state.marketId);
-    const found = market && reportedOrder(state, market, clientId ?? ids.textOf(numberOfListed(state)));
+    const found = market && reportedOrder(state, market, clientId ?? ids.givenId(state));
     const present = found && this.#withKnown(state.reason === "amended" ? replacedDown(found) : found);
     if (present !== undefined && known === undefined && isClosed(present)) {
       this.#closed.set(present.orderId, present);
@@ -232,7 +244,7 @@ export class OrderReports {
     for (const state of open) {
       const market = await markets.byId(state.marketId);
       if (market !== undefined) {
-        orders.push(this.#withKnown(reportedOrder(state, market, ids.textOf(numberOfListed(state)))));
+        orders.push(this.#withKnown(reportedOrder(state, market, ids.givenId(state))));
       }
     }
     for (const order of orders) {
@@ -266,8 +278,8 @@ export class OrderReports {
   #reportIn(market: Market, event: OrderEvent, before?: ReportedOrder, rejection?: string): Reporting {
     const { events, ids, pending } = this.#options;
     if (event.event === "order-accepted") {
-      const { clientOrderId: number } = event.body;
-      const clientId = ids.textOf(number);
+      const { clientOrderId: number, clientOrderName: name } = event.body;
+      const clientId = ids.textOf(number) ?? (name && ids.givenId(event.body));
       const isNamed = clientId !== undefined || (number === undefined && !this.#parents.areOpen);
       return isNamed && !this.#awaitsConditions(clientId)
         ? this.#reportAcceptance(event, market, before, clientId)
@@ -307,8 +319,8 @@ export class OrderReports {
   /** Waits for the name of a new order, its parent, and its conditions. */
   async #reportAcceptanceLater(event: Acceptance, market: Market, before?: ReportedOrder): Promise<void> {
     const { events, ids } = this.#options;
-    const { clientOrderId: number, orderId } = event.body;
-    const clientId = number && (await ids.lateTextOf(number));
+    const { clientOrderId: number, clientOrderName: name, orderId } = event.body;
+    const clientId = name ? ids.givenId(event.body) : number && (await ids.lateTextOf(number));
     const link = number === undefined && this.#parents.areOpen ? await this.#parents.linkOf(orderId) : [];
     if (this.#awaitsConditions(clientId)) await events.restOfCommand();
     this.#reportAcceptance(event, market, before, clientId, link);
@@ -389,7 +401,7 @@ export class OrderReports {
     // The exchange may have forgotten the order, and the client still needs the trade.
     const { orderId, quantityLots, side } = event.body;
     const filled = { orderId, quantityLots, side, executedLots: quantityLots, status: "filled" } as const;
-    const order = present ?? reportedOrder(filled, market, undefined);
+    const order = present ?? reportedOrder(filled, market, this.#options.ids.givenId(event.body));
     return event.event === "fill-busted"
       ? bustedTrade(order, event.body)
       : { ...reportOf(event, order)!, order };

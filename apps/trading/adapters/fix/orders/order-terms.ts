@@ -1,5 +1,5 @@
 import { type exchange, type Market, readAmount } from "@lockstep/trading/client";
-import { orderNumberOf } from "@lockstep/trading/adapters/order-numbers";
+import { CLIENT_ID, storedIdOf } from "@lockstep/trading/adapters/order-numbers";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields } from "../codec/message.ts";
 import { wholeIn } from "../codec/wire.ts";
@@ -24,7 +24,6 @@ export const DUPLICATE = 6;
 export const UNSUPPORTED = 11;
 const WRONG_QUANTITY = 13;
 
-const ID_LENGTH_MAX = 36;
 const GOOD_TILL_CANCEL = "1";
 const GOOD_TILL_DATE = "6";
 
@@ -224,14 +223,8 @@ export function readLots(message: Fields, tag: number, market: Market): number |
 
 /** Returns the fields by which the exchange knows a client's id. @throws OrderRefusal */
 export function readId(text: string): { readonly clientOrderId: string; readonly clientOrderName?: string } {
-  if (text.length > ID_LENGTH_MAX || !/^[\x21-\x7e]+$/.test(text)) {
-    throw new OrderRefusal(
-      UNSUPPORTED,
-      `ClOrdID takes 1 to ${ID_LENGTH_MAX} printable characters without spaces`,
-    );
-  }
-  const clientOrderId = orderNumberOf(text);
-  return clientOrderId === text ? { clientOrderId } : { clientOrderId, clientOrderName: text };
+  if (CLIENT_ID.test(text)) return storedIdOf(text);
+  throw new OrderRefusal(UNSUPPORTED, "ClOrdID takes 1 to 36 printable characters without spaces");
 }
 
 /** State or event with some terms of an order, in the exchange's form. */
