@@ -14,6 +14,8 @@ export interface FeedListener<Channel extends FeedChannelTypes = FeedChannelType
   /** Called with the state of one symbol or account; it replaces everything derived from earlier messages. */
   onSnapshot?(snapshot: Channel["snapshot"]): void;
   onUpdate?(update: Channel["update"]): void;
+  /** Called in `trades` when an operator has reversed an earlier trade. */
+  onBust?(bust: Channel extends { readonly bust: infer Bust } ? Bust : object): void;
   /** Called when a market is delisted. A snapshot follows if its symbol is listed again. */
   onDelisted?(delisted: Channel["delisted"]): void;
   /** Called when messages are missing, before a snapshot. Without it, `onError` gets EVENTS_MISSED, and the stream goes on. */

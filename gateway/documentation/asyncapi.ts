@@ -2,6 +2,7 @@ import { DEFAULT_NAME } from "../brand.ts";
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { API_PREFIX, type Catalog, type ChannelEntry, type RequestEntry } from "../catalog.ts";
 import type { Feed, FeedChannel, JsonSchema, MessageShape } from "../feed/feed.ts";
+import { exampleOf } from "./schema-example.ts";
 
 /** JSON Schemas of a request, as the OpenAPI document has them. */
 export interface RequestSchemas {
@@ -21,6 +22,8 @@ export interface AsyncApiSources {
 interface Message {
   readonly summary: string;
   readonly payload: JsonSchema;
+  /** By default one is derived from the payload. */
+  readonly example?: unknown;
 }
 
 type Messages = Readonly<Record<string, Message>>;
@@ -51,7 +54,7 @@ export async function asyncApiDocument(sources: AsyncApiSources, service?: strin
     ...(await feed.channels()).flatMap((channel) =>
       feedOperations(channel, feed.isPublic(channel.name), failures),
     ),
-    ...requests.map((entry) => requestOperation(entry, sources.schemasOf(entry), failures)),
+    ...requestOperations(requests, sources, failures),
     ...eventOperations(
       paths.map((path) => catalog.channel(path)!),
       failures,
@@ -68,7 +71,18 @@ export async function asyncApiDocument(sources: AsyncApiSources, service?: strin
     asyncapi: "3.0.0",
     info: { title, version, description: DESCRIPTION },
     defaultContentType: "application/json",
-    channels: { ws: { address: `${API_PREFIX}/ws`, messages } },
+    servers: {
+      node: server("ws", "A node, such as the one that serves this document."),
+      secure: server("wss", "The same over TLS."),
+    },
+    channels: {
+      ws: {
+        address: `${API_PREFIX}/ws`,
+        messages: Object.fromEntries(
+          Object.entries(messages).map(([name, message]) => [name, named(name, message)]),
+        ),
+      },
+    },
     operations: Object.fromEntries(
       operations.map(({ name, action, summary, messages: own, replies }) => [
         name,
@@ -82,6 +96,15 @@ export async function asyncApiDocument(sources: AsyncApiSources, service?: strin
       ]),
     ),
   };
+}
+
+function server(protocol: string, description: string): object {
+  const host = { description: "host and port", default: "127.0.0.1:8080" };
+  return { host: "{host}", protocol, description, variables: { host } };
+}
+
+function named(name: string, { summary, payload, example = exampleOf(payload) }: Message): object {
+  return { name, summary, payload, examples: [{ payload: example }] };
 }
 
 const DESCRIPTION =
@@ -114,15 +137,22 @@ function request(summary: string, member: string, schema: JsonSchema): Message {
 }
 
 function failureMessages(problem: JsonSchema): Readonly<Record<"error" | "rejection" | "redirect", Message>> {
+  const ofStream = {
+    symbol: { type: "string" },
+    accountId: { type: "integer" },
+    interval: text("of candles"),
+    key: { type: ["string", "integer"] },
+  };
   return {
     error: typed("error", {
       doc: "A request has failed. With `channel`, that subscription has ended. A status above 500 may pass: retry, perhaps on another node.",
       properties: {
         id: { ...ID, type: ["integer", "string", "null"] },
         channel: { type: "string" },
+        ...ofStream,
         error: problem,
       },
-      optional: ["channel"],
+      optional: ["channel", ...Object.keys(ofStream)],
     }),
     rejection: typed("rejection", {
       doc: "The service has rejected the request, and nothing has changed.",
@@ -162,7 +192,7 @@ function connectionOperations({ error }: Messages): Operation[] {
     doc: "The key is accepted.",
     properties: {
       id: ID,
-      principalId: integer("owner of the key"),
+      principalId: text("owner of the key"),
       logId: text("changes with a restore"),
       takesBatches: flag("true if a frame may have an array of requests"),
       ...abilities,
@@ -197,7 +227,7 @@ function connectionOperations({ error }: Messages): Operation[] {
   });
   const serverShutdown = typed("serverShutdown", {
     doc: "The node is stopping. Connect to another one.",
-    properties: {},
+    properties: { detail: { type: "string" } },
   });
   return [
     {
@@ -235,7 +265,7 @@ function connectionOperations({ error }: Messages): Operation[] {
 function feedOperations(channel: FeedChannel, isPublic: boolean, { error }: Messages): Operation[] {
   const { name, doc, subject, options = {}, resumes } = channel;
   const isBySymbol = subject === "symbols";
-  const named = { channel: { const: name } };
+  const ofChannel = { channel: { const: name } };
   const subjects = isBySymbol
     ? { symbols: { type: "array", items: { type: "string" }, minItems: 1, examples: [["BTC-USD"]] } }
     : { accountId: { type: "integer" } };
@@ -252,11 +282,15 @@ function feedOperations(channel: FeedChannel, isPublic: boolean, { error }: Mess
   const confirmation = (type: string): Messages => ({
     [`${name}.${type}`]: typed(type, {
       doc: "Confirms the request for all of its streams.",
-      properties: { id: ID, ...named, ...subjects, ...selecting },
+      properties: { id: ID, ...ofChannel, ...subjects, ...selecting },
     }),
     error,
   });
-  const address = { ...named, ...(isBySymbol ? { symbol: { type: "string" } } : subjects), ...selecting };
+  const address = {
+    ...ofChannel,
+    ...(isBySymbol ? { symbol: { type: "string", examples: ["BTC-USD"] } } : subjects),
+    ...selecting,
+  };
   const messages = Object.entries(channel.messages()).map(([type, shape]) => [
     `${name}.${type}`,
     typed(type, { ...shape, properties: { ...address, ...shape.properties } }),
@@ -269,7 +303,7 @@ function feedOperations(channel: FeedChannel, isPublic: boolean, { error }: Mess
       [`${name}.${verb}`]: request(
         summary,
         verb,
-        object({ ...named, ...subjects, ...members }, Object.keys(members)),
+        object({ ...ofChannel, ...subjects, ...members }, Object.keys(members)),
       ),
     },
     replies: confirmation(`${verb}d`),
@@ -287,34 +321,50 @@ function feedOperations(channel: FeedChannel, isPublic: boolean, { error }: Mess
   ];
 }
 
-function requestOperation(
-  entry: RequestEntry,
-  { body, reply }: RequestSchemas,
+/** A reply does not name its request, and no message may match two definitions. So requests share the replies of one name. */
+function requestOperations(
+  requests: readonly RequestEntry[],
+  sources: AsyncApiSources,
   failures: Messages,
-): Operation {
-  const { kind, service, doc } = entry;
-  const path = `${service}.${entry.name}`;
-  const options = kind === "command" ? COMMAND_OPTIONS : QUERY_OPTIONS;
-  const payload = object({ id: ID, [kind]: { const: path }, body, ...options }, [
-    "body",
-    ...Object.keys(options),
-  ]);
-  const name = { type: "string", enum: entry.replies.map((each) => kebab(each.name)) };
-  const { redirect, ...always } = failures;
-  return {
-    name: `${kind}.${path}`,
-    action: "receive",
-    summary: doc,
-    messages: { [`${kind}.${path}`]: { summary: doc, payload } },
-    replies: {
-      [`reply.${path}`]: typed("reply", {
-        doc: `Answers ${path}.`,
-        properties: { id: ID, position: POSITION, name, reply },
-      }),
-      ...always,
-      ...(kind === "command" && { redirect }),
-    },
+): Operation[] {
+  const described = requests.map((entry) => ({
+    entry,
+    names: entry.replies.map(({ name }) => kebab(name)),
+    ...sources.schemasOf(entry),
+  }));
+  const replyNamed = (name: string): Message => {
+    const schemas = described.filter(({ names }) => names.includes(name)).map(({ reply }) => reply);
+    const distinct = [...new Map(schemas.map((schema) => [JSON.stringify(schema), schema])).values()];
+    const reply = distinct.length === 1 ? distinct[0] : { anyOf: distinct };
+    const properties = { id: ID, position: POSITION, name: { const: name }, reply };
+    return typed("reply", { doc: `Answers a request with ${name}.`, properties });
   };
+  const replies = new Map(
+    Array.from(new Set(described.flatMap(({ names }) => names)), (name) => [name, replyNamed(name)]),
+  );
+  const { redirect, ...always } = failures;
+  return described.map(({ entry, names, body }) => {
+    const { kind, service, doc } = entry;
+    const path = `${service}.${entry.name}`;
+    const options = kind === "command" ? COMMAND_OPTIONS : QUERY_OPTIONS;
+    const payload = object({ id: ID, [kind]: { const: path }, body, ...options }, [
+      "body",
+      ...Object.keys(options),
+    ]);
+    return {
+      name: `${kind}.${path}`,
+      action: "receive",
+      summary: doc,
+      messages: {
+        [`${kind}.${path}`]: { summary: doc, payload, example: { id: 1, [kind]: path, body: entry.example } },
+      },
+      replies: {
+        ...Object.fromEntries(names.map((name) => [`reply.${name}`, replies.get(name)!])),
+        ...always,
+        ...(kind === "command" && { redirect }),
+      },
+    };
+  });
 }
 
 const COMMAND_OPTIONS = {

@@ -19,6 +19,8 @@ export interface EventConsumer {
   take(events: RecentEvents, after: EventCursor): EventCursor;
   /** Called when the events after the reader's cursor are not available. The reader is held from then on. */
   onGap(isOtherLog: boolean): void;
+  /** Called when the reader has fetched what it missed, so that its `reached` is that of the others again. */
+  onCaughtUp?(): void;
 }
 
 /** Events that the other readers of the key have passed already. */
@@ -197,7 +199,10 @@ export class ChannelReader implements ChannelListener {
     this.#backlog = undefined;
     this.#taken = laterCursor(this.#taken, backlog.reached);
     this.#noteJoined();
-    if (backlog.limit === undefined) return this.read();
+    if (backlog.limit === undefined) {
+      this.read();
+      return this.#consumer.onCaughtUp?.();
+    }
     this.#state = "held";
     backlog.limit.onReached();
   }

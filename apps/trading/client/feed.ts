@@ -22,6 +22,7 @@ export interface Channels {
     };
     readonly snapshot: Listing & Resumable & { readonly lastTradeId: string };
     readonly update: Trade;
+    readonly bust: Omit<Trade, "takerSide">;
     readonly delisted: Delisted & Resumable;
     readonly gap: FeedGap & { readonly symbol: string };
   };
@@ -36,6 +37,13 @@ export interface Channels {
     readonly options: Symbols & { readonly interval?: Interval | undefined };
     readonly snapshot: Listing & Candles;
     readonly update: Candles;
+    readonly delisted: Delisted;
+    readonly gap: never;
+  };
+  readonly markets: {
+    readonly options: Symbols;
+    readonly snapshot: Listing & MarketStatus;
+    readonly update: MarketStatus;
     readonly delisted: Delisted;
     readonly gap: never;
   };
@@ -84,8 +92,31 @@ export interface Delisted extends OfSymbol {
   readonly detail: string;
 }
 
+/** Rules and phase of a market. Fees are in millionths of a trade's amount. */
+export interface MarketStatus extends OfSymbol {
+  /** Codes of its assets. */
+  readonly base: string;
+  readonly quote: string;
+  readonly phase: exchange.MarketPhase;
+  /** Result of its auction if that ended now; null outside auctions, and if nothing would trade. */
+  readonly auction: { readonly price: string; readonly quantity: string; readonly imbalance: string } | null;
+  readonly minimumQuantity: string;
+  readonly maximumQuantity: string;
+  readonly minimumNotional: string;
+  readonly maximumNotional: string;
+  readonly maximumPosition?: string;
+  readonly priceBandPpm: number;
+  readonly openOrdersMax: number;
+  readonly unfilledOrdersMax?: number;
+  readonly makerFeePpm: number;
+  readonly takerFeePpm: number;
+  readonly interruptionUs?: number;
+  readonly showsOrders?: boolean;
+}
+
 /** Levels, best first. An update has the changed ones, where the quantity "0" removes a level. */
 export interface Book extends OfSymbol {
+  readonly phase: exchange.MarketPhase;
   readonly sequence: number;
   /** CRC-32 of the best ten bids and asks after this message. */
   readonly checksum: number;
@@ -102,6 +133,7 @@ export interface Trade extends OfSymbol, Resumable {
 
 /** Best prices, and the figures of the last 24 hours. A price is null if there is none. */
 export interface Ticker extends OfSymbol {
+  readonly phase: exchange.MarketPhase;
   readonly last: string | null;
   readonly open: string | null;
   readonly high: string | null;
@@ -125,6 +157,8 @@ export interface Candles extends OfSymbol {
 
 export interface Candle {
   readonly beginsUs: number;
+  /** True once its period is over. */
+  readonly isClosed: boolean;
   readonly open: string;
   readonly high: string;
   readonly low: string;
@@ -151,12 +185,14 @@ export interface Order {
   readonly quantity: string;
   readonly executedQuantity: string;
   readonly remainingQuantity: string;
+  /** Of all fills, including busted ones. Absent before the first; null if the node cannot tell. */
+  readonly averagePrice?: string | null;
   readonly visibleQuantity?: string;
   readonly placedAtUs?: number;
   readonly expiresAtUs?: number;
   readonly validFor?: exchange.Validity;
   readonly trigger?: exchange.Trigger;
-  readonly triggerSide?: exchange.Side;
+  readonly triggerSide?: exchange.Side | null;
   readonly triggerPrice?: string | null;
   readonly trailing?: string | null;
   readonly trailsFromPrice?: string | null;
@@ -165,7 +201,7 @@ export interface Order {
 
 export interface OrderUpdate extends OfAccount {
   /** Later versions may add others. */
-  readonly event: keyof exchange.Api["channels"]["exchange.orders"]["events"];
+  readonly event: keyof exchange.Api["channels"]["exchange.orders"]["events"] | "order-trailed";
   /** The order's state after the event, and the terms that the event sets: merge it into your copy. */
   readonly order: Pick<Order, "orderId" | "symbol"> &
     Partial<Order> & {

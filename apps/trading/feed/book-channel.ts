@@ -41,6 +41,7 @@ const COMMON = {
 
 /** The feed's channel `book`. */
 export function bookChannel(listings: Listings): FeedChannel {
+  const common = { ...COMMON, phase: listings.phaseSchema };
   const books = new Map<number, LiveBook>();
   return viewChannel(listings, {
     name: "book",
@@ -57,12 +58,12 @@ export function bookChannel(listings: Listings): FeedChannel {
     messages: () => ({
       snapshot: {
         doc: "The book to the chosen depth. It replaces your copy. A reader that falls behind gets a new one.",
-        properties: { ...COMMON, bids: levelsSchema("best first"), asks: levelsSchema("best first") },
+        properties: { ...common, bids: levelsSchema("best first"), asks: levelsSchema("best first") },
       },
       update: {
-        doc: 'New quantities of levels. "0" removes a level, also one that has only left the chosen depth.',
+        doc: 'New quantities of levels. "0" removes a level, also one that has only left the chosen depth. A new phase may come without levels.',
         properties: {
-          ...COMMON,
+          ...common,
           previousSequence: { type: "integer", description: "sequence of the message before" },
           bids: levelsSchema("changed bids, best first"),
           asks: levelsSchema("changed asks, best first"),
@@ -95,6 +96,7 @@ class BookView implements MarketView, BookListener {
   #bids: readonly Level[] = [];
   #asks: readonly Level[] = [];
   #sequence: number | undefined;
+  #phase: unknown;
   #timeUs = 0;
   /** Time for which the last update was planned. */
   #dueMs = -Infinity;
@@ -116,7 +118,8 @@ class BookView implements MarketView, BookListener {
     const [bids, asks] = [this.#bids, this.#asks].map((levels) =>
       levels.map((level) => this.#decimalsOf(level)),
     );
-    return { timeUs: this.#timeUs, sequence: this.#sequence, checksum: this.#checksum(), bids, asks };
+    const state = { timeUs: this.#timeUs, phase: this.#phase, sequence: this.#sequence };
+    return { ...state, checksum: this.#checksum(), bids, asks };
   }
 
   close(): void {
@@ -144,14 +147,15 @@ class BookView implements MarketView, BookListener {
   #publish(): void {
     this.#timer = undefined;
     const { book } = this;
-    if (book.sequence === undefined) return; // It is being loaded again.
+    if (!book.isLoaded) return; // It is being loaded again.
     const bids = this.#changesOf(this.#bids, book.bids);
     const asks = this.#changesOf(this.#asks, book.asks);
-    if (bids.length + asks.length === 0) return;
+    if (bids.length + asks.length === 0 && book.phase === this.#phase) return;
     const previousSequence = this.#sequence;
     this.#copy();
     const members = {
       timeUs: this.#timeUs,
+      phase: this.#phase,
       sequence: this.#sequence,
       previousSequence,
       checksum: this.#checksum(),
@@ -162,10 +166,11 @@ class BookView implements MarketView, BookListener {
   }
 
   #copy(): void {
-    const { bids, asks, sequence, timeUs } = this.book;
+    const { bids, asks, sequence, phase, timeUs, isLoaded } = this.book;
     this.#bids = bids.levels.slice(0, this.#depth);
     this.#asks = asks.levels.slice(0, this.#depth);
-    this.#sequence = sequence;
+    this.#sequence = isLoaded ? sequence : undefined;
+    this.#phase = phase;
     this.#timeUs = timeUs;
   }
 

@@ -9,6 +9,8 @@ import { marketUnit } from "../markets/market-unit.ts";
 /** A message of the contract as the feed shows it: in decimals only, and with a trader's names. */
 export interface DecimalShape {
   readonly properties: Readonly<Record<string, JsonSchema>>;
+  /** Members that may be absent. */
+  readonly optional: readonly string[];
   write(body: Fields, market: Market): Record<string, unknown>;
 }
 
@@ -56,13 +58,14 @@ export function decimalShape(
     });
   return {
     properties: Object.fromEntries(members.map(({ name, schema }) => [name, schema])),
+    optional: members.filter(({ field }) => fields[field].optional === true).map(({ name }) => name),
     write(body, market) {
       const scope: Scope = { thing: market, list: NO_LIST };
       const written: Record<string, unknown> = {};
       for (const { field, name, readable, isPrice } of members) {
         const value = body[field];
         if (value === undefined) continue;
-        if (readable === undefined) written[name] = value;
+        if (readable === undefined || value === null) written[name] = value;
         else written[name] = isPrice && value === 0 ? null : readable.write(value as number, scope, false);
       }
       return written;

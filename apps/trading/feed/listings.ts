@@ -1,6 +1,6 @@
 import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import type { EventHub } from "@lockstep/gateway/events/event-hub";
-import type { FeedSetup } from "@lockstep/gateway/feed/feed";
+import type { FeedSetup, JsonSchema } from "@lockstep/gateway/feed/feed";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { ANONYMOUS, type Reply } from "@lockstep/gateway/requests/gateway-cluster";
 import { STEP_MAX } from "@lockstep/gateway/requests/request-options";
@@ -42,6 +42,11 @@ export class Listings {
   get hubs(): readonly EventHub[] {
     const { cluster } = this.setup;
     return cluster.logsOf(cluster.catalog.channel("exchange.markets")!, "").map(({ hub }) => hub);
+  }
+
+  get phaseSchema(): JsonSchema {
+    const { jsonSchema } = this.setup.cluster.catalog.request("query", "exchange.market").replies[0];
+    return (jsonSchema as { readonly properties: Record<string, JsonSchema> }).properties["phase"];
   }
 
   hubOf(marketId: number): EventHub {

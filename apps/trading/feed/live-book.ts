@@ -11,6 +11,7 @@ import type { ProblemBody } from "@lockstep/gateway/problem";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { followedLogs } from "@lockstep/gateway/websocket/channel-snapshot";
 import type { exchange } from "../client/trading-api.ts";
+import { followMarket } from "./market-follower.ts";
 
 /** A change of its quantity replaces the object, so equal objects are equal levels. */
 export interface Level {
@@ -21,7 +22,7 @@ export interface Level {
 }
 
 export interface BookListener {
-  /** Called after each command that has changed the book. */
+  /** Called after each command that has changed the book or the phase. */
   onChange(): void;
   /** Called when the book was loaded, at first and after missed changes. */
   onLoaded(): void;
@@ -41,7 +42,11 @@ export class LiveBook implements FollowerListener {
   readonly asks: Side = new Side(1);
   /** Number of the last change; undefined until the book is loaded. */
   sequence: number | undefined;
+  /** Undefined until it is loaded. */
+  phase: unknown;
+  /** It never goes back: a snapshot has the time at which it was loaded, and earlier commands may still be under way. */
   timeUs = 0;
+  readonly #phases: ChannelFollower;
   readonly #hub: EventHub;
   readonly #follower: ChannelFollower;
 
@@ -51,9 +56,18 @@ export class LiveBook implements FollowerListener {
     this.#hub = logs[0].hub;
     this.#follower = new ChannelFollower(logs, channel, String(marketId), this);
     this.#follower.start();
+    this.#phases = followMarket(cluster, marketId, "phase", {
+      onState: ({ phase }, timeUs) => this.#onPhase(phase, timeUs),
+      onFailed: (problem) => this.onFailed(problem),
+    });
+  }
+
+  get isLoaded(): boolean {
+    return this.sequence !== undefined && this.phase !== undefined;
   }
 
   close(): void {
+    this.#phases.close();
     this.#follower.close();
   }
 
@@ -63,8 +77,8 @@ export class LiveBook implements FollowerListener {
     this.bids.load(bids, isCut && bids.length === longest);
     this.asks.load(offers, isCut && offers.length === longest);
     this.sequence = sequence;
-    this.timeUs = this.#hub.timeUs;
-    for (const listener of this.listeners) listener.onLoaded();
+    this.timeUs = Math.max(this.timeUs, this.#hub.timeUs);
+    if (this.isLoaded) for (const listener of this.listeners) listener.onLoaded();
   }
 
   take(events: RecentEvents, after: EventCursor): EventCursor {
@@ -74,7 +88,7 @@ export class LiveBook implements FollowerListener {
     }
     const last = events.newest!;
     this.sequence = last.sequence;
-    this.timeUs = last.timeUs ?? this.#hub.timeUs;
+    this.timeUs = Math.max(this.timeUs, last.timeUs ?? this.#hub.timeUs);
     if (this.bids.runsOut || this.asks.runsOut) {
       this.sequence = undefined;
       this.#follower.start();
@@ -84,6 +98,16 @@ export class LiveBook implements FollowerListener {
 
   onFailed(problem: ProblemBody): void {
     for (const listener of this.listeners) listener.onFailed(problem);
+  }
+
+  #onPhase(phase: unknown, timeUs: number): void {
+    const isFirst = this.phase === undefined;
+    this.phase = phase;
+    this.timeUs = Math.max(this.timeUs, timeUs);
+    if (!isFirst) {
+      // The command's changes of levels arrive after its last event, and belong in the same update.
+      queueMicrotask(() => this.listeners.forEach((listener) => listener.onChange()));
+    } else if (this.isLoaded) for (const listener of this.listeners) listener.onLoaded();
   }
 }
 

@@ -4,7 +4,14 @@ import type { Catalog } from "@lockstep/gateway/catalog";
 import { decimalSchema, type Fields, type JsonSchema, type MessageShape } from "@lockstep/gateway/feed/feed";
 import { givenIdOf } from "../adapters/order-numbers.ts";
 import type { Market } from "../client/market.ts";
+import { averagePrice } from "../markets/average-price.ts";
 import { type DecimalShape, decimalShape } from "./decimal-shape.ts";
+import { type CompletedEvent, type Sums, sumsOf } from "./order-states.ts";
+
+/** Event of the feed alone: the log has none when a trailing order's trigger moves. */
+const TRAILED = "order-trailed";
+/** Places that an average price may have beyond those of the market's prices. */
+const AVERAGE_PLACES = 8;
 
 /** Events whose price and quantity are not the order's, and the member that has them. */
 const DETAILS: Readonly<Record<string, "fill" | "match" | undefined>> = {
@@ -59,14 +66,22 @@ export class OrderMessages {
   }
 
   openOrder(order: Fields, market: Market): Fields {
-    return Object.assign(commonOf(order, order, market), this.#open.write(order, market));
+    const averagePrice = order["executedLots"] === 0 ? undefined : averageOf(sumsOf(order), market);
+    return Object.assign(commonOf(order, order, market), this.#open.write(order, market), { averagePrice });
   }
 
-  update(event: string, body: Fields, market: Market): Fields {
+  update(event: string, { body, terms, sums }: CompletedEvent, market: Market): Fields {
     const { order, detail } = this.#events.get(event)!;
     const common = commonOf(body, stateAfter({ event, body } as StatedEvent) as Fields, market);
-    const members = { event, order: Object.assign(common, order.write(body, market)) };
+    Object.assign(common, order.write(body, market), this.#open.write(terms, market));
+    common["averagePrice"] = sums && averageOf(sums, market);
+    const members = { event, order: common };
     return detail === undefined ? members : { ...members, [DETAILS[event]!]: detail.write(body, market) };
+  }
+
+  trailed(order: Fields, market: Market): Fields {
+    const trigger = this.#open.write({ triggerPriceTicks: order["triggerPriceTicks"] }, market);
+    return { event: TRAILED, order: Object.assign(commonOf(order, order, market), trigger) };
   }
 
   get openOrderSchema(): JsonSchema {
@@ -76,12 +91,14 @@ export class OrderMessages {
   get updateShape(): Omit<MessageShape, "doc"> {
     const shapesOf = (member: string): DecimalShape[] =>
       [...this.#events].flatMap(([name, { detail }]) => (DETAILS[name] === member ? [detail!] : []));
-    const orders = Array.from(this.#events.values(), ({ order }) => order);
+    const triggerSide = { anyOf: [this.#open.properties["triggerSide"], { type: "null" }] };
+    const ofEvents = Array.from(this.#events.values(), ({ order }) => order);
+    const orders = [{ properties: { triggerSide } }, ...ofEvents, this.#open];
     return {
       properties: {
         event: {
           type: "string",
-          enum: [...this.#events.keys()],
+          enum: [...this.#events.keys(), TRAILED],
           description: "later versions may add others",
         },
         order: this.#orderSchema(
@@ -95,7 +112,7 @@ export class OrderMessages {
     };
   }
 
-  #orderSchema(shapes: readonly DecimalShape[], description: string): JsonSchema {
+  #orderSchema(shapes: readonly Pick<DecimalShape, "properties">[], description: string): JsonSchema {
     const common = {
       orderId: { type: "string" },
       clientOrderId: { type: "string", description: "as the client gave it; absent if it gave none" },
@@ -103,9 +120,22 @@ export class OrderMessages {
       status: this.#statusSchema,
       executedQuantity: decimalSchema("quantity that has traded, including busted fills"),
       remainingQuantity: decimalSchema("open quantity; 0 once the order is closed"),
+      averagePrice: {
+        ...decimalSchema(
+          "of all fills, including busted ones; absent before the first; null if the node cannot tell",
+        ),
+        type: ["string", "null"],
+      },
     };
     return { ...objectOf([{ properties: common }, ...shapes], description), required: ["orderId", "symbol"] };
   }
+}
+
+function averageOf(sums: Sums, market: Market): string {
+  const places = Math.max(market.priceGrid.places, market.quote.decimals);
+  const average = averagePrice(market, sums, places + AVERAGE_PLACES);
+  const [usual, further] = [average.slice(0, -AVERAGE_PLACES), average.slice(-AVERAGE_PLACES)];
+  return `${usual}${further.replace(/0+$/, "")}`.replace(/\.$/, "");
 }
 
 function commonOf(

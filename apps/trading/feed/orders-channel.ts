@@ -1,4 +1,3 @@
-import { STATED_ORDERS } from "@lockstep/domain/exchange/exchange-versions";
 import type { Principal } from "@lockstep/gateway/access/authenticator";
 import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import {
@@ -7,6 +6,7 @@ import {
   type FollowerListener,
   type Snapshot,
 } from "@lockstep/gateway/events/channel-follower";
+import type { DecodedEvent } from "@lockstep/gateway/events/decoded-event";
 import type { EventHub } from "@lockstep/gateway/events/event-hub";
 import type { RecentEvents } from "@lockstep/gateway/events/recent-events";
 import {
@@ -31,6 +31,8 @@ import { toProblem } from "@lockstep/gateway/requests/to-problem";
 import { channelOf, followedLogs } from "@lockstep/gateway/websocket/channel-snapshot";
 import type { Listings } from "./listings.ts";
 import { OrderMessages } from "./order-messages.ts";
+import { OrderStates } from "./order-states.ts";
+import { type TrailListener, TrailingTriggers, trails } from "./trailing-triggers.ts";
 
 /** The feed's channel `orders`. */
 export function ordersChannel(listings: Listings): FeedChannel {
@@ -59,14 +61,19 @@ export function ordersChannel(listings: Listings): FeedChannel {
       const address = { channel: "orders", accountId: Number(key) };
       const channel = channelOf(cluster.catalog, { channel: "exchange.orders", key }, principal!);
       await cluster.query(principal, "accounts.account", { accountId: address.accountId });
-      const logs = followedLogs(cluster, channel, key, principal!).map((log) => withMarkets(log, listings));
+      const logs = followedLogs(cluster, channel, key, principal!);
       const hubs = logs.map(({ hub }) => hub);
       const cursors = from === undefined ? undefined : readCursor(hubs, from);
       return {
         address,
         start(reader) {
           const follow = (stream: OrderStream): ChannelFollower =>
-            new ChannelFollower(logs, channel, key, stream);
+            new ChannelFollower(
+              logs.map((log) => withMarkets(log, listings, stream)),
+              channel,
+              key,
+              stream,
+            );
           const stream = new OrderStream({ listings, messages, address, reader, hubs, principal }, follow);
           stream.start(from, cursors);
           return stream;
@@ -79,7 +86,11 @@ export function ordersChannel(listings: Listings): FeedChannel {
 const ordersIn = (body: Fields): readonly Fields[] => body["orders"] as readonly Fields[];
 
 /** Loads the markets of a snapshot's orders before it counts as fetched. */
-function withMarkets({ hub, fetchSnapshot }: FollowedLog, listings: Listings): FollowedLog {
+function withMarkets(
+  { hub, fetchSnapshot }: FollowedLog,
+  listings: Listings,
+  stream: OrderStream,
+): FollowedLog {
   const loadAll = async (body: Fields): Promise<void> => {
     for (const marketId of new Set(ordersIn(body).map((order) => order["marketId"] as number))) {
       // The next snapshot has no orders of a market that was delisted meanwhile.
@@ -93,7 +104,10 @@ function withMarkets({ hub, fetchSnapshot }: FollowedLog, listings: Listings): F
     fetchSnapshot(channel, key, minPosition, onSnapshot, onProblem) {
       const onBody = (body: Fields, position: number): void =>
         void loadAll(body).then(
-          () => onSnapshot(body, position),
+          () => {
+            stream.onFetched(ordersIn(body));
+            onSnapshot(body, position);
+          },
           (error: unknown) => onProblem(toProblem(error, listings.setup.logger)),
         );
       fetchSnapshot(channel, key, minPosition, onBody, onProblem);
@@ -110,11 +124,8 @@ interface OrderStreamOptions {
   readonly principal: Principal | undefined;
 }
 
-/**
- * The order events of an account for one subscriber. An event has all that its message needs, but its market's units and,
- * in a bust, the state of an order that the exchange has forgotten.
- */
-class OrderStream implements FeedStream, FollowerListener {
+/** The order events of an account for one subscriber. */
+class OrderStream implements FeedStream, FollowerListener, TrailListener {
   readonly isPrompt = true;
   readonly retryMs: number = RETRY_MS;
   readonly #options: OrderStreamOptions;
@@ -125,11 +136,14 @@ class OrderStream implements FeedStream, FollowerListener {
   #isFollowing = false;
   #isLoading = false;
   #isClosed = false;
-  /** Final state of the forgotten order that was looked up last. */
-  #forgotten: Fields | undefined;
+  readonly #states: OrderStates;
+  readonly #triggers: TrailingTriggers;
 
   constructor(options: OrderStreamOptions, follow: (stream: OrderStream) => ChannelFollower) {
+    const { listings, principal, address } = options;
     this.#options = options;
+    this.#states = new OrderStates(listings.setup, principal, address["accountId"] as number);
+    this.#triggers = new TrailingTriggers(listings.setup, this.#states, this);
     this.#follower = follow(this);
   }
 
@@ -160,15 +174,42 @@ class OrderStream implements FeedStream, FollowerListener {
   close(): void {
     this.#isClosed = true;
     this.#follower.close();
+    this.#triggers.close();
+  }
+
+  /** A client that resumes gets no snapshot, and its trailing orders may have moved meanwhile. */
+  onFetched(orders: readonly Fields[]): void {
+    if (this.#isClosed) return;
+    for (const order of orders.filter(trails)) {
+      this.#states.assume(order);
+      this.#triggers.note(order);
+    }
+  }
+
+  hasReached(marketId: number, position: number): boolean {
+    const { listings, hubs } = this.#options;
+    const reached = this.#follower.reached[hubs.indexOf(listings.hubOf(marketId))];
+    return this.isReady && this.#isFollowing && !this.#follower.hasGap && reached.position >= position;
+  }
+
+  onTrailed(order: Fields): void {
+    const { listings, messages, address, reader } = this.#options;
+    const marketId = order["marketId"] as number;
+    const market = listings.known(marketId);
+    if (market === undefined) return;
+    const place = { cursor: this.cursor, timeUs: listings.hubOf(marketId).timeUs };
+    reader.send(messageText("update", address, { ...place, ...messages.trailed(order, market) }));
   }
 
   onSnapshot({ bodies, cursors, gap }: Snapshot): void {
     const { listings, messages, address, reader, hubs } = this.#options;
     const cursor = cursorText(hubs, cursors);
     if (gap !== undefined) reader.send(gapText(address, gap, this.#lastCursor!, cursor));
-    const orders = bodies
-      .flatMap(ordersIn)
-      .map((order) => messages.openOrder(order, listings.known(order["marketId"] as number)!));
+    const open = bodies.flatMap(ordersIn);
+    this.#states.reset(open);
+    const orders = open.map((order) =>
+      messages.openOrder(order, listings.known(order["marketId"] as number)!),
+    );
     reader.send(messageText("snapshot", address, { cursor, timeUs: hubs[0].timeUs, orders }));
     this.#lastCursor = cursor;
     this.#isFollowing = true;
@@ -178,24 +219,20 @@ class OrderStream implements FeedStream, FollowerListener {
     const { listings, messages, address, reader, hubs } = this.#options;
     const cursors = [...this.#follower.reached];
     let last = after;
-    for (const event of events.after(after)) {
+    const due = events.after(after);
+    for (const [at, event] of due.entries()) {
       const { body, timeUs = hubs[log].timeUs } = event;
       const market = listings.known(body["marketId"] as number);
       if (market === undefined) {
         void this.#load(body["marketId"] as number);
         break;
       }
-      const isForgotten =
-        event.event === "fill-busted" && event.version >= STATED_ORDERS && body["status"] === undefined;
-      if (isForgotten && this.#forgotten?.["orderId"] !== body["orderId"]) {
-        void this.#loadForgotten(body["orderId"], event.position);
+      if (this.#states.lacks(event)) {
+        void this.#lookUp(due.slice(at));
         break;
       }
-      const members = messages.update(
-        event.event,
-        isForgotten ? { ...body, ...this.#forgotten } : body,
-        market,
-      );
+      const members = messages.update(event.event, this.#states.complete(event, due), market);
+      this.#triggers.note(this.#states.copies.get(body["orderId"])?.fields);
       last = cursors[log] = event;
       const cursor = (this.#lastCursor = cursorText(hubs, cursors));
       reader.send(messageText("update", address, { cursor, timeUs, ...members }));
@@ -208,33 +245,26 @@ class OrderStream implements FeedStream, FollowerListener {
     this.#options.reader.fail(problem);
   }
 
-  /** Asks the history. If it does not have the order, the bust goes out without its state. */
-  async #loadForgotten(orderId: unknown, minPosition: number): Promise<void> {
-    const { listings, address, principal } = this.#options;
-    this.#isLoading = true;
-    const order = { accountId: address.accountId, orderId };
-    const read = { consistency: "local", minPosition } as const;
-    const answer = await listings.setup.cluster
-      .query(principal, "exchange.order", order, read)
-      .catch((error: unknown) => {
-        const { code } = toProblem(error, listings.setup.logger);
-        listings.setup.logger.warn({ code, orderId }, "a bust goes out without its order's state");
-      });
-    const { clientOrderId, clientOrderName, status, executedLots, remainingLots } = answer?.body ?? {};
-    this.#forgotten = { orderId, clientOrderId, clientOrderName, status, executedLots, remainingLots };
-    this.#isLoading = false;
-    this.#follower.read();
+  #lookUp(events: readonly DecodedEvent[]): Promise<void> {
+    return this.#waitFor("an order's state", () => this.#states.lookUp(events));
   }
 
-  async #load(marketId: number): Promise<void> {
-    const { listings } = this.#options;
+  #load(marketId: number): Promise<void> {
+    return this.#waitFor("its market", async () => {
+      const market = await this.#options.listings.load(marketId);
+      if (market === undefined && !this.#isClosed) this.#follower.skip();
+    });
+  }
+
+  /** Holds the events back during a look-up. After a failure, the next read repeats it. */
+  async #waitFor(what: string, load: () => Promise<void>): Promise<void> {
+    const { logger } = this.#options.listings.setup;
     this.#isLoading = true;
     try {
-      const market = await listings.load(marketId);
-      if (market === undefined && !this.#isClosed) this.#follower.skip();
+      await load();
     } catch (error) {
-      const { code } = toProblem(error, listings.setup.logger);
-      listings.setup.logger.warn({ code, marketId }, "a stream of the feed waits for its market");
+      const { code } = toProblem(error, logger);
+      logger.warn({ code, ...this.#options.address }, `a stream of the feed waits for ${what}`);
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
     }
     this.#isLoading = false;

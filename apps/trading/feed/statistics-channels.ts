@@ -8,11 +8,18 @@ import type { exchangeHistory } from "../client/trading-api.ts";
 import { type DecimalShape, decimalShape } from "./decimal-shape.ts";
 import type { Listings } from "./listings.ts";
 import { type MarketView, viewChannel, type ViewOutput, type ViewSubject } from "./market-broadcasts.ts";
+import { followMarket } from "./market-follower.ts";
 
 const PAUSE_MS = 100;
 /** A ticker's 24 hours move on without any event. */
 const TICKER_AGE_MS_MAX = 10_000;
 const CANDLES_MAX = 100;
+/** Time that a candle's last trades may take to arrive after its end. */
+const SETTLED_US = 250_000;
+/** Longest wait before the cluster's clock is read again. */
+const CLOSE_CHECK_MS_MAX = 60_000;
+/** Seconds in each unit of an interval but the month. */
+const UNIT_SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: 86_400, w: 604_800 };
 
 /** The history has no ticker of a market before its first order. */
 const NO_TICKER: Omit<exchangeHistory.TickerList["tickers"][number], "marketId"> = {
@@ -59,7 +66,7 @@ export function statisticsChannels(listings: Listings): FeedChannel[] {
 function tickerChannel(listings: Listings): FeedChannel {
   const { cluster } = listings.setup;
   const shape = rowShape(listings, "exchange.tickers", "tickers");
-  const properties = { timeUs: TIME_SCHEMA, ...shape.properties };
+  const properties = { timeUs: TIME_SCHEMA, phase: listings.phaseSchema, ...shape.properties };
   return viewChannel(listings, {
     name: "ticker",
     doc: "Last price, best bid and ask, and the figures of the last 24 hours.",
@@ -70,12 +77,15 @@ function tickerChannel(listings: Listings): FeedChannel {
     openView(subject, output) {
       const { market } = subject;
       let [ticker, text]: [Fields | undefined, string] = [undefined, ""];
+      let phase: unknown;
       const refresher = refresherOf(
         listings,
         subject,
         ["trades", "top-of-book", "corrections"],
         output,
         async (read) => {
+          // Taken first, so that the prices are not older than the phase.
+          const phaseThen = phase;
           const { body } = await cluster.query(
             ANONYMOUS,
             "exchange.tickers",
@@ -83,19 +93,29 @@ function tickerChannel(listings: Listings): FeedChannel {
             read,
           );
           const [row = NO_TICKER] = body["tickers"] as readonly Fields[];
-          if (refresher.isClosed || JSON.stringify(row) === text) return;
+          const next = JSON.stringify([phaseThen, row]);
+          if (refresher.isClosed || phaseThen === undefined || next === text) return;
           const isFirst = ticker === undefined;
-          text = JSON.stringify(row);
-          ticker = { timeUs: listings.hubOf(market.marketId).timeUs, ...shape.write(row, market) };
+          text = next;
+          const { timeUs } = listings.hubOf(market.marketId);
+          ticker = { timeUs, phase: phaseThen, ...shape.write(row, market) };
           if (isFirst) output.restart();
           else output.update(ticker);
         },
       );
+      const phases = followMarket(cluster, market.marketId, "phase", {
+        onState(state, _timeUs, position) {
+          phase = state["phase"];
+          refresher.wake(position);
+        },
+        onFailed: (problem) => output.fail(problem),
+      });
       const timer = setInterval(() => refresher.wake(), TICKER_AGE_MS_MAX).unref();
       return {
         snapshot: () => ticker,
         close() {
           clearInterval(timer);
+          phases.close();
           refresher.close();
         },
       };
@@ -105,10 +125,14 @@ function tickerChannel(listings: Listings): FeedChannel {
 
 function candlesChannel(listings: Listings): FeedChannel {
   const shape = rowShape(listings, "exchange.candles", "candles");
+  const isClosed = {
+    type: "boolean",
+    description: "true once its period is over; only a bust changes it then",
+  };
   const candles = {
     type: "array",
     description: "oldest first",
-    items: { type: "object", properties: shape.properties },
+    items: { type: "object", properties: { ...shape.properties, isClosed } },
   };
   const properties = { timeUs: TIME_SCHEMA, candles };
   return viewChannel(listings, {
@@ -135,6 +159,7 @@ class CandlesView implements MarketView {
   /** Newest first, as the history lists them; undefined before its first answer. */
   #rows: readonly Fields[] | undefined;
   #timeUs = 0;
+  #closeTimer: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly listings: Listings,
@@ -152,6 +177,7 @@ class CandlesView implements MarketView {
   }
 
   close(): void {
+    clearTimeout(this.#closeTimer);
     this.#refresher.close();
   }
 
@@ -162,10 +188,22 @@ class CandlesView implements MarketView {
       interval: INTERVALS[options["interval"]],
       pageSize: CANDLES_MAX,
     };
+    const settledUs = this.listings.hubOf(market.marketId).timeUs - SETTLED_US;
     const { body } = await this.listings.setup.cluster.query(ANONYMOUS, "exchange.candles", query, read);
     if (this.#refresher.isClosed) return;
-    const [before, rows] = [this.#rows, body["candles"] as readonly Fields[]];
+    const endOf = (row: Fields): number => endUsOf(row["beginsUs"] as number, options["interval"] as string);
+    const before = this.#rows;
+    const rows = (body["candles"] as readonly Fields[]).map((row) => ({
+      isClosed: endOf(row) <= settledUs,
+      ...row,
+    }));
     this.#rows = rows;
+    clearTimeout(this.#closeTimer);
+    const open = rows.findLast(({ isClosed }) => !isClosed);
+    if (open !== undefined) {
+      const waitMs = Math.min((endOf(open) - settledUs) / 1_000, CLOSE_CHECK_MS_MAX);
+      this.#closeTimer = setTimeout(() => this.#refresher.wake(), waitMs).unref();
+    }
     this.#timeUs = this.listings.hubOf(market.marketId).timeUs;
     if (before === undefined || !continues(rows, before)) return this.output.restart();
     const known = new Set(before.map((row) => JSON.stringify(row)));
@@ -174,9 +212,19 @@ class CandlesView implements MarketView {
   }
 
   #membersOf(rows: readonly Fields[]): Fields {
-    const candles = rows.map((row) => this.shape.write(row, this.subject.market)).reverse();
+    const candles = rows
+      .map((row) => Object.assign(this.shape.write(row, this.subject.market), { isClosed: row["isClosed"] }))
+      .reverse();
     return { timeUs: this.#timeUs, candles };
   }
+}
+
+function endUsOf(beginsUs: number, interval: string): number {
+  if (interval !== "1M") {
+    return beginsUs + Number.parseInt(interval) * UNIT_SECONDS[interval.at(-1)!] * 1_000_000;
+  }
+  const begin = new Date(beginsUs / 1_000);
+  return Date.UTC(begin.getUTCFullYear(), begin.getUTCMonth() + 1) * 1_000;
 }
 
 /** False if a bust has removed a candle, or so many are new that some between the lists may be missing. */

@@ -42,11 +42,12 @@ interface Beginning {
 /** The feed's channel `trades`. */
 export function tradesChannel(listings: Listings): FeedChannel {
   const shape = decimalShape(listings.setup.cluster.catalog.channel("exchange.trades")!.events[0]);
+  const bustShape = decimalShape(listings.setup.cluster.catalog.channel("exchange.corrections")!.events[0]);
   const messages = new WeakMap<DecodedEvent, TextBytes>();
   const cursor = CURSOR_SCHEMA;
   return {
     name: "trades",
-    doc: "Every trade of a symbol, exactly once. Trade ids count up by one in each market.",
+    doc: "Every trade and bust of a symbol, exactly once. Trade ids count up by one in each market.",
     subject: "symbols",
     resumes: true,
     messages: () => ({
@@ -60,6 +61,10 @@ export function tradesChannel(listings: Listings): FeedChannel {
         },
       },
       update: { doc: "One trade.", properties: { cursor, ...shape.properties } },
+      bust: {
+        doc: "An operator has reversed an earlier trade. Take it off your tape; its id is not used again.",
+        properties: { cursor, ...bustShape.properties },
+      },
       delisted: { ...DELISTED_SHAPE, properties: { cursor, ...DELISTED_SHAPE.properties } },
       gap: GAP_SHAPE,
     }),
@@ -72,7 +77,8 @@ export function tradesChannel(listings: Listings): FeedChannel {
       const address = { channel: "trades", symbol: beginning.listing.symbol };
       return {
         address,
-        start: (reader) => new TradeStream({ listings, shape, messages, address, reader }, beginning),
+        start: (reader) =>
+          new TradeStream({ listings, shape, bustShape, messages, address, reader }, beginning),
       };
     },
   };
@@ -104,13 +110,19 @@ async function resumed(listings: Listings, name: string, from: string): Promise<
 interface TradeStreamOptions {
   readonly listings: Listings;
   readonly shape: DecimalShape;
-  /** Messages of trades, which all subscribers share. */
+  readonly bustShape: DecimalShape;
+  /** Messages of trades and busts, which all subscribers share. */
   readonly messages: WeakMap<DecodedEvent, TextBytes>;
   readonly address: StreamAddress;
   readonly reader: StreamReader;
 }
 
-/** The trades of a symbol for one subscriber: those of each market, to its last, before any of the next. */
+/**
+ * The trades of a symbol for one subscriber: those of each market, to its last, before any of the next.
+ *
+ * Busts are in another channel of the log, and one cursor must cover both. So a trade waits until all busts before it are
+ * known, and a bust until the trades before it are sent.
+ */
 class TradeStream implements FeedStream, EventConsumer {
   readonly isPrompt = true;
   readonly #options: TradeStreamOptions;
@@ -118,7 +130,10 @@ class TradeStream implements FeedStream, EventConsumer {
   #listing: Listing;
   /** Undefined while the symbol is delisted. */
   #trades: ChannelReader | undefined;
-  /** Cursor of the last trade that was sent, or else of the listing. */
+  #busts: ChannelReader | undefined;
+  /** Busts that were read and not sent. */
+  #dueBusts: DecodedEvent[] = [];
+  /** Cursor of the last trade or bust that was sent, or else of the listing. */
   #lastTrade: EventCursor;
 
   constructor(options: TradeStreamOptions, { listing, isResumed, gap }: Beginning) {
@@ -137,32 +152,42 @@ class TradeStream implements FeedStream, EventConsumer {
   /** The market had the symbol at its last trade, and up to the follower's cursor, but perhaps not beyond both. */
   get cursor(): string {
     const listed = laterCursor(this.#follower.reached, this.#lastTrade);
-    const traded = this.#trades?.reached ?? listed;
-    return tradeCursor(
-      this.#options.listings,
-      this.#listing,
-      compareCursors(listed, traded) < 0 ? listed : traded,
+    const complete =
+      this.#dueBusts.length > 0 ? [this.#lastTrade] : [this.#trades?.reached, this.#busts?.reached];
+    const earliest = complete.reduce<EventCursor>(
+      (one, other) => (other === undefined || compareCursors(one, other) < 0 ? one : other),
+      listed,
     );
+    return tradeCursor(this.#options.listings, this.#listing, earliest);
   }
 
   flush(): void {
     this.#trades?.read();
+    if (this.#dueBusts.length > 0) this.onCaughtUp();
   }
 
   close(): void {
     this.#follower.close();
     this.#trades?.close();
+    this.#busts?.close();
   }
 
   take(events: RecentEvents, after: EventCursor): EventCursor {
     const { reader } = this.#options;
+    const known = this.#busts!.reached;
     let last = after;
     for (const event of events.after(after)) {
+      if (compareCursors(event, known) > 0) break;
+      this.#sendBusts(event);
       reader.send(this.#messageOf(event));
       last = this.#lastTrade = event;
       if (!reader.isReady) break;
     }
     return last;
+  }
+
+  onCaughtUp(): void {
+    if (this.isReady && this.#trades !== undefined) this.#sendBusts(this.#trades.reached);
   }
 
   onGap(isOtherLog: boolean): void {
@@ -175,7 +200,22 @@ class TradeStream implements FeedStream, EventConsumer {
       this.#enter(next);
     };
     if (gap !== undefined || this.#trades === undefined) goOn();
-    else this.#trades.readThrough(next.cursor.position, goOn);
+    else {
+      const { position } = next.cursor;
+      const afterTrades = (): void => {
+        this.#sendBusts(next.cursor);
+        goOn();
+      };
+      this.#busts!.readThrough(position, () => this.#trades!.readThrough(position, afterTrades));
+    }
+  }
+
+  #sendBusts(upTo: EventCursor): void {
+    const due = this.#dueBusts;
+    while (due.length > 0 && compareCursors(due[0], upTo) <= 0) {
+      this.#options.reader.send(this.#messageOf(due[0]));
+      this.#lastTrade = due.shift()!;
+    }
   }
 
   #announce(listing: Listing, gap: Beginning["gap"]): void {
@@ -194,23 +234,43 @@ class TradeStream implements FeedStream, EventConsumer {
   #enter(listing: Listing): void {
     const { listings } = this.#options;
     const { marketId, market, cursor } = listing;
-    const channel = listings.setup.cluster.catalog.channel("exchange.trades")!;
+    const read = (path: string, consumer: EventConsumer): ChannelReader | undefined => {
+      if (market === undefined) return undefined;
+      const channel = listings.setup.cluster.catalog.channel(path)!;
+      const reader = new ChannelReader(listings.hubOf(marketId), channel, String(marketId), consumer);
+      reader.hold(cursor);
+      return reader;
+    };
     this.#trades?.close();
+    this.#busts?.close();
     this.#listing = listing;
     this.#lastTrade = cursor;
-    this.#trades = market && new ChannelReader(listings.hubOf(marketId), channel, String(marketId), this);
-    this.#trades?.hold(cursor);
+    this.#dueBusts = [];
+    this.#trades = read("exchange.trades", this);
+    this.#busts = read("exchange.corrections", {
+      isPrompt: true,
+      isReady: true,
+      take: (events, after) => {
+        this.#dueBusts.push(...events.after(after));
+        this.onCaughtUp();
+        return events.newest!;
+      },
+      onGap: (isOtherLog) => this.onGap(isOtherLog),
+      onCaughtUp: () => this.flush(),
+    });
     this.#follower.follow(listing);
+    this.#busts?.resume(cursor);
     this.#trades?.resume(cursor);
   }
 
   #messageOf(event: DecodedEvent): TextBytes {
-    const { listings, messages, shape, address } = this.#options;
+    const { listings, messages, shape, bustShape, address } = this.#options;
     let message = messages.get(event);
     if (message === undefined) {
       const cursor = tradeCursor(listings, this.#listing, event);
+      const [type, ofEvent] = event.event === "trade-busted" ? ["bust", bustShape] : ["update", shape];
       message = sharedText(
-        messageText("update", address, { cursor, ...shape.write(event.body, this.#listing.market!) }),
+        messageText(type, address, { cursor, ...ofEvent.write(event.body, this.#listing.market!) }),
       );
       messages.set(event, message);
     }

@@ -1,6 +1,7 @@
 import type { FeedChannel, FeedSetup } from "@lockstep/gateway/feed/feed";
 import { bookChannel } from "./book-channel.ts";
 import { Listings } from "./listings.ts";
+import { marketsChannel } from "./markets-channel.ts";
 import { ordersChannel } from "./orders-channel.ts";
 import { statisticsChannels } from "./statistics-channels.ts";
 import { tradesChannel } from "./trades-channel.ts";
@@ -12,6 +13,7 @@ export function tradingFeed(setup: FeedSetup): FeedChannel[] {
     bookChannel(listings),
     tradesChannel(listings),
     ...statisticsChannels(listings),
+    marketsChannel(listings),
     ordersChannel(listings),
   ];
 }

@@ -14,6 +14,8 @@ export interface FeedReaderOptions {
   readonly subscriptions: readonly FeedMessage[];
   /** Gets each message of a channel. */
   readonly onMessage: (message: FeedMessage) => void;
+  /** Gets every message, also answers and heartbeats. */
+  readonly onAnyMessage?: ((message: FeedMessage) => void) | undefined;
 }
 
 const RECONNECT_MS = 300;
@@ -89,6 +91,7 @@ export class FeedReader {
       socket.send(JSON.stringify({ id: "login", login }));
     };
     const hear = (message: FeedMessage): void => {
+      this.#options.onAnyMessage?.(message);
       const { type, streams = [], leaderId, channel } = message;
       for (const each of [message, ...streams]) {
         if (each.cursor !== undefined) this.#cursors.set(each.channel, each.cursor);
@@ -125,6 +128,13 @@ export class FeedReader {
 
 const sleep = (durationMs: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, durationMs));
+
+/** Returns what a snapshot would have of an order that was merged from events. */
+export function termsOf({ keptPriority: _kept, reason: _reason, ...order }: FeedMessage): FeedMessage {
+  return Object.fromEntries(
+    Object.entries(order).filter(([, value]) => value !== null && value !== undefined),
+  );
+}
 
 type Level = readonly [price: string, quantity: string];
 

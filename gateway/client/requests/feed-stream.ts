@@ -78,6 +78,7 @@ export class FeedStream {
       if (!this.#listeners.has(listener)) continue;
       if (type === "update") listener.onUpdate?.(message);
       else if (type === "snapshot") listener.onSnapshot?.(message);
+      else if (type === "bust") listener.onBust?.(message);
       else if (type === "delisted") listener.onDelisted?.(message);
       else if (type === "gap" && listener.onGap !== undefined) listener.onGap(message);
       else if (type === "gap") listener.onError?.(eventsMissed(String(message["detail"]), message));

@@ -5,7 +5,7 @@ export const binance: Feature<unknown, never> = defineFeature({
   name: "binance",
   needs: ["trading", "access"],
   // This API serves the same data without a key.
-  publicChannels: ["book", "trades", "ticker", "candles"],
+  publicChannels: ["book", "trades", "ticker", "candles", "markets"],
   async plugins() {
     const { ReferenceData } = await import("@lockstep/trading/markets/reference-data");
     const { binancePlugin } = await import("./binance-plugin.ts");

@@ -1,8 +1,8 @@
-import { Ajv } from "ajv";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { Message } from "../../../../gateway/test/websocket-client.ts";
+import { AsyncApiCheck } from "../../testing/asyncapi-check.ts";
 import { ALICE } from "../exchange-in-memory.ts";
-import { FeedInMemory } from "./feed-in-memory.ts";
+import { FeedInMemory, MARKET_DATA } from "./feed-in-memory.ts";
 
 let feed: FeedInMemory;
 beforeEach(async () => void (feed = await FeedInMemory.start()));
@@ -11,31 +11,18 @@ afterEach(() => feed.stop());
 const documentAt = (query: string): Promise<Message> =>
   feed.gateway.app.inject(`/docs/asyncapi.json${query}`);
 
-/** Forbids the members that a schema does not name. */
-function closed(schema: Message): Message {
-  if (Array.isArray(schema)) return schema.map(closed);
-  if (typeof schema !== "object" || schema === null) return schema;
-  const copy = Object.fromEntries(Object.entries(schema).map(([name, value]) => [name, closed(value)]));
-  return schema.type === "object" && "properties" in schema ? { ...copy, additionalProperties: false } : copy;
-}
-
 test("the document describes every member of the feed's requests and messages", async () => {
-  const { messages } = (await documentAt("?service=exchange")).json().channels.ws;
-  const ajv = new Ajv({ strict: false, validateFormats: false });
+  const api = new AsyncApiCheck((await documentAt("?service=exchange")).json());
   const checked = new Set<string>();
   const check = (name: string, message: object): void => {
-    ajv.validate(closed(messages[name].payload), message);
-    expect(ajv.errors, JSON.stringify(message)).toBeNull();
+    expect([api.faultIn(message), api.matchesOf(message)]).toEqual([undefined, [name]]);
     checked.add(name);
   };
   const client = await feed.connect(ALICE);
   const readUntil = async (...names: readonly string[]): Promise<void> => {
     while (!names.every((name) => checked.has(name))) {
       const message = await client.next();
-      check(
-        message.type === "reply" ? "reply.exchange.place-order" : `${message.channel}.${message.type}`,
-        message,
-      );
+      check(message.type === "reply" ? "reply.order-placed" : `${message.channel}.${message.type}`, message);
     }
   };
   const send = (name: string, request: object): void => {
@@ -44,10 +31,7 @@ test("the document describes every member of the feed's requests and messages", 
   };
   await feed.trade("100");
   await feed.order(2, "buy", "90", "1", { clientOrderId: "resting" });
-  const [ofMarkets, ofAccount] = [
-    ["book", "trades", "ticker", "candles"],
-    ["orders", "balances"],
-  ];
+  const [ofMarkets, ofAccount] = [MARKET_DATA, ["orders", "balances"]];
   for (const channel of ofMarkets) {
     send(`${channel}.subscribe`, { id: 1, subscribe: { channel, symbols: ["BTC-USD"] } });
   }
@@ -67,7 +51,7 @@ test("the document describes every member of the feed's requests and messages", 
     clientOrderId: "a-1",
   };
   send("command.exchange.place-order", { id: 2, command: "exchange.place-order", body });
-  await readUntil("reply.exchange.place-order");
+  await readUntil("reply.order-placed");
   await feed.order(3, "buy", "101", "1");
   await feed.order(2, "buy", "101", "0.5");
   await feed.send("exchange/amend-order", {
@@ -77,9 +61,26 @@ test("the document describes every member of the feed's requests and messages", 
     price: "102",
     quantity: "2",
   });
-  await readUntil(...each("update"));
+  await feed.send("exchange/bust-trade", { market: "BTC-USD", tradeId: "1" });
+  await feed.send("exchange/set-market-phase", { market: "BTC-USD", phase: "auction" });
+  await readUntil(...each("update"), "trades.bust");
   await feed.send("exchange/delist-market", { market: "BTC-USD" });
   await readUntil(...ofMarkets.map((channel) => `${channel}.delisted`));
+});
+
+test("the answer to a login fits the document", async () => {
+  const api = new AsyncApiCheck((await documentAt("?service=access")).json());
+  const key = feed.exchange.options.developmentKeys![0].key;
+  expect(api.faultIn(await (await feed.connect()).ask({ id: 1, login: { key } }))).toBeUndefined();
+});
+
+test("the document has servers, and each message a name and an example that matches it alone", async () => {
+  const document = (await documentAt("?service=exchange")).json();
+  const api = new AsyncApiCheck(document);
+  expect(document.servers.node).toMatchObject({ host: "{host}", protocol: "ws" });
+  const messages = Object.values<Message>(document.channels.ws.messages);
+  const misfits = messages.filter(({ name, examples }) => api.matchesOf(examples[0].payload).join() !== name);
+  expect(misfits.map(({ name, examples }) => `${name} ${JSON.stringify(examples)}`)).toEqual([]);
 });
 
 test("the document covers one service on request, and all without", async () => {

@@ -9,7 +9,7 @@ import { application } from "../../application.ts";
 import { marketUnit } from "../../markets/market-unit.ts";
 import { type ALICE, type ExchangeInMemory, OPERATOR, startExchangeInMemory } from "../exchange-in-memory.ts";
 
-export const MARKET_DATA: readonly string[] = ["book", "trades", "ticker", "candles"];
+export const MARKET_DATA: readonly string[] = ["book", "trades", "ticker", "candles", "markets"];
 
 /** The exchange in memory with its feed, on a port. BTC-USD moves in steps of 1.00 and 0.01; Alice and Bob have accounts 2 and 3. */
 export class FeedInMemory {

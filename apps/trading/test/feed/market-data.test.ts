@@ -27,6 +27,7 @@ test("a book begins with a snapshot in decimals, which names the market's steps"
     priceStep: "1.00",
     quantityStep: "0.01",
     timeUs: expect.any(Number),
+    phase: "open",
     sequence: 2,
     checksum: expect.any(Number),
     bids: [["99.00", "1.50"]],
@@ -193,13 +194,15 @@ test("a stream follows its symbol to the next market, and so does a client that 
   }
 });
 
-test.for(["book", "ticker", "candles"])(
+test.for(["book", "ticker", "candles", "markets"])(
   "%s says what to do about a delisting, and begins anew with the next market",
   async (channel) => {
     const reader = await feed.subscribe({ channel, symbols });
     await reader.next();
     await feed.send("exchange/delist-market", { market: "BTC-USD" });
-    expect(await reader.next()).toMatchObject({
+    let message = await reader.next();
+    if (message.phase === "halted") message = await reader.next();
+    expect(message).toMatchObject({
       type: "delisted",
       marketId: 1,
       detail: expect.stringContaining("Drop its data"),
@@ -209,6 +212,108 @@ test.for(["book", "ticker", "candles"])(
     expect(await reader.next()).toMatchObject({ type: "snapshot", marketId: 2, priceStep: "10.00" });
   },
 );
+
+test("a bust is withdrawn in its place among the trades, also for a client that resumes", async () => {
+  const reader = await feed.subscribe({ channel: "trades", symbols });
+  const bust = (tradeId: string): Promise<unknown> =>
+    feed.send("exchange/bust-trade", { market: "BTC-USD", tradeId });
+  await feed.trade("100");
+  await feed.trade("101");
+  await bust("1");
+  await feed.trade("102");
+  await bust("3");
+  await feed.send("exchange/delist-market", { market: "BTC-USD" });
+  const all = await nextOf(reader, 7);
+  expect(all.map(({ type, tradeId = "" }) => type + tradeId).join(" ")).toBe(
+    "snapshot update1 update2 bust1 update3 bust3 delisted",
+  );
+  expect(all[3]).toMatchObject({ price: "100.00", quantity: "1.00" });
+  for (const [at, { cursor }] of all.entries()) {
+    const resumed = await feed.subscribe({ channel: "trades", symbols, from: cursor });
+    expect(await nextOf(resumed, all.length - at - 1)).toEqual(all.slice(at + 1));
+  }
+});
+
+const enter = (phase: string): Promise<unknown> =>
+  feed.send("exchange/set-market-phase", { market: "BTC-USD", phase });
+const resume = (): Promise<unknown> => feed.send("exchange/resume-market", { market: "BTC-USD" });
+
+test("markets has the steps, limits and phase, each change of them, and an auction's indicative price", async () => {
+  const reader = await feed.subscribe({ channel: "markets", symbols });
+  expect(await reader.next()).toMatchObject({
+    type: "snapshot",
+    base: "BTC",
+    quote: "USD",
+    priceStep: "1.00",
+    minimumQuantity: "0.01",
+    phase: "open",
+    auction: null,
+  });
+  await feed.send("exchange/change-market", { market: "BTC-USD", minimumQuantity: "0.5" });
+  await feed.send("exchange/halt-market", { market: "BTC-USD" });
+  await enter("preOpen");
+  await feed.order(2, "buy", "100", "1");
+  await feed.order(3, "sell", "100", "3");
+  await enter("auction");
+  expect(await nextOf(reader, 3)).toMatchObject([
+    { type: "update", minimumQuantity: "0.50", phase: "open" },
+    { phase: "halted" },
+    { phase: "preOpen", auction: null },
+  ]);
+  let market = await reader.next();
+  if (market.auction === null) market = await reader.next();
+  expect(market).toMatchObject({
+    phase: "auction",
+    auction: { price: "100.00", quantity: "1.00", imbalance: "-2.00" },
+  });
+  await resume();
+  expect(await reader.next()).toMatchObject({ phase: "open", auction: null });
+});
+
+test("a book says its phase, and is never crossed in a phase that trades", async () => {
+  const reader = await feed.subscribe({ channel: "book", symbols });
+  await reader.next();
+  await enter("auction");
+  await feed.order(2, "buy", "101", "1");
+  await feed.order(3, "sell", "100", "1");
+  await resume();
+  expect(await nextOf(reader, 4)).toMatchObject([
+    { phase: "auction", bids: [], asks: [] },
+    { phase: "auction", bids: [["101.00", "1.00"]] },
+    { phase: "auction", asks: [["100.00", "1.00"]] },
+    { phase: "open", bids: [["101.00", "0"]], asks: [["100.00", "0"]] },
+  ]);
+});
+
+test("a ticker says its phase", async () => {
+  const reader = await feed.subscribe({ channel: "ticker", symbols });
+  expect(await reader.next()).toMatchObject({ phase: "open" });
+  await feed.send("exchange/halt-market", { market: "BTC-USD" });
+  expect(await reader.next()).toMatchObject({ type: "update", phase: "halted" });
+});
+
+test("a book's update is never dated before its snapshot", async () => {
+  const clusterTimeUs = 2 * feed.exchange.run.nowUs;
+  feed.exchange.cluster.statusChanges = { clusterTimeUs };
+  const reader = await feed.subscribe({ channel: "book", symbols });
+  await reader.next();
+  feed.exchange.cluster.statusChanges = {};
+  await feed.order(2, "buy", "99", "1");
+  expect(await reader.next()).toMatchObject({ type: "update", timeUs: clusterTimeUs });
+});
+
+test("a candle is sent once more when it closes, without a further trade", async () => {
+  const { cluster, run } = feed.exchange;
+  await feed.trade("100");
+  cluster.statusChanges = { clusterTimeUs: run.nowUs };
+  const reader = await feed.subscribe({ channel: "candles", symbols, interval: "1s" });
+  expect((await reader.next()).candles).toMatchObject([{ isClosed: false }]);
+  cluster.statusChanges = { clusterTimeUs: run.nowUs + 2_000_000 };
+  expect(await reader.next()).toMatchObject({
+    type: "update",
+    candles: [{ close: "100.00", isClosed: true }],
+  });
+});
 
 test("trades that neither memory nor a history has are named as a gap, and a snapshot follows", async () => {
   const first = await feed.subscribe({ channel: "trades", symbols });

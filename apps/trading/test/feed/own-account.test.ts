@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
+import type { Message } from "../../../../gateway/test/websocket-client.ts";
+import { termsOf } from "../../testing/feed-reader.ts";
 import { ALICE, BOB } from "../exchange-in-memory.ts";
 import { FeedInMemory, nextOf } from "./feed-in-memory.ts";
 
@@ -51,6 +53,91 @@ test("a stop waits, and is reported when it triggers", async () => {
     { event: "order-waits", order: { status: "waiting", triggerPrice: "101.00" } },
     { event: "order-triggered", order: { status: "open", remainingQuantity: "1.00" } },
   ]);
+});
+
+/** Merges what a reader has received, as the manual says. */
+function mergedBy(received: readonly Message[], orders: readonly Message[] = []): Message[] {
+  const copies = new Map<string, Message>(orders.map((order) => [order.orderId, order]));
+  for (const { order } of received.filter(({ type }) => type === "update")) {
+    copies.set(order.orderId, { ...copies.get(order.orderId), ...order });
+  }
+  // The cluster in memory has one time for all events.
+  const open = [...copies.values()].filter(({ remainingQuantity }) => Number(remainingQuantity) > 0);
+  return open.map((order) => termsOf({ ...order, placedAtUs: order.placedAtUs && 1 }));
+}
+
+const snapshotNow = async (): Promise<Message> => (await feed.subscribe(orders, ALICE)).next();
+const amend = ({ orderId }: Message, changes: object): Promise<unknown> =>
+  feed.send("exchange/amend-order", { accountId: 2, orderId, quantity: "2", ...changes });
+const inMinutes = (count: number): number => feed.exchange.run.nowUs + count * 60_000_000;
+/** Bob trades with himself. */
+async function print(price: string): Promise<void> {
+  for (const side of ["sell", "buy"]) await feed.order(3, side, price, "1", { selfTradePrevention: "none" });
+}
+const TRAILING = { trigger: "stop", trailing: "5" };
+
+/** Each has a step before the client may lose its connection, and one after. */
+const LIVES: Readonly<
+  Record<string, readonly [() => Promise<Message>, (order: Message) => Promise<unknown>]>
+> = {
+  "an amended expiry": [
+    () => feed.order(2, "buy", "90", "2", { timeInForce: "goodTillDate", expiresAtUs: inMinutes(10) }),
+    (order) => amend(order, { expiresAtUs: inMinutes(600) }),
+  ],
+  "an iceberg": [
+    () => feed.order(2, "sell", "110", "5", { visible: "1" }),
+    () => feed.order(3, "buy", "110", "1.5"),
+  ],
+  "a trailing stop": [() => feed.order(2, "sell", "90", "2", TRAILING), () => print("108")],
+  "a trailing stop that becomes active": [
+    () => feed.order(2, "sell", "90", "2", { ...TRAILING, trailsFromPrice: "105" }),
+    () => print("108"),
+  ],
+  "an amended trailing distance": [
+    () => feed.order(2, "sell", "90", "2", TRAILING),
+    (order) => amend(order, { trailing: "3" }),
+  ],
+  "a triggered stop": [
+    () => feed.order(2, "buy", "90", "2", { trigger: "stop", triggerPrice: "101" }),
+    () => print("101"),
+  ],
+  "fills at several prices": [
+    () => feed.order(3, "sell", "101", "1").then(() => feed.order(2, "buy", "102", "4")),
+    () => feed.order(3, "sell", "102", "1").then(() => feed.order(3, "sell", "102", "1")),
+  ],
+};
+
+test.for(Object.keys(LIVES))(
+  "merging the events of %s gives a snapshot's order, also across a resume",
+  async (name) => {
+    const [begin, goOn] = LIVES[name];
+    await print("100");
+    const reader = await feed.subscribe(orders, ALICE);
+    await reader.next();
+    const order = await begin();
+    const between = await snapshotNow();
+    await goOn(order);
+    const resumed = await feed.subscribe({ ...orders, from: between.cursor }, ALICE);
+    const expected = mergedBy([], (await snapshotNow()).orders);
+    expect(expected).toHaveLength(1);
+    await expect
+      .poll(() => [mergedBy(reader.received), mergedBy(resumed.received, between.orders)])
+      .toEqual([expected, expected]);
+  },
+);
+
+test("each fill has its order's average price so far, also for a client that resumes between two", async () => {
+  const reader = await feed.subscribe(orders, ALICE);
+  await reader.next();
+  for (const price of ["100", "101", "101"]) await feed.order(3, "sell", price, "1");
+  await feed.order(2, "buy", "101", "3", { clientOrderId: 1 });
+  const [, first, ...later] = await nextOf(reader, 4);
+  expect([first, ...later].map(({ order }) => order.averagePrice)).toEqual([
+    "100.00",
+    "100.50",
+    "100.6666666666",
+  ]);
+  expect(await nextOf(await feed.subscribe({ ...orders, from: first.cursor }, ALICE), 2)).toEqual(later);
 });
 
 test("a client that resumes gets the same messages, also of a market that is gone", async () => {

@@ -7,12 +7,14 @@ import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { checkView } from "@lockstep/test-kit/system/checkers/views";
 import type { Key, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
 import { trading } from "../../feature.ts";
+import { AsyncApiCheck } from "../asyncapi-check.ts";
 import { BusyMarket } from "../busy-market.ts";
-import { BookCopy, type FeedMessage, FeedReader } from "../feed-reader.ts";
+import { BookCopy, type FeedMessage, FeedReader, termsOf } from "../feed-reader.ts";
 
 const WHOLE_STATES = "a subscriber sees only states between two commands";
 const EXACTLY_ONCE = "a subscriber gets each event once, or is told what it missed";
 const NO_SNAPSHOT = "one update during a full socket costs no snapshot";
+const DOCUMENTED = "every message fits the AsyncAPI document";
 const SYMBOL = "ONYX-CLP";
 
 /**
@@ -32,9 +34,11 @@ export const feedScenario: Actor = defineActor({
     const market = await BusyMarket.open(operator, world.newRandom(), ownerIds, SYMBOL);
     const record = new Recorder(cluster, market);
     await record.note();
+    // Making the document takes as long as the rest of a run, so runs with other actors do without.
+    const api = world.features.length === 2 ? await documentOf(cluster) : undefined;
     const bots: Bot[] = [];
     for (const [at, accountId] of market.accountIds.entries()) {
-      bots.push(new Bot(cluster, await cluster.addUser(ownerIds[at]!, ["trader"]), accountId));
+      bots.push(new Bot(cluster, await cluster.addUser(ownerIds[at]!, ["trader"]), accountId, api));
     }
     await checkView({
       name: "the first snapshots",
@@ -72,6 +76,7 @@ export const feedScenario: Actor = defineActor({
       await bot.awaitLastTrade(market);
       await record.judgeTrades(bot.trades);
       await bot.settle(market, isStated);
+      await record.judgeBusts(bot);
       // Other actors' work can make a gateway load its book again.
       if (bot === bots.at(-1) && world.features.length === 2) {
         await bot.missOneUpdate(market, () => record.note());
@@ -83,6 +88,11 @@ export const feedScenario: Actor = defineActor({
     }
   },
 });
+
+async function documentOf({ urls }: SystemCluster): Promise<AsyncApiCheck> {
+  const answer = await fetch(`${urls[0]}/docs/asyncapi.json?service=exchange`);
+  return new AsyncApiCheck((await answer.json()) as FeedMessage);
+}
 
 /** Clients resume at one node at once, the latest cursor first, so that they share scans that begin elsewhere. */
 async function resumeTogether({ world, urls }: SystemCluster, { trades, key }: Bot): Promise<void> {
@@ -136,6 +146,8 @@ class Bot {
   readonly book = new BookCopy();
   /** Messages of the channels in which each one counts. */
   readonly trades: FeedMessage[] = [];
+  /** Market and id of each trade that was withdrawn. */
+  readonly busts: string[] = [];
   readonly orderMessages: FeedMessage[] = [];
   readonly books: { readonly marketId: number; readonly sequence: number; readonly levels: Levels }[] = [];
   readonly balanceTexts = new Set<string>();
@@ -148,6 +160,7 @@ class Bot {
     private readonly cluster: SystemCluster,
     readonly key: Key,
     readonly accountId: number,
+    api: AsyncApiCheck | undefined,
   ) {
     const random = cluster.world.newRandom();
     const symbols = [SYMBOL];
@@ -163,6 +176,11 @@ class Bot {
         { channel: "balances", accountId },
       ],
       onMessage: (message) => message["type"] === "subscribed" || this.#hear(message),
+      onAnyMessage(message) {
+        const names = api?.matchesOf(message);
+        const describe = (): string => api!.faultIn(message)!;
+        cluster.world.check(DOCUMENTED, names === undefined || names.length === 1, describe);
+      },
     });
   }
 
@@ -202,6 +220,10 @@ class Bot {
     const { accountId, cluster, depth } = this;
     const ask = (path: string, fields: object): Promise<FeedMessage> =>
       cluster.operator.query(path, { ...fields, decimals: true });
+    const shown = (orders: readonly FeedMessage[]): unknown[] =>
+      orders
+        .toSorted((one, other) => Number(one["orderId"]) - Number(other["orderId"]))
+        .map((order) => (isStated ? termsOf(order) : order["orderId"]));
     const views = {
       book: [
         () => [this.#marketId, this.book.bids, this.book.asks],
@@ -211,29 +233,37 @@ class Bot {
         () => this.#balanceText(),
         async () => balanceTextOf(await ask("accounts.balances", { accountId })),
       ],
-      orders: [
-        () =>
-          Array.from(this.#orders.values(), (each) =>
-            isStated
-              ? orderText(each, each["executedQuantity"], each["remainingQuantity"])
-              : String(each["orderId"]),
-          ).toSorted(),
-        async () =>
-          (await ask("exchange.open-orders", { accountId }))["orders"]
-            .map((each: FeedMessage) =>
-              isStated ? orderText(each, each["executed"], each["remaining"]) : String(each["orderId"]),
-            )
-            .toSorted(),
-      ],
+      orders: [() => shown([...this.#orders.values()]), async () => shown(await this.#snapshotOrders())],
     } as const;
     for (const [name, [kept, fresh]] of Object.entries(views)) {
       await checkView({ name: `the feed's ${name} of account ${accountId}`, kept, fresh }, 60_000);
     }
   }
 
+  #snapshotOrders(): Promise<FeedMessage[]> {
+    const { urls, world } = this.cluster;
+    return new Promise((resolve) => {
+      const reader: FeedReader = new FeedReader({
+        urls,
+        random: world.newRandom(),
+        key: this.key,
+        subscriptions: [{ channel: "orders", accountId: this.accountId }],
+        onMessage({ type, orders }) {
+          if (type !== "snapshot") return;
+          reader.close();
+          resolve(orders);
+        },
+      });
+    });
+  }
+
   #hear(message: FeedMessage): void {
     const { type, channel } = message;
-    if (channel === "trades") this.trades.push(message);
+    if (type === "bust") {
+      this.busts.push(
+        `${this.trades.findLast((each) => "marketId" in each)!["marketId"]} ${message["tradeId"]}`,
+      );
+    } else if (channel === "trades") this.trades.push(message);
     else if (channel === "orders") this.#hearOrders(message);
     else if (channel === "balances") {
       if (type === "snapshot") this.#balances.clear();
@@ -276,12 +306,6 @@ function levelsOf({ bids, offers }: FeedMessage, depth: number): Levels {
     side.slice(0, depth).map(({ price, quantity }) => [price, quantity]),
   );
 }
-
-const orderText = (
-  { orderId, status, price, quantity }: FeedMessage,
-  executed: string,
-  remaining: string,
-): string => [orderId, status, price, quantity, executed, remaining].join();
 
 const balanceText = (rows: readonly unknown[][]): string => rows.map(String).toSorted().join(" ");
 
@@ -377,6 +401,25 @@ class Recorder {
     world.count("feed: trades compared", at);
   }
 
+  /** Without a gap, the bot must have been told of each bust once. */
+  async judgeBusts({ busts, trades }: Bot): Promise<void> {
+    if (trades.some(({ type }) => type === "gap")) return;
+    const expected: string[] = [];
+    for (const marketId of this.#marketIds) {
+      const rows = await this.#allRows("exchange.trades", "trades", { marketId });
+      if (rows === undefined) return;
+      expected.push(
+        ...rows.flatMap(({ tradeId, bustedAtUs }) => (bustedAtUs ? `${marketId} ${tradeId}` : [])),
+      );
+    }
+    await checkView({
+      name: "the feed's busts",
+      kept: () => busts.toSorted(),
+      fresh: async () => expected.toSorted(),
+    });
+    this.cluster.world.count("feed: busts compared", expected.length);
+  }
+
   /** The bot must have had exactly the fills outside of its gaps. */
   async #judgeFills({ accountId, orderMessages }: Bot): Promise<void> {
     const { world } = this.cluster;
@@ -397,7 +440,9 @@ class Recorder {
       isDeepStrictEqual(seen, expected),
       () => `account ${accountId} got ${seen.length} fills, or others than its ${expected.length}`,
     );
-    const cursors = orderMessages.flatMap(({ type, cursor }) => (type === "update" ? cursor : []));
+    const cursors = orderMessages.flatMap(({ type, event, cursor }) =>
+      type === "update" && event !== "order-trailed" ? cursor : [],
+    );
     world.check(
       EXACTLY_ONCE,
       new Set(cursors).size === cursors.length,

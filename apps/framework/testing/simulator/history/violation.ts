@@ -54,6 +54,7 @@ export type Invariant =
   | "a subscriber sees only states between two commands"
   | "a subscriber gets each event once, or is told what it missed"
   | "one update during a full socket costs no snapshot"
+  | "every message fits the AsyncAPI document"
   | "every node knows what was created"
   | "what a client set up survives a reconnect"
   | "a principal receives only what it may ask for"

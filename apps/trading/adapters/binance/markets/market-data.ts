@@ -1,9 +1,12 @@
 import type { Market } from "@lockstep/trading/client";
+import { averagePrice } from "@lockstep/trading/markets/average-price";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import type { Exchange } from "../exchange.ts";
 import { lastTrade } from "./trades.ts";
 import { wantedSymbols } from "./wanted-symbols.ts";
+
+export { averagePrice };
 
 /** `GET ping` */
 export const ping = async (): Promise<object> => ({});
@@ -92,24 +95,6 @@ export async function readAverage(exchange: Exchange, market: Market): Promise<C
     price,
     closeTime: last === undefined ? 0 : Math.floor(last.timeUs / 1_000),
   };
-}
-
-const AVERAGE_PLACES = 8;
-
-/**
- * Divides the amount by the quantity. The average can lie between two prices of the book, so it has more decimal
- * places.
- */
-export function averagePrice(
-  market: Market,
-  { volumeLots, quoteAmount }: { readonly volumeLots: number; readonly quoteAmount: number },
-): string {
-  const { base, quote, terms } = market;
-  const places = Math.max(AVERAGE_PLACES, quote.decimals);
-  const paid = BigInt(quoteAmount) * 10n ** BigInt(base.decimals + places - quote.decimals);
-  const traded = BigInt(Math.max(1, volumeLots)) * BigInt(terms.lotSize);
-  const digits = `${paid / traded}`.padStart(places + 1, "0");
-  return `${digits.slice(0, -places)}.${digits.slice(-places)}`;
 }
 
 /** Answers with an object for one symbol, and with a list for several or all. */
