@@ -13,6 +13,8 @@ import { toBinanceError } from "./requests/to-binance-error.ts";
 import { ApiSession } from "./websocket-api/api-session.ts";
 
 const PACE_INTERVAL_MS = 1_000;
+/** Close code of a WebSocket. */
+const SERVICE_RESTART = 1_012;
 
 /**
  * Serves market data at `/ws/…` and `/stream?streams=…`, and the WebSocket API at `/ws-api/v3`. Other paths that
@@ -81,6 +83,7 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
       const session = new StreamSession({
         streams,
         send,
+        restart: (reason) => socket.close(SERVICE_RESTART, reason),
         logger,
         isCombined,
         streamsMax: limits.clientStreamsMax,

@@ -24,12 +24,16 @@ import {
 /** Receives the messages of its streams, as JSON that all readers share. */
 export interface StreamReader {
   onData(stream: string, data: string): void;
+  /** Called before a stream's update ids begin again with the symbol's next market. */
+  onRelisted?(stream: string): void;
 }
 
 interface OpenStream {
   readonly source: StreamSource;
   readonly readers: Set<StreamReader>;
 }
+
+const DEPTH_CHANGES = /@depth(?:@|$)/;
 
 /** Streams of market data by name, such as `btcusd@depth@100ms`. Each exists once, while it has readers. */
 export class MarketStreams {
@@ -48,9 +52,13 @@ export class MarketStreams {
     let stream = this.#open.get(name);
     if (stream === undefined) {
       const readers = new Set<StreamReader>();
-      const source = start((data) => {
+      const send = (data: object): void => {
         const text = JSON.stringify(data);
         for (const each of readers) each.onData(name, text);
+      };
+      const source = start(send, () => {
+        // Only this stream's messages depend on earlier ones.
+        if (DEPTH_CHANGES.test(name)) for (const each of readers) each.onRelisted?.(name);
       });
       this.#open.set(name, (stream = { source, readers }));
     }
@@ -66,7 +74,9 @@ export class MarketStreams {
     stream.source.close();
   }
 
-  async #starterOf(name: string): Promise<(send: (data: object) => void) => StreamSource> {
+  async #starterOf(
+    name: string,
+  ): Promise<(send: (data: object) => void, onRelisted: () => void) => StreamSource> {
     const exchange = this.#exchange;
     const readTicker = allTickersReader(name);
     if (readTicker !== undefined) return (send) => new AllTickersStream(exchange, send, readTicker);
@@ -77,10 +87,11 @@ export class MarketStreams {
     }
     const market = await exchange.marketOf(symbol);
     const listing = await this.#listings.locate(market.symbol, market);
-    return (send) =>
-      followSymbol(this.#listings, listing, (next = market, from) =>
-        start({ exchange, symbol: symbol.toUpperCase(), market: next, from, send }),
-      );
+    return (send, onRelisted) =>
+      followSymbol(this.#listings, listing, (next = market, from) => {
+        if (from !== undefined) onRelisted();
+        return start({ exchange, symbol: symbol.toUpperCase(), market: next, from, send });
+      });
   }
 }
 

@@ -7,6 +7,8 @@ import type { MarketStreams, StreamReader } from "./market-streams.ts";
 export interface StreamSessionOptions {
   readonly streams: MarketStreams;
   readonly send: (text: string) => void;
+  /** Ends the connection, so that the client connects again. */
+  readonly restart?: (reason: string) => void;
   readonly logger: { warn(details: object, message: string): void };
   /** True if each message names its stream: `{"stream": …, "data": …}`. */
   readonly isCombined: boolean;
@@ -66,6 +68,11 @@ export class StreamSession implements StreamReader {
     const waiting = this.#unanswered.get(stream);
     if (waiting !== undefined) waiting.push(data);
     else this.#options.send(this.#isCombined ? `{"stream":"${stream}","data":${data}}` : data);
+  }
+
+  /** By Binance's rules, a client would drop the new market's updates as old, and keep an empty book for good. */
+  onRelisted(stream: string): void {
+    this.#options.restart?.(`${stream}: the symbol was listed again`);
   }
 
   onShutdown(): void {

@@ -47,6 +47,24 @@ async function send(path: string, body: object): Promise<Record<string, unknown>
   return (await cluster.command(await cluster.leader(), path, body)).body;
 }
 
+const MARKET = {
+  symbol: "BTC-USD",
+  baseAssetId: 2,
+  quoteAssetId: 1,
+  feeAccountId: 1,
+  lotSize: 1_000_000,
+  tickSize: 1,
+  referencePriceTicks: 0,
+  priceBandPpm: 0,
+  minimumQuantityLots: 1,
+  maximumQuantityLots: 1_000_000,
+  minimumNotional: 0,
+  maximumNotional: 100_000_000_00,
+  openOrdersMax: 1_000,
+  makerFeePpm: 200,
+  takerFeePpm: 500,
+};
+
 /** Opens a market with an offer at 65,000 that is large enough for all purchases. */
 async function fill(): Promise<void> {
   await send("accounts/create-asset", { code: "USD", decimals: 2 });
@@ -54,23 +72,7 @@ async function fill(): Promise<void> {
   await send("accounts/open-account", { ownerPrincipalId: 1 });
   await send("accounts/deposit", { accountId: 1, assetId: 1, amount: 100_000_00 });
   await send("accounts/deposit", { accountId: 1, assetId: 2, amount: 10_00_000_000 });
-  await send("exchange/create-market", {
-    symbol: "BTC-USD",
-    baseAssetId: 2,
-    quoteAssetId: 1,
-    feeAccountId: 1,
-    lotSize: 1_000_000,
-    tickSize: 1,
-    referencePriceTicks: 0,
-    priceBandPpm: 0,
-    minimumQuantityLots: 1,
-    maximumQuantityLots: 1_000_000,
-    minimumNotional: 0,
-    maximumNotional: 100_000_000_00,
-    openOrdersMax: 1_000,
-    makerFeePpm: 200,
-    takerFeePpm: 500,
-  });
+  await send("exchange/create-market", MARKET);
   const rights = { mayDeposit: true, mayTrade: true, mayWithdraw: true, isTrusted: true, limits: [] };
   await send("customers/define-level", { level: 1, name: "Bot", ...rights });
   const bank = { iban: "DE89370400440532013000", holder: "Venue", feeAmount: 1_00, feeAccountId: 1 };
@@ -194,4 +196,25 @@ test.skipIf(reason !== undefined || !hasPython)("the candle chart is drawn with 
   expect(await runExample("python3", 202, "candles.py", "BTCUSD", "1m")).toMatch(
     /█[^]*BTCUSD, 1m, last 65000.00/,
   );
+});
+
+test.skipIf(reason !== undefined)("ccxt gets the book of a symbol that is listed again", async () => {
+  const [nodeId] = await cluster.followers();
+  const program = new ClientProgram("ccxt-relisting", {
+    LOCKSTEP_URL: cluster.urlOf(nodeId!),
+    ...(await newTrader(203)),
+  });
+  await program.waiting;
+  await send("exchange/delist-market", { marketId: 1 });
+  await send("exchange/create-market", { ...MARKET, tickSize: 5 });
+  await send("exchange/place-order", {
+    accountId: 1,
+    market: "BTC-USD",
+    side: "buy",
+    price: "150",
+    quantity: "1",
+  });
+  program.goOn();
+  await program.ended;
+  expect([program.outcomes.map(({ outcome }) => outcome), program.errors]).toEqual([["ok", "ok"], ""]);
 });

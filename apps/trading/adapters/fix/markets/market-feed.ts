@@ -27,6 +27,8 @@ export interface FeedOptions {
   readonly depth: number;
   /** True to send all levels with each change. */
   readonly isFull: boolean;
+  /** Place after which trades are sent; by default the present one. */
+  readonly from?: string | undefined;
   readonly send: (type: string, fields: readonly Field[]) => void;
   readonly onError: (error: Error) => void;
 }
@@ -44,17 +46,21 @@ export class MarketFeed {
   #sent: Sides | undefined;
 
   constructor(options: FeedOptions) {
-    const { client, market, types, onError } = options;
+    const { client, market, types, from, onError } = options;
     this.#options = options;
     const { marketId } = market;
     if (types.has(BID) || types.has(OFFER)) {
-      const book = new OrderBook(client, { marketId, onChange: () => this.#tellBook(book), onError });
+      const onChange = (): void => void (book.state === "inSync" && this.#tellBook(book));
+      const book: OrderBook = new OrderBook(client, { marketId, onChange, onError });
       book.synced.catch(() => undefined); // `onError` has it.
       this.#close.push(() => book.close());
     }
     if (types.has(TRADE)) {
       const onEvent = ({ body }: { readonly body: exchange.TradeExecuted }): void => this.#tellTrade(body);
-      const trades = client.subscribe({ channel: "exchange.trades", key: marketId }, { onEvent, onError });
+      const trades = client.subscribe(
+        { channel: "exchange.trades", key: marketId, from },
+        { onEvent, onError },
+      );
       this.#close.push(() => trades.close());
     }
   }
@@ -63,8 +69,11 @@ export class MarketFeed {
     for (const close of this.#close) close();
   }
 
-  #tellBook(book: OrderBook): void {
-    if (book.state !== "inSync") return;
+  onDelisted(): void {
+    if (this.#sent !== undefined) this.#tellBook({ bids: [], offers: [] });
+  }
+
+  #tellBook(book: Sides): void {
     const { types, depth, isFull } = this.#options;
     const before = this.#sent;
     const after = {

@@ -11,10 +11,14 @@ import { entriesOf } from "../dictionary/dictionary.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { Handler } from "../session/answers.ts";
+import { MarketDirectory } from "./market-directory.ts";
 import { MarketFeed, snapshotFields } from "./market-feed.ts";
+import { type MarketReader, SymbolWatch } from "./symbol-watch.ts";
 
 export interface MarketRequestsOptions {
   readonly client: LockstepClient;
+  /** By default it has one of its own. */
+  readonly directory?: MarketDirectory;
   /** Sends a message that the log does not keep: market data is outdated when a client comes back. */
   readonly send: (type: string, fields: readonly Field[]) => void;
   readonly nowMs: () => number;
@@ -53,9 +57,13 @@ export class MarketRequests {
   readonly #options: MarketRequestsOptions;
   /** Open subscriptions, by type and id of the request. */
   readonly #open = new Map<string, readonly Closeable[]>();
+  readonly #directory: MarketDirectory;
+  readonly #symbols: SymbolWatch;
 
   constructor(options: MarketRequestsOptions) {
     this.#options = options;
+    this.#directory = options.directory ?? new MarketDirectory(options.client);
+    this.#symbols = new SymbolWatch(options.client, this.#directory, options.onFailed);
     this.handlers = {
       [MsgType.MarketDataRequest]: (request, markets) =>
         this.#tellMarketData(request.message, markets).then(() => request.answer()),
@@ -68,6 +76,8 @@ export class MarketRequests {
 
   close(): void {
     for (const each of [...this.#open.values()].flat()) each.close();
+    this.#symbols.close();
+    if (this.#options.directory === undefined) this.#directory.close();
   }
 
   async #tellMarketData(message: FixMessage, known: Markets): Promise<void> {
@@ -107,7 +117,7 @@ export class MarketRequests {
       }
       return;
     }
-    const openCount = [...this.#open.values()].flat().filter((each) => each instanceof MarketFeed).length;
+    const openCount = [...this.#open].flatMap(([name, feeds]) => (name.startsWith("V ") ? feeds : [])).length;
     if (openCount + wanted.length > FEEDS_MAX) {
       return refuse("4", `a session may follow at most ${FEEDS_MAX} markets`);
     }
@@ -115,7 +125,9 @@ export class MarketRequests {
     const shared = { client, requestId, types, depth, isFull, send, onError: onFailed };
     this.#open.set(
       key,
-      wanted.map((market) => new MarketFeed({ ...shared, market })),
+      wanted.map((first) =>
+        this.#symbols.follow(first, (market, from) => new MarketFeed({ ...shared, market, from })),
+      ),
     );
   }
 
@@ -145,7 +157,7 @@ export class MarketRequests {
   }
 
   async #tellStatus(message: FixMessage, { all }: Markets): Promise<void> {
-    const { client, onFailed } = this.#options;
+    const { client } = this.#options;
     const requestId = message.get(Tag.SecurityStatusReqID)!;
     const key = `e ${requestId}`;
     const type = message.get(Tag.SubscriptionRequestType);
@@ -161,7 +173,18 @@ export class MarketRequests {
     const { symbol } = market.terms;
     this.#sendStatus(requestId, symbol, TRADING_STATUS[phase], phase, last);
     if (type === SNAPSHOT) return;
-    let toldPhase: exchange.MarketPhase | undefined = phase;
+    const follow = (each: Market): MarketReader =>
+      this.#followPhase(requestId, each, each === market ? phase : undefined);
+    this.#open.set(key, [this.#symbols.follow(market, follow)]);
+  }
+
+  /** @param toldPhase the phase that the client has of this market */
+  #followPhase(
+    requestId: string,
+    { marketId, symbol }: Market,
+    toldPhase: exchange.MarketPhase | undefined,
+  ): MarketReader {
+    const { client, onFailed } = this.#options;
     let eventCount = 0;
     const tell = (present: exchange.MarketPhase): void => {
       if (present !== toldPhase) this.#sendStatus(requestId, symbol, TRADING_STATUS[present], present);
@@ -174,9 +197,11 @@ export class MarketRequests {
         onImage: () => {
           const count = eventCount;
           const tellUnlessOutdated = (state: exchange.MarketState): void => {
-            if (count === eventCount && this.#open.get(key)?.[0] === subscription) tell(state.phase);
+            if (count === eventCount) tell(state.phase);
           };
-          client.query("exchange.market", { marketId }).then(tellUnlessOutdated, onFailed);
+          const unlessDelisted = (error: LockstepError): void =>
+            void (error.code === "UNKNOWN_MARKET" || onFailed(error));
+          client.query("exchange.market", { marketId }).then(tellUnlessOutdated, unlessDelisted);
         },
         onEvent: ({ event, body }) => {
           if (event !== "market-phase-changed" || body.marketId !== marketId) return;
@@ -187,7 +212,13 @@ export class MarketRequests {
         onError: onFailed,
       },
     );
-    this.#open.set(key, [subscription]);
+    return {
+      onDelisted: () => this.#sendStatus(requestId, symbol, TRADING_STATUS.closed, "delisted"),
+      close() {
+        eventCount++; // The answer to a query is outdated too.
+        subscription.close();
+      },
+    };
   }
 
   #sendStatus(id: string, symbol: string, status: string, text: string, more: readonly Field[] = []): void {

@@ -72,6 +72,33 @@ test("a client lists the markets, and asks whether one is open", async () => {
   expect((await client.expect("j")).get(Tag.BusinessRejectReason)).toBe("3");
 });
 
+test("market data and status stay with a symbol that is listed again with another tick", async () => {
+  const watcher = await connected(exchange.acceptor, "RELISTED", bob);
+  watcher.send("V", request("book", "1", "0"));
+  await watcher.expect("W");
+  watcher.send("e", [
+    [Tag.SecurityStatusReqID, "1"],
+    [Tag.Symbol, "BTC-USD"],
+    [Tag.SubscriptionRequestType, "1"],
+  ]);
+  await watcher.expect("f");
+  const { body } = await exchange.http("exchange/markets");
+  const [{ marketId, ...terms }] = (body as { markets: Record<string, unknown>[] }).markets;
+  await exchange.send("exchange.delist-market", { marketId });
+  await exchange.send("exchange.create-market", { ...terms, tickSize: 5 });
+  const bid = { accountId: 2, marketId: 2, side: "buy", priceTicks: 30, quantityLots: 20 };
+  await exchange.send("exchange.place-order", bid);
+  await exchange.send("exchange.place-order", { ...bid, accountId: 3, side: "sell", quantityLots: 10 });
+  const ofType = (...types: string[]): FixMessage[] =>
+    watcher.received.filter(({ type }) => types.includes(type));
+  await expect
+    .poll(() => ofType("f").map((status) => status.get(Tag.Text)))
+    .toEqual(["open", "halted", "delisted", "open"]);
+  const entries = (): string[] => ofType("W", "X").flatMap(shown);
+  await expect.poll(entries).toContain("0 2 150.00 0.10");
+  await expect.poll(() => entries().findLast((entry) => /0 150/.test(entry))).toMatch(/0 150.00 0.10$/);
+});
+
 test("only levels that differ are reported", () => {
   const level = (priceTicks: number, quantityLots: number): Parameters<typeof levelChanges>[0][number] => ({
     priceTicks,

@@ -41,6 +41,24 @@ async function send(path: string, body: object): Promise<void> {
   await cluster.command(await cluster.leader(), path, body);
 }
 
+const MARKET = {
+  symbol: "BTC-USD",
+  baseAssetId: 2,
+  quoteAssetId: 1,
+  feeAccountId: 1,
+  lotSize: 1_000_000,
+  tickSize: 1,
+  referencePriceTicks: 0,
+  priceBandPpm: 0,
+  minimumQuantityLots: 1,
+  maximumQuantityLots: 1_000_000,
+  minimumNotional: 0,
+  maximumNotional: 100_000_000_00,
+  openOrdersMax: 10_000,
+  makerFeePpm: 200,
+  takerFeePpm: 500,
+};
+
 /** Opens a market, and an account with money for the development key. */
 async function fill(): Promise<void> {
   await send("accounts/create-asset", { code: "USD", decimals: 2 });
@@ -52,23 +70,7 @@ async function fill(): Promise<void> {
     await send("accounts/open-account", { ownerPrincipalId: 1 });
     await send("accounts/deposit", { accountId, assetId: 1, amount: 100_000_000_00 });
   }
-  await send("exchange/create-market", {
-    symbol: "BTC-USD",
-    baseAssetId: 2,
-    quoteAssetId: 1,
-    feeAccountId: 1,
-    lotSize: 1_000_000,
-    tickSize: 1,
-    referencePriceTicks: 0,
-    priceBandPpm: 0,
-    minimumQuantityLots: 1,
-    maximumQuantityLots: 1_000_000,
-    minimumNotional: 0,
-    maximumNotional: 100_000_000_00,
-    openOrdersMax: 10_000,
-    makerFeePpm: 200,
-    takerFeePpm: 500,
-  });
+  await send("exchange/create-market", MARKET);
 }
 
 function connect(name: string, ports: readonly number[], ...more: string[]): QuickfixClient {
@@ -348,3 +350,30 @@ test.skipIf(withoutQuickfix !== undefined)(
     expect(client.faults.map((line) => line.slice(0, 9))).toEqual(["refused j", "refused 9", "refused Y"]);
   },
 );
+
+test.skipIf(withoutQuickfix !== undefined)("QuickFIX follows a symbol that is listed again", async () => {
+  const watcher = connect("RELISTED", portsFrom(1));
+  const count = (line: string): number => watcher.lines.filter((each) => each === line).length;
+  const has = (line: string, times: number): Promise<void> =>
+    until(
+      () => count(line) >= times,
+      () => `${line} ${times} times; there is ${watcher.lines.slice(-5).join("; ")}`,
+    );
+  await has("logon", 1);
+  for (const request of ["send e 324=status-1 55=BTC-USD 263=1", "book book-1"]) watcher.command(request);
+  for (const line of ["data f open", "data W -"]) await has(line, 1);
+  await send("exchange/delist-market", { marketId: 1 });
+  await has("data f delisted", 1);
+  await send("exchange/create-market", { ...MARKET, tickSize: 5 });
+  for (const line of ["data f open", "data W -"]) await has(line, 2);
+  const before = count("data X -");
+  await send("exchange/place-order", {
+    accountId: 1,
+    market: "BTC-USD",
+    side: "buy",
+    price: "150",
+    quantity: "1",
+  });
+  await has("data X -", before + 1);
+  expect([count("logon"), watcher.faults]).toEqual([1, []]);
+});

@@ -10,6 +10,7 @@ import { MsgType } from "../dictionary/values.ts";
 
 export const BID = "0";
 export const OFFER = "1";
+const TRADE = "2";
 
 /** One logon. It asks for the state once, and follows the messages after that. A tick is one euro, and a lot one unit. */
 export class FixSession {
@@ -19,6 +20,8 @@ export class FixSession {
   readonly orders: Map<string, number> = new Map();
   /** `ClOrdID` of each order that it has sent, and the `OrderID` once that is reported. */
   readonly placed: Map<string, string | undefined> = new Map();
+  /** Id, price and size of each trade. */
+  readonly tape: string[] = [];
   #isLoggedOn = false;
   readonly #socket: ReturnType<typeof connect>;
   #next = 1;
@@ -28,6 +31,7 @@ export class FixSession {
     { key, secret }: SignedKey,
     private readonly symbol: string,
     onClose: () => void,
+    private readonly readsTrades: boolean = false,
   ) {
     const reader = new FrameReader();
     this.#socket = connect(address)
@@ -83,7 +87,14 @@ export class FixSession {
         return setOrDelete(this.orders, message.get(Tag.OrderID)!, message.get(Tag.LeavesQty));
       case MsgType.MarketDataSnapshotFullRefresh:
       case MsgType.MarketDataIncrementalRefresh:
+        if (message.type === MsgType.MarketDataSnapshotFullRefresh) this.levels.clear();
         for (const entry of entriesOf(message, Tag.NoMDEntries)) {
+          if (entry.get(Tag.MDEntryType) === TRADE) {
+            this.tape.push(
+              [Tag.MDEntryID, Tag.MDEntryPx, Tag.MDEntrySize].map((tag) => entry.get(tag)).join(" "),
+            );
+            continue;
+          }
           const level = `${entry.get(Tag.MDEntryType)} ${Number(entry.get(Tag.MDEntryPx))}`;
           setOrDelete(this.levels, level, entry.get(Tag.MDEntrySize));
         }
@@ -91,6 +102,7 @@ export class FixSession {
   }
 
   #subscribe(): void {
+    const types = this.readsTrades ? [BID, OFFER, TRADE] : [BID, OFFER];
     this.#send(MsgType.OrderMassStatusRequest, [
       [Tag.MassStatusReqID, "all"],
       [Tag.MassStatusReqType, "7"],
@@ -100,9 +112,8 @@ export class FixSession {
       [Tag.SubscriptionRequestType, "1"],
       [Tag.MarketDepth, "0"],
       [Tag.MDUpdateType, "1"],
-      [Tag.NoMDEntryTypes, "2"],
-      [Tag.MDEntryType, BID],
-      [Tag.MDEntryType, OFFER],
+      [Tag.NoMDEntryTypes, String(types.length)],
+      ...types.map((type): Field => [Tag.MDEntryType, type]),
       [Tag.NoRelatedSym, "1"],
       [Tag.Symbol, this.symbol],
     ]);
