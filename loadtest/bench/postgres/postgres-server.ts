@@ -21,6 +21,12 @@ const SETTINGS = [
   "jit=off",
 ];
 
+/** PostgreSQL refuses to run as root. The capability lets it pass through root's private folders, such as `/root`. */
+const AS_NOBODY =
+  "setpriv --reuid=65534 --regid=65534 --clear-groups --inh-caps=+dac_override --ambient-caps=+dac_override".split(
+    " ",
+  );
+
 /** Folder of `postgres` and `initdb`; undefined if they are not installed. */
 export function postgresFolder(): string | undefined {
   const versions = existsSync(DEBIAN_VERSIONS) ? readdirSync(DEBIAN_VERSIONS) : [];
@@ -41,10 +47,8 @@ export class PostgresServer {
   static async start(folder: string, workplace: Workplace): Promise<PostgresServer> {
     const parent = mkdtempSync(join(workplace.directory, "postgres-"));
     const data = join(parent, "data");
-    // PostgreSQL refuses to run as root.
     const isRoot = process.getuid?.() === 0;
-    const asUser = isRoot ? ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"] : [];
-    if (isRoot) chmodSync(workplace.directory, 0o711);
+    const asUser = isRoot ? AS_NOBODY : [];
     if (isRoot) chmodSync(parent, 0o777);
     const [initdb, ...initArgs] = [
       ...asUser,

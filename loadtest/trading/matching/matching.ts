@@ -166,12 +166,13 @@ export function matchingText({ machine, options, measurements }: MatchingReport)
     `machine    ${machineLine(machine)}`,
     `method     one thread, no log, no network: from SBE bytes through roles, rules, holds, matching, settlement and fees`,
     `           to encoded replies and events. CPU time of ${thousands(options.commands)} commands, after as many to warm up; the median`,
-    `           of ${options.rounds} rounds. Plain orders have no ids. A row without the core is compared with plain orders without it.`,
+    `           of ${options.rounds} rounds. Plain orders have no ids.`,
+    `           no core: the rules in TypeScript instead of WebAssembly, compared with plain orders that run so too.`,
     `           bare book: typed arrays in, fills counted. decode: reading every field of the plain orders, and nothing else.`,
     `commands   ${shares}; ${fillsPerCommand.toFixed(2)} fills a command`,
     "",
     table(
-      ["", "live orders", "ns a command", "commands/s", "ratio to plain"],
+      ["", "live orders", "ns a command", "commands/s", "rate ÷ plain"],
       measurements.flatMap(({ liveOrders, rows }) =>
         rows.map(({ name, ns, ratioToPlain }) => [
           name,
