@@ -3,6 +3,9 @@ import { BUSY_SHOW_ID, DEMO_CHART_ID, DEMO_SHOW_IDS } from "./demo-shows.ts";
 import { type HallPlan, type RowPlan, type SeatPlan, chartCommands } from "./hall-plan.ts";
 import { encoders, SeatAttributes } from "../ticketing-messages.ts";
 
+/** The shows need no later field, and a cluster refuses messages of a version that it has not activated. */
+const showVersion = 7;
+
 /** Width of a seat in centimetres, the unit of the plan. */
 const seatWidth = 55;
 const rowDepth = 90;
@@ -84,7 +87,7 @@ export function demoHall(options: {
   const announced = shows.map((show, day) => {
     const announcement = new encoders.CreateShow();
     if (startsAt === undefined) announcement.claim(buffer, 1).set({ ...terms, ...show });
-    else announcement.claim(buffer).set({ ...terms, ...show, startsAt: startsAt + day * dayUs });
+    else announcement.claim(buffer, showVersion).set({ ...terms, ...show, startsAt: startsAt + day * dayUs });
     return buffer.copy();
   });
   return [...chartCommands(demoHallPlan()), ...announced];
