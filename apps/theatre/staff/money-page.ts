@@ -97,7 +97,7 @@ export function moneyPage(facts: MoneyFacts): Html {
         ),
         "No unpaid invoices.",
       )}
-      ${invoiceForm(holdId, day)}
+      ${invoiceForm(holdId, day, facts.bankAccount !== undefined)}
     </section>
     ${reservationSection(facts)}
     <div class="panels">
@@ -178,13 +178,15 @@ function reservationSection({ reservations = [], assets, clock }: MoneyFacts): H
   </section>`;
 }
 
-function invoiceForm(holdId: string, day: string): Html {
+function invoiceForm(holdId: string, day: string, hasBankAccount: boolean): Html {
   if (holdId === "") {
     return html`<p class="dim">To create an invoice, find its seats on the Box office screen.</p>`;
   }
   return html`<form id="invoice" method="post" action="/staff/money/invoices">
     <input type="hidden" name="hold" value="${holdId}" />
+    ${!hasBankAccount && html`<p role="alert">The invoice will name no bank account. An operator enters it in the theatre’s settings.</p>`}
     <label>Hold the seats until <input type="date" name="until" min="${day}" required /></label>
+    <p class="dim">The seats are held at most until the show begins.</p>
     <label>Name and address <textarea name="recipient" rows="4" maxlength="200" required></textarea></label>
     <button>Create invoice</button>
   </form>`;

@@ -95,9 +95,7 @@ export class HoldHandlers {
   onExchangeHold(command: Decoder<"ExchangeHold">, context: Context): void {
     const changed = this.exchangeHold(command, context);
     this.answerHold(changed, context);
-    if (changed instanceof Rejection) return;
-    if (changed.hold.isReserved) this.office.placement.noteChange(changed.hold, context);
-    this.office.waitingListHandlers.offerFreed(changed.show, context);
+    if (!(changed instanceof Rejection)) this.office.waitingListHandlers.offerFreed(changed.show, context);
   }
 
   protected exchangeHold(command: Decoder<"ExchangeHold">, context: Context): HoldResult | Rejection {
@@ -246,6 +244,7 @@ export class HoldHandlers {
       this.nameSeat(show, seat, seats, context);
     }
     this.office.events.holdAndSeats(result, context);
+    if (hold.isReserved) this.office.placement.noteChange(hold, context);
   }
 
   protected nameSeat(

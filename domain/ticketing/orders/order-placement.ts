@@ -108,10 +108,10 @@ export class OrderPlacement {
     return true;
   }
 
-  /** Notes that a reservation has other seats. */
-  noteChange({ accountId, deadline, note, seatCount, showId }: Hold, context: Context): void {
+  /** Notes that a reservation has other seats or another price. */
+  noteChange({ accountId, amount, deadline, note, seatCount, show, showId }: Hold, context: Context): void {
     if (context.version < CHANGED_RESERVATIONS) return;
-    const details = { showId, deadline, ticketCount: seatCount };
+    const details = { showId, deadline, ticketCount: seatCount, amount, assetId: show.terms.assetId };
     this.office.timeline.note({ orderId: note.orderId, accountId }, OrderStep.Reserved, details, context);
   }
 

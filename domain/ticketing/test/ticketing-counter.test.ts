@@ -271,6 +271,10 @@ test("a seat leads to its hold or ticket and its order, and a changed reservatio
   expect(changed).toContainEqual(
     expect.objectContaining({ message: "OrderNoted", orderId: 1, ticketCount: 2 }),
   );
+  const guests = [{ priceType: FREE }, { priceType: FREE }];
+  expect(host.send("ChoosePriceTypes", { holdId, guests }, cora)).toContainEqual(
+    expect.objectContaining({ message: "OrderNoted", amount: 0, clerkPrincipalId: 21 }),
+  );
   expect(holderOf(1)).toMatchObject({ holdId, orderId: 1 });
   host.send("SellHold", { holdId }, carl);
   expect([1, 2, 99].map(holderOf)).toEqual([

@@ -67,7 +67,7 @@ function attempt(action: () => Promise<string>): void {
 async function scanNewestTicket(): Promise<string> {
   const { tickets } = await client.peek()!.query("ticketing.tickets-of-show", { showId: SHOW_ID });
   const ticket = tickets.findLast(({ status }) => status === "valid");
-  if (ticket === undefined) return "You have no ticket yet: take the first step.";
+  if (ticket === undefined) return "There is no ticket to scan yet: buy a seat first.";
   const { code } = await codeOf(ticket.ticketId);
   [chosenShowId.value, direction.value, location.hash] = [SHOW_ID, "in", "door"];
   await scan(code);

@@ -21,8 +21,11 @@ interface AmountDueProps {
 export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
   const { orderId, holds, dueAmount, depositAmount, paymentId, invoiceNumber } = order;
   const isDebt = holds.length === 0 && invoiceNumber === undefined;
+  /** A changed reservation may cost no more than its deposits. A payment of nothing then issues its tickets. */
+  const isCovered = holds.length > 0 && dueAmount === 0;
+  const takesMoney = !isCovered && (holds.length > 0 || isDebt);
   const typed = useSignal("");
-  const amount = typed.value.trim() === "" ? dueAmount : typedAmount(typed.value, assetId);
+  const amount = isCovered || typed.value.trim() === "" ? dueAmount : typedAmount(typed.value, assetId);
   const [due, received] = [money(dueAmount, assetId), money(amount ?? 0, assetId)];
   const pay = (way: ticketing.PaymentWay): void =>
     void act(async (from) => {
@@ -42,7 +45,7 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
           `The seats are no longer available. The money is listed under Accounting as a refund.`,
         );
       }
-      return `${recorded} The tickets are issued.`;
+      return `${isCovered ? "" : recorded} The tickets are issued.`.trim();
     });
   const cancel = (): void =>
     void act(async (from) => {
@@ -90,13 +93,15 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
       {holds.map((hold) => (
         <ReservedSeats key={hold.holdId} reserved={hold} isInvoiced={invoiceNumber !== undefined} />
       ))}
-      <TextField
-        label="Received"
-        inputMode="decimal"
-        placeholder={due}
-        complaint={amount === undefined ? "Enter an amount, such as 80.00." : undefined}
-        {...typedInto(typed)}
-      />
+      {!isCovered && (
+        <TextField
+          label="Received"
+          inputMode="decimal"
+          placeholder={due}
+          complaint={amount === undefined ? "Enter an amount, such as 80.00." : undefined}
+          {...typedInto(typed)}
+        />
+      )}
       {(amount ?? 0) > dueAmount && (
         <p class="warning">
           That is {money(amount! - dueAmount, assetId)} more than is due. For cash, give change and clear the
@@ -104,8 +109,16 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
         </p>
       )}
       <div class="button-row">
-        {(holds.length > 0 || isDebt) && button("Record cash payment", "cash")}
-        {(holds.length > 0 || isDebt) && button("Record card payment", "terminal")}
+        {isCovered && (
+          <ConfirmButton
+            text="Issue the tickets"
+            question="Issue them now?"
+            disabled={isBusy.value}
+            onConfirm={() => pay("cash")}
+          />
+        )}
+        {takesMoney && button("Record cash payment", "cash")}
+        {takesMoney && button("Record card payment", "terminal")}
         {(isDebt ? order.invoicePaymentId : invoiceNumber) !== undefined &&
           button("Record bank transfer", "transfer")}
         {!isDebt && (
@@ -117,7 +130,7 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
           />
         )}
       </div>
-      {(holds.length > 0 || isDebt) && <RedeemForm key={orderId} orderId={orderId} />}
+      {takesMoney && <RedeemForm key={orderId} orderId={orderId} />}
     </section>
   );
 }

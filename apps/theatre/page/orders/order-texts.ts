@@ -65,7 +65,7 @@ export function entryText(entry: Entry): string {
     migrated: `${tickets} for ${show}, bought before orders were introduced`,
     paymentRequested: `Payment of ${amount} requested`,
     invoiced: `Invoice for ${amount} issued`,
-    reserved: `${tickets} for ${show} reserved until ${deadlineText(showId, deadline)}`,
+    reserved: `${tickets} for ${show} reserved until ${deadlineText(showId, deadline)}${entry.amount === undefined ? "" : `, now for ${amount}`}`,
     paymentFailed: `Request for ${amount} ended without a payment`,
     paid: `Paid ${amount} (${method})`,
     issued: `${tickets} issued for ${show}`,

@@ -33,7 +33,8 @@ export function ReservedSeats({ reserved, isInvoiced }: ReservedSeatsProps): JSX
     await act(async (from) => {
       await work(from);
       await load(from);
-      return "The reservation is changed. Resend it to tell the guest.";
+      const { dueAmount } = await from.query("ticketing.order", { orderId: hold.peek()!.orderId! });
+      return `The reservation is changed. ${dueAmount === 0 ? "Nothing is due, so issue the tickets." : "Resend it to tell the guest."}`;
     });
   };
   const exchange = (wanted: Omit<ticketing.ExchangeHold, "holdId">): Promise<void> =>

@@ -69,13 +69,18 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
     changeCount.value--;
   };
   const dueAmount = split?.dueAmount ?? hold.amount;
-  const finish = (work: (buyer: Buyer) => Promise<string>): void =>
+  const isFinishing = useRef(false);
+  /** Ignores a second press, whose rejection would hide that the first has sold the seats. */
+  const finish = (work: (buyer: Buyer) => Promise<string>): void => {
+    if (isFinishing.current) return;
+    isFinishing.current = true;
     void act(async () => {
       const buyer = { name: name.peek().trim(), mail: mail.peek().trim() };
       const complaints = complaintsAbout(buyer);
       if (complaints.name ?? complaints.mail) throw new Error(complaints.name ?? complaints.mail);
       return work(buyer);
-    });
+    }).then(() => (isFinishing.current = false));
+  };
   const take = (isByCard: boolean): void => finish((buyer) => sell(feed, hold, split!, buyer, isByCard));
   return (
     <div class="form-column" role="form" aria-label="Payment">

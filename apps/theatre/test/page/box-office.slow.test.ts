@@ -41,7 +41,7 @@ describe.skipIf(!hasBrowser)("the box office, in a browser", () => {
     await tabTo(page, page.getByRole("application", { name: "Seat map" }));
     for (const key of ["f", "1", "Space", "ArrowRight", "Space", "Enter"]) await page.keyboard.press(key);
     await page.getByRole("button", { name: "Take 130.00 USD in cash" }).and(page.locator(":focus")).waitFor();
-    await page.keyboard.press("Enter");
+    await Promise.all([page.keyboard.press("Enter"), page.keyboard.press("Enter")]); // A second press does nothing.
     expect(await page.getByText(/^Sold for/).innerText()).toBe(
       "Sold for 130.00 USD: Stalls F 1, Stalls F 2.",
     );

@@ -200,6 +200,25 @@ describe.skipIf(!hasBrowser)("an evening at the box office, in production on thr
     ).toContain("Refunded 29.90 EUR in cash");
   });
 
+  test("a reservation that shrinks below its deposit gets its ticket, and the rest is owed", async () => {
+    await go(ann, "Box office");
+    for (const name of ["C 1", "C 2"]) await seat(ann, name).click();
+    await ann.getByRole("button", { name: "Take 62.90 EUR in cash" }).waitFor();
+    await ann.getByLabel("Guest", { exact: true }).fill("Hugo");
+    await press(ann, "Reserve, to pay later");
+    await ann.getByRole("link", { name: /^Open order/ }).click();
+    await ann.getByLabel("Received", { exact: true }).fill("40");
+    await press(ann, "Record card payment");
+    await press(ann, "Received 40.00 EUR?");
+    await reads(ann, "22.90 EUR is still due.");
+    await press(ann, "Change the reservation…");
+    await seat(ann, "C 2").click();
+    await press(ann, "Issue the tickets");
+    await press(ann, "Issue them now?");
+    await reads(ann, "The tickets are issued.");
+    await expect.poll(() => ann.getByRole("main").innerText(), POLLING).toMatch(/Refund due[^]*8\.55 EUR/);
+  });
+
   test.each([
     { name: "Ann", counted: "252,60", expected: "252.60 EUR", difference: "0.00 EUR" },
     { name: "Ben", counted: "85", expected: "85.15 EUR", difference: "0.15 EUR short" },
