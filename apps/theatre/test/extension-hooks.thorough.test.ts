@@ -202,6 +202,8 @@ const ways: readonly (readonly [
     holding("change"),
   ],
   ["answers", held, [ann, "SetCustomFields", { holdId: 1 }], holding("change")],
+  ["a waived fee", held, [operator, "WaiveFee", { holdId: 1, isWaived: true }], holding("change")],
+  ["a voucher at the counter", held, [operator, "ApplyVoucher", { holdId: 1 }], holding("change")],
   ["a purchase", held, [ann, "BuyHold", { holdId: 1 }], ["afterSale purchase"]],
   [
     "a purchase of several holds",

@@ -11,7 +11,7 @@ const each = (hooks: readonly Hook[], names: string): [string, readonly Hook[]][
 export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
   ...each(
     HOLD,
-    "HoldSeats HoldBestAvailable HoldPlaces HoldSeries ExchangeHold ChoosePriceTypes SetCustomFields",
+    "HoldSeats HoldBestAvailable HoldPlaces HoldSeries ExchangeHold ChoosePriceTypes SetCustomFields WaiveFee ApplyVoucher",
   ),
   ...each(["afterSale"], "BuyHold BuyHolds PayOrder"),
   ...each(["prepaidAccount", "afterSale"], "SellHold"),
