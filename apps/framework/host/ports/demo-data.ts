@@ -1,7 +1,6 @@
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import type { Application } from "../application.ts";
 import { accepted } from "../cluster-channel.ts";
 import { DEVELOPER_PRINCIPAL_ID } from "../node/developer.ts";
 import type { NodeOptions } from "../node/options/options.ts";
@@ -36,7 +35,10 @@ export function hasDemoSite(options: SiteOptions): boolean {
 }
 
 /** Finds the demo's public site, if nodes with these options serve one. */
-export function demoSiteOf({ features = [] }: Application, options: SiteOptions): FeatureDemo["site"] {
+export function demoSiteOf(
+  { features = [] }: { readonly features?: readonly { readonly demo?: FeatureDemo }[] },
+  options: SiteOptions,
+): FeatureDemo["site"] {
   return hasDemoSite(options) ? features.find(({ demo }) => demo?.site !== undefined)?.demo?.site : undefined;
 }
 

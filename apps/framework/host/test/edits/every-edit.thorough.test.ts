@@ -35,6 +35,7 @@ const NO_KIND = [
   "doc",
   "module",
   "partitions",
+  "apiGroups",
   "beforeEncryption", // It runs before the log, which has only its results.
   "version",
   "oldestVersion",
