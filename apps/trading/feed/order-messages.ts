@@ -135,7 +135,7 @@ function averageOf(sums: Sums, market: Market): string {
   const places = Math.max(market.priceGrid.places, market.quote.decimals);
   const average = averagePrice(market, sums, places + AVERAGE_PLACES);
   const [usual, further] = [average.slice(0, -AVERAGE_PLACES), average.slice(-AVERAGE_PLACES)];
-  return `${usual}${further.replace(/0+$/, "")}`.replace(/\.$/, "");
+  return `${usual}${further.replace(/(?<!0)0+$/, "")}`.replace(/\.$/, "");
 }
 
 function commonOf(
