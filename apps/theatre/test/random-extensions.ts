@@ -75,7 +75,6 @@ const NOT_ATOMIC = ["CheckIn", "HoldSeries", "WriteInvoice"];
 const SEQUELS: Readonly<Partial<Record<string, readonly (readonly string[])[]>>> = {
   WriteInvoice: [["PayOrder"], ["RecordTransfer", "AssignTransfer"], IN_JOURNAL, []],
   OfferTicket: [["BuyOffer"]],
-  HoldSeats: [["BuyHold"], [], []],
 };
 
 type Fields = Record<string, unknown> & { readonly template: string };

@@ -101,7 +101,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await row.getByRole("button", { name: "Refund", exact: true }).click();
     await row.getByRole("button", { name: "Refund it?" }).click();
     await page.getByText(/: Refunded 65\.00 USD in cash: pay it from the drawer\.$/).waitFor();
-    expect(await page.getByRole("row").filter({ hasText: "refunded" }).count()).toBe(1);
+    await expect.poll(() => page.getByRole("row").filter({ hasText: "refunded" }).count()).toBe(1);
   });
 
   test("another show is announced with prices of its own, and its takings are counted", async () => {
