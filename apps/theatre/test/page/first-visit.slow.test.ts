@@ -25,7 +25,7 @@ describe.skipIf(!hasBrowser)("a visitor of the demo", () => {
       (await Promise.all([page.waitForEvent("popup"), page.getByRole("link", { name }).click()]))[0];
     const scan = page.getByRole("button", { name: "scan your ticket" });
     await scan.click();
-    await page.getByText("You have no ticket yet").waitFor();
+    await page.getByText("There is no ticket to scan yet").waitFor();
     expect(await violations(page)).toEqual([]);
 
     const site = await follow("buy a seat as a guest");

@@ -139,7 +139,7 @@ export function EffectsScreen(): JSX.Element {
 
 /** Returns the first sentence of a kind's description, or else its name. */
 function titleOf({ kind, doc = kind }: Pick<Kind, "kind" | "doc">): string {
-  return doc.replace(/\.(?: .*)?$/, "");
+  return doc.split(/\.(?: |$)/, 1)[0]!;
 }
 
 function KindRow(props: Kind): JSX.Element {
