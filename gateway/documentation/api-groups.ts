@@ -64,7 +64,8 @@ export function chaptersOf<Each extends Operation>(
   const owners = new Map(groups.flatMap((group) => Object.keys(group.requests).map((path) => [path, group])));
 
   for (const [name, description] of services) chapter(name, "services", description);
-  for (const group of groups) {
+  // An application that is made from another one has that one's groups twice.
+  for (const group of new Set(groups)) {
     const listed = chapter(group.title, group.section ?? "customers", group.description).operations;
     for (const [path, request] of Object.entries(group.requests)) {
       if (owners.get(path) !== group) continue;
