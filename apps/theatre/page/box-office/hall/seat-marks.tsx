@@ -29,8 +29,9 @@ export function SectionSeats({ feed }: { readonly feed: SectionFeed }): JSX.Elem
   );
   for (const [at, seat] of seats.entries()) {
     const status = states[at] ?? "blocked";
-    if (marks[at]?.props.status !== status)
+    if (marks[at]?.props.status !== status) {
       marks[at] = <SeatMark key={seat.index} seat={seat} status={status} />;
+    }
   }
   return (
     <g>
