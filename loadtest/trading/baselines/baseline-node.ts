@@ -69,6 +69,11 @@ const running = await startNode({
   services: () => (values.exchange === true ? bareExchange.services() : [echo]),
   hasCompiledPart: values.exchange,
   ...(values.latest === true && { version: bareExchange.version, versions: bareExchange.versions ?? [] }),
+  // A cluster refuses orders with terms of a version that it has not activated.
+  ...(values.exchange !== true && {
+    version: exchangeContract.version,
+    versions: [{ schemaId: exchangeContract.schemaId, version: exchangeContract.version }],
+  }),
   ...(log === undefined ? {} : { sharedLog: log.shared }),
 });
 sayReady({ address: running.address });
