@@ -178,11 +178,25 @@ export function readEditions(directory: string): ContractEdition[] {
   const nodes = readdirSync(directory).filter((name) => /^node-\d+$/.test(name));
   const before = nodes
     .flatMap((name) => readBuildNotes(join(directory, name)))
-    .flatMap(({ version, contracts }) =>
-      contracts.map(({ version: serviceVersion, ...contract }) => ({ ...contract, version, serviceVersion })),
+    .flatMap(({ release, version, contracts }) =>
+      contracts.map(({ version: serviceVersion, ...contract }) => ({
+        ...contract,
+        version,
+        serviceVersion,
+        ...lockstepVersionIn(release),
+      })),
     )
     .filter(({ fingerprint }) => !noted.some((one) => one.fingerprint === fingerprint));
   return [...before, ...noted];
+}
+
+/**
+ * A restored directory has only the notes of builds, which lack `lockstepVersion`. Since 0.7.0, a release gives its products no
+ * version above its own number.
+ */
+function lockstepVersionIn(release = ""): Pick<ContractEdition, "lockstepVersion"> {
+  const minor = Number(/^0\.(\d+)\./.exec(release)?.[1]);
+  return minor >= 7 ? { lockstepVersion: minor } : {};
 }
 
 /** The log has messages that the contract in its present form would misread. */
