@@ -24,7 +24,7 @@ export class VoucherHandlers {
     if (discountPpm > million) return context.reject(RejectionCode.PriceOutOfRange, discountPpm);
     const isReplaced = show.vouchers.byCode.has(code);
     show.vouchers.add({ ...terms, code, discountPpm, allocation, usedCount: 0, isWithdrawn: false });
-    // Holds with a withdrawn voucher of this code have no use of the new one to give back.
+    // Holds that redeemed the withdrawn voucher must not decrement the new one's usage count when they end.
     for (const hold of isReplaced ? this.office.holds.listPending("showId", showId) : []) {
       if (hold.note.voucherCode === code) hold.changeNote({ voucherCode: "" });
     }
