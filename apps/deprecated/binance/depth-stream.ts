@@ -1,4 +1,4 @@
-import { depthStream } from "@lockstep/binance/streams/market-streams";
+import { depthStream } from "@lockstep/binance/streams/book-streams";
 import type { StreamOptions, StreamSource } from "@lockstep/binance/streams/polled-stream";
 
 /** `depthStream` as a class. */

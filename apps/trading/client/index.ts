@@ -1,4 +1,5 @@
 export * from "@lockstep/gateway/client";
+export { FeedBook, type FeedBookOptions } from "./feed-book.ts";
 export { Market, type MarketTerms } from "./market.ts";
 export { Markets } from "./markets.ts";
 export { type BookState, OrderBook, type OrderBookOptions, type PriceLevel } from "./order-book.ts";

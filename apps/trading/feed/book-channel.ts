@@ -42,7 +42,6 @@ const COMMON = {
 /** The feed's channel `book`. */
 export function bookChannel(listings: Listings): FeedChannel {
   const common = { ...COMMON, phase: listings.phaseSchema };
-  const books = new Map<number, LiveBook>();
   return viewChannel(listings, {
     name: "book",
     doc: "The best price levels of a market: a snapshot, then one update for each command or interval that changes them.",
@@ -70,21 +69,8 @@ export function bookChannel(listings: Listings): FeedChannel {
         },
       },
     }),
-    openView(subject, output) {
-      const { marketId } = subject.market;
-      const book = books.get(marketId) ?? new LiveBook(listings.setup.cluster, marketId);
-      books.set(marketId, book);
-      const view = new BookView(book, subject, output);
-      book.listeners.add(view);
-      return {
-        snapshot: () => view.snapshot(),
-        close() {
-          view.close();
-          book.listeners.delete(view);
-          if (book.listeners.size === 0 && books.delete(marketId)) book.close();
-        },
-      };
-    },
+    openView: (subject, output) =>
+      new BookView(LiveBook.of(listings.setup.cluster, subject.market.marketId), subject, output),
   });
 }
 
@@ -110,6 +96,7 @@ class BookView implements MarketView, BookListener {
     this.#market = market;
     this.#depth = options["depth"] as number;
     this.#intervalMs = options["intervalMs"] as number;
+    book.join(this);
     this.#copy();
   }
 
@@ -124,6 +111,7 @@ class BookView implements MarketView, BookListener {
 
   close(): void {
     clearTimeout(this.#timer);
+    this.book.leave(this);
   }
 
   onLoaded(): void {

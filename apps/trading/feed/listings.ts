@@ -1,7 +1,7 @@
 import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import type { EventHub } from "@lockstep/gateway/events/event-hub";
 import type { FeedSetup, JsonSchema } from "@lockstep/gateway/feed/feed";
-import { Problem, RejectedError } from "@lockstep/gateway/problem";
+import { RejectedError } from "@lockstep/gateway/problem";
 import { ANONYMOUS, type Reply } from "@lockstep/gateway/requests/gateway-cluster";
 import { STEP_MAX } from "@lockstep/gateway/requests/request-options";
 import { RecentValues } from "../adapters/recent-values.ts";
@@ -23,13 +23,16 @@ export interface Listing {
   readonly lastTradeId: number;
 }
 
+/** Writes a market's tick size and lot size, for comparison. */
+export const unitsOf = ({ tickSize, lotSize }: Partial<MarketTerms>): string => `${tickSize}x${lotSize}`;
+
 const MARKETS_KNOWN_MIN = 50_000;
 
 /** Finds the markets behind symbols and events, delisted ones too. */
 export class Listings {
   readonly setup: FeedSetup;
   readonly #data: ReferenceData;
-  /** Markets by id. A market keeps its units for life. */
+  /** Markets by id, once each keeps its units for life. */
   readonly #known = new RecentValues<Market>(MARKETS_KNOWN_MIN);
   #hasFixedUnits = false;
 
@@ -54,17 +57,16 @@ export class Listings {
     return cluster.logsOf(cluster.catalog.channel("exchange.book")!, String(marketId))[0].hub;
   }
 
-  /** @throws Problem while a market's ticks and lots can still change: its earlier events would get wrong decimals */
+  /** True once `checkFixedUnits` has found that no market can change its ticks and lots, as it could before version 4. */
+  get hasFixedUnits(): boolean {
+    return this.#hasFixedUnits;
+  }
+
   async checkFixedUnits(): Promise<void> {
-    if (this.#hasFixedUnits) return;
     // This query came with the same version.
-    if ((await this.#ask("exchange.order-fields", {}, "UNSUPPORTED")) === undefined) {
-      throw new Problem(
-        "UNKNOWN_CHANNEL",
-        "This channel needs version 4 of the exchange or a later one; activate it.",
-      );
+    if (!this.#hasFixedUnits && (await this.#ask("exchange.order-fields", {}, "UNSUPPORTED")) !== undefined) {
+      this.#hasFixedUnits = true;
     }
-    this.#hasFixedUnits = true;
   }
 
   /**
@@ -88,9 +90,9 @@ export class Listings {
     if (state === undefined || !(found instanceof Market)) {
       return { ...place, market: undefined, cursor: cursors.get(hub)!, lastTradeId: 0 };
     }
-    this.#known.set(String(marketId), found);
+    const market = new Market(state.body as unknown as MarketTerms, found.base, found.quote);
     const cursor = { position: state.position, step: STEP_MAX };
-    return { ...place, market: found, cursor, lastTradeId: Number(state.body["tradeCount"]) };
+    return { ...place, market, cursor, lastTradeId: Number(state.body["tradeCount"]) };
   }
 
   known(marketId: number): Market | undefined {
@@ -99,8 +101,9 @@ export class Listings {
 
   /** @returns undefined for a delisted market that the history lacks @throws Problem if the cluster does not answer */
   async load(marketId: number): Promise<Market | undefined> {
+    const isFixed = this.#hasFixedUnits;
     const market = this.known(marketId) ?? (await this.#listed(marketId)) ?? (await this.#delisted(marketId));
-    if (market !== undefined) this.#known.set(String(marketId), market);
+    if (market !== undefined && isFixed) this.#known.set(String(marketId), market);
     return market;
   }
 

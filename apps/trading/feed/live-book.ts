@@ -23,21 +23,22 @@ export interface Level {
 
 export interface BookListener {
   /** Called after each command that has changed the book or the phase. */
-  onChange(): void;
+  onChange?(): void;
   /** Called when the book was loaded, at first and after missed changes. */
   onLoaded(): void;
-  onFailed(problem: ProblemBody): void;
+  onFailed?(problem: ProblemBody): void;
 }
 
 /** Most levels of a side that a listener reads. */
 export const DEPTH_MAX = 1_000;
 
-/** A gateway's copy of a market's book. It is always as it was between two commands. */
+const booksOfGateways = new WeakMap<GatewayCluster, Map<number, LiveBook>>();
+
+/** A gateway's only copy of a market's book. It exists while it has listeners, and is always as it was between two commands. */
 export class LiveBook implements FollowerListener {
   readonly isPrompt = true;
   readonly isReady = true;
   readonly retryMs: number = RETRY_MS;
-  readonly listeners: Set<BookListener> = new Set();
   readonly bids: Side = new Side(-1);
   readonly asks: Side = new Side(1);
   /** Number of the last change; undefined until the book is loaded. */
@@ -46,11 +47,24 @@ export class LiveBook implements FollowerListener {
   phase: unknown;
   /** It never goes back: a snapshot has the time at which it was loaded, and earlier commands may still be under way. */
   timeUs = 0;
+  readonly #listeners = new Set<BookListener>();
   readonly #phases: ChannelFollower;
   readonly #hub: EventHub;
   readonly #follower: ChannelFollower;
 
-  constructor(cluster: GatewayCluster, marketId: number) {
+  static of(cluster: GatewayCluster, marketId: number): LiveBook {
+    const books = booksOfGateways.get(cluster) ?? new Map<number, LiveBook>();
+    booksOfGateways.set(cluster, books);
+    const book = books.get(marketId) ?? new LiveBook(cluster, marketId, () => books.delete(marketId));
+    books.set(marketId, book);
+    return book;
+  }
+
+  private constructor(
+    cluster: GatewayCluster,
+    marketId: number,
+    private readonly onClosed: () => void,
+  ) {
     const channel = cluster.catalog.channel("exchange.book")!;
     const logs = followedLogs(cluster, channel, String(marketId), ANONYMOUS);
     this.#hub = logs[0].hub;
@@ -66,7 +80,13 @@ export class LiveBook implements FollowerListener {
     return this.sequence !== undefined && this.phase !== undefined;
   }
 
-  close(): void {
+  join(listener: BookListener): void {
+    this.#listeners.add(listener);
+  }
+
+  leave(listener: BookListener): void {
+    if (!this.#listeners.delete(listener) || this.#listeners.size > 0) return;
+    this.onClosed();
     this.#phases.close();
     this.#follower.close();
   }
@@ -78,7 +98,7 @@ export class LiveBook implements FollowerListener {
     this.asks.load(offers, isCut && offers.length === longest);
     this.sequence = sequence;
     this.timeUs = Math.max(this.timeUs, this.#hub.timeUs);
-    if (this.isLoaded) for (const listener of this.listeners) listener.onLoaded();
+    if (this.isLoaded) for (const listener of this.#listeners) listener.onLoaded();
   }
 
   take(events: RecentEvents, after: EventCursor): EventCursor {
@@ -92,12 +112,12 @@ export class LiveBook implements FollowerListener {
     if (this.bids.runsOut || this.asks.runsOut) {
       this.sequence = undefined;
       this.#follower.start();
-    } else for (const listener of this.listeners) listener.onChange();
+    } else for (const listener of this.#listeners) listener.onChange?.();
     return last;
   }
 
   onFailed(problem: ProblemBody): void {
-    for (const listener of this.listeners) listener.onFailed(problem);
+    for (const listener of this.#listeners) listener.onFailed?.(problem);
   }
 
   #onPhase(phase: unknown, timeUs: number): void {
@@ -106,8 +126,8 @@ export class LiveBook implements FollowerListener {
     this.timeUs = Math.max(this.timeUs, timeUs);
     if (!isFirst) {
       // The command's changes of levels arrive after its last event, and belong in the same update.
-      queueMicrotask(() => this.listeners.forEach((listener) => listener.onChange()));
-    } else if (this.isLoaded) for (const listener of this.listeners) listener.onLoaded();
+      queueMicrotask(() => this.#listeners.forEach((listener) => listener.onChange?.()));
+    } else if (this.isLoaded) for (const listener of this.#listeners) listener.onLoaded();
   }
 }
 

@@ -58,7 +58,6 @@ export function viewChannel(listings: Listings, channel: ViewChannel): FeedChann
       return { snapshot: { ...snapshot, properties }, update, delisted: DELISTED_SHAPE };
     },
     async open({ key, options }) {
-      await listings.checkFixedUnits();
       const listing = await listings.locate(key);
       const selecting = Object.entries(options).filter(([name]) => channel.options![name].selectsStream);
       const address = { channel: channel.name, symbol: listing.symbol, ...Object.fromEntries(selecting) };
@@ -88,7 +87,11 @@ class SymbolState implements BroadcastState {
     private readonly openView: (market: Market, position: number, output: ViewOutput) => MarketView,
   ) {
     this.#listing = listing;
-    this.#follower = new SymbolFollower(listings, (next) => this.#enter(next));
+    this.#follower = new SymbolFollower(
+      listings,
+      (next) => this.#enter(next),
+      () => this.#leave(),
+    );
     this.#enter(listing);
   }
 
@@ -104,10 +107,14 @@ class SymbolState implements BroadcastState {
     this.#view?.close();
   }
 
-  #enter(listing: Listing): void {
-    const { broadcast, address } = this;
+  #leave(): void {
     this.#view?.close();
     this.#view = undefined;
+  }
+
+  #enter(listing: Listing): void {
+    const { broadcast, address } = this;
+    this.#leave();
     this.#listing = listing;
     if (listing.market !== undefined) {
       this.#view = this.openView(listing.market, listing.cursor.position, {

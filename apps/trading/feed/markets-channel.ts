@@ -17,6 +17,7 @@ const OMITTED = [
   "referencePriceTicks",
   "feeAccountId",
 ];
+const NO_AUCTION: Fields = { priceTicks: 0 };
 const AUCTIONS: readonly unknown[] = ["openingAuction", "closingAuction", "auction"];
 
 /** The feed's channel `markets`. */
@@ -80,7 +81,11 @@ class StatusView implements MarketView {
           keep(state);
           this.#publish(timeUs);
         },
-        onFailed: (problem) => output.fail(problem),
+        onFailed(problem) {
+          // Version 1 has neither auctions nor their query.
+          if (part === "auction" && problem.code === "UNSUPPORTED") listener.onState(NO_AUCTION, 0, 0);
+          else output.fail(problem);
+        },
       };
       this.#followers.push(followMarket(cluster, market.marketId, part, listener));
     };
@@ -91,7 +96,7 @@ class StatusView implements MarketView {
       this.#phase = phase;
       if (!isNew) return;
       // No event withdraws an indicative price, or gives the first one for orders that were collected before.
-      this.#auction &&= { priceTicks: 0 };
+      this.#auction &&= NO_AUCTION;
       if (AUCTIONS.includes(phase)) this.#followers[0].start();
     });
   }

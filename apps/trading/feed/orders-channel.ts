@@ -58,6 +58,13 @@ export function ordersChannel(listings: Listings): FeedChannel {
     }),
     async open({ key, from, principal }) {
       await listings.checkFixedUnits();
+      // An account's earlier events would get wrong decimals.
+      if (!listings.hasFixedUnits) {
+        throw new Problem(
+          "UNKNOWN_CHANNEL",
+          "This channel needs version 4 of the exchange or a later one; activate it.",
+        );
+      }
       const address = { channel: "orders", accountId: Number(key) };
       const channel = channelOf(cluster.catalog, { channel: "exchange.orders", key }, principal!);
       await cluster.query(principal, "accounts.account", { accountId: address.accountId });

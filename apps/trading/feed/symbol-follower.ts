@@ -6,7 +6,7 @@ import type { EventHub } from "@lockstep/gateway/events/event-hub";
 import { type JsonSchema, type MessageShape, RETRY_MS, TIME_SCHEMA } from "@lockstep/gateway/feed/feed";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { toProblem } from "@lockstep/gateway/requests/to-problem";
-import type { Listing, Listings } from "./listings.ts";
+import { type Listing, type Listings, unitsOf } from "./listings.ts";
 
 export type ListingGap = Pick<Gap, "isOtherLog">;
 
@@ -28,9 +28,11 @@ export class SymbolFollower {
   /** Counts the waits, so that the look-ups of an earlier one are ignored. */
   #waitNumber = 0;
 
+  /** @param onSkip called when the listing is in doubt, so that nothing is written in its units until `onChange` */
   constructor(
     private readonly listings: Listings,
     private readonly onChange: ListingListener,
+    private readonly onSkip?: () => void,
   ) {}
 
   /** Cursor up to which the listing has not changed. */
@@ -45,15 +47,20 @@ export class SymbolFollower {
     const { symbol, marketId, market, cursor } = listing;
     const own = this.listings.hubOf(marketId);
     if (market !== undefined) {
+      // Before version 4, a change of the rules may be one of the units.
       const isEnd = ({ event, body }: DecodedEvent): boolean =>
-        event === "market-delisted" && body["marketId"] === marketId;
+        body["marketId"] === marketId &&
+        (event === "market-delisted" || unitsOf(body) !== unitsOf(market.terms));
       const delisted = async (event: DecodedEvent): Promise<Listing> => ({
         ...listing,
         ...placeOf(event, own),
         market: undefined,
         lastTradeId: 0,
       });
-      const onEnd = (event: DecodedEvent): void => this.#lookUp(() => delisted(event), this.onChange);
+      const onEnd = (event: DecodedEvent): void => {
+        if (event.event === "market-delisted") this.#lookUp(() => delisted(event), this.onChange);
+        else this.skip({ isOtherLog: false });
+      };
       this.#watch(own, "exchange.market-rules", isEnd, onEnd).resume(cursor);
       return;
     }
@@ -72,6 +79,7 @@ export class SymbolFollower {
   skip(gap: ListingGap, last: Listing = this.#listing): void {
     this.#listing = last;
     this.#pause();
+    this.onSkip?.();
     this.#lookUp(
       () => this.listings.locate(last.symbol, last),
       (listing) => this.onChange(listing, gap),

@@ -20,7 +20,7 @@ import {
 } from "@lockstep/gateway/feed/feed-cursor";
 import { sharedText, type TextBytes } from "@lockstep/gateway/websocket/text-frames";
 import { type DecimalShape, decimalShape } from "./decimal-shape.ts";
-import type { Listing, Listings } from "./listings.ts";
+import { type Listing, type Listings, unitsOf } from "./listings.ts";
 import {
   DELISTED_SHAPE,
   delistedMembers,
@@ -84,20 +84,25 @@ export function tradesChannel(listings: Listings): FeedChannel {
   };
 }
 
-/** Writes a cursor with the market that had the symbol there: `7:…`, or `-7:…` after its delisting. */
+/**
+ * Writes a cursor with the market that had the symbol there: `7:…`, or `-7:…` after its delisting. While units can change,
+ * it has those too: `7/5x100:…`.
+ */
 function tradeCursor(listings: Listings, { marketId, market }: Listing, cursor: EventCursor): string {
-  return `${market === undefined ? -marketId : marketId}:${cursorText([listings.hubOf(marketId)], [cursor])}`;
+  const units = market === undefined || listings.hasFixedUnits ? "" : `/${unitsOf(market.terms)}`;
+  return `${market === undefined ? -marketId : marketId}${units}:${cursorText([listings.hubOf(marketId)], [cursor])}`;
 }
 
 /** @throws Problem or RejectedError */
 async function resumed(listings: Listings, name: string, from: string): Promise<Beginning> {
-  const [, minus, id, rest] = /^(-?)([1-9]\d{0,8}):(.*)$/.exec(from) ?? [];
+  const [, minus, id, units, rest] = /^(-?)([1-9]\d{0,8})(?:\/(\w+))?:(.*)$/.exec(from) ?? [];
   if (id === undefined) throw invalidCursor(from);
   const marketId = Number(id);
   const [cursor] = readCursor([listings.hubOf(marketId)], rest) ?? [];
   const market = cursor && (await listings.load(marketId));
   const now = await listings.locate(name, market?.symbol === name ? market : undefined);
-  if (cursor === undefined || (market === undefined && minus === "")) {
+  const hasSameUnits = market !== undefined && (units === undefined || units === unitsOf(market.terms));
+  if (cursor === undefined || (!hasSameUnits && minus === "")) {
     return { listing: now, isResumed: false, gap: { isOtherLog: cursor === undefined, after: from } };
   }
   if (market !== undefined && market.symbol !== now.symbol) throw invalidCursor(from);
@@ -140,7 +145,11 @@ class TradeStream implements FeedStream, EventConsumer {
     this.#options = options;
     this.#listing = listing;
     this.#lastTrade = listing.cursor;
-    this.#follower = new SymbolFollower(options.listings, (next, missed) => this.#onChange(next, missed));
+    this.#follower = new SymbolFollower(
+      options.listings,
+      (next, missed) => this.#onChange(next, missed),
+      () => this.#hold(),
+    );
     if (!isResumed) this.#announce(listing, gap);
     this.#enter(listing);
   }
@@ -192,6 +201,11 @@ class TradeStream implements FeedStream, EventConsumer {
 
   onGap(isOtherLog: boolean): void {
     this.#follower.skip({ isOtherLog }, this.#listing);
+  }
+
+  #hold(): void {
+    this.#trades?.hold();
+    this.#busts?.hold();
   }
 
   #onChange(next: Listing, gap: ListingGap | undefined): void {

@@ -37,6 +37,19 @@ export class MarketUnits {
     return this.market.quantity(lots);
   }
 
+  /** Converts a price of the feed, which is rounded if no decimal is exact. */
+  ticksAt(price: string): number {
+    const { base, quote, terms } = this.market;
+    return Math.round(
+      (Number(price) * terms.lotSize * 10 ** (quote.decimals - base.decimals)) / terms.tickSize,
+    );
+  }
+
+  /** Converts a quantity of the feed. */
+  lotsAt(quantity: string): number {
+    return this.market.lots(quantity);
+  }
+
   /** @throws RangeError that names the nearest prices if this one is between two ticks */
   ticksOf(text: string): number {
     return stepsOf(text, (decimal) => this.market.priceGrid.readTyped(decimal));

@@ -1,7 +1,7 @@
 import type { View } from "@lockstep/test-kit/system/checkers/views";
 import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 import type { HttpClient } from "@lockstep/gateway/client/requests/http-client";
-import type { OrderBook } from "../client/order-book.ts";
+import type { PriceLevel } from "../client/order-book.ts";
 import type { OpenOrder, OwnAccount } from "../client/own-account.ts";
 
 type Asker = Pick<HttpClient<AnyApi>, "query">;
@@ -53,14 +53,20 @@ export function accountViews(
   ];
 }
 
+export type KeptBook = Readonly<Record<"bids" | "offers", readonly Partial<PriceLevel>[]>>;
+
+/** @param fields those of a level that the copy keeps */
 export function bookView(
   cluster: Asker,
   marketId: number,
-  kept: () => Pick<OrderBook, "bids" | "offers">,
+  kept: () => KeptBook,
+  fields: readonly (keyof PriceLevel)[] = ["priceTicks", "quantityLots", "orderCount"],
 ): View {
+  const shown = ({ bids, offers }: KeptBook): string[][] =>
+    [bids, offers].map((side) => side.map((level) => fields.map((name) => level[name]).join()));
   return {
     name: "the book",
-    kept: () => [kept().bids, kept().offers],
-    fresh: () => cluster.query("exchange.book", { marketId }).then(({ bids, offers }) => [bids, offers]),
+    kept: () => shown(kept()),
+    fresh: () => cluster.query("exchange.book", { marketId }).then(shown),
   };
 }

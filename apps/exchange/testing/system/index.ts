@@ -10,9 +10,9 @@ export const system: SystemSimulation = {
       invariant: "a view equals a fresh query",
       edits: [
         {
-          module: "/markets/symbol-watch.js",
-          from: "market && follower.open(market, from)",
-          to: "undefined",
+          module: "/client/feed-book.js",
+          from: "onDelisted: () => {",
+          to: "onDelisted: () => { this.close();",
         },
       ],
     },

@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import type { View } from "@lockstep/test-kit/system/checkers/views";
 import type { SignedKey, WatchTools } from "@lockstep/test-kit/torture/load/watchers";
-import { type Balance, LockstepClient, type OpenOrder, type OrderBook } from "@lockstep/trading/client";
-import { accountViews, bookView } from "@lockstep/trading/testing/account-views";
+import { type Asset, Assets, type Balance, LockstepClient, type OpenOrder } from "@lockstep/trading/client";
+import { accountViews, bookView, type KeptBook } from "@lockstep/trading/testing/account-views";
 import { createServer } from "vite";
 
 interface Signal<Value> {
@@ -15,11 +15,12 @@ interface Stores {
   readonly client: Signal<LockstepClient | undefined>;
   readonly clientState: Signal<string>;
   readonly accountId: Signal<number>;
-  readonly markets: Signal<readonly { readonly marketId: number }[]>;
   readonly selectedMarketId: Signal<number>;
   readonly balances: Signal<readonly Balance[]>;
   readonly openOrders: Signal<readonly OpenOrder[]>;
-  readonly feed: Signal<{ readonly book: OrderBook }>;
+  readonly feed: Signal<{ readonly book: KeptBook }>;
+  readonly assets: Signal<ReadonlyMap<number, Asset>>;
+  readonly loadMarkets: (client: LockstepClient) => Promise<() => void>;
   readonly followOwnAccount: () => void;
   readonly followSelectedMarket: () => void;
 }
@@ -44,7 +45,8 @@ export async function pageViews(
   client.onState((state) => (stores.clientState.value = state));
   stores.client.value = client;
   stores.accountId.value = accountId;
-  stores.markets.value = [{ marketId }];
+  stores.assets.value = new Map((await Assets.load(client)).all.map((asset) => [asset.assetId, asset]));
+  (await stores.loadMarkets(client))();
   stores.selectedMarketId.value = marketId;
   stores.followOwnAccount();
   stores.followSelectedMarket();
@@ -57,7 +59,7 @@ export async function pageViews(
       balances: stores.balances.value,
       orders: stores.openOrders.value,
     })),
-    bookView(operator, marketId, () => stores.feed.value.book),
+    bookView(operator, marketId, () => stores.feed.value.book, ["priceTicks", "quantityLots"]),
   ];
   return views.map((view) => ({ ...view, name: `in the web UI, ${view.name}` }));
 }

@@ -832,10 +832,13 @@ export const movedModules: Moves = {
   "exchange/traders/unless-refused": "host/features/demo/bots",
 
   "binance/rest-routes": "binance/binance-plugin",
-  "binance/streams/ticker-streams#{averagePriceStream, partialDepthStream}": "binance/streams/market-streams",
+  "binance/streams/ticker-streams#averagePriceStream": "binance/streams/market-streams",
+  "binance/streams/ticker-streams#partialDepthStream": "binance/streams/book-streams",
+  "binance/streams/event-streams#bookTickerStream": "binance/streams/book-streams",
   "exchange/traders/opening": ["trading/demo/traders", "theatre/demo/theatregoers"],
 
   // What only programs for earlier releases use.
+  "fix/markets/book-changes": "deprecated/fix/book-changes",
   "binance/usage-headers": "deprecated/binance/usage-headers",
   "binance/streams/depth-stream": "deprecated/binance/depth-stream",
   "binance/account-events#readEvent": "deprecated/binance/account-events",

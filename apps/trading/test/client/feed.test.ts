@@ -1,7 +1,7 @@
 import { Connection, type OpenLink } from "@lockstep/gateway/client/requests/connection";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { DEVELOPMENT_KEY } from "../../../../gateway/test/test-gateway.ts";
-import { LockstepClient, OrderBook, OwnAccount } from "../../client/index.ts";
+import { FeedBook, LockstepClient, OrderBook, OwnAccount } from "../../client/index.ts";
 import { type ExchangeInMemory, OPERATOR, startExchangeInMemory } from "../exchange-in-memory.ts";
 
 const symbols = ["BTC-USD"];
@@ -197,4 +197,43 @@ test("an account that does not exist fails once", async () => {
   await expect(new OwnAccount(client, { accountId: 99, onError }).synced).rejects.toThrow("Account 99");
   await client.query("accounts.assets", {});
   expect(onError).toHaveBeenCalledOnce();
+});
+
+test("a FeedBook keeps its depth in the order of prices, through a lost connection and a relisting", async () => {
+  const { client, away } = await connect();
+  const states = new Set<string>();
+  const book = new FeedBook(client, {
+    symbol: "btc/usd",
+    depth: 5,
+    onChange: ({ state }) => states.add(state),
+  });
+  await book.synced;
+  const prices = (): number[][] => [book.bids, book.asks].map((side) => side.map(([price]) => Number(price)));
+  for (const ticks of [99, 1_000, 98, 100, 999, 101]) await place(ALICE, "buy", ticks, 100);
+  for (const ticks of [10_000, 9_999, 10_001]) await place(BOB, "sell", ticks, 100);
+  await expect.poll(prices).toEqual([
+    [1_000, 999, 101, 100, 99],
+    [9_999, 10_000, 10_001],
+  ]);
+  await away(() => place(BOB, "sell", 999, 150));
+  await expect
+    .poll(() => [book.bids[0], book.bids[4]])
+    .toEqual([
+      ["999.00", "0.50"],
+      ["98.00", "1.00"],
+    ]);
+  expect([book.state, book.phase, states.has("stale")]).toEqual(["inSync", "open", true]);
+
+  const [{ marketId, ...terms }] = (await client.query("exchange.markets", {})).markets;
+  await send("exchange.delist-market", { marketId });
+  await expect.poll(() => [book.market, prices()]).toEqual([undefined, [[], []]]);
+  await send("exchange.create-market", { ...terms, tickSize: 5 });
+  await send("exchange.place-order", {
+    accountId: ALICE,
+    marketId: 2,
+    side: "buy",
+    priceTicks: 30,
+    quantityLots: 100,
+  });
+  await expect.poll(() => [book.market?.priceStep, prices()]).toEqual(["5.00", [[150], []]]);
 });

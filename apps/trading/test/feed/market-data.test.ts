@@ -2,7 +2,7 @@ import { feedOf } from "@lockstep/host/application";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { application } from "../../application.ts";
 import { BookCopy } from "../../testing/feed-reader.ts";
-import { ALICE } from "../exchange-in-memory.ts";
+import { ALICE, OPERATOR } from "../exchange-in-memory.ts";
 import { FeedInMemory, MARKET_DATA, nextOf } from "./feed-in-memory.ts";
 
 let feed: FeedInMemory;
@@ -146,10 +146,52 @@ test("a connection has a limited number of streams", async () => {
   });
 });
 
-test("a cluster whose markets can still change their units is told to activate a later version", async () => {
+test("while markets can still change their units, a reader of orders is told to activate a later version", async () => {
   await restart({}, 3);
-  const { error } = await (await feed.connect()).ask({ id: 1, subscribe: { channel: "book", symbols } });
+  const subscribe = { channel: "orders", accountId: 2 };
+  const { error } = await (await feed.connect(ALICE)).ask({ id: 1, subscribe });
   expect(error.detail).toContain("needs version 4");
+});
+
+test.for([1, 2, 3])("version %i has market data, and trades resume in it", async (version) => {
+  await restart({}, version);
+  for (const channel of MARKET_DATA) {
+    expect(await (await feed.subscribe({ channel, symbols })).next()).toMatchObject({ type: "snapshot" });
+  }
+  const { cursor } = await (await feed.subscribe({ channel: "trades", symbols })).next();
+  await feed.trade("100");
+  const resumed = await feed.subscribe({ channel: "trades", symbols, from: cursor });
+  expect(await resumed.next()).toMatchObject({ type: "update", price: "100.00" });
+});
+
+test("a change of units, which version 3 allows, brings snapshots and never a price in the wrong ones", async () => {
+  await restart({}, 3);
+  const [book, trades] = await Promise.all(
+    ["book", "trades"].map((channel) => feed.subscribe({ channel, symbols })),
+  );
+  const { cursor } = await trades.next();
+  await feed.trade("100");
+  const order = { marketId: 1, priceTicks: 21, quantityLots: 100 };
+  await Promise.all([
+    feed.gateway.app.cluster.send(OPERATOR, "exchange.change-market", { marketId: 1, tickSize: 5 }),
+    feed.gateway.app.cluster.send(OPERATOR, "exchange.place-order", {
+      ...order,
+      accountId: 2,
+      side: "sell",
+      quantityLots: 200,
+    }),
+    feed.gateway.app.cluster.send(OPERATOR, "exchange.place-order", { ...order, accountId: 3, side: "buy" }),
+  ]);
+  const resumed = await feed.subscribe({ channel: "trades", symbols, from: cursor });
+  const typesOf = ({ received }: typeof book): string[] => received.map(({ type, price }) => price ?? type);
+  await expect
+    .poll(() => book.received.at(-1))
+    .toMatchObject({ type: "snapshot", priceStep: "5.00", asks: [["105.00", "1.00"]] });
+  await expect.poll(() => typesOf(trades).slice(-3)).toEqual(["100.00", "gap", "snapshot"]);
+  await expect.poll(() => typesOf(resumed).slice(-2)).toEqual(["gap", "snapshot"]);
+  expect(JSON.stringify([book, trades, resumed].map(({ received }) => received))).not.toMatch(
+    /"(21|500)\.00"/,
+  );
 });
 
 test("trades resume by symbol after a cursor, without a snapshot", async () => {

@@ -28,3 +28,18 @@ test("what lies between two steps is refused with the nearest", () => {
   expect(() => bitcoin.lotsOf("0")).toThrow("is zero");
   expect(() => bitcoin.lotsOf("99999999")).toThrow("is too large");
 });
+
+test("a price of the feed gives its ticks back, also where no decimal is exact", () => {
+  const coin = { assetId: 2, code: "COIN", decimals: 3 };
+  for (const [lotSize, tickSize] of [
+    [1, 1],
+    [3, 1],
+    [7, 25],
+    [1_000, 5],
+    [30_000, 1],
+  ]) {
+    const units = new MarketUnits({ lotSize, tickSize } as MarketTerms, coin, usd);
+    const all = [1, 2, 99, 65_211, 0xffff_ffff];
+    expect(all.map((ticks) => units.ticksAt(units.plainPrice(ticks)))).toEqual(all);
+  }
+});

@@ -71,6 +71,26 @@ describe.skipIf(!hasBrowser)("the operator's screen", () => {
     expect(await limited.innerText()).toContain("10.0.0.0/8");
   });
 
+  test("takes a busted trade off the tape of a screen that is open", async () => {
+    const client = new LockstepClient({ urls: [exchange.url], key: "dev" });
+    onTestFinished(() => client.close());
+    const tape = (await exchange.open("trade/BTC-USD")).getByRole("region", { name: "Trades" });
+    await tape.getByText("No trades yet.").waitFor();
+    const order = {
+      accountId: 1,
+      marketId: 2,
+      side: "buy",
+      type: "market",
+      selfTradePrevention: "none",
+    } as const;
+    for (const quantityLots of [3, 4])
+      await client.command("exchange.place-order", { ...order, quantityLots });
+    const sizes = (): Promise<string[]> => tape.locator("td:nth-child(2)").allInnerTexts();
+    await expect.poll(sizes).toEqual(["0.04", "0.03"]);
+    await client.command("exchange.bust-trade", { marketId: 2, tradeId: "2" });
+    await expect.poll(sizes).toEqual(["0.03"]);
+  });
+
   test("does not undo with the second click of a double click what the first did", async () => {
     const client = new LockstepClient({ urls: [exchange.url], key: "dev" });
     onTestFinished(() => client.close());

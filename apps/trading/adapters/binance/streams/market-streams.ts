@@ -1,15 +1,15 @@
 import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import type { FeedSetup } from "@lockstep/gateway/feed/feed";
 import type { Market } from "@lockstep/trading/client";
-import { type Listing, Listings } from "@lockstep/trading/feed/listings";
+import { type Listing, Listings, unitsOf } from "@lockstep/trading/feed/listings";
 import { SymbolFollower } from "@lockstep/trading/feed/symbol-follower";
 import type { Exchange } from "../exchange.ts";
 import { KLINE_INTERVALS } from "../markets/kline-intervals.ts";
 import { readOffset } from "../markets/klines.ts";
-import { readAverage, readDepth } from "../markets/market-data.ts";
+import { readAverage } from "../markets/market-data.ts";
 import { BinanceError } from "../requests/binance-error.ts";
-import { ChannelFeed, type EventOf } from "./channel-feed.ts";
-import { aggregateStream, bookTickerStream, tradeStream } from "./event-streams.ts";
+import { bookTickerStream, depthStream, partialDepthStream } from "./book-streams.ts";
+import { aggregateStream, tradeStream } from "./event-streams.ts";
 import { klineStream } from "./kline-stream.ts";
 import { PolledStream, type StreamOptions, type StreamSource } from "./polled-stream.ts";
 import {
@@ -101,13 +101,13 @@ function followSymbol(
   first: Listing,
   start: (market: Market | undefined, from?: EventCursor) => StreamSource,
 ): StreamSource {
-  let { marketId } = first;
+  let { market } = first;
   let source = start(first.market);
   const follower = new SymbolFollower(listings, (listing) => {
-    if (listing.market !== undefined && listing.marketId !== marketId) {
+    if (listing.market !== undefined && !isSame(listing.market, market)) {
       source.close();
-      marketId = listing.marketId;
-      source = start(listing.market, listing.cursor);
+      ({ market } = listing);
+      source = start(market, listing.cursor);
     }
     follower.follow(listing);
   });
@@ -122,6 +122,9 @@ function followSymbol(
     },
   };
 }
+
+const isSame = (one: Market, other: Market | undefined): boolean =>
+  one.marketId === other?.marketId && unitsOf(one.terms) === unitsOf(other.terms);
 
 /** @param name `!ticker@arr` */
 function allTickersReader(name: string): ReadTicker | undefined {
@@ -165,16 +168,6 @@ function starterOf(kind: string): Start | undefined {
 
 const SECOND_MS = 1_000;
 
-/** `btcusd@depth20@100ms`: the present best levels. */
-export function partialDepthStream(
-  { exchange, market, send }: StreamOptions,
-  levels: number,
-  intervalMs: number,
-): StreamSource {
-  const read = (): Promise<object> => readDepth(exchange, market, levels);
-  return new PolledStream({ intervalMs, read, send, nowMs: exchange.nowMs });
-}
-
 /** `btcusd@avgPrice` */
 export function averagePriceStream({ exchange, symbol, market, send }: StreamOptions): StreamSource {
   const read = async (): Promise<object> => {
@@ -182,44 +175,4 @@ export function averagePriceStream({ exchange, symbol, market, send }: StreamOpt
     return { e: "avgPrice", s: symbol, i: `${mins}m`, w: price, T: closeTime };
   };
   return new PolledStream({ intervalMs: SECOND_MS, read, send, nowMs: exchange.nowMs });
-}
-
-/**
- * `btcusd@depth@100ms`: the changes of the book since the last message. `U` and `u` are the first and last change in
- * it, so that a client that started with `GET depth` detects missing changes.
- */
-export function depthStream(
-  { exchange, symbol, market, from, send }: StreamOptions,
-  intervalMs: number,
-): StreamSource {
-  /** Changed quantities by price; a later one replaces an earlier one. */
-  const changes = { buy: new Map<number, number>(), sell: new Map<number, number>() };
-  let [U, u] = [0, 0];
-  const add = ({ body }: EventOf<"exchange.book">): void => {
-    changes[body.side].set(body.priceTicks, body.quantityLots);
-    if (U === 0) U = body.sequence;
-    u = body.sequence;
-  };
-  // After missed events too: the next message then has a gap, which tells clients to load the book again.
-  const forget = (): void => {
-    changes.buy.clear();
-    changes.sell.clear();
-    U = 0;
-  };
-  const feed = new ChannelFeed(exchange.cluster, "exchange.book", market.marketId, add, forget, from);
-  const flush = (): void => {
-    if (U === 0) return;
-    const [b, a] = [changes.buy, changes.sell].map((levels) =>
-      Array.from(levels, ([ticks, lots]) => [market.price(ticks), market.quantity(lots)]),
-    );
-    send({ e: "depthUpdate", E: Math.floor(exchange.nowMs()), s: symbol, U, u, b, a });
-    forget();
-  };
-  const timer = setInterval(flush, intervalMs).unref();
-  return {
-    close() {
-      clearInterval(timer);
-      feed.close();
-    },
-  };
 }

@@ -29,6 +29,11 @@ export class PolledStream implements StreamSource {
     void this.#poll();
   }
 
+  /** Reads now, without waiting for the next interval. */
+  wake(): void {
+    void this.#poll();
+  }
+
   close(): void {
     this.#isClosed = true;
     clearInterval(this.#timer);

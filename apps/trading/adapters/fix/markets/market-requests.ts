@@ -1,24 +1,15 @@
-import {
-  type exchange,
-  type LockstepClient,
-  type LockstepError,
-  type Market,
-  type Markets,
-} from "@lockstep/trading/client";
+import { type LockstepClient, type LockstepError, type Market, type Markets } from "@lockstep/trading/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { entriesOf } from "../dictionary/dictionary.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { Handler } from "../session/answers.ts";
-import { MarketDirectory } from "./market-directory.ts";
-import { MarketFeed, snapshotFields } from "./market-feed.ts";
-import { type MarketReader, SymbolWatch } from "./symbol-watch.ts";
+import { DEPTH_MAX, MarketFeed, snapshotFields } from "./market-feed.ts";
+import { followStatus, tellStatus } from "./status-feed.ts";
 
 export interface MarketRequestsOptions {
   readonly client: LockstepClient;
-  /** By default it has one of its own. */
-  readonly directory?: MarketDirectory;
   /** Sends a message that the log does not keep: market data is outdated when a client comes back. */
   readonly send: (type: string, fields: readonly Field[]) => void;
   readonly nowMs: () => number;
@@ -28,23 +19,13 @@ export interface MarketRequestsOptions {
 /** Values of SubscriptionRequestType. */
 const SNAPSHOT = "0";
 const UNSUBSCRIBE = "2";
-/** Price levels of each side that a client gets when it asks for the whole book. */
-const DEPTH_MAX = 1_000;
-/** Markets that a session may follow, those of several requests together: each takes two of a connection's 64 subscriptions. */
+/** Value of SecurityTradingStatus. */
+const UNKNOWN_STATUS = "20";
+/** Markets whose data a session may follow, those of several requests together. */
 const FEEDS_MAX = 29;
+/** Statuses that it may follow. Each takes one of a connection's 1,024 streams, and a market's data takes two. */
+const STATUSES_MAX = 960;
 const SECURITIES_PER_MESSAGE = 100;
-
-const TRADING_STATUS: Readonly<Record<exchange.MarketPhase, string>> = {
-  open: "17",
-  limitOnly: "17",
-  postOnly: "17",
-  closed: "18",
-  halted: "2",
-  preOpen: "21",
-  openingAuction: "22",
-  closingAuction: "22",
-  auction: "22",
-};
 
 interface Closeable {
   close(): void;
@@ -57,13 +38,9 @@ export class MarketRequests {
   readonly #options: MarketRequestsOptions;
   /** Open subscriptions, by type and id of the request. */
   readonly #open = new Map<string, readonly Closeable[]>();
-  readonly #directory: MarketDirectory;
-  readonly #symbols: SymbolWatch;
 
   constructor(options: MarketRequestsOptions) {
     this.#options = options;
-    this.#directory = options.directory ?? new MarketDirectory(options.client);
-    this.#symbols = new SymbolWatch(options.client, this.#directory, options.onFailed);
     this.handlers = {
       [MsgType.MarketDataRequest]: (request, markets) =>
         this.#tellMarketData(request.message, markets).then(() => request.answer()),
@@ -76,8 +53,6 @@ export class MarketRequests {
 
   close(): void {
     for (const each of [...this.#open.values()].flat()) each.close();
-    this.#symbols.close();
-    if (this.#options.directory === undefined) this.#directory.close();
   }
 
   async #tellMarketData(message: FixMessage, known: Markets): Promise<void> {
@@ -117,17 +92,14 @@ export class MarketRequests {
       }
       return;
     }
-    const openCount = [...this.#open].flatMap(([name, feeds]) => (name.startsWith("V ") ? feeds : [])).length;
-    if (openCount + wanted.length > FEEDS_MAX) {
+    if (this.#countOpen("V") + wanted.length > FEEDS_MAX) {
       return refuse("4", `a session may follow at most ${FEEDS_MAX} markets`);
     }
     const isFull = message.get(Tag.MDUpdateType) === "0";
     const shared = { client, requestId, types, depth, isFull, send, onError: onFailed };
     this.#open.set(
       key,
-      wanted.map((first) =>
-        this.#symbols.follow(first, (market, from) => new MarketFeed({ ...shared, market, from })),
-      ),
+      wanted.map((market) => new MarketFeed({ ...shared, market })),
     );
   }
 
@@ -157,80 +129,32 @@ export class MarketRequests {
   }
 
   async #tellStatus(message: FixMessage, { all }: Markets): Promise<void> {
-    const { client } = this.#options;
-    const requestId = message.get(Tag.SecurityStatusReqID)!;
+    const { client, nowMs, onFailed: onError } = this.#options;
+    const [requestId, symbol] = [message.get(Tag.SecurityStatusReqID)!, message.get(Tag.Symbol)!];
+    const send = (status: string, text: string, more: readonly Field[] = []): void =>
+      this.#options.send(MsgType.SecurityStatus, [
+        [Tag.SecurityStatusReqID, requestId],
+        [Tag.Symbol, symbol],
+        [Tag.SecurityTradingStatus, status],
+        ...more,
+        [Tag.TransactTime, writeTime(nowMs())],
+        [Tag.Text, text],
+      ]);
     const key = `e ${requestId}`;
     const type = message.get(Tag.SubscriptionRequestType);
     this.#end(key);
     if (type === UNSUBSCRIBE) return;
-    const market = all.find(({ terms }) => terms.symbol === message.get(Tag.Symbol));
-    if (market === undefined) {
-      return this.#sendStatus(requestId, message.get(Tag.Symbol)!, "20", "unknown symbol");
+    const market = all.find((each) => each.symbol === symbol);
+    if (market === undefined) return send(UNKNOWN_STATUS, "unknown symbol");
+    if (type === SNAPSHOT) return tellStatus({ client, market, send, onError });
+    if (this.#countOpen("e") >= STATUSES_MAX) {
+      return send(UNKNOWN_STATUS, `a session may follow at most ${STATUSES_MAX} statuses`);
     }
-    const { marketId } = market;
-    const { phase, lastPriceTicks } = await client.query("exchange.market", { marketId });
-    const last: Field[] = lastPriceTicks === 0 ? [] : [[Tag.LastPx, market.price(lastPriceTicks)]];
-    const { symbol } = market.terms;
-    this.#sendStatus(requestId, symbol, TRADING_STATUS[phase], phase, last);
-    if (type === SNAPSHOT) return;
-    const follow = (each: Market): MarketReader =>
-      this.#followPhase(requestId, each, each === market ? phase : undefined);
-    this.#open.set(key, [this.#symbols.follow(market, follow)]);
+    this.#open.set(key, [followStatus({ client, market, send, onError })]);
   }
 
-  /** @param toldPhase the phase that the client has of this market */
-  #followPhase(
-    requestId: string,
-    { marketId, symbol }: Market,
-    toldPhase: exchange.MarketPhase | undefined,
-  ): MarketReader {
-    const { client, onFailed } = this.#options;
-    let eventCount = 0;
-    const tell = (present: exchange.MarketPhase): void => {
-      if (present !== toldPhase) this.#sendStatus(requestId, symbol, TRADING_STATUS[present], present);
-      toldPhase = present;
-    };
-    const subscription = client.subscribe(
-      { channel: "exchange.markets" },
-      {
-        // The phase may have changed before the subscription began, or in a gap of its events.
-        onImage: () => {
-          const count = eventCount;
-          const tellUnlessOutdated = (state: exchange.MarketState): void => {
-            if (count === eventCount) tell(state.phase);
-          };
-          const unlessDelisted = (error: LockstepError): void =>
-            void (error.code === "UNKNOWN_MARKET" || onFailed(error));
-          client.query("exchange.market", { marketId }).then(tellUnlessOutdated, unlessDelisted);
-        },
-        onEvent: ({ event, body }) => {
-          if (event !== "market-phase-changed" || body.marketId !== marketId) return;
-          eventCount++;
-          toldPhase = undefined;
-          tell(body.phase);
-        },
-        onError: onFailed,
-      },
-    );
-    return {
-      onDelisted: () => this.#sendStatus(requestId, symbol, TRADING_STATUS.closed, "delisted"),
-      close() {
-        eventCount++; // The answer to a query is outdated too.
-        subscription.close();
-      },
-    };
-  }
-
-  #sendStatus(id: string, symbol: string, status: string, text: string, more: readonly Field[] = []): void {
-    const { send, nowMs } = this.#options;
-    send(MsgType.SecurityStatus, [
-      [Tag.SecurityStatusReqID, id],
-      [Tag.Symbol, symbol],
-      [Tag.SecurityTradingStatus, status],
-      ...more,
-      [Tag.TransactTime, writeTime(nowMs())],
-      [Tag.Text, text],
-    ]);
+  #countOpen(type: string): number {
+    return [...this.#open].flatMap(([name, streams]) => (name.startsWith(type) ? streams : [])).length;
   }
 
   #end(key: string): void {

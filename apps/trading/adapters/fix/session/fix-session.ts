@@ -128,7 +128,6 @@ export class FixSession {
     }
     this.#marketRequests = new MarketRequests({
       client,
-      directory,
       send: (type, fields) => outbox.send(type, fields),
       nowMs,
       onFailed,

@@ -1,4 +1,4 @@
-import type { PriceLevel } from "../../../client/index.ts";
+import type { Level } from "../market/market-feed.ts";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { bookFrame, feed } from "../market/market-feed.ts";
@@ -84,7 +84,7 @@ interface Sum {
   readonly totalLots: number;
 }
 
-function sums(levels: readonly PriceLevel[]): Sum[] {
+function sums(levels: readonly Level[]): Sum[] {
   let totalLots = 0;
   return levels.slice(0, LEVELS_MAX).map(({ priceTicks, quantityLots }) => {
     totalLots += quantityLots;

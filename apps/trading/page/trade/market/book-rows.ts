@@ -1,4 +1,4 @@
-import type { PriceLevel } from "../../../client/index.ts";
+import type { Level } from "./market-feed.ts";
 
 export interface BookRow {
   readonly priceTicks: number;
@@ -14,7 +14,7 @@ export interface BookRow {
  * @param levels best first
  */
 export function bookRows(
-  levels: readonly PriceLevel[],
+  levels: readonly Level[],
   side: "buy" | "sell",
   stepTicks: number,
   rowsMax: number,

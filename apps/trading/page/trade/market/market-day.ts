@@ -1,14 +1,13 @@
-import type { exchange, LockstepClient } from "../../../client/index.ts";
+import type { exchange, feed, LockstepClient } from "../../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
+import { markets } from "../../markets.ts";
 import { selectedMarketId } from "./market-feed.ts";
 import { phases } from "./market-list.tsx";
 
-type Auction = exchange.AuctionState;
-
-/** Present result of the selected market's auction; undefined without an auction. */
-export const auction: Signal<Auction | undefined> = signal();
+/** Present result of the selected market's auction; null without an auction, or if nothing would trade. */
+export const auction: Signal<feed.MarketStatus["auction"]> = signal(null);
 /** True if the selected market has trading hours: orders can then last for a day or for its auctions. */
 export const hasHours: Signal<boolean> = signal(false);
 
@@ -37,7 +36,8 @@ export function followMarketDay(): void {
     const phase = phases.value.get(marketId) ?? "open";
     if (from === undefined || marketId === 0) return undefined;
     void loadHours(from, marketId);
-    return isGathering(phase) ? followAuction(from, marketId) : undefined;
+    const symbol = markets.peek().find((market) => market.marketId === marketId)?.symbol;
+    return isGathering(phase) && symbol !== undefined ? followAuction(from, symbol) : undefined;
   });
 }
 
@@ -46,20 +46,14 @@ async function loadHours(from: LockstepClient, marketId: number): Promise<void> 
   if (selectedMarketId.peek() === marketId) hasHours.value = (list?.hours.length ?? 0) > 0;
 }
 
-function followAuction(from: LockstepClient, marketId: number): () => void {
-  const subscription = from.subscribe(
-    { channel: "exchange.auctions", key: marketId },
-    {
-      onImage: (image) => (auction.value = image),
-      onEvent: ({ event, body }) => {
-        const known = auction.peek();
-        if (event !== "indicative-price-changed" || known === undefined) return;
-        auction.value = { ...known, ...body };
-      },
-    },
+function followAuction(from: LockstepClient, symbol: string): () => void {
+  const show = (status: feed.MarketStatus): void => void (auction.value = status.auction);
+  const subscription = from.feed(
+    { channel: "markets", symbols: [symbol] },
+    { onSnapshot: show, onUpdate: show },
   );
   return () => {
     subscription.close();
-    auction.value = undefined;
+    auction.value = null;
   };
 }

@@ -1,8 +1,10 @@
 import {
+  type BookState,
   type exchange,
+  FeedBook,
+  type feed as messages,
   type LockstepClient,
   type LockstepError,
-  OrderBook,
   type QueryOptions,
 } from "../../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
@@ -12,16 +14,28 @@ import { client } from "@lockstep/web/page/session/session.ts";
 import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import type { Candle, CandleInterval } from "../chart/candles.ts";
 
-export interface Trade {
-  readonly tradeId: string;
-  readonly timeUs: number;
+export interface Level {
   readonly priceTicks: number;
   readonly quantityLots: number;
+}
+
+export interface Book {
+  /** Best first. */
+  readonly bids: readonly Level[];
+  readonly offers: readonly Level[];
+  readonly state: BookState;
+  readonly sequence: number;
+}
+
+export interface Trade extends Level {
+  readonly tradeId: string;
+  readonly timeUs: number;
   readonly takerSide: exchange.Side;
 }
 
 /** Interval of combined changes, in which only the last one of each price remains: shorter than a reader can follow. */
 const INTERVAL_MS = 100;
+const DEPTH = 1_000;
 /** Pause between two drawings of the list of trades, which needs fewer updates. */
 const TRADES_PAUSE_MS = 200;
 const TRADES_FIRST = 500;
@@ -36,15 +50,15 @@ export const feed: Signal<MarketFeed | undefined> = signal();
 export const bookFrame: Signal<number> = signal(0);
 export const tradeFrame: Signal<number> = signal(0);
 
-/** Book and trades of one market, as they arrive. */
+/** The feed's book and trades of one market, in ticks and lots. A later market with its symbol has other units. */
 export class MarketFeed {
   readonly market: Market;
-  readonly book: OrderBook;
+  book: Book = { bids: [], offers: [], state: "syncing", sequence: 0 };
   /** Trades, newest last. */
   readonly trades: Trade[] = [];
   /** Book changes in each of the last seconds. */
   readonly rates: Signal<readonly number[]> = signal([]);
-  /** True if some trades are missing: data derived from them must be loaded again. */
+  /** True if trades are missing or were busted: data derived from them must be loaded again. */
   readonly hasGap: Signal<boolean> = signal(false);
   /** Called for each trade, before the frame that draws it. */
   readonly tradeListeners: Set<(trade: Trade) => void> = new Set();
@@ -53,25 +67,39 @@ export class MarketFeed {
   readonly earlierTrades: Promise<void>;
   /** True after `earlierTrades` has resolved. */
   isComplete = false;
-  private readonly subscription: { close(): void };
+  private readonly streams: readonly { close(): void }[];
   private readonly clock: ReturnType<typeof setInterval>;
   private countedSequence = 0;
 
   constructor(from: LockstepClient, market: Market) {
     this.market = market;
-    const { marketId } = market;
+    const { marketId, symbol } = market;
     this.history = new MarketHistory(from, marketId);
     const drawBook = oncePerFrame(() => bookFrame.value++);
     const drawTrades = oncePerFrame(() => tradeFrame.value++, TRADES_PAUSE_MS);
-    this.book = new OrderBook(from, { marketId, intervalMs: INTERVAL_MS, onChange: drawBook });
-    this.subscription = from.subscribe(
-      { channel: "exchange.trades", key: marketId, intervalMs: INTERVAL_MS },
-      {
-        onEvent: ({ body }) => this.addTrade(body),
-        onBatchEnd: drawTrades,
-        onResync: () => (this.hasGap.value = true),
-      },
-    );
+    const onChange = ({ market: listed, bids, asks, state, sequence }: FeedBook): void => {
+      const levelsOf = (side: typeof bids): Level[] =>
+        listed?.marketId === marketId ? side.map(([price, quantity]) => this.levelAt(price, quantity)) : [];
+      this.book = { bids: levelsOf(bids), offers: levelsOf(asks), state, sequence };
+      drawBook();
+    };
+    let isListed = false;
+    const reload = (): void => void (this.hasGap.value = true);
+    this.streams = [
+      new FeedBook(from, { symbol, depth: DEPTH, intervalMs: INTERVAL_MS, onChange }),
+      from.feed(
+        { channel: "trades", symbols: [symbol] },
+        {
+          onSnapshot: (listed) => (isListed = listed.marketId === marketId),
+          onUpdate: (trade) => {
+            if (isListed) this.addTrade(trade);
+            drawTrades();
+          },
+          onBust: reload,
+          onGap: reload,
+        },
+      ),
+    ];
     this.clock = setInterval(() => this.countChanges(), RATE_MS);
     this.earlierTrades = this.history.trades(TRADES_FIRST).then((earlier) => {
       const first = BigInt(this.trades[0]?.tradeId ?? 2 ** 53);
@@ -82,12 +110,18 @@ export class MarketFeed {
   }
 
   close(): void {
-    this.book.close();
-    this.subscription.close();
+    for (const stream of this.streams) stream.close();
     clearInterval(this.clock);
   }
 
-  private addTrade(trade: Trade): void {
+  private levelAt(price: string, quantity: string): Level {
+    const { units } = this.market;
+    return { priceTicks: units.ticksAt(price), quantityLots: units.lotsAt(quantity) };
+  }
+
+  private addTrade({ tradeId, timeUs, takerSide, price, quantity }: messages.Trade): void {
+    if (Number(tradeId) <= Number(this.trades.at(-1)?.tradeId ?? 0)) return; // The history had it already.
+    const trade = { tradeId, timeUs, takerSide, ...this.levelAt(price, quantity) };
     this.trades.push(trade);
     if (this.trades.length > TRADES_KEPT) this.trades.splice(0, TRADES_KEPT / 2);
     for (const listener of this.tradeListeners) listener(trade);
@@ -101,7 +135,7 @@ export class MarketFeed {
   }
 }
 
-/** Follows the selected market, and reopens it after another sign-in or missed trades. */
+/** Follows the selected market, and reopens it after another sign-in, a bust or missed trades. */
 export function followSelectedMarket(): void {
   effect(() => {
     const market = markets.value.find(({ marketId }) => marketId === selectedMarketId.value);
@@ -127,7 +161,7 @@ class MarketHistory {
   async trades(count: number): Promise<readonly Trade[]> {
     const fields = { marketId: this.marketId, pageSize: count };
     const list = await knownRows((options) => this.client.query("exchange.trades", fields, options));
-    return (list?.trades ?? []).toReversed();
+    return (list?.trades ?? []).filter(({ bustedAtUs }) => bustedAtUs === undefined).toReversed();
   }
 
   /** Returns candles, newest last. @param beforeS selects those that begin earlier, in seconds since 1970 */

@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import { Sparkline } from "@lockstep/web/page/controls/sparkline.tsx";
+import { groupedText } from "@lockstep/web/page/units/decimal.ts";
 import { markets } from "../../markets.ts";
 import type { MarketUnits } from "../../market-units.ts";
 import { auction, isGathering, PHASE_TEXTS } from "./market-day.ts";
@@ -55,16 +56,14 @@ export function MarketHead(): JSX.Element {
 
 /** Present result of an auction. */
 function Indicative({ units }: { readonly units: MarketUnits }): JSX.Element {
-  const { priceTicks = 0, quantityLots = 0, surplusLots = 0 } = auction.value ?? {};
-  if (priceTicks === 0) return <span class="dim">none yet</span>;
-  const left = units.quantityText(Math.abs(surplusLots));
+  if (auction.value === null) return <span class="dim">none yet</span>;
+  const { price, quantity, imbalance } = auction.value;
+  const side = imbalance.startsWith("-") ? "sell" : "buy";
   return (
     <>
-      <b>{units.priceText(priceTicks)}</b> · {units.quantityText(quantityLots)} {units.base}
-      {surplusLots !== 0 && (
-        <span class={surplusLots > 0 ? "buy" : "sell"}>
-          {` · ${surplusLots > 0 ? "buy" : "sell"} imbalance ${left}`}
-        </span>
+      <b>{groupedText(price)}</b> · {groupedText(quantity)} {units.base}
+      {Number(imbalance) !== 0 && (
+        <span class={side}>{` · ${side} imbalance ${groupedText(imbalance.replace("-", ""))}`}</span>
       )}
     </>
   );

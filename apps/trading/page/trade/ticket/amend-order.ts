@@ -47,7 +47,7 @@ async function pricesFor({ side }: OpenOrder, { marketId }: Market): Promise<Pri
   ]);
   const [priceTicks, ownSideTicks] =
     side === "buy" ? [top.offerPriceTicks, top.bidPriceTicks] : [top.bidPriceTicks, top.offerPriceTicks];
-  const levels = priceTicks === 0 ? [] : [{ priceTicks, quantityLots: 1, orderCount: 1 }];
+  const levels = priceTicks === 0 ? [] : [{ priceTicks, quantityLots: 1 }];
   return { levels, lastTicks: lastPriceTicks, ownSideTicks };
 }
 

@@ -1,4 +1,4 @@
-import type { PriceLevel } from "../../../client/index.ts";
+import type { Level } from "../market/market-feed.ts";
 import { readCount } from "@lockstep/web/page/controls/typed-number.ts";
 import type { Market } from "../../markets.ts";
 import { CHILD_COUNT_MAX, childOrdersOf } from "./child-orders.ts";
@@ -7,7 +7,7 @@ import { type DraftField, type DraftValues, fieldsOf, isAlgo } from "./order-dra
 /** Present prices of the market. */
 export interface Prices {
   /** Levels on the side that the order would meet, best first. */
-  readonly levels: readonly PriceLevel[];
+  readonly levels: readonly Level[];
   /** Price of the last trade; 0 before the first. */
   readonly lastTicks: number;
   /** Best price on the order's own side of the book. */
@@ -116,7 +116,7 @@ function notionalOf(
 }
 
 /** Adds up the cost level by level; a part that exceeds the book counts as nothing. */
-function notionalInBook({ units }: Market, levels: readonly PriceLevel[], quantityLots: number): number {
+function notionalInBook({ units }: Market, levels: readonly Level[], quantityLots: number): number {
   let [notional, rest] = [0, quantityLots];
   for (const level of levels) {
     const lots = Math.min(rest, level.quantityLots);
