@@ -6,6 +6,7 @@ import type {
   LockstepError,
 } from "@lockstep/gateway/client";
 import { settledFromOutside } from "@lockstep/gateway/client/requests/promise";
+import { BookSide } from "./book-side.ts";
 import type { exchange } from "./trading-api.ts";
 
 export interface PriceLevel {
@@ -30,14 +31,19 @@ export interface OrderBookOptions {
 }
 
 /**
- * Price levels of a market, kept up to date from an image and every later change. The image of a very deep book has
- * only the best levels (`isCut`): the book keeps to those, and requests a new image before they run out.
+ * All price levels of one market in ticks and lots, with their numbers of orders. `FeedBook` has the best ones in decimals,
+ * and follows a symbol to its next market.
+ *
+ * The image of a very deep book has only the best levels (`isCut`): the book keeps to those, and requests a new image
+ * before they run out.
  */
 export class OrderBook {
   readonly marketId: number;
+  readonly #bids = new BookSide<PriceLevel>(-1);
+  readonly #offers = new BookSide<PriceLevel>(1);
   /** Levels of bids, best first. */
-  readonly bids: PriceLevel[] = [];
-  readonly offers: PriceLevel[] = [];
+  readonly bids: PriceLevel[] = this.#bids.levels;
+  readonly offers: PriceLevel[] = this.#offers.levels;
   /** True if the market has more levels, beyond the known ones. */
   isCut = false;
   /** Number of the market's last change. */
@@ -48,9 +54,7 @@ export class OrderBook {
   readonly #onChange: (book: OrderBook) => void;
   #state: BookState = "syncing";
   /** Number of levels on the longer side of a cut image; a shorter side is complete. */
-  #imageLength = 0;
-  /** Ticks of the last bid and offer of a cut image; the levels beyond them are unknown. */
-  #lastKnown = { buy: 0, sell: Infinity };
+  #cutLength = 0;
   #isRenewed = false;
   /** Sequence of the last message; the levels include all changes up to it. */
   #toldSequence = 0;
@@ -65,9 +69,11 @@ export class OrderBook {
       { channel: "exchange.book", key: marketId, intervalMs, imageOnReconnect: true },
       {
         onImage: ({ sequence, bids, offers, isCut }) => {
-          this.#noteCut(isCut, bids, offers);
-          this.bids.splice(0, Infinity, ...bids);
-          this.offers.splice(0, Infinity, ...offers);
+          this.isCut = isCut;
+          this.#isRenewed = false;
+          this.#cutLength = isCut ? Math.max(bids.length, offers.length) : 0;
+          this.#bids.load(bids, this.#cutLength);
+          this.#offers.load(offers, this.#cutLength);
           this.sequence = this.#toldSequence = sequence;
           this.#enter("inSync");
           resolve();
@@ -110,22 +116,9 @@ export class OrderBook {
     this.#state = "stale";
   }
 
-  #noteCut(isCut: boolean, bids: readonly PriceLevel[], offers: readonly PriceLevel[]): void {
-    this.isCut = isCut;
-    this.#isRenewed = false;
-    this.#imageLength = isCut ? Math.max(bids.length, offers.length) : 0;
-    const isWhole = ({ length }: readonly PriceLevel[]): boolean => !isCut || length < this.#imageLength;
-    this.#lastKnown = {
-      buy: isWhole(bids) ? 0 : bids.at(-1)!.priceTicks,
-      sell: isWhole(offers) ? Infinity : offers.at(-1)!.priceTicks,
-    };
-  }
-
   /** True if half of a cut side is gone and no new image was requested yet. */
   #runsOut(): boolean {
-    const { buy, sell } = this.#lastKnown;
-    const least = this.#imageLength / 2;
-    const isShort = (buy > 0 && this.bids.length < least) || (sell < Infinity && this.offers.length < least);
+    const isShort = [this.#bids, this.#offers].some((side) => side.runsOut(this.#cutLength / 2));
     if (!isShort || this.#isRenewed) return false;
     this.#isRenewed = true;
     return true;
@@ -138,24 +131,6 @@ export class OrderBook {
 
   #apply({ side, priceTicks, quantityLots, orderCount, sequence }: exchange.BookLevelChanged): void {
     this.sequence = sequence;
-    const isKnown = side === "buy" ? priceTicks >= this.#lastKnown.buy : priceTicks <= this.#lastKnown.sell;
-    if (!isKnown) return;
-    const [levels, direction] = side === "buy" ? [this.bids, -1] : [this.offers, 1];
-    const at = placeOf(levels, priceTicks, direction);
-    const isThere = levels[at]?.priceTicks === priceTicks;
-    if (quantityLots > 0) levels.splice(at, isThere ? 1 : 0, { priceTicks, quantityLots, orderCount });
-    else if (isThere) levels.splice(at, 1);
+    (side === "buy" ? this.#bids : this.#offers).set({ priceTicks, quantityLots, orderCount });
   }
-}
-
-/** Finds the index of a price, or its place, in levels that are sorted from the best. */
-function placeOf(levels: readonly PriceLevel[], priceTicks: number, direction: number): number {
-  let from = 0;
-  let to = levels.length;
-  while (from < to) {
-    const middle = (from + to) >> 1;
-    if ((levels[middle]!.priceTicks - priceTicks) * direction < 0) from = middle + 1;
-    else to = middle;
-  }
-  return from;
 }

@@ -7,9 +7,10 @@ import {
   TIME_SCHEMA,
 } from "@lockstep/gateway/feed/feed";
 import type { ProblemBody } from "@lockstep/gateway/problem";
+import type { BookSide } from "../client/book-side.ts";
 import type { Market } from "../client/market.ts";
 import type { Listings } from "./listings.ts";
-import { type BookListener, DEPTH_MAX, type Level, LiveBook, type Side } from "./live-book.ts";
+import { type BookListener, DEPTH_MAX, type Level, LiveBook } from "./live-book.ts";
 import { type MarketView, viewChannel, type ViewOutput, type ViewSubject } from "./market-broadcasts.ts";
 
 const CHECKSUM_LEVELS = 10;
@@ -163,15 +164,20 @@ class BookView implements MarketView, BookListener {
   }
 
   /** Merges the levels that were sent with the present ones; both are sorted from the best. */
-  #changesOf(sent: readonly Level[], { levels, direction }: Side): (readonly string[])[] {
+  #changesOf(sent: readonly Level[], { levels, direction }: BookSide<Level>): (readonly string[])[] {
     const changes: (readonly string[])[] = [];
     const count = Math.min(levels.length, this.#depth);
     for (let old = 0, now = 0; old < sent.length || now < count;) {
       const order =
-        old === sent.length ? 1 : now === count ? -1 : (sent[old].ticks - levels[now].ticks) * direction;
+        old === sent.length
+          ? 1
+          : now === count
+            ? -1
+            : (sent[old].priceTicks - levels[now].priceTicks) * direction;
       if (order < 0) changes.push([this.#decimalsOf(sent[old++])[0], "0"]);
       else if (order > 0) changes.push(this.#decimalsOf(levels[now++]));
-      else if (sent[old++].lots !== levels[now++].lots) changes.push(this.#decimalsOf(levels[now - 1]));
+      else if (sent[old++].quantityLots !== levels[now++].quantityLots)
+        changes.push(this.#decimalsOf(levels[now - 1]));
     }
     return changes;
   }
@@ -182,6 +188,9 @@ class BookView implements MarketView, BookListener {
   }
 
   #decimalsOf(level: Level): readonly [string, string] {
-    return (level.decimals ??= [this.#market.price(level.ticks), this.#market.quantity(level.lots)]);
+    return (level.decimals ??= [
+      this.#market.price(level.priceTicks),
+      this.#market.quantity(level.quantityLots),
+    ]);
   }
 }

@@ -10,13 +10,13 @@ import { RETRY_MS } from "@lockstep/gateway/feed/feed";
 import type { ProblemBody } from "@lockstep/gateway/problem";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { followedLogs } from "@lockstep/gateway/websocket/channel-snapshot";
+import { BookSide } from "../client/book-side.ts";
 import type { exchange } from "../client/trading-api.ts";
 import { followMarket } from "./market-follower.ts";
 
-/** A change of its quantity replaces the object, so equal objects are equal levels. */
 export interface Level {
-  readonly ticks: number;
-  readonly lots: number;
+  readonly priceTicks: number;
+  readonly quantityLots: number;
   /** Price and quantity in decimals, written for the first message that has the level. */
   decimals: readonly [price: string, quantity: string] | undefined;
 }
@@ -39,8 +39,8 @@ export class LiveBook implements FollowerListener {
   readonly isPrompt = true;
   readonly isReady = true;
   readonly retryMs: number = RETRY_MS;
-  readonly bids: Side = new Side(-1);
-  readonly asks: Side = new Side(1);
+  readonly bids: BookSide<Level> = new BookSide(-1);
+  readonly asks: BookSide<Level> = new BookSide(1);
   /** Number of the last change; undefined until the book is loaded. */
   sequence: number | undefined;
   /** Undefined until it is loaded. */
@@ -93,9 +93,9 @@ export class LiveBook implements FollowerListener {
 
   onSnapshot({ bodies }: Snapshot): void {
     const { bids, offers, sequence, isCut } = bodies[0] as unknown as exchange.BookImage;
-    const longest = Math.max(bids.length, offers.length);
-    this.bids.load(bids, isCut && bids.length === longest);
-    this.asks.load(offers, isCut && offers.length === longest);
+    const cutLength = isCut ? Math.max(bids.length, offers.length) : 0;
+    this.bids.load(bids.map(levelOf), cutLength);
+    this.asks.load(offers.map(levelOf), cutLength);
     this.sequence = sequence;
     this.timeUs = Math.max(this.timeUs, this.#hub.timeUs);
     if (this.isLoaded) for (const listener of this.#listeners) listener.onLoaded();
@@ -103,13 +103,13 @@ export class LiveBook implements FollowerListener {
 
   take(events: RecentEvents, after: EventCursor): EventCursor {
     for (const { body } of events.after(after)) {
-      const { side, priceTicks, quantityLots } = body as unknown as exchange.BookLevelChanged;
-      (side === "buy" ? this.bids : this.asks).set(priceTicks, quantityLots);
+      const change = body as unknown as exchange.BookLevelChanged;
+      (change.side === "buy" ? this.bids : this.asks).set(levelOf(change));
     }
     const last = events.newest!;
     this.sequence = last.sequence;
     this.timeUs = Math.max(this.timeUs, last.timeUs ?? this.#hub.timeUs);
-    if (this.bids.runsOut || this.asks.runsOut) {
+    if (this.bids.runsOut(DEPTH_MAX) || this.asks.runsOut(DEPTH_MAX)) {
       this.sequence = undefined;
       this.#follower.start();
     } else for (const listener of this.#listeners) listener.onChange?.();
@@ -131,40 +131,8 @@ export class LiveBook implements FollowerListener {
   }
 }
 
-/** Levels of one side, best first. */
-export class Side {
-  levels: Level[] = [];
-  /** Price of the last known level of a side that the snapshot has cut off. */
-  #lastKnownTicks: number | undefined;
-
-  /** @param direction 1 if prices rise from the best, -1 if they fall */
-  constructor(readonly direction: 1 | -1) {}
-
-  /** True if unknown levels have come within a listener's depth. */
-  get runsOut(): boolean {
-    return this.#lastKnownTicks !== undefined && this.levels.length < DEPTH_MAX;
-  }
-
-  load(levels: exchange.BookImage["bids"], isCut: boolean): void {
-    this.levels = levels.map(({ priceTicks, quantityLots }) => levelOf(priceTicks, quantityLots));
-    this.#lastKnownTicks = isCut ? this.levels.at(-1)?.ticks : undefined;
-  }
-
-  /** @param lots 0 removes the level */
-  set(ticks: number, lots: number): void {
-    const { levels, direction } = this;
-    if (this.#lastKnownTicks !== undefined && (ticks - this.#lastKnownTicks) * direction > 0) return;
-    let [at, end] = [0, levels.length];
-    while (at < end) {
-      const middle = (at + end) >> 1;
-      if ((levels[middle].ticks - ticks) * direction < 0) at = middle + 1;
-      else end = middle;
-    }
-    if (levels.at(at)?.ticks !== ticks) {
-      if (lots > 0) levels.splice(at, 0, levelOf(ticks, lots));
-    } else if (lots > 0) levels[at] = levelOf(ticks, lots);
-    else levels.splice(at, 1);
-  }
-}
-
-const levelOf = (ticks: number, lots: number): Level => ({ ticks, lots, decimals: undefined });
+const levelOf = ({ priceTicks, quantityLots }: Omit<Level, "decimals">): Level => ({
+  priceTicks,
+  quantityLots,
+  decimals: undefined,
+});

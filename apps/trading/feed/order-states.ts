@@ -1,5 +1,6 @@
 import { STATED_ORDERS } from "@lockstep/domain/exchange/exchange-versions";
 import { stateAfter, type StatedEvent } from "@lockstep/domain/exchange/order-life";
+import { terms as orderTerms } from "@lockstep/domain/exchange/orders/order-terms";
 import type { Principal } from "@lockstep/gateway/access/authenticator";
 import type { DecodedEvent } from "@lockstep/gateway/events/decoded-event";
 import type { FeedSetup, Fields } from "@lockstep/gateway/feed/feed";
@@ -39,12 +40,12 @@ interface Found {
 
 /** Most orders that a stream looks up at once. */
 const LOOK_UPS_MAX = 64;
-/** Fields of an order's state that its events keep current. The state may be ahead of those. */
+/** Fields of an order's state that its events keep current, or that no message has. The state may be ahead of those. */
 // prettier-ignore
-const TOLD = [
+const TOLD: ReadonlySet<string> = new Set([
   "status", "reason", "quantityLots", "executedLots", "remainingLots", "side", "type", "timeInForce", "selfTradePrevention",
-  "postOnly", "placedAtUs", "customFields",
-];
+  "postOnly", "placedAtUs", "customFields", "quoteAmount", "feeAmount", "heldAmount",
+]);
 /** Conditions that an order can lose while it waits, and that a client may have from before a resume. */
 const PASSING = ["triggerPriceTicks", "triggerSide"];
 const CLOSED: readonly unknown[] = ["filled", "cancelled", "expired"];
@@ -124,7 +125,7 @@ export class OrderStates {
     const { body } = event;
     const isNew = event.event === "order-accepted";
     const copy: OrderCopy = (!isNew && this.copies.get(orderId)) || {
-      fields: { orderId, marketId: body["marketId"] },
+      fields: isNew ? { ...body } : { orderId, marketId: body["marketId"] },
       isWhole: isNew,
       sums: isNew ? { volumeLots: 0, quoteAmount: 0 } : undefined,
     };
@@ -133,7 +134,7 @@ export class OrderStates {
     const isFill = event.event === "order-filled";
     if (isFill) copy.sums = sumsAfter(event, copy.sums, state, events);
     const progress = stateAfter(event as StatedEvent);
-    const told = isFill || event.event === "self-trade-prevented" ? {} : body;
+    const told = isNew || isFill || event.event === "self-trade-prevented" ? {} : body;
     Object.assign(copy.fields, told, terms, progress);
     if (CLOSED.includes(progress.status)) this.copies.delete(orderId);
     else this.copies.set(orderId, copy);
@@ -169,6 +170,7 @@ export class OrderStates {
   #needsState(event: DecodedEvent): boolean {
     const { body } = event;
     if (event.event === "fill-busted") return event.version >= STATED_ORDERS && body["status"] === undefined;
+    if (event.event === "order-amended" && isPlain(this.copies.get(body["orderId"]))) return false;
     if (event.event !== "order-filled") return isChange(event);
     const hasEarlierFills = (body["executedLots"] as number) > (body["quantityLots"] as number);
     return hasEarlierFills && this.copies.get(body["orderId"])?.sums === undefined;
@@ -192,18 +194,24 @@ function isChange({ event, body }: DecodedEvent): boolean {
   );
 }
 
+/** True for an order of which an amendment can change only the price and the quantity, as a market maker's. */
+function isPlain(copy: OrderCopy | undefined): boolean {
+  if (copy?.isWhole !== true || orderTerms.added.length > 0) return false;
+  return copy.fields["timeInForce"] === "goodTillCancelled" && copy.fields["status"] !== "waiting";
+}
+
 function termsBeside({ event, body }: DecodedEvent, state: Fields, copy: OrderCopy): Record<string, unknown> {
   const terms: Record<string, unknown> = {};
   if (state["status"] === undefined || CLOSED.includes(state["status"])) return terms;
   for (const name in state) {
     // A market order gets its price when it enters an auction.
-    const isTold =
-      name in body || TOLD.includes(name) || (name === "priceTicks" && state["type"] === "limit");
+    const isTold = name in body || TOLD.has(name) || (name === "priceTicks" && state["type"] === "limit");
     if (!isTold) terms[name] = state[name];
   }
+  if (event === "order-accepted") return terms;
   const before = copy.isWhole ? Object.keys(copy.fields).filter((name) => copy.fields[name]) : [];
   for (const name of copy.isWhole || event !== "order-waits" ? before : PASSING) {
-    if (!(name in body || name in state || TOLD.includes(name))) terms[name] = null;
+    if (!(name in body || name in state || TOLD.has(name))) terms[name] = null;
   }
   return terms;
 }

@@ -53,8 +53,8 @@ export function partialDepthStream(
 }
 
 const decimalsOf = (market: StreamOptions["market"], level: Level | undefined): readonly string[] => [
-  market.price(level?.ticks ?? 0),
-  market.quantity(level?.lots ?? 0),
+  market.price(level?.priceTicks ?? 0),
+  market.quantity(level?.quantityLots ?? 0),
 ];
 
 /**
