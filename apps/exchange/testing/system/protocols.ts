@@ -57,16 +57,23 @@ async function act(stage: Stage): Promise<void> {
     const { marketId } = market;
     const { bids, offers } = await operator.query("exchange.book", { marketId, decimals: true });
     const { phase } = await operator.query("exchange.market", { marketId });
-    const levels = linesOf(
-      ...([bids, offers].map((side) =>
-        side.map((level: FeedMessage) => [level["price"], level["quantity"]]),
-      ) as [Side, Side]),
+    const sides: string[][][] = [bids, offers].map((side) =>
+      side.map((level: FeedMessage) => [level["price"], level["quantity"]]),
     );
+    const levels = linesOf(sides[0], sides[1]);
     const views = {
       "the feed's book": [() => linesOf(book.bids, book.asks), levels],
       "the feed's phases": [() => [...phases.values()], [phase, phase]],
       "the FIX book": [() => Array.from(broker.levels, (level) => level.join(" ")).toSorted(), levels],
       "the Binance book": [() => linesOf(screen.bids, screen.asks), levels],
+      "Binance's best levels": [
+        () => [screen.best.bids, screen.best.asks],
+        sides.map((side) => side.slice(0, 5)),
+      ],
+      "Binance's best prices": [
+        () => screen.top.map(Number),
+        sides.flatMap(([best = ["0", "0"]]) => best).map(Number),
+      ],
     } as const;
     for (const [name, [kept, expected]] of Object.entries(views)) {
       await checkView({ name, kept, fresh: async () => expected });

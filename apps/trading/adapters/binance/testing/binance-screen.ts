@@ -9,12 +9,15 @@ interface DepthUpdate {
   readonly a: Levels;
 }
 
-/** Keeps a symbol's book and trades as Binance's manual says, each on a connection of its own. */
+/** Keeps a symbol's book as Binance's manual says, and on another connection its trades and best prices. */
 export class BinanceScreen {
   readonly bids: Map<string, string> = new Map();
   readonly asks: Map<string, string> = new Map();
   /** Id, price and quantity of each trade. */
   readonly tape: string[] = [];
+  /** Last messages of `depth5` and `bookTicker`. */
+  best: Readonly<Record<"bids" | "asks", Levels>> = { bids: [], asks: [] };
+  top: readonly string[] = [];
   readonly #trades: WebSocket;
   #depth!: WebSocket;
   #isClosed = false;
@@ -24,10 +27,13 @@ export class BinanceScreen {
     private readonly symbol: string,
   ) {
     this.#trades = this.#open().on("message", (data: Buffer) => {
-      const { t, p, q } = JSON.parse(data.toString()) as Readonly<Record<string, string>>;
+      const message = JSON.parse(data.toString()) as Readonly<Record<string, string>>;
+      const { t, p, q, b, B, a, A, lastUpdateId } = message;
       if (t !== undefined) this.tape.push(`${t} ${p} ${q}`);
+      else if (B !== undefined) this.top = [b, B, a, A];
+      else if (lastUpdateId !== undefined) this.best = message as never;
     });
-    this.#subscribe(this.#trades, "trade");
+    for (const stream of ["trade", "depth5@100ms", "bookTicker"]) this.#subscribe(this.#trades, stream);
     this.#followBook();
   }
 

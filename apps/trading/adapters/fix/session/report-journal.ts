@@ -31,6 +31,8 @@ const RECORD_TEXTS_MAX = 200;
 /**
  * Collects what the log needs in order to resend reports, and to continue at another gateway.
  *
+ * Rejections and the reports of conditional orders, icebergs, lists, algo orders and busts are stored in full.
+ *
  * A report that follows from one event is kept as a reference to it. Building it again takes the order's earlier events, so
  * this holds only while an order is young, and all of its reports are references. After that the log stores the order's
  * state, and the text of its further reports, like that of messages which follow from no event.
