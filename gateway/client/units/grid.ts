@@ -87,6 +87,10 @@ export class Grid {
     const below = Number(value / step);
     if (value % step === 0n && Number.isSafeInteger(below)) return below;
     if (!Number.isSafeInteger(below)) throw new UnitError(this.#what, text, "less");
+    // `write` cuts off a multiple that no decimal represents, and a client must be able to send that back.
+    const cutOff = (BigInt(below + 1) * this.#step) / this.#divisor;
+    const isWritten = cutOff * 10n ** BigInt(decimal.places) === decimal.digits * 10n ** BigInt(this.places);
+    if (isWritten && this.#step >= this.#divisor) return below + 1; // Finer steps may share one text.
     const first = Math.max(1, below); // A price or quantity is above zero.
     const nearest = `${this.write(first)} or ${this.write(first + 1)}`;
     const unit = this.write(1);

@@ -99,5 +99,21 @@ test("a price that no decimal says is shown rounded, and never taken for another
   const thirds = market(SHARE, 3, 1);
   expect(thirds.price(1)).toBe("0.00333333");
   expect(thirds.ticks("0.01")).toBe(3);
-  expect(() => thirds.ticks("0.00333333")).toThrow("a multiple of");
+  expect(() => thirds.ticks("0.00333334")).toThrow("a multiple of");
+});
+
+test("each price is read as it was written, also where no decimal is exact", () => {
+  const all = [1, 2, 3, 99, 29_999, 0xffff_ffff];
+  for (const base of [SHARE, BTC]) {
+    for (const [lotSize, tickSize] of [
+      [1, 1],
+      [3, 1],
+      [7, 25],
+      [300, 1],
+      [30_000, 7],
+    ]) {
+      const odd = market(base, lotSize, tickSize);
+      expect(all.map((ticks) => odd.ticks(odd.price(ticks)))).toEqual(all);
+    }
+  }
 });
