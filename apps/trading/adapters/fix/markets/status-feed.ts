@@ -1,4 +1,10 @@
-import type { exchange, LockstepClient, LockstepError, Market } from "@lockstep/trading/client";
+import {
+  type exchange,
+  inDecimals,
+  type LockstepClient,
+  type LockstepError,
+  type Market,
+} from "@lockstep/trading/client";
 import type { Field } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { unlessUnanswered } from "../orders/refusals.ts";
@@ -68,7 +74,10 @@ export function followStatus(options: StatusOptions): { close(): void } {
 }
 
 async function readStatus({ client, market }: StatusOptions): Promise<{ phase: Phase; last: Field[] }> {
-  const state = await client.query("exchange.market", { marketId: market.marketId }).catch(unlessUnanswered);
-  const { phase = "delisted", lastPriceTicks = 0 } = state ?? {};
-  return { phase, last: lastPriceTicks === 0 ? [] : [[Tag.LastPx, market.price(lastPriceTicks)]] };
+  // By symbol, which may have passed to another market.
+  const state = await inDecimals(client)
+    .query("exchange.market", { market: market.symbol })
+    .catch(unlessUnanswered);
+  if (state === undefined) return { phase: "delisted", last: [] };
+  return { phase: state.phase, last: state.lastPriceTicks === 0 ? [] : [[Tag.LastPx, state.lastPrice]] };
 }

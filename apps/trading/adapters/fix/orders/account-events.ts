@@ -121,6 +121,7 @@ export class AccountEvents {
   }
 
   #subscribe(from: string | undefined): void {
+    let logId: string | undefined;
     this.#subscription = this.#client.subscribe(
       { channel: "exchange.orders", key: this.#accountId, from },
       {
@@ -132,6 +133,15 @@ export class AccountEvents {
           this.#onBegun(place);
         },
         onEvent: (event) => (this.#isRewound ? this.#takeAgain(event) : this.#add(event)),
+        onInterrupted: () => (logId = this.#subscription.logId),
+        onResumed: () => {
+          // The session remembers orders and sequence numbers that a restored log may lack.
+          if (logId !== undefined && (this.#subscription.logId ?? logId) !== logId) {
+            this.#onFailed(
+              new Error("the cluster was restored: log on with ResetSeqNumFlag, and request a mass status"),
+            );
+          }
+        },
         onError: ({ code, message }) => {
           const error = new Error(`account ${this.#accountId}: ${code}: ${message}`);
           this.#endPast();

@@ -101,7 +101,7 @@ export class OrderReports {
     for (const clientId of [message.get(Tag.OrigClOrdID), message.get(Tag.ClOrdID)]) {
       if (clientId === undefined) continue;
       // After a reset, the ids of closed orders are free again.
-      if (isOpen || !isOfEarlierSeries) ids.noteReported(clientId, orderId);
+      if (isOpen || !isOfEarlierSeries) this.#noteId(clientId, orderId);
       else if (ids.orderIdOf(clientId) === orderId) ids.forget(clientId);
     }
     this.#orders.delete(orderId);
@@ -183,6 +183,12 @@ export class OrderReports {
     outbox.sendBody(MsgType.ExecutionReport, body, {});
   }
 
+  /** The exchange lacks the id of a replacement, so another client may use it too. Here it stays with the replaced order. */
+  #noteId(clientId: string, orderId: string): void {
+    const { ids } = this.#options;
+    if (this.open(ids.orderIdOf(clientId))?.clientId !== clientId) ids.noteReported(clientId, orderId);
+  }
+
   /**
    * Reports a change of an order, and continues from its new state.
    *
@@ -198,7 +204,8 @@ export class OrderReports {
     // The id of an open order is known, and lasts.
     const isNoted =
       isFollowed && request === undefined && (type === ExecType.Trade || type === ExecType.Canceled);
-    if (clientId !== undefined && !isNoted) ids.noteReported(clientId, orderId);
+    if (request !== undefined) ids.noteReported(request.clientId, orderId);
+    else if (clientId !== undefined && !isNoted) this.#noteId(clientId, orderId);
     if (isFollowed || bustedLots > 0) this.#remember(order);
     outbox.sendBody(MsgType.ExecutionReport, new ReportBody(report, accountId, id, hasPrivateTags), {
       orderId: keyOf(orderId),

@@ -1,11 +1,21 @@
 import { accessContract } from "@lockstep/domain/access/access-contract";
+import { Connection, type OpenLink } from "@lockstep/gateway/client/requests/connection";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { writeTime } from "../codec/fix-time.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { readId } from "../orders/order-terms.ts";
 import { FixEngine } from "./fix-engine.ts";
-import { alice, change, fixExchange, operator, order, replacement, shown } from "./fix-exchange.ts";
+import {
+  alice,
+  change,
+  connected,
+  fixExchange,
+  operator,
+  order,
+  replacement,
+  shown,
+} from "./fix-exchange.ts";
 
 const exchange = fixExchange(4);
 afterEach(async () => {
@@ -246,4 +256,43 @@ test("a missed fill has its own market's price, although the symbol has passed t
   await goOn(engine);
   const reports = (await engine.has(2)).map((report) => shown(report, "ClOrdID", "ExecType", "LastPx"));
   expect(reports.at(-1)).toBe("earlier F 101.00");
+});
+
+test("a replacement's id stays with its order when another protocol uses it too, also at the next gateway", async () => {
+  const first = await connected(exchange.acceptor, "SHARED", alice);
+  first.send("D", order("first"));
+  first.send("G", replacement("second", "first", "101"));
+  const orderId = (await first.expectReport("5")).get(Tag.OrderID);
+  const other = {
+    accountId: 2,
+    marketId: 1,
+    side: "buy",
+    priceTicks: 90,
+    quantityLots: 50,
+    clientOrderId: "second",
+  };
+  await exchange.http("exchange/place-order", other);
+  await first.expectReport("0");
+  first.send("H", [
+    [Tag.ClOrdID, "second"],
+    [Tag.Symbol, "BTC-USD"],
+    [Tag.Side, "1"],
+  ]);
+  expect((await first.expectReport("I")).get(Tag.OrderID)).toBe(orderId);
+  const second = await connected(exchange.other, "SHARED", alice, first.next);
+  second.send("F", change("third", "second"));
+  expect((await second.expectReport("4")).get(Tag.OrderID)).toBe(orderId);
+});
+
+test("a session whose gateway outlives a restore is logged out, and told what to do", async () => {
+  const { cluster } = exchange;
+  cluster.statusChanges = { ...cluster.statusChanges, clusterId: 7 };
+  let link!: Awaited<ReturnType<OpenLink>>;
+  const openLocalLink: OpenLink = async (...terms) => (link = await Connection.open(...terms));
+  const client = await connected(await exchange.open({ openLocalLink }), "RESTORED", alice);
+  client.send("D", order("lost"));
+  await client.expectReport("0");
+  cluster.statusChanges = { ...cluster.statusChanges, clusterId: 8 };
+  link.close("the test drops it");
+  expect((await client.expect("5")).get(Tag.Text)).toContain("log on with ResetSeqNumFlag");
 });
