@@ -13,6 +13,10 @@ export const SHOWN_MARKETS_MAX = 200;
 
 export const markets: Signal<readonly Market[]> = signal([]);
 
+/** True for the market of a screen that was open during its delisting. */
+export const isDelisted = (marketId: number): boolean =>
+  !markets.value.some((market) => market.marketId === marketId);
+
 /** Loads the markets with the page's reference data. @returns a function that publishes them once the assets are known */
 export async function loadMarkets(client: LockstepClient): Promise<() => void> {
   const list = await allMarkets(client);

@@ -47,6 +47,7 @@ export class PolledStream implements StreamSource {
     try {
       const data = await read();
       const text = JSON.stringify(data);
+      if (data === undefined) this.state = undefined; // As after a bust of a market's only trade.
       if (data === undefined || this.#isClosed) return;
       if (text === this.#last && this.#quietMs < REPEAT_MS) return;
       this.#last = text;

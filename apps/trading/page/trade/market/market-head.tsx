@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { Sparkline } from "@lockstep/web/page/controls/sparkline.tsx";
 import { groupedText } from "@lockstep/web/page/units/decimal.ts";
-import { markets } from "../../markets.ts";
+import { isDelisted, markets } from "../../markets.ts";
 import type { MarketUnits } from "../../market-units.ts";
 import { auction, isGathering, PHASE_TEXTS } from "./market-day.ts";
 import { feed, selectedMarketId, tradeFrame } from "./market-feed.ts";
@@ -19,7 +19,7 @@ export function MarketHead(): JSX.Element {
   const lastTicks = feed.value?.trades.at(-1)?.priceTicks ?? lowTicks;
   const price = (ticks: number): string => (ticks === 0 ? "–" : units.priceText(ticks));
   const phase = phases.value.get(marketId) ?? "open";
-  const facts = [
+  const figures = [
     ["24 h", <Change marketId={marketId} />],
     ["High", price(Math.max(highTicks, lastTicks))],
     ["Low", price(Math.min(lowTicks, lastTicks))],
@@ -29,6 +29,9 @@ export function MarketHead(): JSX.Element {
       ? ["Indicative price", <Indicative units={units} />]
       : ["Book updates", <BookChanges />],
   ] as const;
+  const facts = isDelisted(marketId)
+    ? ([["Phase", <span class="warning">delisted</span>]] as const)
+    : figures;
   return (
     <section class="panel market-head" aria-label="Market">
       <h1>{symbol}</h1>

@@ -6,7 +6,7 @@ import { isOnline } from "@lockstep/web/page/session/session.ts";
 import { Tick } from "@lockstep/web/page/controls/tick.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { openOrders, freeOf } from "../../own-account.ts";
-import type { Market } from "../../markets.ts";
+import { isDelisted, type Market } from "../../markets.ts";
 import { isUtc } from "@lockstep/web/page/units/time.ts";
 import { KeyList } from "../background/key-list.tsx";
 import { hasHours } from "../market/market-day.ts";
@@ -158,7 +158,7 @@ const TAKEN: Readonly<Partial<Record<exchange.MarketPhase, string>>> = {
 };
 
 function PhaseNote({ marketId }: { readonly marketId: number }): JSX.Element | null {
-  const text = TAKEN[phases.value.get(marketId) ?? "open"];
+  const text = isDelisted(marketId) ? "The market is delisted." : TAKEN[phases.value.get(marketId) ?? "open"];
   return text === undefined ? null : <p class="warning">{text}</p>;
 }
 
