@@ -1,6 +1,6 @@
-import { type Digest, isSameDigest } from "./digest-window.ts";
+import { type Digest, hasSameOutputs, isSameDigest } from "./digest-window.ts";
 
-/** Subject of a comparison: the digest of all outputs up to an index, or the hash of the state in a snapshot there. */
+/** Subject of a comparison: the digest of the results up to an index, or the hash of the whole state in a snapshot there. */
 export const Subject = { Outputs: 0, State: 1 } as const;
 export type Subject = (typeof Subject)[keyof typeof Subject];
 
@@ -16,6 +16,8 @@ export interface Difference {
   readonly index: number;
   /** Members whose digests agree. */
   readonly majority: readonly number[];
+  /** Set if the replies and events agree. */
+  readonly isInStored?: true;
 }
 
 /** Disagreement of the voters without a majority. */
@@ -58,7 +60,7 @@ const CHECKS_MAX = 64;
 const DIGEST_TIMEOUT_MS = 1_000;
 
 /**
- * Compares the outputs that members made of the same log. A member that sends its digest at an index makes every other
+ * Compares what members made of the same log. A member that sends its digest at an index makes every other
  * member send its own, so that each judges by itself: the digest of a majority of the voters is right, and a member
  * with another one notices it.
  */
@@ -99,10 +101,13 @@ export class ConsistencyCheck {
     this.sendOwn(this.checkAt(Subject.State, index, nowMs), nowMs);
   }
 
-  onClaim(nodeId: number, { subject, index, a, b }: Claim, nowMs: number): void {
+  onClaim(nodeId: number, { subject, index, ...digest }: Claim, nowMs: number): void {
     const check = this.checkAt(subject, index, nowMs);
-    check.claims.set(nodeId, { a, b });
-    this.sendOwn(check, nowMs);
+    check.claims.set(nodeId, digest);
+    const own = check.claims.get(this.parts.nodeId);
+    if (own === undefined) this.sendOwn(check, nowMs);
+    // The member may have restarted since this node spoke, and an idle cluster begins no other check.
+    else if (!isSameIn(check, own, digest)) this.sendAgain(check, nowMs);
     this.judge(check, nowMs);
   }
 
@@ -188,13 +193,14 @@ export class ConsistencyCheck {
       this.settled = { index, nodeIds: majority.nodeIds };
     }
     for (const [nodeId, digest] of claims) {
-      if (isSameDigest(digest, majority.digest)) this.differing.delete(nodeId);
+      if (isSameIn(check, digest, majority.digest)) this.differing.delete(nodeId);
       else this.differing.add(nodeId);
     }
     const own = claims.get(this.parts.nodeId);
     if (own === undefined) return;
-    if (!isSameDigest(own, majority.digest)) {
-      this.difference ??= { subject, index, majority: majority.nodeIds };
+    if (!isSameIn(check, own, majority.digest)) {
+      const isInStored = hasSameOutputs(own, majority.digest);
+      this.difference ??= { subject, index, majority: majority.nodeIds, ...(isInStored && { isInStored }) };
     } else if (subject === Subject.Outputs) {
       this.agreedIndex = Math.max(this.agreedIndex, index);
     }
@@ -217,17 +223,23 @@ export class ConsistencyCheck {
     return canJudge ? undefined : partyOfMost(voters);
   }
 
-  private partiesOf({ claims }: Check): Party[] {
+  private partiesOf(check: Check): Party[] {
     const parties: Party[] = [];
     for (const nodeId of this.parts.voters()) {
-      const digest = claims.get(nodeId);
+      const digest = check.claims.get(nodeId);
       if (digest === undefined) continue;
-      const party = parties.find((one) => isSameDigest(one.digest, digest));
+      const party = parties.find((one) => isSameIn(check, one.digest, digest));
       if (party === undefined) parties.push({ digest, nodeIds: [nodeId] });
       else party.nodeIds.push(nodeId);
     }
     return parties;
   }
+}
+
+/** Compares as much as all members have sent: one that is silent on the stored state would otherwise vote with either side. */
+function isSameIn({ claims }: Check, one: Digest, other: Digest): boolean {
+  if (isSameDigest(one, other)) return true;
+  return hasSameOutputs(one, other) && [...claims.values()].some(({ stored }) => stored === undefined);
 }
 
 interface Party {

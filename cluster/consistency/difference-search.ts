@@ -1,5 +1,5 @@
 import type { BatchOutputs } from "./batch-outputs.ts";
-import { type Digest, type DigestWindow, isSameDigest } from "./digest-window.ts";
+import { type Digest, type DigestWindow, hasSameOutputs, isSameDigest } from "./digest-window.ts";
 
 /** Request to another member for a digest: of all outputs up to an index, or of a batch's outputs up to a position. */
 export interface Question {
@@ -26,6 +26,8 @@ interface DifferenceSearchParts {
   readonly agreedIndex: number;
   /** Index at which the digests are known to differ. */
   readonly index: number;
+  /** True if the replies and events up to there agree. */
+  readonly isInStored?: boolean | undefined;
   /** Members to compare with. */
   readonly majority: readonly number[];
   readonly window: DigestWindow;
@@ -47,6 +49,8 @@ export class DifferenceSearch {
   /** Bounds of the search, indexes first, then positions: equal up to `same`, different from `differs` on. */
   private same: number;
   private differs: number;
+  /** True if only what the services have stored differs at `differs`. */
+  private isInStored: boolean;
   private outputs: BatchOutputs | undefined;
   private asked: Question | undefined;
   private askedMs = 0;
@@ -55,6 +59,7 @@ export class DifferenceSearch {
   constructor(private readonly parts: DifferenceSearchParts) {
     this.same = Math.max(parts.agreedIndex, parts.window.first - 1);
     this.differs = parts.index;
+    this.isInStored = parts.isInStored === true;
   }
 
   /** Continues the search. Called once per turn. */
@@ -89,11 +94,17 @@ export class DifferenceSearch {
     const own = position === 0 ? window.at(index) : { a: this.outputs!.through(position), b: 0 };
     const place = position === 0 ? index : position;
     if (own !== undefined && isSameDigest(own, digest)) this.same = place;
-    else this.differs = place;
+    else {
+      this.differs = place;
+      this.isInStored = own !== undefined && hasSameOutputs(own, digest);
+    }
     if (this.outputs !== undefined && this.differs - this.same === 1) this.finish();
   }
 
   private beginReplay(): void {
+    if (this.isInStored) {
+      return this.giveUp("the replies and events agree, but its state, timers or effects do not");
+    }
     try {
       this.outputs = this.parts.replay(this.differs);
     } catch (error) {

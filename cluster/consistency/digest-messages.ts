@@ -6,8 +6,10 @@ import type { Digest } from "./digest-window.ts";
 import type { RunningCode } from "./seniority.ts";
 
 /**
- * Messages between members about digests, which the Raft core never sees. The two halves of a digest are in
- * `context` and `rejectHint`.
+ * Messages between members about digests, which the Raft core never sees. A digest is in two fields:
+ *
+ *     context       bits 0 to 31: a; 32 to 47: the lower half of `stored`; 48: set if there is a `stored`
+ *     rejectHint    bits 0 to 31: b; 32 to 47: the upper half of `stored`
  *
  *     Digest        index, logTerm = Subject: the sender's digest there; sent to all, and each replies with its own;
  *                   term = its code, commit = index since which it runs that code; `reject`: it is leaving
@@ -16,15 +18,14 @@ import type { RunningCode } from "./seniority.ts";
  */
 export function claimMessage(fromId: number, nodeId: number, claim: Claim, running: RunningCode): Message {
   const message = createMessage(MessageType.Digest, raftIdOf(nodeId, 0));
-  const { subject, index, a, b } = claim;
+  const { subject, index } = claim;
   const { code: term, sinceIndex: commit, isLeaving: reject } = running;
   return {
     ...message,
     from: fromId,
     index,
     logTerm: subject,
-    context: a,
-    rejectHint: b,
+    ...fieldsOf(claim),
     term,
     commit,
     reject,
@@ -35,8 +36,8 @@ export function runningCodeOf({ term, commit, reject }: Message): RunningCode {
   return { code: term, sinceIndex: commit, isLeaving: reject };
 }
 
-export function claimOf({ index, logTerm, context, rejectHint }: Message): Claim {
-  return { subject: logTerm as Subject, index, a: context, b: rejectHint };
+export function claimOf(message: Message): Claim {
+  return { subject: message.logTerm as Subject, index: message.index, ...digestOf(message) };
 }
 
 export function askMessage(fromId: number, nodeId: number, { index, position }: Question): Message {
@@ -48,13 +49,27 @@ export function answerMessage(fromId: number, ask: Message, digest: Digest | und
   const message = createMessage(MessageType.DigestAnswer, raftIdOf(memberOf(ask.from), 0));
   const { index, commit } = ask;
   if (digest === undefined) return { ...message, from: fromId, index, commit, reject: true };
-  return { ...message, from: fromId, index, commit, context: digest.a, rejectHint: digest.b };
+  return { ...message, from: fromId, index, commit, ...fieldsOf(digest) };
 }
 
 export function questionOf({ index, commit }: Message): Question {
   return { index, position: commit };
 }
 
-export function answerOf({ reject, context, rejectHint }: Message): Digest | undefined {
-  return reject ? undefined : { a: context, b: rejectHint };
+export function answerOf(message: Message): Digest | undefined {
+  return message.reject ? undefined : digestOf(message);
+}
+
+const WORD = 2 ** 32;
+const HAS_STORED = 0x1_0000;
+
+function fieldsOf({ a, b, stored }: Digest): Pick<Message, "context" | "rejectHint"> {
+  if (stored === undefined) return { context: a, rejectHint: b };
+  return { context: a + (HAS_STORED | (stored & 0xffff)) * WORD, rejectHint: b + (stored >>> 16) * WORD };
+}
+
+function digestOf({ context, rejectHint }: Message): Digest {
+  const [a, b] = [context >>> 0, rejectHint >>> 0];
+  if (context < WORD) return { a, b };
+  return { a, b, stored: (((rejectHint / WORD) << 16) | ((context / WORD) & 0xffff)) >>> 0 };
 }

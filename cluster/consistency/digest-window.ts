@@ -1,22 +1,30 @@
 import type { Outputs } from "../state-machine/tables/outputs.ts";
 
-/** Digest of all outputs up to a batch, in two halves of 32 bits. */
+/** Digest of a node's results up to a batch: 32 bits each of all replies, all events, and what the services have stored. */
 export interface Digest {
   readonly a: number;
   readonly b: number;
+  /** See `StateMachine.storedDigest`. Members of earlier releases send none, and the hash of a snapshot has none. */
+  readonly stored?: number;
 }
 
-export function isSameDigest(one: Digest, other: Digest): boolean {
+export function hasSameOutputs(one: Digest, other: Digest): boolean {
   return one.a === other.a && one.b === other.b;
+}
+
+/** Compares as much as both digests have. */
+export function isSameDigest(one: Digest, other: Digest): boolean {
+  return hasSameOutputs(one, other) && (one.stored ?? other.stored) === (other.stored ?? one.stored);
 }
 
 /** Batches that the window holds, a power of two: some seconds of the fastest load. */
 const BATCHES = 8_192;
 
-/** The output digests of the batches that were applied last, by index. */
+/** The digests of the batches that were applied last, by index. */
 export class DigestWindow {
   private readonly replies = new Uint32Array(BATCHES);
   private readonly events = new Uint32Array(BATCHES);
+  private readonly stored = new Uint32Array(BATCHES);
   private firstIndex = 0;
   private lastIndex = -1;
 
@@ -24,12 +32,13 @@ export class DigestWindow {
    * Records the digest at `index`, which the machine has applied or had when its state was loaded. Hot path: once per
    * batch.
    */
-  record(index: number, outputs: Pick<Outputs, "repliesDigest" | "eventsDigest">): void {
+  record(index: number, outputs: Pick<Outputs, "repliesDigest" | "eventsDigest">, stored: number = 0): void {
     if (index < this.firstIndex) return;
     if (index !== this.lastIndex + 1) this.firstIndex = index;
     this.lastIndex = index;
     this.replies[index & (BATCHES - 1)] = outputs.repliesDigest;
     this.events[index & (BATCHES - 1)] = outputs.eventsDigest;
+    this.stored[index & (BATCHES - 1)] = stored;
   }
 
   /**
@@ -49,6 +58,7 @@ export class DigestWindow {
   /** Returns the digest at an index; `undefined` outside of the window. */
   at(index: number): Digest | undefined {
     if (index < this.first || index > this.lastIndex) return undefined;
-    return { a: this.replies[index & (BATCHES - 1)], b: this.events[index & (BATCHES - 1)] };
+    const at = index & (BATCHES - 1);
+    return { a: this.replies[at], b: this.events[at], stored: this.stored[at] };
   }
 }

@@ -199,9 +199,10 @@ export class NodeConsistency {
 
   private begin(difference: Difference): void {
     const { mark, logger, applier, raft } = this.parts;
-    const { subject, index, majority } = difference;
+    const { subject, index, majority, isInStored } = difference;
     this.difference = difference;
-    const what = subject === Subject.Outputs ? "what it has put out" : "its state in the snapshot";
+    const results = isInStored ? "what its services have stored" : "what it has put out";
+    const what = subject === Subject.Outputs ? results : "its state in the snapshot";
     const text = `${what} up to index ${index} is not what ${names(majority)} have`;
     mark.save({ index, position: undefined, text: quarantined(text) });
     logger.error({ index, majority, position: applier.machine.appliedPosition }, mark.stored!.text);
@@ -212,6 +213,7 @@ export class NodeConsistency {
     this.search = new DifferenceSearch({
       agreedIndex: this.check.agreedIndex,
       index,
+      isInStored,
       majority: followers.length > 0 ? followers : majority,
       window: applier.digests,
       replay: (at) => this.replay(at),

@@ -1,5 +1,6 @@
 import type { Context } from "@lockstep/domain/contract/context";
 import type { EffectName, EffectQueues } from "@lockstep/domain/contract/services/effects/effect-types";
+import { checksum } from "../checksum.ts";
 import { type Effect, EffectQueue } from "./effect-queue.ts";
 
 /** Ids follow the position, so that a replay with a changed handler, as under `dev`, gives other commands' effects the same. */
@@ -23,6 +24,8 @@ export class EffectTable implements EffectQueues {
   private readonly queueById = new Map<number, EffectQueue>();
   /** Size of all their messages. */
   bytes = 0;
+  /** Sum of the hashes of all their messages. */
+  digest = 0;
 
   constructor(private readonly limits: EffectLimits) {}
 
@@ -95,12 +98,14 @@ export class EffectTable implements EffectQueues {
     queue.add(effect);
     this.queueById.set(effect.id, queue);
     this.bytes += effect.message.length;
+    this.digest = (this.digest + hashOf(effect)) | 0;
   }
 
   remove(effect: Effect): void {
     this.queueOf(effect).remove(effect.id);
     this.queueById.delete(effect.id);
     this.bytes -= effect.message.length;
+    this.digest = (this.digest - hashOf(effect)) | 0;
   }
 
   removeAllOf(schemaId: number): void {
@@ -123,4 +128,8 @@ export class EffectTable implements EffectQueues {
   private exceeds(factor: number): boolean {
     return this.count >= factor * this.limits.effectsMax || this.bytes >= factor * this.limits.effectBytesMax;
   }
+}
+
+function hashOf({ id, message }: Effect): number {
+  return checksum(message, id >>> 0);
 }

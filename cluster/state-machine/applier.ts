@@ -47,7 +47,7 @@ export class Applier {
 
   constructor(private readonly options: ApplierOptions) {
     this.machine = options.machine;
-    this.digests.record(this.machine.appliedIndex, this.machine.outputs);
+    this.recordDigest();
     this.committedIndex = this.machine.appliedIndex;
     this.answeredIndex = this.machine.appliedIndex;
   }
@@ -98,7 +98,7 @@ export class Applier {
    */
   beginBehind(machine: StateMachine): void {
     this.machine = machine;
-    this.digests.record(machine.appliedIndex, machine.outputs);
+    this.recordDigest();
     this.committedIndex = machine.appliedIndex;
     this.answeredIndex = machine.appliedIndex;
     this.reportedHalt = undefined;
@@ -127,12 +127,17 @@ export class Applier {
       if (this.reportedHalt?.kind === "skip") this.begin(this.reportedHalt);
       return;
     }
-    this.digests.record(outputs.index, outputs);
+    this.recordDigest();
     const isAnswered = outputs.index <= this.answeredIndex;
     if (!isAnswered || this.differs) this.options.answers?.add(batch, outputs);
     if (isAnswered) return;
     this.answeredIndex = outputs.index;
     this.options.onOutputs(outputs);
+  }
+
+  private recordDigest(): void {
+    const { appliedIndex, outputs, storedDigest } = this.machine;
+    this.digests.record(appliedIndex, outputs, storedDigest);
   }
 
   private reportHalt(halt: Halt): void {

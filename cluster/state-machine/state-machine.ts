@@ -188,6 +188,16 @@ export class StateMachine {
     return Math.min(this.timers.nextDeadline, this.once.nextFreeingUs);
   }
 
+  /**
+   * Hash of what the services have stored: the state of those that keep a digest, the timers and the pending effects. Unlike
+   * `stateHash`, it is cheap enough for every batch.
+   */
+  get storedDigest(): number {
+    let sum = this.timers.digest + this.effects.digest;
+    for (const { service } of this.services.served) sum += service.stateDigest?.() ?? 0;
+    return sum >>> 0;
+  }
+
   /** True while the handlers run for a batch that is older than this machine, and so has been applied before. */
   get isReplaying(): boolean {
     return globalThis.console === silentConsole;
@@ -269,6 +279,7 @@ export class StateMachine {
     outputs.position = this.appliedPosition;
     outputs.clusterTimeUs = this.clusterTimeUs;
     outputs.seal();
+    this.timers.updateDigest();
     return outputs;
   }
 
@@ -348,6 +359,7 @@ export class StateMachine {
   load(sections: readonly StateSection[], savedBy: number = this.clusterId): void {
     assert(this.appliedIndex === 0 && this.halt === undefined);
     loadState(this, sections, savedBy);
+    this.timers.updateDigest();
     this.systemCommands.loadedPosition = this.appliedPosition;
   }
 

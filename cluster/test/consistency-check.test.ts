@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
 import { type Claim, ConsistencyCheck, Subject } from "../consistency/consistency-check.ts";
+import { claimMessage, claimOf } from "../consistency/digest-messages.ts";
 import type { Digest } from "../consistency/digest-window.ts";
+import { UNKNOWN_CODE } from "../consistency/seniority.ts";
+import { inVersion2 } from "../transport/peers/legacy/version-2.ts";
 
 /** Node 1 of `voters`, whose digest at every index up to `applied` is that of the index, or `own`. */
 function checkOf(
@@ -99,3 +102,40 @@ test("an undecided comparison is kept while later ones are made", () => {
   for (let index = 21; index < 500; index++) check.onClaim(3, claim(index), 0);
   expect(check.dissent(2_000)).toMatchObject({ index: 20 });
 });
+
+const storing = (stored: number): Digest => ({ ...right(10), stored });
+
+test("a member whose services have stored something else differs, although its outputs agree", () => {
+  const { check } = checkOf([1, 2, 3], storing(4));
+  for (const nodeId of [2, 3]) check.onClaim(nodeId, claim(10, storing(8)), 0);
+  expect(check.difference).toEqual({
+    subject: Subject.Outputs,
+    index: 10,
+    majority: [2, 3],
+    isInStored: true,
+  });
+});
+
+test("a member of an earlier release, whose digest lacks the stored state, takes no side on that", () => {
+  const { check } = checkOf([2, 3, 1], storing(4));
+  check.onClaim(2, claim(10, storing(8)), 0);
+  check.onClaim(3, claim(10), 0);
+  expect([check.difference, check.dissent(5_000), check.agreedIndex]).toEqual([undefined, undefined, 10]);
+});
+
+test("a member that returns with another digest for a settled index is told the right one again", () => {
+  const { check, said } = checkOf([1, 2, 3], storing(8));
+  for (const nodeId of [2, 3]) check.onClaim(nodeId, claim(10, storing(8)), 0);
+  check.onClaim(3, claim(10, storing(4)), 5_000);
+  expect(said).toEqual([claim(10, storing(8)), claim(10, storing(8))]);
+});
+
+test.each([0, 0x1_0000, 0xffff_ffff])(
+  "a claim with the stored digest %i arrives whole, and without it in version 2",
+  (stored) => {
+    const outputs = { a: 0xffff_ffff, b: 0x8000_0001 };
+    const message = claimMessage(1, 2, claim(10, { ...outputs, stored }), UNKNOWN_CODE);
+    expect(claimOf(message)).toEqual(claim(10, { ...outputs, stored }));
+    expect(inVersion2(message)).toEqual(claimMessage(1, 2, claim(10, outputs), UNKNOWN_CODE));
+  },
+);

@@ -242,8 +242,8 @@ describe("a dialling node is refused with a reason if it", () => {
     ],
     [
       "supports later versions only",
-      () => helloBy({ versions: { min: 3, max: 5 } }),
-      "PEER_NO_COMMON_VERSION: node 2 supports versions 3 to 5 of the peer protocol, node 1 2 to 2",
+      () => helloBy({ versions: { min: 4, max: 5 } }),
+      "PEER_NO_COMMON_VERSION: node 2 supports versions 4 to 5 of the peer protocol, node 1 2 to 3",
     ],
     [
       "sends another frame before the greeting",
@@ -317,8 +317,8 @@ describe("a listening node is refused with a reason if it", () => {
     ],
     [
       "chose a version that was not offered",
-      () => welcomeBy({ version: 3 }),
-      "PEER_NO_COMMON_VERSION: node 2 supports versions 3 to 3",
+      () => welcomeBy({ version: 4 }),
+      "PEER_NO_COMMON_VERSION: node 2 supports versions 4 to 4",
     ],
     [
       "sends another frame before the greeting",

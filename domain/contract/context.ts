@@ -329,6 +329,8 @@ export interface Service {
   forgetDropped?(): void;
   /** Parts whose changes it adds to `Context.writes`. */
   writtenParts?: readonly WrittenPart[];
+  /** Returns 32 bits that depend only on the present state, for members to compare. Called after each batch: it must not walk the state. */
+  stateDigest?(): number;
   /** Names a command or a query, for the node's log. */
   nameOf?(templateId: number): string | undefined;
   /** Lists the broken invariants; for tests. */

@@ -48,6 +48,8 @@ export interface TimersCopy {
  */
 export class Timers implements Output {
   count = 0;
+  /** Sum of the hashes of all timers, as of the last `updateDigest`. */
+  digest = 0;
   /** Identity of the timer that `take` removed. */
   takenSchemaId = 0;
   takenKind = 0;
@@ -66,6 +68,10 @@ export class Timers implements Output {
   private heap: Int32Array = new Int32Array(INITIAL_SLOTS);
   private payloads: Int32Array = new Int32Array(INITIAL_SLOTS);
   private readonly slabs: PayloadSlab[] = [];
+  /** What each slot has added to `digest`. */
+  private hashes: Int32Array = new Int32Array(INITIAL_SLOTS);
+  /** Slots that were set since `updateDigest`. */
+  private readonly unhashed: number[] = [];
   /** Timer whose payload `claim` begins. */
   private slotSetLast = NONE;
   private slotsUsed = 0;
@@ -90,6 +96,7 @@ export class Timers implements Output {
       this.down(this.up(this.places[slot]));
       if (this.payloads[slot] !== 0) this.givePayload(slot);
       this.slotSetLast = slot;
+      this.unhashed.push(slot);
       return;
     }
     assert(this.count < this.countMax);
@@ -102,6 +109,16 @@ export class Timers implements Output {
     this.places[slot] = this.count;
     this.up(this.count++);
     this.slotSetLast = slot;
+    this.unhashed.push(slot);
+  }
+
+  /** Hashes the timers that were set since the last call. Call it between batches, when their payloads are complete. */
+  updateDigest(): void {
+    for (let slot = this.unhashed.pop(); slot !== undefined; slot = this.unhashed.pop()) {
+      const place = this.places[slot];
+      const isSet = place !== NONE && place < this.count && this.heap[place] === slot;
+      if (isSet) this.setHash(slot, this.contentHashOf(slot));
+    }
   }
 
   /**
@@ -141,6 +158,7 @@ export class Timers implements Output {
     this.index.removeAt(cell);
     this.removeFromHeap(this.places[slot]);
     if (this.payloads[slot] !== 0) this.givePayload(slot);
+    this.setHash(slot, 0);
     this.slotSetLast = NONE;
     this.places[slot] = this.firstFree;
     this.firstFree = slot;
@@ -211,6 +229,22 @@ export class Timers implements Output {
     const payload = this.payloads[slot];
     const slab = this.slabs[payload & UNITS_MASK];
     return payload === 0 ? NO_PAYLOAD : slab.bytesOf(payload >>> UNITS_BITS);
+  }
+
+  private setHash(slot: number, hash: number): void {
+    this.digest = (this.digest + hash - this.hashes[slot]) | 0;
+    this.hashes[slot] = hash;
+  }
+
+  private contentHashOf(slot: number): number {
+    let hash = hashOf(hashOf(this.owners[slot], this.keys[slot]), this.deadlines[slot]);
+    const payload = this.payloads[slot];
+    if (payload === 0) return hash;
+    const slab = this.slabs[payload & UNITS_MASK];
+    const view = slab.viewOf(payload >>> UNITS_BITS);
+    const offset = slab.offsetOf(payload >>> UNITS_BITS);
+    for (let at = 0; at < slab.cellBytes; at += 4) hash = scramble(hash + view.getInt32(offset + at, true));
+    return hash;
   }
 
   private givePayload(slot: number): void {
@@ -307,6 +341,7 @@ export class Timers implements Output {
     this.keys = copyInto(new Float64Array(size), this.keys);
     this.places = copyInto(new Int32Array(size), this.places);
     this.payloads = copyInto(new Int32Array(size), this.payloads);
+    this.hashes = copyInto(new Int32Array(size), this.hashes);
     this.heap = copyInto(new Int32Array(size), this.heap);
   }
 }

@@ -47,8 +47,8 @@ export interface VersionRange {
   readonly max: number;
 }
 
-/** The versions that this build supports. */
-export const PEER_PROTOCOL_VERSIONS: VersionRange = { min: 2, max: 2 };
+/** The versions that this build supports. From 3 on, digests cover what the services have stored. */
+export const PEER_PROTOCOL_VERSIONS: VersionRange = { min: 2, max: 3 };
 
 export const PEER_FRAME_HEADER_BYTES = 16;
 /** Longest head. An append of the most entries that fit takes a third of it. */

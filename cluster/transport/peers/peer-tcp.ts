@@ -17,6 +17,7 @@ import { differingContracts } from "../../members/contract-editions.ts";
 import { soon } from "../../soon.ts";
 import { BatchMemory } from "./peer-batch-memory.ts";
 import { PeerCertificates, type PeerTlsFiles } from "./peer-certificates.ts";
+import { inVersion2 } from "./legacy/version-2.ts";
 import {
   encodePeerHello,
   encodePeerWelcome,
@@ -273,7 +274,7 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
     const peer = this.peers.get(memberOf(message.to));
     if (peer === undefined) return; // The member was removed in the meantime.
     const { outlet } = peer;
-    if (outlet === undefined || !outlet.send(message, wallUs)) {
+    if (outlet === undefined || !outlet.send(peer.version === 2 ? inVersion2(message) : message, wallUs)) {
       this.reportUnreachable(peer);
       return;
     }

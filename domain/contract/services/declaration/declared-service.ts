@@ -78,6 +78,7 @@ export function declaredService(
   };
   const service = serviceMaker<Lifecycle>(messages)({ ...handlers, ...lifecycle });
   service.writtenParts = state.writtenParts;
+  service.stateDigest = () => state.digest;
   service.forgetDropped = () => state.forgetDropped();
   refuseLaterValues(service, { declaration, messages, turn });
   return readingFormer(service, former, { declaration, messages, turn }, runner);

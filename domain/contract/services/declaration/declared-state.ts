@@ -23,7 +23,7 @@ import { storedName } from "./renames.ts";
 import { type Row, RowType } from "./row-type.ts";
 import { type Key, Rows, type RowsCopy } from "./rows.ts";
 import { WAITING_HANDLERS } from "./waiting-handlers.ts";
-import { recordIn, RowDigest } from "./write-digests.ts";
+import { hashOf, recordIn, RowDigest, weighted } from "./write-digests.ts";
 
 /** State of a service that is declared by its fields. */
 export class DeclaredState {
@@ -38,6 +38,9 @@ export class DeclaredState {
   private readonly type: RowType;
   private readonly valuesDigest: RowDigest;
   private readonly tableDigests: readonly { readonly table: Rows; readonly digest: RowDigest }[];
+  private readonly stateParts: readonly WrittenPart[];
+  /** What `digest` has beyond the totals of the parts: rows that no handler of this process has written. */
+  private loadedDigest = 0;
   private readonly allTables: readonly Rows[];
   private readonly stored: StoredState<DeclaredState>;
   /** Values before the present command, if its handler has asked for them. */
@@ -68,6 +71,9 @@ export class DeclaredState {
       name in state && name !== WAITING_HANDLERS
         ? [{ table, digest: new RowDigest(recordIn(record, name), enums) }]
         : [],
+    );
+    this.stateParts = [this.valuesDigest, ...this.tableDigests.map(({ digest }) => digest)].flatMap(
+      ({ parts }) => parts,
     );
     this.messageDigests = new Map(
       Object.entries({ ...timers, ...effects }).map(([name, { fields = {} }]) => {
@@ -137,8 +143,18 @@ export class DeclaredState {
   }
 
   get writtenParts(): WrittenPart[] {
-    const ofTables = this.tableDigests.map(({ digest }) => digest);
-    return [this.valuesDigest, ...ofTables, ...this.messageDigests.values()].flatMap(({ parts }) => parts);
+    return [...this.stateParts, ...[...this.messageDigests.values()].flatMap(({ parts }) => parts)];
+  }
+
+  /**
+   * See `Service.stateDigest`. Each change adds the new value's hash and subtracts the old one's, so the sum of all changes is a
+   * hash of the state. A node that has loaded a snapshot thus has the digest of one that has applied the whole log, and snapshots
+   * need not store it.
+   */
+  get digest(): number {
+    let sum = this.loadedDigest;
+    for (const part of this.stateParts) sum = (sum + weighted(part, part.total)) | 0;
+    return sum;
   }
 
   /** Keeps the changes of a command, which are checked. */
@@ -176,6 +192,7 @@ export class DeclaredState {
   clear(): void {
     for (const table of this.allTables) table.clear();
     this.restore({});
+    this.computeDigest();
   }
 
   /** See `Service.forgetDropped`. */
@@ -195,6 +212,7 @@ export class DeclaredState {
 
   loadSnapshot(reader: StateReader, version: number): void {
     this.stored.read(this, reader, version);
+    this.computeDigest();
   }
 
   copyState(copy: ArrayCopier): unknown {
@@ -208,6 +226,19 @@ export class DeclaredState {
   /** Sets the values of a snapshot. */
   restore(values: Row): void {
     this.values = Object.freeze(this.type.restored(values));
+  }
+
+  /** Brings `digest` up to a state that has been replaced as a whole. */
+  private computeDigest(): void {
+    let sum = 0;
+    const writes = {
+      add: (part: WrittenPart, change: number): void => void (sum = (sum + weighted(part, change)) | 0),
+    };
+    this.valuesDigest.add(writes, 0, {}, this.values);
+    for (const { table, digest } of this.tableDigests) {
+      for (const [rowKey, row] of table.all()) digest.add(writes, hashOf(rowKey), undefined, row);
+    }
+    this.loadedDigest = (this.loadedDigest + sum - this.digest) | 0;
   }
 }
 

@@ -6,6 +6,7 @@ import type { PartNumbers } from "./numbers.ts";
 import { firstName } from "./renames.ts";
 
 type Values = Readonly<Record<string, unknown>>;
+type Writes = Pick<WriteDigests, "add">;
 
 /** The state, a table, a list, a timer or an effect. */
 export interface DigestedRecord {
@@ -51,7 +52,7 @@ export class RowDigest {
   }
 
   /** @param key hash of the row's key @param before undefined for a new row @param row undefined for a deleted one */
-  add(writes: WriteDigests, key: number, before: Values | undefined, row: Values | undefined): void {
+  add(writes: Writes, key: number, before: Values | undefined, row: Values | undefined): void {
     if ((before === undefined) !== (row === undefined)) writes.add(this.part, row === undefined ? -key : key);
     for (const { name, initial, part, entries } of this.columns) {
       const was = before?.[name] ?? initial;
@@ -62,12 +63,7 @@ export class RowDigest {
     }
   }
 
-  private addList(
-    writes: WriteDigests,
-    key: number,
-    before: readonly Values[],
-    list: readonly Values[],
-  ): void {
+  private addList(writes: Writes, key: number, before: readonly Values[], list: readonly Values[]): void {
     for (let at = 0; at < Math.max(before.length, list.length); at++) {
       if (before[at] !== list[at]) this.add(writes, mixed(key, at), before[at], list[at]);
     }
@@ -96,6 +92,11 @@ export function hashOf(value: unknown, seed: number = 0): number {
   let hash = mixed(seed, text.length);
   for (let at = 0; at < text.length; at++) hash = mixed(hash, text.charCodeAt(at));
   return hash;
+}
+
+/** Returns what a change of one part adds to a digest of several. The factor is odd, so no change is lost. */
+export function weighted({ id }: WrittenPart, change: number): number {
+  return Math.imul(id | 1, change);
 }
 
 function writtenPart(path: string, place: string): WrittenPart {

@@ -169,9 +169,10 @@ async function afterRefusal(node: Deployment, trial: Trial, { code, message }: R
 async function survivesRestart(node: Deployment, source: Source, hasSnapshots: boolean): Promise<void> {
   play(node, source);
   if (hasSnapshots) node.snapshot();
-  const hash = node.machine.stateHash();
+  const hashes = (): unknown[] => [node.machine.stateHash(), node.machine.storedDigest];
+  const before = hashes();
   await node.start(node.application);
-  expect(node.machine.stateHash()).toBe(hash);
+  expect(hashes()).toEqual(before);
 }
 
 type Refusal = Error & { readonly code: string };
@@ -265,7 +266,7 @@ function play(node: Deployment, source: Source): Seen {
   }
   const guard = application.protocols.at(-1)!.contract.channels["news"]?.image;
   const isClosed = guard !== undefined && ask(encoded(node, guard, {})).includes("255,255");
-  seen.commands.push(isClosed, machine.stateHash());
+  seen.commands.push(isClosed, machine.stateHash(), machine.storedDigest);
   seen.queries.push(...requests(source["queries"]).map(ask));
   expect(node.failures).toEqual([]);
   return seen;

@@ -53,6 +53,7 @@ export const NODE_MUTANTS: readonly NodeMutant[] = [
   },
   { name: "answers linearizable queries without asking the leader", foundBy: 3, patchNode: answerAtOnce },
   { name: "has a model that reads the node's own clock", patchOneMachine: readOwnClock },
+  { name: "leaves the timers of a snapshot out of its digest", patchMachine: overlookLoadedTimers },
   { name: "appends nothing of its own when it begins to lead", patchNode: leadInSilence },
   {
     name: "votes as before when its disk has lost everything",
@@ -165,6 +166,15 @@ function forgetReplies(machine: StateMachine): void {
       if (session !== undefined && first <= session.lastCorrelationId) session.lastCorrelationId = first - 1;
     }
     return apply(batch, toPosition);
+  };
+}
+
+/** Simulates a digest that counts only what this process has written. No reply, event or state hash shows that. */
+function overlookLoadedTimers(machine: StateMachine): void {
+  const load = machine.load.bind(machine);
+  machine.load = (...saved: Parameters<StateMachine["load"]>): void => {
+    load(...saved);
+    machine.timers.digest = 0;
   };
 }
 

@@ -40,7 +40,9 @@ const TAIL_ENTRIES_MAX = limits.appendsInFlightBytesMax / BATCH_HEADER_BYTES;
 export class ClusterHistory {
   /** Hash of the committed batch at each index; it covers all earlier batches. */
   private readonly hashes: number[] = [0];
-  private readonly digests: { replies: number; events: number }[] = [{ replies: 0, events: 0 }];
+  private readonly digests: { replies: number; events: number; stored: number }[] = [
+    { replies: 0, events: 0, stored: 0 },
+  ];
   private readonly leaders = new Map<number, number>();
   /** Votes, by voter, then by term. */
   private readonly votes = new Map<number, Map<number, number>>();
@@ -321,7 +323,11 @@ export class ClusterHistory {
     const { reference } = this;
     const outputs = reference.apply(batch);
     if (outputs === undefined) throw new InvariantViolation("no handler fails", reference.halt!.text);
-    this.digests.push({ replies: outputs.repliesDigest, events: outputs.eventsDigest });
+    this.digests.push({
+      replies: outputs.repliesDigest,
+      events: outputs.eventsDigest,
+      stored: reference.storedDigest,
+    });
     this.commands.apply(batch, outputs);
     this.events.publish(outputs);
     this.snapshots.committed(reference, batch);
@@ -335,13 +341,18 @@ export class ClusterHistory {
       () => `node ${site} has applied ${appliedIndex}, and ${this.committedIndex} is committed`,
     );
     seen.appliedIndex = appliedIndex;
-    const { outputs } = node.applier.machine;
+    const { outputs, storedDigest } = node.applier.machine;
     const expected = this.digests[appliedIndex];
     demand(
       "equal digests at equal indexes",
       outputs.repliesDigest === expected.replies && outputs.eventsDigest === expected.events,
       () =>
         `node ${site} has put out something else up to ${appliedIndex} than a replay of the committed log`,
+    );
+    demand(
+      "equal digests at equal indexes",
+      storedDigest === expected.stored,
+      () => `node ${site} has stored something else at ${appliedIndex} than a replay of the committed log`,
     );
   }
 
