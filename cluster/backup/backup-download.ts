@@ -1,6 +1,8 @@
 import { appendFileSync, mkdirSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
+import type { OutputsDigest } from "../consistency/replay-comparison.ts";
 import { NO_IDENTITY } from "../log/log-store.ts";
+import { CarriedAnswers } from "../maintenance/carried-answers.ts";
 import { NewDataDirectory } from "../maintenance/data-directory.ts";
 import type { RestoreTarget } from "../maintenance/restore-point.ts";
 import { SnapshotCorruptError } from "../snapshots/snapshot-errors.ts";
@@ -16,7 +18,6 @@ import {
   manifestName,
   readManifest,
 } from "./bases.ts";
-import type { ChunkEnd } from "./log-chunks.ts";
 import type { ObjectStore } from "./object-store.ts";
 
 export interface DownloadOptions {
@@ -30,6 +31,8 @@ export interface DownloadOptions {
    * "check" reads all of them, and keeps none.
    */
   readonly past: "keep" | "check" | "skip";
+  /** True to leave out what was recorded of the results, so that the next build may answer the log anew. */
+  readonly acceptAnswers?: boolean | undefined;
   /** Checks the history in a node's directory. @returns its fault */
   readonly historyFault?: (directory: string) => Promise<string | undefined>;
   /** @param share from 0 to 1 */
@@ -45,8 +48,8 @@ export interface Download {
   readonly basePosition: number;
   /** The last batch. It may be a little after the target. */
   readonly end: BaseManifest["point"];
-  /** The last batch up to the target whose output digest is known. */
-  readonly digested: ChunkEnd | undefined;
+  /** The last digest up to the target that an earlier release has sent in place of notes. */
+  readonly digested: (OutputsDigest & { readonly position: number }) | undefined;
 }
 
 /**
@@ -61,22 +64,28 @@ export async function download(options: DownloadOptions): Promise<Download> {
   try {
     const base = await fetchAny(options, directory, bases);
     const { point } = base.manifest;
+    const answers = options.acceptAnswers === true ? undefined : new CarriedAnswers([], directory.unfinished);
     if (past !== "skip") {
-      await fetchEarlierLog(options, directory, bases[0].chainStart, base.index);
+      await fetchEarlierLog(options, directory, answers, bases[0].chainStart, base.index);
       await fetchEarlierBases(options, directory, base);
     }
     const { index, term, hash } = point;
     if (directory.log.lastIndex < index) directory.beginBehind({ index, term, hash });
     let end = point;
-    let digested: ChunkEnd | undefined;
+    let digested: Download["digested"];
     for await (const chunk of readLog(store, point, target)) {
       for (const { bytes } of chunk.batches) directory.log.append(bytes);
       ({ end } = chunk);
-      if (chunk.end.outputDigest !== undefined && compare(end, target) <= 0) digested = chunk.end;
+      answers?.addAll(chunk.notes);
+      const { outputDigest } = chunk.end;
+      if (answers !== undefined && outputDigest !== undefined && compare(end, target) <= 0) {
+        digested = { index: end.index, position: end.position, outputDigest };
+      }
       onProgress("log", chunk.share);
       await directory.room();
     }
     onProgress("log", 1);
+    answers?.finish();
     await directory.finish(end.term, NO_IDENTITY);
     return {
       end,
@@ -162,11 +171,12 @@ function snapshotFault(path: string): string | undefined {
 async function fetchEarlierLog(
   { store, past, onProgress, onDamage }: DownloadOptions,
   directory: NewDataDirectory,
+  answers: CarriedAnswers | undefined,
   afterIndex: number,
   lastIndex: number,
 ): Promise<void> {
   const gaps: [BackupDamagedError, number][] = [];
-  for await (const { batches, share } of readBatches(store, afterIndex, lastIndex, (...gap) =>
+  for await (const { batches, notes, share } of readBatches(store, afterIndex, lastIndex, (...gap) =>
     gaps.push(gap),
   )) {
     onProgress("earlier log", share);
@@ -176,6 +186,7 @@ async function fetchEarlierLog(
       directory.beginBehind({ index: index - 1, term, hash: previousHash });
     }
     for (const { bytes } of batches) directory.log.append(bytes);
+    answers?.addAll(notes);
     await directory.room();
   }
   // Listed only now, because log may have expired meanwhile.

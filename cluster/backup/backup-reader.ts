@@ -68,7 +68,7 @@ export async function* readLog(
   store: ObjectStore,
   after: Point,
   target: RestoreTarget | undefined,
-): AsyncGenerator<{ batches: Batch[]; end: ChunkEnd; share: number }> {
+): AsyncGenerator<{ batches: Batch[]; notes: Uint8Array; end: ChunkEnd; share: number }> {
   const names = await listChunksFrom(store, after.index + 1);
   let [last, count] = [after, 0];
   try {
@@ -83,7 +83,7 @@ export async function* readLog(
           `begins at position ${batches[0].firstPosition}, and the log before it is missing`,
         );
       }
-      yield { batches, end: chunk.end, share: count / names.length };
+      yield { batches, notes: chunk.notes, end: chunk.end, share: count / names.length };
       last = chunk.end;
       if (compare(last, target) > 0) return;
     }
@@ -108,7 +108,7 @@ export async function* readBatches(
   afterIndex: number,
   lastIndex: number,
   onGap: (error: BackupDamagedError, lastIndex: number) => void,
-): AsyncGenerator<{ batches: Batch[]; share: number }> {
+): AsyncGenerator<{ batches: Batch[]; notes: Uint8Array; share: number }> {
   if (lastIndex <= afterIndex) return;
   const names = (await listChunksFrom(store, afterIndex + 1)).filter(
     (name) => firstIndexOf(name) <= lastIndex,
@@ -129,7 +129,7 @@ export async function* readBatches(
     if (batches.length === 0) continue;
     reach(batches[0].index);
     next = batches.at(-1)!.index + 1;
-    yield { batches, share: count / names.length };
+    yield { batches, notes: chunk!.notes, share: count / names.length };
   }
   reach(lastIndex + 1);
 }

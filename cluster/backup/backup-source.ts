@@ -1,16 +1,18 @@
+import type { NoteSource } from "../consistency/answer-notes.ts";
 import { hasArchive } from "../log/disk/archive.ts";
 import { LogReader } from "../log/log-reader.ts";
 import type { LogStore } from "../log/log-store.ts";
 import type { RequiredBatch } from "../node/node-state.ts";
-import type { Node } from "../node/node.ts";
+import type { RunningNode } from "../node/start-node.ts";
 import type { Keyring } from "../personal/keyring.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
-import type { AppliedPoint, ReadableLog } from "./log-chunks.ts";
+import type { ReadableLog } from "./log-chunks.ts";
 
 /** What a continuous backup reads of a running node, between its turns. */
 export interface BackupSource {
   readonly clusterId: number;
   readonly log: Pick<LogStore, "firstIndex" | "lastIndex" | "read" | "hashAt" | "termAt">;
+  readonly notes: NoteSource;
   readonly snapshots: {
     list(): readonly SnapshotInfo[];
     /** @throws if the snapshot is damaged or gone */
@@ -26,7 +28,7 @@ export interface BackupSource {
   /** "unfit" if its state or its secrets may be wrong. */
   role(): "leader" | "follower" | "unfit";
   /** Everything that this node has acknowledged is applied, and everything applied is committed. */
-  applied(): AppliedPoint & { readonly position: number };
+  applied(): { readonly index: number; readonly position: number };
   clusterTimeMs(): number;
   /** Undefined before the first personal data. The stamp changes with each erasure; a damaged keyring is undefined. */
   keys(): { readonly stamp: string; readonly keyring: Keyring | undefined } | undefined;
@@ -46,7 +48,7 @@ export interface SourceFile {
 }
 
 export function backupSourceOf(
-  node: Node,
+  { node, notes }: Pick<RunningNode, "node" | "notes">,
   directory: string,
   history: HistorySource | undefined,
 ): BackupSource {
@@ -54,6 +56,7 @@ export function backupSourceOf(
   return {
     clusterId,
     log,
+    notes,
     snapshots: {
       list: () => node.snapshots?.store.list ?? [],
       read: (snapshot) => node.snapshots!.readChecked(snapshot),
@@ -63,14 +66,7 @@ export function backupSourceOf(
     require: (batch) => void (nodeState.required = batch),
     history,
     role: () => (nodeState.isUnfitToLead ? "unfit" : nodeState.isLeader ? "leader" : "follower"),
-    applied() {
-      const { appliedIndex, appliedPosition, halt, outputs } = applier.machine;
-      return {
-        index: appliedIndex,
-        position: appliedPosition,
-        outputDigest: halt === undefined ? outputs.digest : undefined,
-      };
-    },
+    applied: () => ({ index: applier.machine.appliedIndex, position: applier.machine.appliedPosition }),
     clusterTimeMs: () => Math.ceil(Math.max(nodeState.clusterTimeUs, applier.machine.clusterTimeUs) / 1_000),
     keys() {
       const { keyringId, count, owners } = applier.machine.keys;

@@ -227,11 +227,10 @@ export class ChainKeeper {
 
   /** @returns false if the log lacks those batches too */
   private async fillFrom(log: ReadableLog, { firstIndex, lastIndex }: Gap): Promise<boolean> {
-    const { store } = this.options;
-    const builder = new ChunkBuilder(log);
-    const through = { index: lastIndex, outputDigest: undefined };
+    const { store, source } = this.options;
+    const builder = new ChunkBuilder(log, source.notes);
     for (let next = firstIndex; next <= lastIndex;) {
-      const chunk = await builder.build(next, through, { chainStart: this.bases!.chainStart });
+      const chunk = await builder.build(next, lastIndex, { chainStart: this.bases!.chainStart });
       if (chunk === undefined) return false;
       const name = chunkName(next);
       if (!(await store.create(name, chunk.bytes))) {

@@ -1,5 +1,6 @@
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { checksum } from "../checksum.ts";
+import type { NoteSource } from "../consistency/answer-notes.ts";
 import { Batch } from "../log/batches/batch.ts";
 import type { LogPoint, LogStore } from "../log/log-store.ts";
 import { decodeRecord, encodeRecord, getRequired, unlessDamage } from "./backup-records.ts";
@@ -7,7 +8,8 @@ import type { ObjectStore } from "./object-store.ts";
 import { TurnShare } from "./turn-share.ts";
 
 /*
- * A chunk is an object with consecutive committed batches, then its ChunkEnd as JSON, then that text's u32 length.
+ * A chunk is an object with consecutive committed batches, then its ChunkEnd as JSON, then that text's u32 length. The JSON also has
+ * the batches' notes, as `notes` in base64: there, earlier releases pass over them.
  *
  * It is named by its first index, and overwritten only if it is damaged. So of all nodes that continue the log at one point, one succeeds,
  * and the others learn where to go on: a deposed leader needs no fencing. Names count down, because stores list in ascending
@@ -17,8 +19,6 @@ import { TurnShare } from "./turn-share.ts";
 export const LOG_FOLDER = "log/";
 const INDEX_END = 10 ** 15 - 1;
 const CHUNK_BYTES_MAX = 8_388_608;
-/** Room for a ChunkEnd. */
-const END_BYTES_MAX = 512;
 export const PAGE_NAMES = 1_000;
 
 /** The last batch of a chunk. */
@@ -29,7 +29,7 @@ export interface ChunkEnd extends LogPoint {
   readonly chainStart: number;
   /** Sum over the names of this chunk and those that it continues, by which a listing shows a lost one. Absent before 0.6.0. */
   readonly namesChecksum?: number;
-  /** Digest of all replies and events so far; absent while the backup catches up. */
+  /** Digest of all replies and events so far. Only earlier releases wrote it, in place of notes. */
   readonly outputDigest?: string | undefined;
 }
 
@@ -38,10 +38,9 @@ export interface Chunk {
   readonly end: ChunkEnd;
 }
 
-/** The state up to which the log is sent. */
-export interface AppliedPoint {
-  readonly index: number;
-  readonly outputDigest: string | undefined;
+export interface StoredChunk extends Chunk {
+  /** One after the other; a batch may lack its note. */
+  readonly notes: Uint8Array;
 }
 
 export function chunkName(firstIndex: number): string {
@@ -64,40 +63,42 @@ export class ChunkBuilder {
    */
   private bytes: Buffer = Buffer.alloc(0);
 
-  constructor(private readonly log: ReadableLog) {}
+  constructor(
+    private readonly log: ReadableLog,
+    private readonly notes: NoteSource,
+  ) {}
 
   /** @returns a chunk whose bytes are valid until the next call; undefined if the log lacks a batch */
   async build(
     firstIndex: number,
-    applied: AppliedPoint,
+    lastIndex: number,
     { chainStart, namesChecksum = 0 }: Pick<ChunkEnd, "chainStart" | "namesChecksum">,
   ): Promise<Chunk | undefined> {
     let { bytes } = this;
     let [lastAt, length] = [0, 0];
-    const add = (batch: Uint8Array): void => {
-      const needed = length + batch.length + END_BYTES_MAX;
-      if (needed > bytes.length) {
-        const grown = Buffer.from(new SharedArrayBuffer(2 * needed));
-        bytes.copy(grown, 0, 0, length);
-        this.bytes = bytes = grown;
-      }
+    const notes: Uint8Array[] = [];
+    const makeRoom = (more: number): void => {
+      if (length + more <= bytes.length) return;
+      const grown = Buffer.from(new SharedArrayBuffer(2 * (length + more)));
+      bytes.copy(grown, 0, 0, length);
+      this.bytes = bytes = grown;
+    };
+    const add = (batch: Uint8Array, index: number): void => {
+      makeRoom(batch.length);
       bytes.set(batch, length);
       lastAt = length;
       length += batch.length;
+      const note = this.notes.at(index, new Batch(batch).hash);
+      if (note !== undefined) notes.push(note.bytes);
     };
     const share = new TurnShare();
-    for (
-      let next = firstIndex;
-      next <= applied.index && length < CHUNK_BYTES_MAX;
-      await share.yieldIfUsed()
-    ) {
+    for (let next = firstIndex; next <= lastIndex && length < CHUNK_BYTES_MAX; await share.yieldIfUsed()) {
       if (next < this.log.firstIndex || next > this.log.lastIndex) return undefined;
       next = this.log.read(next, Infinity, add, next);
     }
     const { index, term, hash, firstPosition, count, clusterTimeUs } = new Batch(
       bytes.subarray(lastAt, length),
     );
-    const outputDigest = index === applied.index ? applied.outputDigest : undefined;
     const end = {
       index,
       term,
@@ -106,18 +107,21 @@ export class ChunkBuilder {
       clusterTimeUs,
       chainStart,
       namesChecksum: withName(namesChecksum, chunkName(firstIndex)),
-      outputDigest,
     };
-    const text = encodeRecord(end);
+    const text = encodeRecord({ ...end, notes: Buffer.concat(notes).toString("base64") });
+    makeRoom(text.length + 4);
     bytes.set(text, length);
     return { bytes: bytes.subarray(0, bytes.writeUInt32LE(text.length, length + text.length)), end };
   }
 }
 
 /** @throws BackupDamagedError */
-export async function readChunk(store: ObjectStore, name: string): Promise<Chunk> {
+export async function readChunk(store: ObjectStore, name: string): Promise<StoredChunk> {
   const bytes = await getRequired(store, name);
-  return { bytes, end: decodeRecord(bytes.subarray(batchBytesIn(bytes), -4)) as ChunkEnd };
+  const { notes = "", ...end } = decodeRecord(bytes.subarray(batchBytesIn(bytes), -4)) as ChunkEnd & {
+    notes?: string;
+  };
+  return { bytes, end, notes: Buffer.from(notes, "base64") };
 }
 
 export function* batchesOf({ bytes }: Chunk): Generator<Batch> {

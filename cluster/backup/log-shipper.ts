@@ -4,14 +4,7 @@ import { BackupClaim } from "./backup-claim.ts";
 import { type BackupOwner, type BackupSetup, encodeRecord, readOwner, SETUP } from "./backup-records.ts";
 import type { BackupSource } from "./backup-source.ts";
 import { sendKeyring } from "./keyring-copy.ts";
-import {
-  type AppliedPoint,
-  ChunkBuilder,
-  type ChunkEnd,
-  chunkName,
-  firstIndexOf,
-  LOG_FOLDER,
-} from "./log-chunks.ts";
+import { ChunkBuilder, type ChunkEnd, chunkName, firstIndexOf, LOG_FOLDER } from "./log-chunks.ts";
 import type { ObjectStore } from "./object-store.ts";
 
 /** Interval at which a follower looks how far the backup is, if its own log has grown, and an idle leader whether it is still there. */
@@ -62,7 +55,7 @@ export class LogShipper {
 
   constructor(private readonly options: LogShipperOptions) {
     this.claim = new BackupClaim(options.store, options.source, options.directory);
-    this.chunks = new ChunkBuilder(options.source.log);
+    this.chunks = new ChunkBuilder(options.source.log, options.source.notes);
   }
 
   /** Age of the oldest change that may be missing. On a follower, that includes what the leader has sent since its last look. */
@@ -209,7 +202,7 @@ export class LogShipper {
       this.sentKeys = keys.stamp;
     }
     while ((this.end?.index ?? 0) < applied.index) {
-      if (this.doubts === doubts && (await this.sendChunk(applied))) continue;
+      if (this.doubts === doubts && (await this.sendChunk(applied.index))) continue;
       this.provenMs = -Infinity;
       return;
     }
@@ -224,7 +217,7 @@ export class LogShipper {
   }
 
   /** @returns false if this node has to look again where the backup ends */
-  private async sendChunk(applied: AppliedPoint): Promise<boolean> {
+  private async sendChunk(appliedIndex: number): Promise<boolean> {
     const { store, source } = this.options;
     const { end, doubts } = this;
     const { firstIndex } = source.log;
@@ -232,9 +225,9 @@ export class LogShipper {
     if (isGap && performance.now() - (this.gapSinceMs ??= performance.now()) < GAP_MS) return false;
     const previous = isGap ? undefined : end;
     const first = previous === undefined ? firstIndex : previous.index + 1;
-    if (first > applied.index) return false;
+    if (first > appliedIndex) return false;
     const name = chunkName(first);
-    const chunk = await this.chunks.build(first, applied, previous ?? { chainStart: first - 1 });
+    const chunk = await this.chunks.build(first, appliedIndex, previous ?? { chainStart: first - 1 });
     if (chunk === undefined || !(await store.create(name, chunk.bytes))) return false;
     await this.confirm(previous === undefined ? [name] : [name, previous.name]);
     if (this.doubts !== doubts) return false;

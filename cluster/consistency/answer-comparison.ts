@@ -6,7 +6,6 @@ import { type ReplayLog, skipsIn } from "../state-machine/replay.ts";
 import type { HandlerFailure } from "../state-machine/services/service-context.ts";
 import { schemaIdOf } from "../state-machine/system-messages.ts";
 import { commandOutputs, messageOf } from "../time-travel/command-outputs.ts";
-import type { StoredAnswers } from "./answer-files.ts";
 import {
   type AnswerKind,
   answerKindAt,
@@ -15,6 +14,7 @@ import {
   differingWrites,
   hasWrites,
   noteAt,
+  type NoteSource,
 } from "./answer-notes.ts";
 
 /** Command to which this build gives another answer than the stored one, or for which it publishes or writes something else. */
@@ -56,7 +56,7 @@ export class AnswerComparison {
   private comparedFrom = 0;
 
   constructor(
-    private readonly stored: Pick<StoredAnswers, "at">,
+    private readonly stored: NoteSource,
     private readonly log: ReplayLog,
   ) {}
 

@@ -6,7 +6,8 @@ import { type Outputs, REPLIES_FRAME_HEADER_BYTES } from "../state-machine/table
 import { SystemTemplate } from "../state-machine/system-messages.ts";
 
 /**
- * Notes of a node's answers, so that a later build cannot change them unnoticed. Each batch with commands has one:
+ * Notes of a node's answers, so that a later build cannot change them unnoticed. They go wherever their batches go: into copies,
+ * the backup, captures and a log on NATS servers. Each batch with commands has one:
  *
  *     0 u32 checksum     CRC-32 of the bytes behind it
  *     4 u16 count        commands
@@ -104,6 +105,18 @@ export interface AnswerNote {
   readonly count: number;
   /** Bytes of the note with its header. */
   readonly bytes: Uint8Array;
+}
+
+/** Notes, wherever they are kept. */
+export interface NoteSource {
+  /** Returns the note of a batch. Fast when callers ask for batches in order. */
+  at(index: number, hash: number): AnswerNote | undefined;
+}
+
+/** Lists the notes in bytes that have one after the other. */
+export function* notesIn(bytes: Uint8Array): Generator<AnswerNote> {
+  for (let offset = 0, note; (note = noteAt(bytes, offset)) !== undefined; offset += note.bytes.length)
+    yield note;
 }
 
 /** @returns `undefined` if no whole note begins there: a crash cut it off, or it is damaged */

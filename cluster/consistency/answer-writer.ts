@@ -68,6 +68,11 @@ export class AnswerWriter implements AnswerKeeper {
     }
   }
 
+  /** Writes the note of a batch now, if it is waiting. */
+  flushThrough(index: number): void {
+    if (index >= this.firstIndex && this.problem === undefined) this.write();
+  }
+
   /** Lets the notes so far, and all later ones, count. */
   confirm(): void {
     this.write();

@@ -11,7 +11,7 @@ import type { HandlerFailure } from "../state-machine/services/service-context.t
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { AnswersDifferError } from "./answer-comparison.ts";
 import { ANSWERS_NAME, StoredAnswers } from "./answer-files.ts";
-import type { AnswerKeeper } from "./answer-notes.ts";
+import type { AnswerKeeper, AnswerNote, NoteSource } from "./answer-notes.ts";
 import { AnswerWriter } from "./answer-writer.ts";
 import { ReplayComparison } from "./replay-comparison.ts";
 
@@ -30,7 +30,7 @@ interface NodeAnswersOptions {
  * Notes of a node's answers, over all restarts. At start the node compares the answers of the replay with the notes;
  * later it notes new answers.
  */
-export class NodeAnswers implements AnswerKeeper {
+export class NodeAnswers implements AnswerKeeper, NoteSource {
   private readonly comparison: ReplayComparison;
   private readonly writer: AnswerWriter;
   /** Index of the last batch that this node is known to have applied. After a crash, it may lie beyond the high-water mark. */
@@ -38,6 +38,8 @@ export class NodeAnswers implements AnswerKeeper {
   /** Last exception of a handler. */
   failure: HandlerFailure | undefined;
   private isNoting = false;
+  /** Reader of the present files; `undefined` once another has begun. */
+  private present: StoredAnswers | undefined;
 
   constructor(private readonly options: NodeAnswersOptions) {
     const { directory, log, logger, makeMachine, snapshots } = options;
@@ -51,7 +53,10 @@ export class NodeAnswers implements AnswerKeeper {
       number: stored.highestNumber + 1,
       isProvisional: true,
       notice: (message) => logger.warn({}, message),
-      onNewFile: () => void this.removeOld(answers),
+      onNewFile: () => {
+        this.present = undefined;
+        void this.removeOld(answers);
+      },
     });
   }
 
@@ -88,6 +93,12 @@ export class NodeAnswers implements AnswerKeeper {
 
   add(batch: Batch, outputs: Outputs): void {
     this.writer.add(batch, outputs);
+  }
+
+  at(index: number, hash: number): AnswerNote | undefined {
+    this.writer.flushThrough(index);
+    this.present ??= new StoredAnswers(join(this.options.directory, ANSWERS_NAME));
+    return this.present.at(index, hash);
   }
 
   close(): Promise<void> {

@@ -12,7 +12,7 @@ import type { StateMachine } from "../state-machine/state-machine.ts";
 import type { Outputs } from "../state-machine/tables/outputs.ts";
 import { type CommandOutputs, commandOutputs, isSameOutput } from "../time-travel/command-outputs.ts";
 import { AnswerComparison, type AnswerDifference } from "./answer-comparison.ts";
-import type { StoredAnswers } from "./answer-files.ts";
+import type { NoteSource } from "./answer-notes.ts";
 import { compareWithSnapshot, type SnapshotVerdict } from "./snapshot-comparison.ts";
 
 /** A log, and what was recorded when it was first applied. */
@@ -20,18 +20,32 @@ export interface Recording {
   readonly log: ReplayLog;
   /** Each has a digest of all replies and events up to it, and a hash of the state. */
   readonly snapshots?: LoadableSnapshots | undefined;
-  /** A node's digests of each batch. A crash loses the last ones, and a node that was restored lacks those of its backup. */
-  readonly notes?: Pick<StoredAnswers, "at"> | undefined;
+  /** Digests of each batch's replies, events and writes. A crash loses the last ones, and earlier releases sent them to no backup. */
+  readonly notes?: NoteSource | undefined;
+  /** All that a backup of an earlier release has in place of notes. */
+  readonly outputsThrough?: OutputsDigest | undefined;
   /** Returns the whole outputs of a command, which a capture has. */
   readonly outputsAt?: ((position: number) => CommandOutputs | undefined) | undefined;
+}
+
+/** Digest of all replies and events up to the end of a batch. */
+export interface OutputsDigest {
+  readonly index: number;
+  readonly outputDigest: string;
 }
 
 /** By the kind of record. `position` is the first that may differ, and `lastPosition` the last. */
 export type ReplayDifference = { readonly position: number; readonly lastPosition: number } & (
   | { readonly kind: "note"; readonly answer: AnswerDifference }
   | { readonly kind: "outputs"; readonly was: CommandOutputs; readonly is: CommandOutputs }
+  | { readonly kind: "digest" }
   | ({ readonly kind: "snapshot" } & PassedSnapshot)
 );
+
+export interface PositionSpan {
+  readonly first: number;
+  readonly last: number;
+}
 
 export interface PassedSnapshot {
   readonly snapshot: SnapshotInfo;
@@ -52,7 +66,11 @@ export class ReplayComparison {
   /** Snapshots that the replay has passed without a difference. */
   readonly agreed: PassedSnapshot[] = [];
   private readonly answers: AnswerComparison | undefined;
+  /** First and last position of the batches without a complete note; `undefined` if all had one. */
+  unnoted: PositionSpan | undefined;
   private comparedWhole = 0;
+  /** Position of the first command of the replay. */
+  private firstPosition = 0;
   /** First batch since the last snapshot that nothing has vouched for; 0 if there is none. */
   private unverifiedIndex = 0;
 
@@ -66,7 +84,7 @@ export class ReplayComparison {
 
   /** Number of commands that had a note or recorded outputs. */
   get compared(): number {
-    return this.comparedWhole + (this.answers?.compared ?? 0);
+    return this.recording.outputsAt === undefined ? (this.answers?.compared ?? 0) : this.comparedWhole;
   }
 
   /** Index of the last batch whose note had all that this build would note. */
@@ -97,7 +115,14 @@ export class ReplayComparison {
   compare(machine: StateMachine, outputs: Outputs, batch: Batch): readonly ReplayDifference[] {
     const { compared } = this;
     const { index } = batch;
-    const found = this.compareCommands(outputs, batch);
+    const { firstPosition } = batch;
+    this.firstPosition ||= firstPosition;
+    let found = this.compareWhole(outputs, batch);
+    if (found.length === 0) found = this.compareNote(outputs, batch);
+    if (found.length === 0) found = this.compareDigest(machine);
+    if (outputs.runCount > 0 && this.completeIndex !== index) {
+      this.unnoted = { first: this.unnoted?.first ?? firstPosition, last: outputs.position };
+    }
     if (outputs.runCount > 0 && this.compared === compared) this.unverifiedIndex ||= index;
     const snapshot = this.recording.snapshots?.list.find((each) => each.index === index);
     if (snapshot?.position !== machine.appliedPosition) return found;
@@ -105,13 +130,22 @@ export class ReplayComparison {
     return [...found, ...this.compareSnapshot(machine, snapshot, batch)];
   }
 
-  private compareCommands(outputs: Outputs, batch: Batch): readonly ReplayDifference[] {
+  private compareNote(outputs: Outputs, batch: Batch): readonly ReplayDifference[] {
+    const answer = this.answers?.compare(batch, outputs);
+    if (answer === undefined) return NONE;
+    return [{ kind: "note", position: answer.position, lastPosition: answer.lastPosition, answer }];
+  }
+
+  private compareDigest({ outputs, stoppedWithinBatch }: StateMachine): readonly ReplayDifference[] {
+    const recorded = this.recording.outputsThrough;
+    if (recorded?.index !== outputs.index || stoppedWithinBatch || recorded.outputDigest === outputs.digest)
+      return NONE;
+    return [{ kind: "digest", position: this.firstPosition, lastPosition: outputs.position }];
+  }
+
+  private compareWhole(outputs: Outputs, batch: Batch): readonly ReplayDifference[] {
     const { outputsAt } = this.recording;
-    if (outputsAt === undefined) {
-      const answer = this.answers?.compare(batch, outputs);
-      if (answer === undefined) return NONE;
-      return [{ kind: "note", position: answer.position, lastPosition: answer.lastPosition, answer }];
-    }
+    if (outputsAt === undefined) return NONE;
     return commandOutputs(outputs, batch).flatMap((is): ReplayDifference[] => {
       const { position } = is;
       const was = outputsAt(position);
@@ -146,20 +180,22 @@ function throwDifference(difference: ReplayDifference): never {
 }
 
 /** Describes a difference without the contracts. */
-export function differenceReason({ position, lastPosition }: ReplayDifference): string {
+export function differenceReason(difference: ReplayDifference): string {
+  const { position, lastPosition } = difference;
+  const writes = difference.kind === "note" ? difference.answer.writes : undefined;
   const place =
     position === lastPosition
       ? `position ${position}`
       : `one of the positions ${position} to ${lastPosition}`;
-  return `this build does not reproduce what was recorded for ${place}`;
+  return `this build does not reproduce what was recorded for ${place}${writes === undefined ? "" : ` (${writes.join(", ")} would differ)`}`;
 }
 
 /** Stops a replay whose result would be taken for what has happened. */
 export class DifferenceError extends CodedError {
-  constructor(readonly difference: ReplayDifference) {
-    super(
-      "ANSWERS_DIFFER",
-      `${differenceReason(difference)}: use the build that ran it. lockstep replay shows what differs`,
-    );
+  constructor(
+    readonly difference: ReplayDifference,
+    advice: string = "use the build that ran it. lockstep replay shows what differs",
+  ) {
+    super("ANSWERS_DIFFER", `${differenceReason(difference)}: ${advice}`);
   }
 }

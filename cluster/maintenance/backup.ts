@@ -2,7 +2,12 @@ import { join } from "node:path";
 import { CarriedAnswers } from "./carried-answers.ts";
 import type { CarriedData } from "./carried-data.ts";
 import { NewDataDirectory } from "./data-directory.ts";
-import { ReplayComparison } from "../consistency/replay-comparison.ts";
+import {
+  type OutputsDigest,
+  type PositionSpan,
+  ReplayComparison,
+  type ReplayDifference,
+} from "../consistency/replay-comparison.ts";
 import { ANSWERS_NAME, StoredAnswers } from "../consistency/answer-files.ts";
 import { copyConfirmedSettings } from "../consistency/confirmed-settings.ts";
 import { LogReader } from "../log/log-reader.ts";
@@ -43,6 +48,10 @@ export interface BackupReport {
   readonly batches: number;
   /** Last position of the node's log. The node had not noted those behind `position` as committed, so the copy lacks them. */
   readonly logPosition?: number;
+  /** First result of this build that is not the recorded one. The hash and the digest are then not those of the cluster. */
+  readonly difference?: ReplayDifference | undefined;
+  /** Positions whose results could not be compared, or only in part. */
+  readonly unnoted?: PositionSpan | undefined;
 }
 
 /**
@@ -129,13 +138,14 @@ async function copyLog(
   }
 }
 
-/** Builds the state of a data directory. @throws as `backUp` */
+/** Builds the state of a data directory, and compares the results on the way. @throws as `backUp` */
 export async function readBack(
   directory: string,
   makeMachine: BackupOptions["makeMachine"],
   notice: (message: string) => void,
   onState?: (machine: StateMachine) => void,
   onBatch?: (machine: StateMachine) => void,
+  outputsThrough?: OutputsDigest,
 ): Promise<BackupReport> {
   const log = await LogReader.open(directory);
   try {
@@ -147,17 +157,12 @@ export async function readBack(
     );
     const batches = log.lastIndex - machine.appliedIndex;
     const notes = new StoredAnswers(join(directory, ANSWERS_NAME));
-    let differs = false;
-    new ReplayComparison({ log, notes }).replay({
+    const comparison = new ReplayComparison({ log, notes, outputsThrough });
+    let difference: ReplayDifference | undefined;
+    comparison.replay({
       machine,
       onOutputs: () => onBatch?.(machine),
-      onDifference({ position }) {
-        if (differs) return;
-        differs = true;
-        notice(
-          `this build answers position ${position} differently: restore with the build that the node ran`,
-        );
-      },
+      onDifference: (found) => void (difference ??= found),
     });
     onState?.(machine);
     return {
@@ -169,6 +174,8 @@ export async function readBack(
       outputDigest: machine.outputs.digest,
       personalKeys: machine.keys.keyringId === 0 ? undefined : machine.keys.owners.size,
       batches,
+      difference,
+      unnoted: comparison.unnoted,
     };
   } finally {
     await log.close();

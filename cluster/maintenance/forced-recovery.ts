@@ -15,10 +15,13 @@ import {
   restoreRangeOf,
   type RestoreTarget,
 } from "./restore-point.ts";
+import { notesOfNodes } from "../consistency/answer-files.ts";
 import { copyConfirmedSettings } from "../consistency/confirmed-settings.ts";
+import { DifferenceError, ReplayComparison } from "../consistency/replay-comparison.ts";
 import type { LogReader } from "../log/log-reader.ts";
 import type { LogStore } from "../log/log-store.ts";
 import type { KnownConfiguration } from "../members/membership.ts";
+import { restore } from "../node/node-recovery.ts";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
 import { SnapshotCorruptError } from "../snapshots/snapshot-errors.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
@@ -26,7 +29,9 @@ import { retiredVersionNeeded } from "../state-machine/retired-past.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
 import { StateFormatError } from "../state-machine/state-bytes.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
+import type { Skips } from "../state-machine/tables/skips.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { batchAt } from "../time-travel/past.ts";
 import { carryKeyrings } from "../personal/stored-keys.ts";
 
 const READ_BYTES = 1_048_576;
@@ -39,6 +44,8 @@ export interface RecoveryReach {
   readonly archives?: readonly string[] | undefined;
   /** Default: the end of the log. */
   readonly target?: RestoreTarget | undefined;
+  /** True to leave the notes behind, so that the next build may answer the log anew. */
+  readonly acceptAnswers?: boolean | undefined;
 }
 
 /** The cluster that a recovery makes, and one of its nodes. */
@@ -96,6 +103,8 @@ export class ForcedRecovery {
     private readonly archives: readonly string[],
     private readonly log: ContinuedLog,
     private readonly range: RestoreRange,
+    /** Directories whose notes go with the log. */
+    private readonly noted: readonly string[],
   ) {
     const { clusterId, nodeId } = reader.state;
     const { snapshot, end } = range;
@@ -137,7 +146,7 @@ export class ForcedRecovery {
   /** As `open`, for a log that the caller has opened, and closes. */
   static async of(
     { directory, reader }: StoppedLog,
-    { archives = [], target }: RecoveryReach = {},
+    { archives = [], target, acceptAnswers }: RecoveryReach = {},
   ): Promise<ForcedRecovery> {
     let log: ContinuedLog | undefined;
     try {
@@ -157,11 +166,46 @@ export class ForcedRecovery {
       }
       log = await ContinuedLog.open(reader, archives);
       const range = restoreRangeOf(log, usable, target);
-      return new ForcedRecovery(directory, undefined, reader, snapshots, archives, log, range);
+      const noted = acceptAnswers === true ? [] : [directory, ...archives];
+      return new ForcedRecovery(directory, undefined, reader, snapshots, archives, log, range, noted);
     } catch (error) {
       log?.close();
       throw error;
     }
+  }
+
+  /**
+   * A note covers a whole batch, so the new log has none for a batch that the target cuts, and no later replay could compare it.
+   * This compares it beforehand, with the commands after the target.
+   *
+   * @returns the first position of that batch; `undefined` if none is cut, or it could not be compared
+   * @throws DifferenceError
+   */
+  compareCutBatch(makeMachine: (clusterId: number, skips: Skips) => StateMachine): number | undefined {
+    const { log, plan } = this;
+    const { index, position } = this.range.end;
+    const notes = notesOfNodes(this.noted);
+    const isCut = position < pointAt(log, this.snapshots.list, index).position;
+    if (!isCut || notes.at(index, log.hashAt(index)) === undefined) return undefined;
+    const snapshots = Object.assign(new StoredSnapshots(this.directory, () => {}), {
+      list: this.carriedSnapshots().toReversed(),
+    });
+    const machine = restore(
+      { log, snapshots, makeMachine: (skips) => makeMachine(plan.clusterId, skips) },
+      index,
+    );
+    const comparison = new ReplayComparison({ log, notes });
+    comparison.replay({
+      machine,
+      toIndex: index,
+      onDifference(difference) {
+        throw new DifferenceError(
+          difference,
+          "use the cluster's build, or restore different results with --accept-answers",
+        );
+      },
+    });
+    return comparison.completeIndex === index ? batchAt(log, index).firstPosition : undefined;
   }
 
   /**
@@ -233,7 +277,7 @@ export class ForcedRecovery {
     const { log } = target;
     const { reader, range } = this;
     const carried = this.carriedSnapshots();
-    const answers = new CarriedAnswers([this.directory, ...this.archives], target.unfinished);
+    const answers = new CarriedAnswers(this.noted, target.unfinished);
     let droppedBytes = 0;
     const copy = (bytes: Uint8Array, index: number): void => {
       const { firstPosition, count, hash } = new Batch(bytes);
@@ -241,7 +285,7 @@ export class ForcedRecovery {
       const sealed = resealBatch(bytes, log, clusterId, kept);
       droppedBytes += bytes.length - sealed.length;
       log.append(sealed);
-      // One digest covers all answers to a batch, so the note of a batch that was cut would not match.
+      // See `compareCutBatch`.
       if (kept === count) answers.add(index, hash, log.lastHash);
     };
     const copyThrough = async (index: number): Promise<void> => {

@@ -32,6 +32,7 @@ import { type Logger, type PeerTransport, SILENT_LOGGER } from "./ports.ts";
 import { processClock, processScheduler } from "./process-ports.ts";
 import { checkMembers, peerAddressOf, type StartNodeOptions } from "./start-options.ts";
 import { openState } from "./state-opening.ts";
+import type { NoteSource } from "../consistency/answer-notes.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { KeyringCourier } from "../personal/keyring-courier.ts";
 import { PersonalMessages } from "../personal/personal-messages.ts";
@@ -52,6 +53,8 @@ export interface RunningNode {
   readonly disk: DiskSpace;
   readonly scrub: StorageScrub;
   readonly failures: HandlerFailures;
+  /** Notes of the batches that it has applied, for whoever takes the log elsewhere. */
+  readonly notes: NoteSource;
   status(): NodeStatus;
   /** Opens a feed for a thread of this process that takes all events: a history, or a stream to other programs. */
   openFeed(): HistoryFeed;
@@ -263,6 +266,7 @@ async function startOn(
     disk: space,
     scrub,
     failures,
+    notes: answers,
     status: () => node.report.status(),
     openFeed: () => new HistoryFeed(events),
     connect: (clientOptions) =>

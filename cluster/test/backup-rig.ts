@@ -45,6 +45,7 @@ export class BackedUpMember {
         read: (from, bytesMax, visit, to) =>
           readBatches((index) => batches[index - 1].bytes, from, to!, bytesMax, visit),
       },
+      notes: { at: () => undefined },
       snapshots: {
         list: () => this.snapshots,
         read: ({ bytes }) => [new Uint8Array(bytes)],
@@ -55,7 +56,7 @@ export class BackedUpMember {
       require: (batch) => void (this.required = batch),
       history,
       role: () => this.role,
-      applied: () => ({ index: batches.length, position: batches.length, outputDigest: undefined }),
+      applied: () => ({ index: batches.length, position: batches.length }),
       clusterTimeMs: () => Date.now(),
       keys: () => this.keys,
     };

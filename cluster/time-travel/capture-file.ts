@@ -1,5 +1,6 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import { type NoteSource, notesIn } from "../consistency/answer-notes.ts";
 import { Batch, verifyBatch } from "../log/batches/batch.ts";
 import type { BatchVisitor } from "../log/log-store.ts";
 import type { Build, BuildNote } from "../maintenance/build-notes.ts";
@@ -49,6 +50,8 @@ export interface CaptureManifest {
    * builds.
    */
   readonly jointVersions?: readonly { readonly schemaId: number; readonly version: number }[];
+  /** Notes of the batches in base64, for what their outputs do not show; `undefined` in captures of earlier builds. */
+  readonly notes?: string;
   /** Reason why the outputs end early, if a handler failed. */
   readonly halt: string | undefined;
   readonly snapshotBytes: number;
@@ -115,6 +118,7 @@ export class Capture implements Past {
   readonly log: PastLog;
   readonly snapshots: LoadableSnapshots;
   readonly outputs: readonly CommandOutputs[];
+  readonly notes: NoteSource;
 
   private constructor(path: string, bytes: Uint8Array) {
     this.name = path;
@@ -127,6 +131,9 @@ export class Capture implements Past {
     this.snapshots = new OneSnapshot(snapshot);
     this.log = new LogSlice(batchesIn(path, part(logBytes)), this.snapshots.list[0]);
     this.outputs = outputsIn(part(outputsBytes), positionsOf(this.log).first);
+    const notes = [...notesIn(Buffer.from(this.manifest.notes ?? "", "base64"))];
+    const byIndex = new Map(notes.map((note) => [note.index, note]));
+    this.notes = { at: (index) => byIndex.get(index) };
   }
 
   readonly outputsAt = (position: number): CommandOutputs | undefined =>

@@ -1,3 +1,4 @@
+import { AnswerNotes } from "../consistency/answer-notes.ts";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
 import { findSkips, skipsIn } from "../state-machine/replay.ts";
 import { SnapshotImage } from "../snapshots/snapshot-image.ts";
@@ -54,10 +55,14 @@ export function capture(options: CaptureOptions): CaptureParts {
   const batches: Uint8Array[] = [];
   for (let index = firstIndex; index <= lastIndex; index++) batches.push(batchAt(log, index).bytes);
   const outputs: CommandOutputs[] = [];
+  const notes = new AnswerNotes();
   comparison.replay({
     machine,
     toIndex: lastIndex,
-    onOutputs: (each, batch) => outputs.push(...commandOutputs(each, batch)),
+    onOutputs(each, batch) {
+      outputs.push(...commandOutputs(each, batch));
+      notes.add(batch, each);
+    },
   });
   options.onEnd?.(machine);
   const halt = haltOf(machine);
@@ -73,6 +78,7 @@ export function capture(options: CaptureOptions): CaptureParts {
       schemaId,
       version: statedVersions.get(schemaId) ?? jointVersion,
     })),
+    notes: Buffer.from(notes.bytes.subarray(0, notes.end)).toString("base64"),
     halt,
   };
   return { manifest, snapshot, batches, outputs };
@@ -83,7 +89,8 @@ const haltOf = ({ halt }: StateMachine): string | undefined => halt?.text;
 /** A replay needs no members, and a capture does not disclose their addresses. */
 const NO_MEMBERS = { index: 0, configuration: EMPTY_CONFIGURATION, members: [] };
 
-function imageOf({ log, snapshots }: Past, machine: StateMachine): SnapshotImage {
+/** Makes a snapshot for replays, of a machine at the end of a batch. */
+export function imageOf({ log, snapshots }: Past, machine: StateMachine): SnapshotImage {
   const index = machine.appliedIndex;
   const term =
     index >= log.firstIndex

@@ -1,5 +1,6 @@
 import { randomInt } from "node:crypto";
 import { dirname, join, resolve } from "node:path";
+import { differenceReason } from "@lockstep/cluster/consistency/replay-comparison";
 import type { BackupReport } from "@lockstep/cluster/maintenance/backup";
 import { hasRetiredVersions } from "@lockstep/cluster/state-machine/retired-past";
 import { serviceVersionsOf } from "@lockstep/host/node/versions/service-versions";
@@ -21,6 +22,8 @@ export interface RestoredCluster {
   readonly directory: string;
   readonly plan: ForcedRecoveryPlan;
   readonly rows: CarriedRows;
+  /** Position from which the commands are compared already, although the new log has no note of them. */
+  readonly comparedFrom: number | undefined;
 }
 
 export const notice = (message: string): void => printError(message);
@@ -36,6 +39,7 @@ export async function makeCluster(
   const rows = new CarriedRows(application, notice);
   const directory = join(into, `node-${plan.nodeId}`);
   checkCopyTarget(dirname(resolve(source)), into);
+  const comparedFrom = recovery.compareCutBatch(machinesOf(application, source));
   const clusterId = await recovery.run(
     directory,
     (bound) => randomInt(bound),
@@ -44,7 +48,7 @@ export async function makeCluster(
     hasRetiredVersions(serviceVersionsOf(application)),
   );
   copySharedFiles(dirname(resolve(source)), into);
-  return { application, clusterId, into, directory, plan, rows };
+  return { application, clusterId, into, directory, plan, rows, comparedFrom };
 }
 
 /** Says where a restore with archives or a target has stopped, and what it has left out. */
@@ -108,14 +112,19 @@ export function historyLines(
   ];
 }
 
-/** Describes the state that was built from a backup. */
+/** Describes the state that was built from a backup. A build that differs has built another one, which is not shown. */
 export function stateLines(report: BackupReport, rows: CarriedRows["reach"]): string[] {
   const since = rows === undefined || rows.completeSince === 0 ? "" : `, after ${rows.completeSince}`;
   return [
     `position       ${report.position}`,
     `cluster time   ${new Date(report.clusterTimeUs / 1_000).toISOString()}`,
-    `state hash     ${report.stateHash}`,
-    `output digest  ${report.outputDigest}`,
+    ...hashLines(report),
     `history        ${rows === undefined ? "none" : `up to position ${rows.position}${since}`}`,
   ];
+}
+
+export function hashLines({ stateHash, outputDigest, difference }: BackupReport): string[] {
+  return difference === undefined
+    ? [`state hash     ${stateHash}`, `output digest  ${outputDigest}`]
+    : [`DIFFERS        ${differenceReason(difference)}: start the nodes with the build that ran it`];
 }

@@ -42,6 +42,7 @@ export async function restoreBackups(
       ...lines,
       NEW_PREFIX,
       ...restores.flatMap((each) => historyLines(each, each.directory)),
+      ...restores.flatMap(({ uncompared }) => uncompared),
       ...warnings,
     ].join("\n"),
   );

@@ -1,8 +1,9 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { download, type DownloadOptions } from "@lockstep/cluster/backup/backup-download";
+import { type Download, download, type DownloadOptions } from "@lockstep/cluster/backup/backup-download";
 import type { BackupDamagedError } from "@lockstep/cluster/backup/backup-records";
 import { fetchKeyrings } from "@lockstep/cluster/backup/keyring-copy";
+import { DifferenceError } from "@lockstep/cluster/consistency/replay-comparison";
 import { HistoryDamagedError } from "@lockstep/cluster/history/store/history-damage";
 import { keepFilesPrivate } from "@lockstep/cluster/log/disk/private-files";
 import { type BackupReport, readBack } from "@lockstep/cluster/maintenance/backup";
@@ -27,12 +28,12 @@ export interface StoreRestore extends RestoredCluster {
   readonly report: BackupReport;
   /** What is wrong although the cluster could be made. */
   readonly faults: readonly string[];
+  /** Lines that say which results could not be compared with the cluster's. */
+  readonly uncompared: readonly string[];
   readonly books: PartitionBooks | undefined;
 }
 
 export interface StoreRestoreOptions extends RecoveryReach {
-  /** True to go on although this build answers the log differently. */
-  readonly acceptAnswers?: boolean | undefined;
   /** Default "keep". */
   readonly past?: DownloadOptions["past"];
   /** Called with each damaged object that the restore gets around. */
@@ -100,6 +101,7 @@ async function restoreOne(
     into: source,
     target,
     past,
+    acceptAnswers,
     historyFault,
     onProgress: (what, share) => show(`downloading the ${what}`, share),
     onDamage: noteDamage,
@@ -117,7 +119,11 @@ async function restoreOne(
   // An idle cluster writes nothing, so a time after its last command is no mistake.
   const isAfterEnd =
     archives.length === 0 && target !== undefined && "timeUs" in target && target.timeUs > end.clusterTimeUs;
-  const recovery = await ForcedRecovery.open(source, { archives, target: isAfterEnd ? undefined : target });
+  const recovery = await ForcedRecovery.open(source, {
+    archives,
+    target: isAfterEnd ? undefined : target,
+    acceptAnswers,
+  });
   let cluster: RestoredCluster;
   try {
     cluster = await makeCluster(application, recovery, source, into);
@@ -127,7 +133,6 @@ async function restoreOne(
 
   const { directory, plan } = cluster;
   let state!: StateMachine;
-  let differs = false;
   const report = await readBack(
     directory,
     machinesOf(application, source),
@@ -138,30 +143,46 @@ async function restoreOne(
         "replaying the log",
         (machine.appliedPosition - basePosition) / Math.max(1, plan.lastPosition - basePosition),
       );
-      if (machine.appliedIndex === digested?.index) {
-        differs = machine.outputs.digest !== digested.outputDigest;
-      }
     },
+    digested,
   );
   if (state.halt !== undefined) faults.push(`the restored node will halt: ${state.halt.text}`);
-  if (differs && acceptAnswers !== true) {
-    throw new CodedError(
-      "ANSWERS_DIFFER",
-      `this build answers the log up to position ${digested!.position} differently than the cluster did: use its build, ${setup.commit}, or restore with --accept-answers`,
+  if (report.difference !== undefined) {
+    throw new DifferenceError(
+      report.difference,
+      `use the cluster's build, ${setup.commit}, or restore different results with --accept-answers`,
     );
   }
   // This build's answers are checked or accepted, so its first start does not count as that of another build.
   const build = { ...buildOf(application), code: codeFingerprintOf(application) };
   noteBuild(directory, {
     ...build,
-    isAccepted: differs,
+    isAccepted: acceptAnswers === true,
     afterIndex: plan.lastIndex,
     startedAt: new Date().toISOString(),
   });
   const keyring = keyringFault(directory, state.keys);
   if (keyring !== undefined) faults.push(`${keyring.message} (docs/building/personal-data.md)`);
   const books = partition === undefined ? undefined : await readBooks(partition, state, directory);
-  return { ...cluster, backup, report, faults, books };
+  const uncompared = acceptAnswers === true ? [] : uncomparedLines(report, cluster, digested);
+  return { ...cluster, backup, report, faults, uncompared, books };
+}
+
+function uncomparedLines(
+  { unnoted }: BackupReport,
+  { comparedFrom = Infinity }: RestoredCluster,
+  digested: Download["digested"],
+): string[] {
+  if (unnoted === undefined || unnoted.first >= comparedFrom) return [];
+  const last = Math.min(unnoted.last, comparedFrom - 1);
+  const exception =
+    digested === undefined || digested.position < unnoted.first
+      ? ""
+      : `, except for the replies and events up to position ${digested.position}`;
+  return [
+    `not compared   positions ${unnoted.first} to ${last}${exception}.`,
+    "               The backup lacks their digests, so only the cluster's own build is sure to restore what it had stored",
+  ];
 }
 
 async function historyFault(nodeDirectory: string): Promise<string | undefined> {

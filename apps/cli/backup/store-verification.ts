@@ -78,7 +78,7 @@ function note({ store }: StorePlace, verification: BackupVerification): Promise<
     .catch(({ message }: Error) => notice(`the nodes will not learn of this verification: ${message}`));
 }
 
-function verifiedText({ backup, report, rows, plan }: StoreRestore): string {
+function verifiedText({ backup, report, rows, plan, uncompared }: StoreRestore): string {
   const { partition, clusterId, application } = backup;
   const { personalKeys: keys, position, batches } = report;
   // A node rebuilds its history from a complete log.
@@ -87,6 +87,7 @@ function verifiedText({ backup, report, rows, plan }: StoreRestore): string {
     `backup         of ${partition === undefined ? `cluster ${clusterId}` : `partition ${partition}`}`,
     ...stateLines(report, isRebuilt ? { position, completeSince: 0 } : rows.reach),
     ...(keys === undefined ? [] : [`keyring        ${keys} ${keys === 1 ? "key" : "keys"}`]),
+    ...uncompared,
     `verified: the backup was restored, with ${batches} batches of log`,
   ].join("\n");
 }

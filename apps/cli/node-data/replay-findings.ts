@@ -1,7 +1,8 @@
-import type {
-  PassedSnapshot,
-  ReplayComparison,
-  ReplayDifference,
+import {
+  differenceReason,
+  type PassedSnapshot,
+  type ReplayComparison,
+  type ReplayDifference,
 } from "@lockstep/cluster/consistency/replay-comparison";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { type CommandOutputs, isSame, messageOf } from "@lockstep/cluster/time-travel/command-outputs";
@@ -59,7 +60,7 @@ export class ReplayFindings {
 
   private summary(): string[] {
     const { compared } = this.comparison;
-    if (this.past.outputsAt === undefined) {
+    if (this.past.outputsAt === undefined || this.ofCommand?.kind === "note") {
       return this.differingCount > 0 || compared === 0
         ? []
         : [`${compared} commands have the answers that the node recorded`];
@@ -79,6 +80,7 @@ export function differenceLines(
     return changedAnswerLines(difference.answer, application.protocols).map(shownText);
   }
   if (difference.kind === "outputs") return outputLines(difference.was, difference.is, past, application);
+  if (difference.kind === "digest") return [differenceReason(difference)];
   const { name, position, snapshot, verdict } = difference;
   const { stateHash, outputDigest, unreadable } = verdict!;
   return [

@@ -86,6 +86,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       });
       copySharedFiles(dirname(resolve(data)), into);
       print(backupText(directory, report, rows?.reach, application));
+      if (report.difference !== undefined) setExitCode(1);
       const { position, logPosition = 0 } = report;
       if (logPosition > position && !isNodeRunning(data)) {
         print(
@@ -141,7 +142,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     )
     .option(
       "--accept-answers",
-      "restore a continuous backup although this build answers its commands differently",
+      "do not compare this build's replies, events and stored state with those that the cluster recorded",
     )
     .action(
       async (
@@ -162,7 +163,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
           });
         }
         checkDirectory(directory);
-        const recovery = await ForcedRecovery.open(directory, { archives, target });
+        const recovery = await ForcedRecovery.open(directory, { archives, target, acceptAnswers });
         try {
           const isPlain = archives.length === 0 && target === undefined;
           const reach = isPlain ? [] : reachLines(recovery.plan, archives.length > 0);
@@ -265,7 +266,9 @@ function backupText(
     ...stateLines(report, rows),
     ...(hasPersonalData(application) ? [`keyring        ${keys}`] : []),
     `not included   ${site === undefined ? "" : "the venue's folder (--site), "}start options, certificates and password files: back them up yourself`,
-    `verified: the state was built from the copy, with ${report.batches} batches of log`,
+    report.difference === undefined
+      ? `verified: the state was built from the copy, with ${report.batches} batches of log`
+      : "not verified: the copy is complete, but this build cannot restore it",
   ].join("\n");
 }
 

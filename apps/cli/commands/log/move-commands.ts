@@ -10,6 +10,7 @@ import { nodeDirectoriesIn } from "@lockstep/host/node/node-addresses";
 import { shellWord, startCommandOf } from "@lockstep/host/node/options/command-lines";
 import type { Command } from "commander";
 import { type ImportedCluster, importCluster, UncomparedNodesError } from "../../backup/log-import.ts";
+import { hashLines } from "../../backup/restored-cluster.ts";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { machinesOf } from "../../node-data/application-machine.ts";
@@ -133,10 +134,6 @@ const directoriesIn = (data: string): string[] => nodeDirectoriesIn(data).filter
 const clusterIdOf = (directory: string): number => StateFile.read(join(directory, "state")).clusterId;
 
 async function stateText(application: Application, directory: string): Promise<string> {
-  const { position, stateHash, outputDigest } = await readBack(
-    directory,
-    machinesOf(application, directory),
-    printError,
-  );
-  return `position       ${position}\nstate hash     ${stateHash}\noutput digest  ${outputDigest}`;
+  const report = await readBack(directory, machinesOf(application, directory), printError);
+  return [`position       ${report.position}`, ...hashLines(report)].join("\n");
 }

@@ -51,7 +51,7 @@ export async function backupHooks(
       const commit = running.status().build?.commit ?? "unknown";
       backup = new ContinuousBackup({
         store,
-        source: backupSourceOf(running.node, directory, history),
+        source: backupSourceOf(running, directory, history),
         directory,
         // Read now, when the start has just checked them.
         setup: {
