@@ -89,7 +89,7 @@ export class NewDataDirectory {
 
   /** Waits until the disk has taken most of the appended batches. @throws LogWriteError */
   room(): Promise<void> {
-    return this.writes.until(() => this.log.pendingBytes < PENDING_BYTES_MAX);
+    return this.writes.roomIn(this.log);
   }
 
   /**
@@ -136,7 +136,7 @@ function remove(unfinished: string, made: string | undefined): void {
 }
 
 /** Waits for the log's writes. */
-class Writes {
+export class Writes {
   private wake: () => void = () => {};
   private failure: Error | undefined;
 
@@ -145,6 +145,11 @@ class Writes {
     this.failure = error;
     this.wake();
   };
+
+  /** Waits until the disk has taken most of the appended batches. @throws LogWriteError */
+  roomIn(log: LmdbLog): Promise<void> {
+    return this.until(() => log.pendingBytes < PENDING_BYTES_MAX);
+  }
 
   /** @throws LogWriteError */
   async until(isDone: () => boolean): Promise<void> {

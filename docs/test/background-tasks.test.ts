@@ -25,7 +25,7 @@ const REPORTED: Readonly<Record<string, string>> = {
   effects: "stray-errors",
   gateways: "gateway-keeper gateway-process gateway-processes",
   history: "event-thread thread-port",
-  jetstream: "node-log log-servers",
+  jetstream: "node-log note-keeper log-servers",
   snapshots: "file-snapshots",
 };
 /** The others, by why they need no task. */

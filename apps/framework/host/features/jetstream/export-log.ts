@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { notesOfNodes } from "@lockstep/cluster/consistency/answer-files";
 import { latestOf, type StoppedLog, withStoppedLogs } from "@lockstep/cluster/maintenance/compared-logs";
 import { memberOf } from "@lockstep/cluster/members/member-id";
 import { awaitedBy, type LogMove } from "@lockstep/cluster/shared-log/log-move";
@@ -58,6 +59,12 @@ export function exportLog(
       const move = await propose(sources, latest, target);
       await copySnapshot(latest, copies);
       const copied = await copyBatches(latest, target);
+      const notes = notesOfNodes([latest, ...sources].map(({ directory }) => directory));
+      await copies.notes.send(
+        { log: latest.reader, notes },
+        await copies.notes.lastIndex(),
+        latest.last.index,
+      );
       const isAlone = (await log.readLease())?.lease.members.length === 1;
       if (move !== undefined && !isAlone && complete(sources, move)) {
         // The latest first: it knows the voters best.

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { Batch, verifyBatch } from "@lockstep/cluster/log/batches/batch";
 import { NewDataDirectory } from "@lockstep/cluster/maintenance/data-directory";
 import { memberOf } from "@lockstep/cluster/members/member-id";
 import { awaitedBy } from "@lockstep/cluster/shared-log/log-move";
 import type { SharedLog, StoredLease } from "@lockstep/cluster/shared-log/shared-log";
 import { checkNotClosed } from "./log-closing.ts";
+import { appendThrough } from "./log-download.ts";
 import { OtherLogError } from "./log-mark.ts";
 import type { SnapshotCopies } from "./snapshot-copies.ts";
 
@@ -66,32 +66,10 @@ export async function downloadLog(
       target.beginBehind(snapshot);
     }
     if (target.log.lastIndex < lastIndex) await appendThrough(lastIndex, log, target);
+    await copies.notes.load(target.unfinished);
     await target.finish(lease.term, { incarnation: 0, founders: lease.founders });
   } catch (error) {
     await target.abandon();
     throw error;
   }
-}
-
-function appendThrough(lastIndex: number, log: SharedLog, target: NewDataDirectory): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const stop = log.follow(target.log.lastIndex + 1, async (bytes) => {
-      const index = target.log.lastIndex + 1;
-      if (index > lastIndex) return;
-      try {
-        if (verifyBatch(bytes) !== "valid" || new Batch(bytes).previousHash !== target.log.lastHash) {
-          throw new OtherLogError(
-            `the log there is damaged at index ${index}: export it from the nodes to another name, and import that`,
-          );
-        }
-        target.log.append(bytes);
-        await target.room();
-        if (index < lastIndex) return;
-        resolve();
-      } catch (error) {
-        reject(error as Error);
-      }
-      stop();
-    });
-  });
 }

@@ -5,6 +5,7 @@ import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import { logNameOf } from "./log-address.ts";
 import type { LogServers } from "./log-servers.ts";
 import { checkNoOtherLog } from "./log-mark.ts";
+import type { NoteKeeper } from "./note-keeper.ts";
 
 /** Keeps the node's log on the NATS servers of `--log`. @throws OtherLogError, and the errors of openNodeLog */
 export async function logHooks({ application, options, directory, logger }: NodeSetup): Promise<NodeHooks> {
@@ -16,17 +17,26 @@ export async function logHooks({ application, options, directory, logger }: Node
   const { openNodeLog } = await import("./node-log.ts"); // Only such nodes load the NATS client.
   const name = logNameOf(application, clusterId);
   const log = await openNodeLog({ address, name, directory, clusterId, nodeId, logger });
+  let notes: NoteKeeper | undefined;
   return {
     sharedLog: log.shared,
-    onStarted({ node }) {
+    onStarted(running) {
+      const { node } = running;
+      notes = log.keepNotes(running);
       log.keepSnapshots(() => node.nodeState.isLeader);
       node.report.tasks.watch(
         "jetstream",
-        () => log.refusal() ?? node.nodeState.logProblem ?? node.peers.writeProblem ?? log.problem(),
+        () =>
+          log.refusal() ??
+          node.nodeState.logProblem ??
+          node.peers.writeProblem ??
+          log.problem() ??
+          notes?.problem,
       );
       node.report.retirementChecks.push(log.checkRetirement);
     },
     addRoutes: (app) => app.register(logMetrics(log.servers)),
+    stop: async () => notes?.stop(),
     close: () => log.close(),
   };
 }

@@ -1,10 +1,13 @@
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { ANSWERS_NAME } from "@lockstep/cluster/consistency/answer-files";
+import type { LmdbLog } from "@lockstep/cluster/log/lmdb-log";
 import { openLmdbLog } from "@lockstep/cluster/log/recovery/lmdb-log-opening";
-import { LogCompletions } from "@lockstep/cluster/log/log-writer";
 import { type StoredNodeState, StateFile } from "@lockstep/cluster/log/disk/state-file";
 import { DirectoryLock } from "@lockstep/cluster/log/disk/directory-lock";
 import { type StoppedLog, withStoppedLogs } from "@lockstep/cluster/maintenance/compared-logs";
+import { Writes } from "@lockstep/cluster/maintenance/data-directory";
 import { renewNode } from "@lockstep/cluster/maintenance/node-renewal";
 import { incarnationOf, memberOf } from "@lockstep/cluster/members/member-id";
 import type { Logger } from "@lockstep/cluster/node/ports";
@@ -12,6 +15,7 @@ import { awaitedBy } from "@lockstep/cluster/shared-log/log-move";
 import type { LogBounds, WriterLease } from "@lockstep/cluster/shared-log/shared-log";
 import type { JetStreamLog } from "./jetstream-log.ts";
 import { checkNotClosed } from "./log-closing.ts";
+import { appendThrough } from "./log-download.ts";
 import { joinMove, mayHave } from "./log-joining.ts";
 import {
   checkNotSuperseded,
@@ -65,13 +69,14 @@ export async function prepareDirectory(options: NodeDirectoryOptions): Promise<v
   }
   const own = stored.lease.members.find((id) => memberOf(id) === nodeId);
   if (own === undefined && firstIndex === 1) return; // The node joins as a new member.
-  const completions = new LogCompletions();
-  const disk = await openLmdbLog({ directory, clusterId, nodeId, listener: completions });
+  const writes = new Writes();
+  const disk = await openLmdbLog({ directory, clusterId, nodeId, listener: writes });
   try {
     if (disk.lastIndex === 0) await startLogAfterSnapshot(disk, options);
     if (own !== undefined) {
       disk.saveIdentity({ incarnation: incarnationOf(own), founders: stored.lease.founders });
     }
+    await fetchNotedLog(disk, writes, options);
   } finally {
     await disk.close();
   }
@@ -160,7 +165,7 @@ async function boundsAtLeast(log: JetStreamLog, index: number): Promise<LogBound
 }
 
 async function startLogAfterSnapshot(
-  disk: Awaited<ReturnType<typeof openLmdbLog>>,
+  disk: LmdbLog,
   { copies, directory }: NodeDirectoryOptions,
 ): Promise<void> {
   const snapshot = await copies.loadNewest(directory);
@@ -168,6 +173,25 @@ async function startLogAfterSnapshot(
   const { index, term, hash } = snapshot;
   disk.saveHardState({ term, vote: 0 });
   disk.restartBehind({ index, term, hash });
+}
+
+/**
+ * Fetches the notes, and the log as far as they go, so that the start compares this build as on a node's own disk. The other members
+ * cannot be relied on for that: they may all have lost their disks.
+ */
+async function fetchNotedLog(
+  disk: LmdbLog,
+  writes: Writes,
+  { log, copies, directory }: NodeDirectoryOptions,
+): Promise<void> {
+  rmSync(join(directory, ANSWERS_NAME), { recursive: true, force: true }); // An interrupted start may have left some.
+  const lastIndex = Math.min(await copies.notes.load(directory), (await log.bounds()).lastIndex);
+  if (lastIndex <= disk.lastIndex) return;
+  const { term } = (await log.readLease())!.lease; // Read after the bounds, so that no batch has a higher one.
+  disk.saveHardState({ term, vote: 0 });
+  await appendThrough(lastIndex, log, { log: disk, room: () => writes.roomIn(disk) });
+  await writes.until(() => disk.durableIndex === lastIndex);
+  disk.acknowledge(lastIndex);
 }
 
 async function saveFounders(directory: string, founders: readonly number[]): Promise<void> {

@@ -2,6 +2,7 @@ import { basename } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { DirectoryInUseError, LogCorruptError } from "@lockstep/cluster/log/log-errors";
 import type { Logger } from "@lockstep/cluster/node/ports";
+import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import type { SharedLog } from "@lockstep/cluster/shared-log/shared-log";
 import {
   behind,
@@ -19,6 +20,7 @@ import { LogServers } from "./log-servers.ts";
 import { LogSettingsError } from "./log-stream.ts";
 import { addressText, OtherLogError } from "./log-mark.ts";
 import { prepareDirectory } from "./node-directory.ts";
+import { NoteKeeper } from "./note-keeper.ts";
 import { SnapshotCopies } from "./snapshot-copies.ts";
 
 interface NodeLogOptions {
@@ -38,6 +40,8 @@ export interface NodeLog {
   readonly servers: LogServers;
   /** Copies snapshots, and adds missing replicas of the log, while this node is the writer. */
   keepSnapshots(isWriter: () => boolean): void;
+  /** Starts to copy the node's notes while it is the writer. */
+  keepNotes(running: RunningNode): NoteKeeper;
   /** Has the writer trim the servers' log before the cut: a new member would otherwise apply it from the beginning. */
   readonly checkRetirement: RetirementCheck;
   /** Why the servers refuse this node's login. Every other problem then follows from that. */
@@ -65,6 +69,7 @@ export async function openNodeLog(options: NodeLogOptions): Promise<NodeLog> {
       servers.isWriter = isWriter;
       keeper = new SnapshotKeeper({ log, copies, directory, isWriter, logger });
     },
+    keepNotes: (running) => new NoteKeeper(copies.notes, running, logger),
     checkRetirement: ({ cut }) => (cut && keeper?.trimThrough(cut.index)) ?? { obstacles: [] },
     refusal: () => loginRefusalOf(connection.connection),
     problem: () =>
@@ -180,7 +185,10 @@ export class SnapshotKeeper {
       let there = await copies.list();
       if (isOlderWanted && !there.includes(olderIndex)) there = await copies.save(olderIndex, olderPath!);
       const kept = there.includes(index) ? there : await copies.save(index, path!);
-      if (kept.length > 1) await log.trimBefore(kept.at(-1)!);
+      if (kept.length > 1) {
+        await log.trimBefore(kept.at(-1)!);
+        await copies.notes.trimBefore(kept.at(-1)!);
+      }
       if (isOlderWanted) this.wantedIndex = 0;
       this.copiedIndex = index;
       this.problem = undefined;

@@ -7,15 +7,20 @@ import { readHead } from "@lockstep/cluster/snapshots/snapshot-format";
 import type { SnapshotInfo } from "@lockstep/cluster/snapshots/snapshot-store";
 import type { ObjectStore } from "@nats-io/obj";
 import type { LogConnection } from "./log-connection.ts";
+import { NoteCopies } from "./note-copies.ts";
 
 const KEPT = 2;
 
 /** Copies of the cluster's snapshots in the log's object store, named by the index of their last batch. */
 export class SnapshotCopies {
-  private constructor(private readonly store: ObjectStore) {}
+  private constructor(
+    private readonly store: ObjectStore,
+    /** They share the store's stream. */
+    readonly notes: NoteCopies,
+  ) {}
 
-  static async open({ snapshots }: LogConnection): Promise<SnapshotCopies> {
-    return new SnapshotCopies(snapshots);
+  static async open(connection: LogConnection): Promise<SnapshotCopies> {
+    return new SnapshotCopies(connection.snapshots, new NoteCopies(connection));
   }
 
   /** Lists the indexes of the copies, newest first. */

@@ -8,11 +8,14 @@ export type LogPart = (typeof LOG_PARTS)[number];
 /** The largest batch, with the headers of its message. */
 export const MESSAGE_BYTES_MAX: number = limits.batchBytesMax + 1_040;
 
-/** Largest message of each part. The client stores an object in chunks of 128 KiB. */
+/** The client stores an object in messages of this size. */
+export const OBJECT_CHUNK_BYTES = 131_072;
+
+/** Largest message of each part. */
 const BYTES_NEEDED: Readonly<Record<LogPart, number>> = {
   log: MESSAGE_BYTES_MAX,
   lease: 1_024,
-  snapshots: 131_072,
+  snapshots: OBJECT_CHUNK_BYTES,
 };
 
 /**
