@@ -31,6 +31,20 @@ test("whatever replays a stored log compares it with what was recorded", () => {
   ]);
 });
 
+test("no other code applies commands; every-replay.slow.test.ts runs a changed build through each way", () => {
+  const applying = files.filter(
+    (path) => !path.includes("/testing/") && /[mM]achine\.apply\(/.test(readFileSync(path, "utf8")),
+  );
+  expect(applying.sort()).toEqual([
+    // These two run the draft, which is meant to differ, beside a compared replay.
+    "apps/framework/host/tools/backtest/activation.ts",
+    "apps/framework/host/tools/backtest/backtest.ts",
+    "cluster/consistency/batch-outputs.ts", // It only locates a difference between members.
+    "cluster/state-machine/applier.ts", // The members compare its digests.
+    "cluster/state-machine/replay.ts",
+  ]);
+});
+
 test("no node takes the first page of assets, markets or balances for the whole list", () => {
   const firstPage =
     /"(accounts\.(assets|conservation)|exchange\.markets)", \{\}|"accounts\.balances", \{ \w+ \}/;
