@@ -10,10 +10,12 @@ import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
 import { findSkips } from "../state-machine/replay.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
+import { VersionUnsupportedError } from "../state-machine/version-unsupported-error.ts";
 import { machineBefore, type Past, type Replayable } from "../time-travel/past.ts";
 import { StoredPast } from "../time-travel/stored-past.ts";
 import type { EventTaker } from "./event-taker.ts";
 import { LAST_STEP, wholePosition } from "./history.ts";
+import { withCheckpoints } from "./replay-checkpoints.ts";
 
 /** Batches in a slice. The caller does other work between two slices. */
 const SLICE_BATCHES = 16;
@@ -23,6 +25,8 @@ export interface MissedEventsOptions {
   readonly directory: string;
   /** Directory of the node, if the log is a copy: the replay is compared with its records too. */
   readonly nodeDirectory?: string;
+  /** Directory with states that earlier replays have left (replay-checkpoints.ts). */
+  readonly checkpoints?: string | undefined;
   readonly application: Replayable;
   readonly taker: EventTaker;
   /** Last position to take events of; committed, and in the log. */
@@ -52,7 +56,8 @@ interface Unreproduced {
   readonly reason: string;
   /** A replay can continue only from a snapshot at this position or later. */
   readonly lastPosition: number;
-  readonly isHalt: boolean;
+  /** The machine, if it has halted there. */
+  readonly halted: StateMachine | undefined;
 }
 
 /**
@@ -80,11 +85,11 @@ export async function takeMissedEvents(options: MissedEventsOptions): Promise<St
         if (unverified === undefined) return machine;
         verifiedIndex = unverified.index;
         machine = nearest();
-      } else if (found.isHalt && !past.snapshots.list.some(isAtLeast(found.lastPosition))) {
-        return machine; // The node has halted at the same command.
+      } else if (found.halted !== undefined && !canGoOnAfter(past, application, found.lastPosition)) {
+        return found.halted;
       } else {
         onUnreproduced?.(found.reason);
-        const waits = options.isLossless === true && !found.isHalt;
+        const waits = options.isLossless === true && found.halted === undefined;
         machine = waits ? undefined : leaveOut(past, options, found.lastPosition, found.reason);
       }
     }
@@ -154,22 +159,25 @@ async function verify(
 }
 
 function unreproducedAt(difference: ReplayDifference): Unreproduced {
-  return { reason: differenceReason(difference), lastPosition: difference.lastPosition, isHalt: false };
+  return { reason: differenceReason(difference), lastPosition: difference.lastPosition, halted: undefined };
 }
 
-function haltOf({ halt }: StateMachine): Unreproduced | undefined {
+function haltOf(machine: StateMachine): Unreproduced | undefined {
+  const { halt } = machine;
   return (
     halt && {
       reason: `this build cannot replay the log (${halt.text})`,
       lastPosition: halt.position,
-      isHalt: true,
+      halted: machine,
     }
   );
 }
 
 /** Opens the log, with the archive only if that has a missed event. */
 async function openPast(options: MissedEventsOptions): Promise<Past> {
-  const { directory, notice } = options;
+  const { directory, checkpoints, notice } = options;
+  if (checkpoints !== undefined)
+    return withCheckpoints(await StoredPast.open(directory, notice), checkpoints, notice);
   const recent = await StoredPast.open(directory, notice, false);
   if (usableMachine(recent, options) !== undefined || leadsOn(recent, options)) return recent;
   await recent.close();
@@ -222,6 +230,19 @@ const isAtLeast =
   (position: number) =>
   (snapshot: SnapshotInfo): boolean =>
     snapshot.position >= position;
+
+/** False if the node has halted at the same command, or has since activated a version that this build lacks. */
+function canGoOnAfter(past: Past, application: Replayable, position: number): boolean {
+  const [newest] = past.snapshots.list;
+  if (newest === undefined || newest.position < position) return false;
+  try {
+    machineBefore(past, application, newest.position);
+    return true;
+  } catch (error) {
+    if (error instanceof VersionUnsupportedError) return false;
+    throw error;
+  }
+}
 
 /** Lets the taker begin at the oldest snapshot from a position on, if it may lack the events before that. */
 function leaveOut(

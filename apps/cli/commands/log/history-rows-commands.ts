@@ -15,6 +15,7 @@ import {
   makingDirectory,
   takeOver,
 } from "@lockstep/host/history/rows/history-directory";
+import { PartialRebuild } from "@lockstep/host/history/rows/partial-rebuild";
 import { remakeRows } from "@lockstep/host/history/rows/remake-rows";
 import { checkBeforeUse, verifyHistory } from "@lockstep/host/history/rows/verify-history";
 import type { Command } from "commander";
@@ -79,7 +80,9 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
     });
   history
     .command("rebuild")
-    .description("rebuild a stopped node's history from its log and archive")
+    .description(
+      "rebuild a stopped node's history from its log and archive; where this build lacks a version, the next one goes on",
+    )
     .action(async () => {
       const directory = await cluster.nodeDirectory();
       checkDirectory(directory);
@@ -124,11 +127,16 @@ async function rebuild(application: Application, directory: string): Promise<voi
   const last = committed < log.firstIndex ? undefined : batchAt(log, committed);
   await log.close();
   const throughPosition = last === undefined ? 0 : last.firstPosition + last.count - 1;
-  const making = emptyHistoryDirectory(makingDirectory(directory), application);
   const bar = progressBar("history", throughPosition);
   const { damage } = await checkBeforeUse(directory, application);
   const present =
     damage !== undefined ? { completeSince: 0 } : await reachOfRows(join(directory, "history"), application);
+  const partial = new PartialRebuild(directory, application, printError);
+  const isResumed = await partial.resume(
+    damage === undefined ? (present?.completeSince ?? Infinity) : Infinity,
+  );
+  const making = isResumed ? partial.rows : emptyHistoryDirectory(makingDirectory(directory), application);
+  if (isResumed) printError(`going on from ${partial.directory}; delete that to begin anew`);
   const remade =
     throughPosition === 0 ||
     (await remakeRows({
@@ -136,7 +144,8 @@ async function rebuild(application: Application, directory: string): Promise<voi
       making,
       application,
       position: () => throughPosition,
-      leaveOutThrough: present?.completeSince ?? Infinity,
+      checkpoints: isResumed ? partial.directory : undefined,
+      leaveOutThrough: isResumed ? 0 : (present?.completeSince ?? Infinity),
       copy: () => Promise.resolve(false),
       notice: printError,
       onProgress: (position) => {
@@ -156,7 +165,12 @@ async function rebuild(application: Application, directory: string): Promise<voi
       "the rows were not changed. Rebuild them with a build that answers the log as it was answered; lockstep replay shows the difference",
     );
   }
-  if (remade === "halted") throw new Error("the rows were not changed");
+  if (remade === "halted") {
+    const position = await partial.keep(making);
+    const next = `. Those up to position ${position} are rebuilt, in ${partial.directory}: start the next build, or repeat this command with it, and it goes on from there`;
+    throw new Error(`the rows were not changed${position === 0 ? "" : next}`);
+  }
   takeOver(directory, making);
+  partial.remove();
   print(`rebuilt the rows up to position ${throughPosition}`);
 }

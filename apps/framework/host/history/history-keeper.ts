@@ -161,7 +161,8 @@ export class HistoryKeeper {
     this.tellProgress();
     this.intake.begin();
     if (rows.damage !== undefined) return;
-    if (making !== undefined && (await renewal.upgrade(making)) !== "halted") this.onUpToDate();
+    if (await renewal.finishPartial()) this.onUpToDate();
+    else if (making !== undefined && (await renewal.upgrade(making)) !== "halted") this.onUpToDate();
     if (!this.isOutdated && !rows.history.isContiguous) await renewal.check();
   }
 

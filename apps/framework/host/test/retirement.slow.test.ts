@@ -1,49 +1,18 @@
-import { cpSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
+import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { natsMissing, NatsServers } from "@lockstep/test-kit/processes/nats-servers";
 import { LoopbackPorts } from "@lockstep/test-kit/processes/node-network";
 import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
-import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
 import { parseLogAddress } from "../features/jetstream/log-address.ts";
 import { openLog } from "../features/jetstream/node-log.ts";
+import { build, cliOf } from "./referral-project.ts";
 
 afterEach(stopProcesses);
 
 const POLL = { timeout: 30_000 };
-
-/** Writes a project whose extension adds up shares of fees. @returns its folder */
-function build(members: string, share: string, before?: string): string {
-  const folder = makeDirectory();
-  symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
-  const files = {
-    "package.json": '{"name":"venue","type":"module"}',
-    "application.js": `import { access, accounts, defineApplication, defineExtension, u53, webhooks } from "lockstep";
-      const owed = u53("owed so far");
-      const referral = defineExtension(access, {
-        name: "referral", doc: "Adds up shares.", module: import.meta.url, state: { owed }, ${members}
-        commands: { Charge: { handle: (_, { state, version }) => void (state.owed += ${share}) } },
-        queries: { Owed: { reply: { owed }, handle: (_, { state }) => state } },
-      });
-      const history = { name: "statements", projections: ({ statement }) => [statement] };
-      export const application = defineApplication({
-        name: "venue", description: "A venue.", module: import.meta.url, features: [accounts, access, webhooks, referral, history],
-      });`,
-    "main.js": `import { runApplication } from "lockstep"; import { application } from "./application.js";
-      await runApplication(application);`,
-    "cli.js": `import { composedApplications } from "@lockstep/host/node/application-folder";
-      import { application } from "./application.js";
-      composedApplications.set("venue", application);
-      await import("${pathToFileURL("apps/cli/dist/main.js").href}");`,
-  };
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  if (before !== undefined) {
-    cpSync(join(before, "referral.numbers.json"), join(folder, "referral.numbers.json"));
-  }
-  return folder;
-}
 
 /** A cluster that has run version 1 and then version 2, and the build without the branch of version 1. */
 async function changedCluster(nodes: number, ...args: string[]) {
@@ -52,11 +21,7 @@ async function changedCluster(nodes: number, ...args: string[]) {
   const cluster = await ClusterProcesses.start(nodes, { program });
   const post = async (path: string, body: object = {}): Promise<unknown> =>
     cluster.command(await cluster.leader(), path, body);
-  const cli = async (...words: string[]): Promise<string> => {
-    const named = ["--app", "venue", "--data", cluster.data];
-    const { stdout, stderr } = await new Program(join(folder, "cli.js"), [...named, ...words]).ended;
-    return stdout + stderr;
-  };
+  const cli = (...words: string[]): Promise<string> => cliOf(folder, cluster.data, ...words);
   const use = (next: string): void => void (folder = next);
   const restart = async (nodeId: number): Promise<void> => {
     await cluster.terminate(nodeId);
@@ -151,6 +116,39 @@ test("a build without the old branch runs after the retirement, through a restar
   await copy.startNodes(1);
   await expectWholePast(copy, 1, 40);
 }, 300_000);
+
+test("one build after the other rebuilds a lost history that none can replay alone", async () => {
+  const { cluster, post, cli, use, restart, changed, retired } = await changedCluster(1);
+  const deposit = (amount: number): Promise<unknown> =>
+    post("accounts/deposit", { accountId: 1, assetId: 1, amount });
+  const changes = async (): Promise<number[]> => {
+    const { body } = await cluster.query(1, "accounts/statement?accountId=1&assetId=1");
+    return (body["changes"] as { change: number }[]).map(({ change }) => change);
+  };
+  await cli("upgrade", "retire", "referral", "1");
+  const newest = build("version: 3, oldestVersion: 2,", "version >= 3 ? 5 : 10", retired);
+  use(newest);
+  await restart(1);
+  await deposit(2);
+  expect(await cli("upgrade", "activate", "referral", "3")).toContain("version 3 of referral is active");
+  // After these, the node has no snapshot left that both builds can load.
+  for (const amount of [3, 4, 5]) {
+    await deposit(amount);
+    await cli("snapshot");
+  }
+
+  for (const finish of ["start", "rebuild"]) {
+    await cluster.terminate(1);
+    rmSync(join(cluster.directoryOf(1), "history"), { recursive: true });
+    use(changed);
+    expect(await cli("history", "rebuild")).toMatch(/up to position \d+ are rebuilt/);
+    use(newest);
+    if (finish === "rebuild") expect(await cli("history", "rebuild")).toContain("rebuilt the rows up to");
+    await cluster.startNodes(1);
+    await expect.poll(changes, POLL).toEqual([5, 4, 3, 2, 500]);
+    await expect.poll(() => existsSync(join(cluster.directoryOf(1), "history-partial"))).toBe(false);
+  }
+}, 180_000);
 
 test.skipIf(natsMissing !== undefined)(
   "the retirement trims the log on NATS servers, and waits for the publisher",

@@ -18,6 +18,8 @@ export interface RemakeOptions {
   readonly directory: string;
   /** Data directory with the log and the snapshots; by default the node's. */
   readonly logDirectory?: string;
+  /** See `MissedEventsOptions.checkpoints`. */
+  readonly checkpoints?: string | undefined;
   /** Directory of the new rows; an earlier attempt may have left some there. */
   readonly making: string;
   readonly application: Application;
@@ -60,6 +62,7 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
         machine = await takeMissedEvents({
           directory: logDirectory,
           nodeDirectory: directory,
+          checkpoints: options.checkpoints,
           application: services,
           taker: history,
           throughPosition: options.position(),

@@ -13,9 +13,12 @@ import { copyFromBackup } from "./backup-copy.ts";
 import { emptyHistoryDirectory, keepRows, makingDirectory } from "./history-directory.ts";
 import type { KeptRows } from "./kept-rows.ts";
 import { copyFromMember, type MemberCopyOptions } from "./member-copy.ts";
+import { PartialRebuild } from "./partial-rebuild.ts";
 import { type Remade, type RemakeOptions, remakeRows } from "./remake-rows.ts";
 
 const LOOK_MS = 50;
+
+const noCopy = (): Promise<boolean> => Promise.resolve(false);
 
 export interface RowsRenewalOptions {
   /** The node's directory. */
@@ -81,6 +84,31 @@ export class RowsRenewal {
       notice(`${cause} the first rows of the history: they remain as an earlier version wrote them`);
     }
     return remade;
+  }
+
+  /** Finishes a rebuild that an earlier build had to leave, if there is one. @returns true if that has replaced the rows */
+  async finishPartial(): Promise<boolean> {
+    const { directory, application, rows, appliedPosition, pause, notice } = this.options;
+    const partial = new PartialRebuild(directory, application, notice);
+    const isThere = await partial.resume(rows.history.position === 0 ? Infinity : rows.history.completeSince);
+    await pause();
+    if (!isThere) return false;
+    try {
+      const how = {
+        checkpoints: partial.directory,
+        position: appliedPosition,
+        leaveOutThrough: 0,
+        copy: noCopy,
+      };
+      if ((await this.remake(partial.rows, how)) !== "made") return false;
+    } catch (error) {
+      notice(`this build cannot go on with the rebuild in ${partial.directory}: ${(error as Error).message}`);
+      return false;
+    } finally {
+      this.remadePosition = undefined;
+    }
+    partial.remove();
+    return true;
   }
 
   /** Takes a member's rows or the backup's, when no replay gives the next events. Call it while the rows take no events. */
@@ -156,9 +184,7 @@ export class RowsRenewal {
       this.takeCopy({ members: sources, completeSince: completeSince + 1, accepts });
     const finishFromLog = async (): Promise<boolean> => {
       try {
-        return (
-          (await this.remake(making, { leaveOutThrough: 0, copy: () => Promise.resolve(false) })) === "made"
-        );
+        return (await this.remake(making, { leaveOutThrough: 0, copy: noCopy })) === "made";
       } catch (error) {
         notice(`the history cannot be rebuilt from the log: ${(error as Error).message}`);
         return false;
@@ -219,12 +245,13 @@ export class RowsRenewal {
 
   private async remake(
     making: string,
-    how: Pick<RemakeOptions, "leaveOutThrough" | "copy">,
+    how: Pick<RemakeOptions, "leaveOutThrough" | "copy" | "checkpoints"> &
+      Partial<Pick<RemakeOptions, "position">>,
   ): Promise<Remade> {
     const { rows, appliedPosition, pause, notice } = this.options;
     await this.logReachesRows();
     const position = (): number => (rows.isUsable ? rows.history.taken.position : appliedPosition());
-    const remade = await remakeRows({ ...how, ...this.replayInto(making), position });
+    const remade = await remakeRows({ position, ...how, ...this.replayInto(making) });
     await pause();
     this.remadePosition = undefined;
     if (remade !== "made") return remade;
