@@ -10,10 +10,10 @@ export interface UnsafeEdit {
   /** How to reach the same end safely. */
   readonly remedy: string;
   /** List of the declaration that accepts the edit; undefined if the past could not be replayed with it. */
-  readonly acceptedBy: keyof Accepted | undefined;
+  readonly acceptedBy: "dropped" | "immediate" | undefined;
 }
 
-export type Accepted = Pick<AnyDeclaration, "dropped" | "immediate">;
+export type Accepted = Pick<AnyDeclaration, "dropped" | "immediate" | "oldestVersion">;
 
 /**
  * Compares the parts of an active version in two builds.
@@ -37,7 +37,9 @@ export function unsafeEdits(
     (part) => part.since <= version && !ADDED_AT_ONCE.has(part.kind) && !kept.has(part),
   );
   const edited = active.flatMap(({ old, young }): [ListedPart, UnsafeEdit][] => {
-    if (young === undefined) return isOutermost(old, gone) ? [[old, removal(old, isMoved(old))]] : [];
+    if (young === undefined) {
+      return isOutermost(old, gone) && !isRetired(old, accepted) ? [[old, removal(old, isMoved(old))]] : [];
+    }
     if (young.traits !== old.traits) return [[old, change(old, young, isMoved(old))]];
     const isPostponed =
       young.place === old.place && young.since !== old.since && !ADDED_AT_ONCE.has(old.kind);
@@ -74,6 +76,8 @@ const RENAMEABLE: ReadonlySet<PartKind> = new Set([
   "customField",
   "migration",
 ]);
+/** Kinds that consist of code alone. */
+const CODE_ONLY: ReadonlySet<PartKind> = new Set(["hook", "migration", "uses"]);
 /** Kinds whose bytes a replay must write again. */
 const OUTPUTS: ReadonlySet<PartKind> = new Set(["reply", "event"]);
 
@@ -116,6 +120,15 @@ function isAccepted({ path, acceptedBy }: UnsafeEdit, { dropped = [], immediate 
   );
 }
 
+/**
+ * True for a part that may have served only retired versions. It holds no data and is in no message, so deleting it is the same as
+ * emptying a handler: the comparison of the results tells whether an active version still needs it.
+ */
+function isRetired({ kind, since }: ListedPart, { oldestVersion = 1 }: Accepted): boolean {
+  // A migration belongs to the step from the version before it, and no version is retired until its migrations have ended.
+  return CODE_ONLY.has(kind) && (kind === "migration" ? Math.max(1, since - 1) : since) < oldestVersion;
+}
+
 function removal({ kind, path }: ListedPart, isMoved: boolean): UnsafeEdit {
   if (kind === "right") {
     return { path, what: "is lifted", remedy: "Keep the restriction.", acceptedBy: "immediate" };
@@ -124,7 +137,9 @@ function removal({ kind, path }: ListedPart, isMoved: boolean): UnsafeEdit {
     ? `If you renamed it, declare renamedFrom "${path.split(".").at(-1)}". Otherwise keep`
     : "Keep";
   const isFixed = (isMoved && OUTPUTS.has(kind)) || (kind === "enum" && path.includes("."));
-  const remedy = `${rename} it, and stop using it in the next version.`;
+  const remedy = CODE_ONLY.has(kind)
+    ? `${rename} it until you have retired the versions that need it, and declared oldestVersion.`
+    : `${rename} it, and stop using it in the next version.`;
   return { path, what: "is gone", remedy, acceptedBy: isFixed ? undefined : "dropped" };
 }
 
@@ -152,7 +167,7 @@ function newLayout({ kind, path }: ListedPart): UnsafeEdit {
   return {
     path,
     what: "has another layout",
-    remedy: "A message can only gain fields, and no list once it has a text: add a new message.",
+    remedy: "A message can only gain fields: add a new message.",
     acceptedBy: OUTPUTS.has(kind) ? undefined : "immediate",
   };
 }

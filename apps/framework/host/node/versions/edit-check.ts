@@ -105,7 +105,7 @@ function refusalOf(
   const {
     name,
     numbers,
-    declaration: { dropped = [], immediate = [] },
+    declaration: { dropped = [], immediate = [], oldestVersion = 1 },
   } = service;
   const other = identityRefusal(service, note) ?? reuseRefusal(service, note, active, directory);
   if (other !== undefined) return other;
@@ -122,6 +122,7 @@ function refusalOf(
   if (active > numbers.version) return undefined; // The replay names the build that it needs.
   const accepted = {
     dropped,
+    oldestVersion,
     immediate: numbers.version < note.numbers.version ? [...immediate, ...note.accepted] : immediate,
   };
   const edits = unsafeEdits(note.numbers.outline!, numbers.outline!, active, accepted);

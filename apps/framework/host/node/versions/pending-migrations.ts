@@ -4,7 +4,7 @@ import type { FastifyInstance } from "fastify";
 
 const NODE = { principalId: 0, roles: Role.Operator };
 
-/** Refuses to retire a version while a migration of the service still reads the rows that it wrote. */
+/** Refuses to retire a version while a migration of the service still has rows to read: the next build may delete it. */
 export function pendingMigrationsCheck(app: FastifyInstance): RetirementCheck {
   return async ({ service }) => {
     const { cluster } = app;
@@ -16,11 +16,13 @@ export function pendingMigrationsCheck(app: FastifyInstance): RetirementCheck {
     const { body } = await cluster.query(NODE, `${service}.pending-migrations`, {}, { consistency: "local" });
     const advice = `GET /v1/${service}/pending-migrations shows its progress`;
     const pending = body["pending"] as readonly { readonly name: string }[];
-    return {
-      obstacles: pending.map(({ name }) => ({
-        text: `the migration ${name} has not ended. Wait for it: ${advice}`,
-        endedBy: "operator",
-      })),
-    };
+    const failed = (body["failed"] ?? []) as typeof pending;
+    const texts = [
+      ...pending.map(({ name }) => `the migration ${name} has not ended. Wait for it: ${advice}`),
+      ...new Set(
+        failed.map(({ name }) => `the migration ${name} has failed rows. Retry or skip them: ${advice}`),
+      ),
+    ];
+    return { obstacles: texts.map((text) => ({ text, endedBy: "operator" })) };
   };
 }
