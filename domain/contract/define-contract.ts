@@ -144,7 +144,6 @@ function checkFields(
   fields: Readonly<Record<string, FieldDefinition>>,
   takenNames: readonly string[],
 ): void {
-  let partsSince = 0;
   let fieldsSince = 0;
   for (const [name, field] of Object.entries(fields)) {
     const at = `${path}.${name}`;
@@ -155,11 +154,10 @@ function checkFields(
     const isFixed = partOf(field) === 0;
     const since = field.since ?? 0;
     checkInteger(`${at} since`, since, 0, contract.version);
-    if (since < (isFixed ? fieldsSince : partsSince)) {
+    if (isFixed && since < fieldsSince) {
       bad(at, `since ${since}`, "a place before newer ones");
     }
     if (isFixed) fieldsSince = since;
-    else partsSince = since;
     checkField(contract, at, field, takenNames);
   }
 }

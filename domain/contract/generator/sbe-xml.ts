@@ -1,3 +1,4 @@
+import { ContractError } from "../errors/contract-error.ts";
 import { primitiveRange, sizeOf } from "../wire/schema/primitives.ts";
 import type {
   Block,
@@ -148,7 +149,17 @@ function compositeElement(type: Composite): string[] {
   return element("composite", { name: type.name, description: type.doc, ...versions(type) }, members);
 }
 
+/** @throws ContractError for a group that follows data, which the standard cannot describe */
 function blockElements(block: Block): string[] {
+  const late = block.groups.find(({ followsData }) => followsData);
+  if (late !== undefined) {
+    throw new ContractError(
+      "BAD_CONTRACT",
+      late.name,
+      `since ${late.since}`,
+      "a new message: an SBE schema has no list after an older text",
+    );
+  }
   let position = 0;
   return [
     ...block.fields.flatMap((field) => {

@@ -358,11 +358,6 @@ describe("a contract that breaks a rule is refused, naming the place:", () => {
     ["the rejection's name", { replies: { Rejected: { id: 2, doc: "", fields: {} } } }, "Rejected"],
     ["a name that generated code has", { enums: { Context: enumeration("u8", { A: 1 }) } }, "Context"],
     ["an older field after a younger one", fields({ a: since(1, u8(""), 0), b: u8("") }), "Move.b"],
-    [
-      "older data after a younger group",
-      fields({ a: since(1, group(1, "", { a: u8("") })), b: utf8(1, "") }),
-      "Move.b",
-    ],
     ["a younger field without a fallback", fields({ a: since(1, u8("")) }), "Move.a"],
     ["a field from the future", fields({ a: since(2, u8(""), 0) }), "Move.a since"],
     ["optional data", fields({ a: optional(utf8(1, "")) }), "Move.a"],

@@ -1,5 +1,4 @@
 import type { CustomField, FieldDefinition, Fields } from "../../contract.ts";
-import { partOf } from "../../wire/schema/field-order.ts";
 import { storedForm } from "./field-values.ts";
 import type { AccessRule, AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import { messageFieldsOf, replyNameOf } from "./declared-messages.ts";
@@ -160,17 +159,11 @@ export function numbered(declaration: AnyDeclaration, before: Numbers): Numbers 
 
 /** True if readers of either form can read both: the fields are the same, with new ones behind them. */
 function canGrow(known: PartNumbers, fields: Fields, formOf: (field: FieldDefinition) => string): boolean {
-  const isKept = Object.entries(known).every(([name, { form, fields: inner }]) => {
+  return Object.entries(known).every(([name, { form, fields: inner }]) => {
     const field = fields[name];
     if (field === undefined || formOf(field) !== form) return false;
     return field.kind !== "group" || canGrow(inner ?? {}, field.fields, formOf);
   });
-  // The bytes have lists before texts.
-  const hasText = Object.keys(known).some((name) => fields[name] !== undefined && partOf(fields[name]) === 2);
-  const getsList = Object.entries(fields).some(
-    ([name, { kind }]) => kind === "group" && known[name] === undefined,
-  );
-  return isKept && !(hasText && getsList);
 }
 
 type Part = FieldDefinition | AnyTable;

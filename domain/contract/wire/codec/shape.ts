@@ -108,45 +108,52 @@ function shape(
     message,
     growth,
   };
-  for (const group of block.groups) {
-    const name = propertyName(group.name);
-    const entryPath = `${path}.${name}`;
-    parts.push({
-      kind: "group",
-      name,
-      plainName: plainName(schema, group.name),
-      path: entryPath,
-      doc: group.doc,
-      ordinal: parts.length,
-      headerSize: group.dimension.size,
-      since: group.since,
-      max: Number(memberOf(group.dimension, "numInGroup").encoding.max),
-      group,
-      blockLength: memberAccess(schema, group.dimension, "blockLength"),
-      count: memberAccess(schema, group.dimension, "numInGroup"),
-      entry: shape(schema, base + pascal(name), entryPath, group, 0, self, undefined),
-    });
-  }
-  for (const data of block.data) {
-    const name = propertyName(data.name);
-    const bytes = memberOf(data.encoding, "varData").encoding;
-    parts.push({
-      kind: "data",
-      name,
-      plainName: plainName(schema, data.name),
-      path: `${path}.${name}`,
-      doc: data.doc,
-      ordinal: parts.length,
-      headerSize: memberOf(data.encoding, "varData").offset,
-      since: data.since,
-      max: Number(memberOf(data.encoding, "length").encoding.max),
-      data,
-      length: memberAccess(schema, data.encoding, "length"),
-      text: textKind(bytes.characterEncoding),
-    });
-  }
+  const all = [...block.groups, ...block.data];
+  if (block.groups.some(({ followsData }) => followsData)) all.sort((one, other) => one.id - other.id);
+  for (const each of all) parts.push("dimension" in each ? groupPart(self, each) : dataPart(self, each));
   if (parent === undefined) growth.push(...findGrowth(self));
   return self;
+}
+
+/** Prepares the next part of a shape. */
+function groupPart(owner: Shape, group: Group): GroupPart {
+  const { schema, base, parts } = owner;
+  const name = propertyName(group.name);
+  const path = `${owner.path}.${name}`;
+  return {
+    kind: "group",
+    name,
+    plainName: plainName(schema, group.name),
+    path,
+    doc: group.doc,
+    ordinal: parts.length,
+    headerSize: group.dimension.size,
+    since: group.since,
+    max: Number(memberOf(group.dimension, "numInGroup").encoding.max),
+    group,
+    blockLength: memberAccess(schema, group.dimension, "blockLength"),
+    count: memberAccess(schema, group.dimension, "numInGroup"),
+    entry: shape(schema, base + pascal(name), path, group, 0, owner, undefined),
+  };
+}
+
+function dataPart({ schema, path, parts }: Shape, data: Data): DataPart {
+  const name = propertyName(data.name);
+  const bytes = memberOf(data.encoding, "varData").encoding;
+  return {
+    kind: "data",
+    name,
+    plainName: plainName(schema, data.name),
+    path: `${path}.${name}`,
+    doc: data.doc,
+    ordinal: parts.length,
+    headerSize: memberOf(data.encoding, "varData").offset,
+    since: data.since,
+    max: Number(memberOf(data.encoding, "length").encoding.max),
+    data,
+    length: memberAccess(schema, data.encoding, "length"),
+    text: textKind(bytes.characterEncoding),
+  };
 }
 
 /** Returns the encoding of variable data; undefined for unknown encodings, which programs read as bytes. */

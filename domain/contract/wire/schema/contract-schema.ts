@@ -28,7 +28,7 @@ import { storedBytesMax } from "../../values/personal.ts";
 /** Caches schemas: a start needs some hundred, and each takes a millisecond to make. */
 const schemas = new WeakMap<Contract, Schema>();
 
-/** Lays a contract out in bytes: fixed fields without gaps, then groups, then data. */
+/** Lays a contract out in bytes: fixed fields without gaps, then the groups and data of each version. */
 export function contractSchema(contract: Contract): Schema {
   let schema = schemas.get(contract);
   if (schema === undefined) {
@@ -123,6 +123,7 @@ function block(
         id,
         doc,
         since,
+        ...(data.length > 0 && { followsData: true }),
         dimension: dimension(definition.entriesMax),
         ...block(definition.fields, typeOf),
       });

@@ -143,6 +143,8 @@ export interface Group extends Block {
   readonly doc: string;
   /** Composite with the members blockLength and numInGroup, whose largest value bounds the entries. */
   readonly dimension: Composite;
+  /** Set if a contract has added it after data, which SBE does not allow. The ids of the block's parts then give their order. */
+  readonly followsData?: true;
   readonly since: number;
   readonly deprecated?: number;
 }
