@@ -4,9 +4,11 @@ import { Draw } from "./oracle-commands.ts";
 import { drawForkFields } from "./oracle-fork.ts";
 import { runSample } from "./oracle-sample.ts";
 
-// After a change of the rules, repeat it in naive-exchange/. exchange-oracle.thorough.test.ts searches further, and shrinks a failure.
+// After a change of the rules, repeat it in naive-exchange/, or a fork's check in oracle-fork.ts. exchange-oracle.thorough.test.ts searches further, and shrinks a failure.
 test("forecasts, replies, retries, events, market data and the history agree with the naive exchange", () => {
-  const coverage = runSample(1);
+  if (fork.contract.version > 0) runSample(1);
+  // A fork's fields and rejections change what the commands reach, so only a run without them has to meet these quotas.
+  const coverage = runSample(1, true, false);
   const wanted = {
     forecast: ["several fills"],
     retry: ["after further fees"],

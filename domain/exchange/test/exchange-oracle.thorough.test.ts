@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { exchangeContract } from "../exchange-contract.ts";
 import { builtInRejections } from "../../contract/contract.ts";
 import { CancelReason, OrderType, SelfTradePrevention, TimeInForce, Validity } from "../exchange-messages.ts";
+import { fork } from "../fork/fork.ts";
 import { CoverageCount } from "./coverage-count.ts";
 import { OracleRun } from "./exchange-oracle.ts";
 import { drawBusyCommand, drawCommand, drawSweeps } from "./oracle-commands.ts";
@@ -29,9 +30,20 @@ test.each([
   ({ draw, numRuns, version }) => {
     fc.assert(
       fc.property(fc.array(fc.nat(), { minLength: 1, maxLength: 450, size: "max" }), (seeds) => {
-        const run = new OracleRun(coverage, version, seeds.length % 2 === 0);
-        for (const seed of seeds) run.step(seed, draw);
-        run.finish();
+        // A fork's fields and rejections change what the commands reach, so its runs do not count towards the quotas.
+        const isForked = fork.contract.version > 0 && version === exchangeContract.version;
+        for (const mayFork of isForked ? [false, true] : [false]) {
+          const run = new OracleRun(
+            mayFork ? new CoverageCount() : coverage,
+            version,
+            seeds.length % 2 === 0,
+            {},
+            1,
+            mayFork,
+          );
+          for (const seed of seeds) run.step(seed, draw);
+          run.finish();
+        }
       }),
       { numRuns, seed: 20_120_621, interruptAfterTimeLimit: 500_000, markInterruptAsFailure: true },
     );

@@ -47,6 +47,9 @@ import { type Message, type Outcome, Scenario } from "../../contract/test/scenar
 import { PrincipalRoles } from "../../contract/principal-roles.ts";
 import { loadState, recordCopy, recordState, SteppedCopy } from "../../contract/test/state-record.ts";
 
+/** The exchange's checks may return the fork's rejections. */
+const withForkRejections = { ...exchangeContract, rejections: fork.contract.rejections };
+
 /** Small bounds, which random commands reach. */
 const smallLimits: ExchangeLimits = {
   marketsMax: 6,
@@ -102,6 +105,7 @@ export class OracleRun {
   /**
    * @param isCompiled runs the exchange with its core
    * @param scale factor of all money, with which fills reach the thresholds of fee tiers
+   * @param mayFork false to leave a fork's version inactive
    */
   constructor(
     coverage: CoverageCount,
@@ -109,14 +113,15 @@ export class OracleRun {
     isCompiled: boolean,
     otherLimits: Partial<ExchangeLimits> = {},
     scale: number = 1,
+    mayFork: boolean = true,
   ) {
     const limits = (this.limits = { ...smallLimits, ...otherLimits });
     if (isCompiled && isCoreTested) this.ledger.moveTo(new SmallCoreMemory());
-    this.isForked = version === exchangeContract.version && fork.contract.version > 0;
+    this.isForked = mayFork && version === exchangeContract.version && fork.contract.version > 0;
     this.exchange = this.newExchange();
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },
-      { service: hostedExchange(this.exchange), contract: exchangeContract, codecs: exchangeCodecs },
+      { service: hostedExchange(this.exchange), contract: withForkRejections, codecs: exchangeCodecs },
     );
     this.coverage = coverage;
     this.naive = new NaiveExchange(limits, version);

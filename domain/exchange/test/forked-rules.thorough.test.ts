@@ -6,17 +6,28 @@ import { expect, test } from "vitest";
 import { START_US } from "../../contract/test/scenario.ts";
 import type { runSample } from "./oracle-sample.ts";
 
+type Edit = (code: string) => string;
+
 /** @param functions source of the function that replaces `name`, by the end of its file's path */
-async function loadForked(
-  name: string,
-  functions: Readonly<Record<string, string>>,
-): Promise<typeof runSample> {
+function loadForked(name: string, functions: Readonly<Record<string, string>>): Promise<typeof runSample> {
+  return loadEdited(
+    Object.fromEntries(Object.entries(functions).map(([file, source]) => [file, replacing(name, source)])),
+  );
+}
+
+function replacing(name: string, source: string): Edit {
+  return (code) =>
+    `${code.replace(`export function ${name}(`, `function unused${name}(`)}\nexport const ${name} = ${source};`;
+}
+
+/** @param edits by the end of their file's path */
+async function loadEdited(edits: Readonly<Record<string, Edit>>): Promise<typeof runSample> {
   const replaced: string[] = [];
   const transform = (code: string, id: string): string | undefined => {
-    const file = Object.keys(functions).find((each) => id.endsWith(each));
-    if (file === undefined || !code.includes(`export function ${name}(`)) return undefined;
+    const file = Object.keys(edits).find((each) => id.endsWith(each));
+    if (file === undefined) return undefined;
     replaced.push(file);
-    return `${code.replace(`export function ${name}(`, "function unused(")}\nexport const ${name} = ${functions[file]};`;
+    return edits[file](code);
   };
   const { output } = await build({
     input: join(import.meta.dirname, "oracle-sample.ts"),
@@ -27,7 +38,7 @@ async function loadForked(
     output: { format: "cjs" },
     write: false,
   });
-  expect(replaced.toSorted()).toEqual(Object.keys(functions).toSorted());
+  expect(replaced.toSorted()).toEqual(Object.keys(edits).toSorted());
   const modules = new Map<string, unknown>();
   for (const path of output[0].imports) modules.set(path, await import(/* @vite-ignore */ path));
   const exports = {} as { runSample: typeof runSample };
@@ -82,4 +93,48 @@ test("orders that are not shown trade, and appear in no market data and no forec
 test("an order that only the oracle shows is noticed", async () => {
   const run = await loadForked("isShown", { "/shown-book.ts": SHOWN, "/naive-order.ts": "() => true" });
   expect(() => run(1)).toThrow(/from the visible book/);
+});
+
+/** A fork whose orders may name a smallest quantity. @param isMirrored false if the oracle lacks its checks */
+function withSmallestLots(isMirrored: boolean): Promise<typeof runSample> {
+  const importing = (code: string): string => `import { fork } from "../fork/fork.ts";\n${code}`;
+  const real = (order: string): string =>
+    `(quantity < (fork.fieldsOf(${order}).smallestLots ?? 0) ? fork.rejection("TooSmall", quantity) : undefined)`;
+  const naive = (lots: string): string =>
+    `${isMirrored} && ${lots} < (fork.fieldsOf(order).smallestLots ?? 0) ? new Refused("TooSmall", ${lots}) : undefined`;
+  const mirrors = [
+    replacing("drawForkFields", "(draw) => (draw.once(2) ? { smallestLots: draw.below(20) } : undefined)"),
+    replacing("checkForkOrder", `(order) => ${naive("order.quantity")}`),
+    replacing("checkForkAmendment", `(order, lots) => ${naive("lots")}`),
+  ];
+  return loadEdited({
+    "/exchange/fork/fork.ts": (code) =>
+      `import { since, u32 } from "../../contract/fields.ts";\n${code}`.replace(
+        "version: 0,",
+        `version: 1, customFields: { smallestLots: since(1, u32("lots")) }, rejections: { TooSmall: { code: 10, doc: "Too small." } },`,
+      ),
+    "/order-admission.ts": (code) =>
+      importing(code).replace("checkPosition(request, quantity, market)", `$& ?? ${real("request")}`),
+    "/amendments.ts": (code) =>
+      importing(code).replaceAll(
+        "checkPosition(order, quantity - order.quantity, market)",
+        `$& ?? ${real("order")}`,
+      ),
+    "/oracle-fork.ts": (code) =>
+      mirrors.reduce(
+        (edited, edit) => edit(edited),
+        `import { Refusal as Refused } from "./naive-exchange/refusal.ts";\n${code}`,
+      ),
+  });
+}
+
+test("a check with a rejection of the fork's own is mirrored in one file, and counts towards no quota", async () => {
+  const run = await withSmallestLots(true);
+  for (const seed of [1, 2]) expect(run(seed, false).of("rejection", "TooSmall")).toBeGreaterThan(5);
+  expect(run(1, false, false).of("rejection", "TooSmall")).toBe(0);
+});
+
+test("a rejection of the fork that the oracle lacks is reported by its name", async () => {
+  const run = await withSmallestLots(false);
+  expect(() => run(1, false)).toThrow(/TooSmall/);
 });

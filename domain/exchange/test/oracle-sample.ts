@@ -10,8 +10,8 @@ const RUNS = [
   { draw: drawCommand, scale: 1, steps: 200 },
 ];
 
-/** Compares the newest version with the naive exchange, on a few seconds of commands. */
-export function runSample(seed: number, mayUseCore: boolean = true): CoverageCount {
+/** Compares the newest version with the naive exchange, on a few seconds of commands. @param mayFork see `OracleRun` */
+export function runSample(seed: number, mayUseCore: boolean = true, mayFork: boolean = true): CoverageCount {
   const coverage = new CoverageCount();
   for (const [nth, { draw, scale, steps }] of RUNS.entries()) {
     const isCompiled = mayUseCore && nth % 2 === 1;
@@ -21,6 +21,7 @@ export function runSample(seed: number, mayUseCore: boolean = true): CoverageCou
       isCompiled,
       { matchesMax: 8, tradesMax: 12 },
       scale,
+      mayFork,
     );
     for (let step = 0; step < steps; step++) run.step(seed * 100_000 + nth * 1_000 + step, draw);
     run.finish();

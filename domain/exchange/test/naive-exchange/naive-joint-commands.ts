@@ -4,12 +4,12 @@ import {
   IfCancelFails,
   OrderStatus,
   OrderType,
-  RejectionCode,
   SelfTradePrevention,
   Side,
   TimeInForce,
   Trigger,
 } from "../../exchange-messages.ts";
+import { fork } from "../../fork/fork.ts";
 import { NaiveOrderCommands } from "./naive-order-commands.ts";
 import type { Fields, NaiveReply } from "./naive-reply.ts";
 import { Refusal } from "./refusal.ts";
@@ -217,5 +217,5 @@ export function attempt(command: () => NaiveReply): NaiveReply | Refusal {
 }
 
 export function codeOf({ label }: Refusal): number {
-  return RejectionCode[label as keyof typeof RejectionCode];
+  return fork.contract.rejections[label]!.code; // It has those of the exchange, too.
 }

@@ -152,7 +152,7 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
         this.checkResting(market, order, order.price);
       }
     }
-    this.checkPosition(order, market, order.quantity);
+    this.checkNewSize(order, market);
     if (this.orders.filter((one) => one.open).length >= this.limits.ordersMax) throw new Refusal("BookFull");
     const given = partner?.held ?? 0;
     // Of two alternatives, the one in the book holds the amount.
@@ -298,7 +298,7 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
     if (this.accounts[order.accountId]!.suspended) throw new Refusal("AccountSuspended", order.accountId);
     this.checkPrice(market, price);
     checkNotional(rules, notionalOf(rules, price, quantity));
-    this.checkPosition(order, market, quantity - order.quantity);
+    this.checkAmendedSize(order, market, quantity);
     this.checkResting(market, order, price);
     const remaining = quantity - order.executed;
     const need = this.needFor(order, market, notionalOf(rules, price, remaining), remaining);

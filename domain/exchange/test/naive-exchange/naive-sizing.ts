@@ -1,5 +1,6 @@
 import { MarketPhase, SelfTradePrevention, Side } from "../../exchange-messages.ts";
 import type { MarketRules } from "../../markets/market-rules.ts";
+import { checkForkAmendment, checkForkOrder } from "../oracle-fork.ts";
 import { type NaiveMarket, bandOf, tradeBandOf } from "./naive-market.ts";
 import { NaiveMatching } from "./naive-matching.ts";
 import { type NaiveOrder, crosses } from "./naive-order.ts";
@@ -114,6 +115,26 @@ export class NaiveSizing extends NaiveMatching {
     const owned = Math.floor((account.free[baseAssetId]! + account.held[baseAssetId]!) / lotSize);
     const all = bids.reduce((sum, one) => sum + one.remaining, owned + lots);
     if (all > maximumPositionLots) throw new Refusal("PositionTooLarge", maximumPositionLots);
+  }
+
+  protected checkNewSize(order: NaiveOrder, market: NaiveMarket): void {
+    this.checkPosition(order, market, order.quantity);
+    const refusal = checkForkOrder(order, market, {
+      version: this.version,
+      now: this.now,
+      local: this.local,
+    });
+    if (refusal !== undefined) throw refusal;
+  }
+
+  protected checkAmendedSize(order: NaiveOrder, market: NaiveMarket, lots: number): void {
+    this.checkPosition(order, market, lots - order.quantity);
+    const refusal = checkForkAmendment(order, lots, market, {
+      version: this.version,
+      now: this.now,
+      local: this.local,
+    });
+    if (refusal !== undefined) throw refusal;
   }
 
   /** Checks the number of orders without a trade that the account has placed in the current span of time. */

@@ -64,7 +64,7 @@ export class NaiveWaiting extends NaiveBrackets {
     if (fields["trailingTicks"] !== undefined && trailing >= this.limits.trailingOrdersMax) {
       throw new Refusal("BookFull", this.limits.trailingOrdersMax);
     }
-    this.checkPosition(order, market, order.quantity);
+    this.checkNewSize(order, market);
     if (this.orders.filter((one) => one.open).length >= this.limits.ordersMax) throw new Refusal("BookFull");
     // An order that is linked to another one holds its amount when its turn comes.
     const isBound = partner !== undefined || isBehind;
@@ -114,7 +114,7 @@ export class NaiveWaiting extends NaiveBrackets {
     }
     const costPrice = price || triggerPrice;
     if (!order.isBracketLeg && costPrice > 0) checkNotional(rules, notionalOf(rules, costPrice, quantity));
-    this.checkPosition(order, market, quantity - order.quantity);
+    this.checkAmendedSize(order, market, quantity);
     const remaining = quantity - order.executed;
     const cost = notionalOf(rules, costPrice, remaining);
     const need = this.needFor(order, market, cost, remaining);
@@ -153,7 +153,7 @@ export class NaiveWaiting extends NaiveBrackets {
       checkNotional(rules, cost);
       this.checkOneMore(market, order);
     }
-    this.checkPosition(order, market, order.quantity);
+    this.checkNewSize(order, market);
     if (this.orders.filter((one) => one.open).length >= this.limits.ordersMax) throw new Refusal("BookFull");
     this.hold(order, market, this.needFor(order, market, cost, order.quantity));
     return this.enterWaiting(order, undefined);
