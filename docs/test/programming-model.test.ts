@@ -6,9 +6,9 @@ const page = [
   read("building/services"),
   read("building/test-and-debug"),
   read("reference/service-reference"),
-  // These two begin with an example that the reader writes step by step.
+  // This one begins with an example that the reader writes step by step.
   read("building/services-in-classes").split("\n## Next steps\n").at(-1),
-  read("building/change-a-live-service").split("\n## Services in classes\n").at(-1),
+  read("building/change-a-service-in-classes"),
 ].join("\n");
 
 /** Blocks of code, each with the file that was named last before it. */
