@@ -106,6 +106,8 @@ export class StateMachine {
   private readonly compiled: ServedService | undefined;
   /** Service whose version switches on the principals' shares of the tables. */
   private readonly sharing: ServedService | undefined;
+  /** Services that keep a digest of their state. It is 0 before one is added, and after it is removed. */
+  private readonly digesting: readonly Service[];
   private readonly skips: Skips;
   private readonly systemCommands: SystemCommands;
   readonly queries: QueryRunner;
@@ -134,6 +136,9 @@ export class StateMachine {
     this.effects = new EffectTable(this.limits);
     this.compiled = this.services.served.find(({ service }) => service.compiled !== undefined);
     this.sharing = this.services.served.find(({ service }) => service.sharesSince !== undefined);
+    this.digesting = this.services.all.flatMap(({ service }) =>
+      service.stateDigest === undefined ? [] : [service],
+    );
     this.outputs = new Outputs(this.stamp, this.compiled?.service.compiled?.memory);
     this.context = new MachineContext({
       replies: this.outputs.replies,
@@ -193,8 +198,8 @@ export class StateMachine {
    * `stateHash`, it is cheap enough for every batch.
    */
   get storedDigest(): number {
-    let sum = this.timers.digest + this.effects.digest;
-    for (const { service } of this.services.served) sum += service.stateDigest?.() ?? 0;
+    let sum = (this.timers.digest + this.effects.digest) | 0;
+    for (const service of this.digesting) sum = (sum + service.stateDigest!()) | 0;
     return sum >>> 0;
   }
 

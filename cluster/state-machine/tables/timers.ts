@@ -70,8 +70,9 @@ export class Timers implements Output {
   private readonly slabs: PayloadSlab[] = [];
   /** What each slot has added to `digest`. */
   private hashes: Int32Array = new Int32Array(INITIAL_SLOTS);
-  /** Slots that were set since `updateDigest`. */
+  /** Slots that were set since `updateDigest`; only the first ones are in use. */
   private readonly unhashed: number[] = [];
+  private unhashedCount = 0;
   /** Timer whose payload `claim` begins. */
   private slotSetLast = NONE;
   private slotsUsed = 0;
@@ -96,7 +97,7 @@ export class Timers implements Output {
       this.down(this.up(this.places[slot]));
       if (this.payloads[slot] !== 0) this.givePayload(slot);
       this.slotSetLast = slot;
-      this.unhashed.push(slot);
+      this.unhashed[this.unhashedCount++] = slot;
       return;
     }
     assert(this.count < this.countMax);
@@ -109,12 +110,13 @@ export class Timers implements Output {
     this.places[slot] = this.count;
     this.up(this.count++);
     this.slotSetLast = slot;
-    this.unhashed.push(slot);
+    this.unhashed[this.unhashedCount++] = slot;
   }
 
   /** Hashes the timers that were set since the last call. Call it between batches, when their payloads are complete. */
   updateDigest(): void {
-    for (let slot = this.unhashed.pop(); slot !== undefined; slot = this.unhashed.pop()) {
+    while (this.unhashedCount > 0) {
+      const slot = this.unhashed[--this.unhashedCount];
       const place = this.places[slot];
       const isSet = place !== NONE && place < this.count && this.heap[place] === slot;
       if (isSet) this.setHash(slot, this.contentHashOf(slot));
@@ -237,14 +239,15 @@ export class Timers implements Output {
   }
 
   private contentHashOf(slot: number): number {
-    let hash = hashOf(hashOf(this.owners[slot], this.keys[slot]), this.deadlines[slot]);
+    let hash = withInteger(withInteger(this.owners[slot] | 0, this.keys[slot]), this.deadlines[slot]);
     const payload = this.payloads[slot];
-    if (payload === 0) return hash;
-    const slab = this.slabs[payload & UNITS_MASK];
-    const view = slab.viewOf(payload >>> UNITS_BITS);
-    const offset = slab.offsetOf(payload >>> UNITS_BITS);
-    for (let at = 0; at < slab.cellBytes; at += 4) hash = scramble(hash + view.getInt32(offset + at, true));
-    return hash;
+    if (payload !== 0) {
+      const slab = this.slabs[payload & UNITS_MASK];
+      const view = slab.viewOf(payload >>> UNITS_BITS);
+      const offset = slab.offsetOf(payload >>> UNITS_BITS);
+      for (let at = 0; at < slab.cellBytes; at += 4) hash = withWord(hash, view.getInt32(offset + at, true));
+    }
+    return scramble(hash);
   }
 
   private givePayload(slot: number): void {
@@ -348,6 +351,15 @@ export class Timers implements Output {
 
 function hashOf(owner: number, key: number): number {
   return scramble(scramble(owner ^ (key / TWO_TO_32)) ^ key);
+}
+
+/** The factor is odd, so a change of any one word changes the hash. */
+function withWord(hash: number, word: number): number {
+  return (Math.imul(hash, 0x9e3779b1) + word) | 0;
+}
+
+function withInteger(hash: number, value: number): number {
+  return withWord(withWord(hash, value | 0), (value / TWO_TO_32) | 0);
 }
 
 function copyInto<A extends Float64Array | Uint32Array | Int32Array>(larger: A, smaller: A): A {
