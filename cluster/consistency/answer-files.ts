@@ -77,8 +77,9 @@ export class StoredAnswers implements NoteSource {
   at(index: number, hash: number): AnswerNote | undefined {
     const file = this.files.find((each) => index >= each.firstIndex && index < each.endIndex);
     if (file === undefined) return undefined;
-    if (this.cursor?.path !== file.path || index <= this.cursor.passedIndex)
+    if (this.cursor?.path !== file.path || index <= this.cursor.passedIndex) {
       this.cursor = new NoteCursor(file.path);
+    }
     const note = this.cursor.advanceTo(index);
     return note?.index === index && note.hash === hash ? note : undefined;
   }

@@ -115,8 +115,9 @@ export interface NoteSource {
 
 /** Lists the notes in bytes that have one after the other. */
 export function* notesIn(bytes: Uint8Array): Generator<AnswerNote> {
-  for (let offset = 0, note; (note = noteAt(bytes, offset)) !== undefined; offset += note.bytes.length)
+  for (let offset = 0, note; (note = noteAt(bytes, offset)) !== undefined; offset += note.bytes.length) {
     yield note;
+  }
 }
 
 /** @returns `undefined` if no whole note begins there: a crash cut it off, or it is damaged */

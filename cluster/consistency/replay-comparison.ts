@@ -138,8 +138,9 @@ export class ReplayComparison {
 
   private compareDigest({ outputs, stoppedWithinBatch }: StateMachine): readonly ReplayDifference[] {
     const recorded = this.recording.outputsThrough;
-    if (recorded?.index !== outputs.index || stoppedWithinBatch || recorded.outputDigest === outputs.digest)
+    if (recorded?.index !== outputs.index || stoppedWithinBatch || recorded.outputDigest === outputs.digest) {
       return NONE;
+    }
     return [{ kind: "digest", position: this.firstPosition, lastPosition: outputs.position }];
   }
 

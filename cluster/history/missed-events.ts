@@ -176,8 +176,9 @@ function haltOf(machine: StateMachine): Unreproduced | undefined {
 /** Opens the log, with the archive only if that has a missed event. */
 async function openPast(options: MissedEventsOptions): Promise<Past> {
   const { directory, checkpoints, notice } = options;
-  if (checkpoints !== undefined)
+  if (checkpoints !== undefined) {
     return withCheckpoints(await StoredPast.open(directory, notice), checkpoints, notice);
+  }
   const recent = await StoredPast.open(directory, notice, false);
   if (usableMachine(recent, options) !== undefined || leadsOn(recent, options)) return recent;
   await recent.close();

@@ -133,7 +133,9 @@ export class Capture implements Past {
     this.outputs = outputsIn(part(outputsBytes), positionsOf(this.log).first);
     const notes = [...notesIn(Buffer.from(this.manifest.notes ?? "", "base64"))];
     const byIndex = new Map(notes.map((note) => [note.index, note]));
-    this.notes = { at: (index) => byIndex.get(index) };
+    this.notes = {
+      at: (index, hash) => (byIndex.get(index)?.hash === hash ? byIndex.get(index) : undefined),
+    };
   }
 
   readonly outputsAt = (position: number): CommandOutputs | undefined =>

@@ -6,6 +6,8 @@
  */
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { encodeRecord } from "@lockstep/cluster/backup/backup-records";
+import { batchesOf, LOG_FOLDER, readChunk } from "@lockstep/cluster/backup/log-chunks";
 import { Role } from "@lockstep/domain/contract/context";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
@@ -15,8 +17,10 @@ import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { openStore } from "../features/backup/open-store.ts";
 import { build, cliOf } from "./referral-project.ts";
 
+const KEY = "ab".repeat(32);
 const REFUSED = /ANSWERS_DIFFER[^]*referral\.owed/;
 const REPORTED = /DIFFERS[^]*referral\.owed/;
 const NOT_REPRODUCED = /does not reproduce[^]*referral\.owed/;
@@ -50,8 +54,9 @@ class Venue {
         void positions.push(position),
     };
     const client = cluster.client();
-    for (const tag of [1, 2])
+    for (const tag of [1, 2]) {
       client.submit({ principalId: 1, roles: Role.Operator }, charge, { timeoutMs: 30_000 }, listener, tag);
+    }
     await until(() => positions.length === 2, "both charges are answered");
     this.position = positions[0]!;
     return this;
@@ -86,6 +91,23 @@ class Venue {
 
 const newPath = (): string => join(makeDirectory(), "made");
 
+/** Copies a backup as an earlier release wrote it, with one digest of the outputs in place of the notes. */
+async function withoutNotes(from: string, outputDigest: string): Promise<string> {
+  const url = makeDirectory();
+  cpSync(from, url, { recursive: true });
+  const store = await openStore({ url, key: KEY });
+  for (const [age, name] of (await store.list(LOG_FOLDER)).entries()) {
+    const chunk = await readChunk(store, name);
+    const end = encodeRecord({ ...chunk.end, ...(age === 0 && { outputDigest }) });
+    const batches = Array.from(batchesOf(chunk), ({ bytes }) => bytes);
+    await store.put(
+      name,
+      Buffer.concat([...batches, end, new Uint8Array(Uint32Array.of(end.length).buffer)]),
+    );
+  }
+  return url;
+}
+
 describe("a build that differs only in what it stores", () => {
   let venue: Venue;
   let backup: string[];
@@ -94,7 +116,7 @@ describe("a build that differs only in what it stores", () => {
 
   beforeAll(async () => {
     const [store, key] = [makeDirectory(), newPath()];
-    writeFileSync(key, "ab".repeat(32));
+    writeFileSync(key, KEY);
     backup = [store, "--backup-key-file", key];
     venue = await new Venue().open(3, `--backup=${store}`, `--backup-key-file=${key}`);
     const { cluster } = venue;
@@ -164,6 +186,18 @@ describe("a build that differs only in what it stores", () => {
     expect(await replay()).toMatch(outcome);
   });
 
+  test("passes a backup of an earlier release, which says what it could not compare", async () => {
+    const [url, ...withKey] = backup;
+    const verified = await cliOf(venue.right, venue.copy(), "backup", "verify", ...backup);
+    const [, last, digest] = /position +(\d+)[^]*output digest +(\w+)/.exec(verified)!;
+    expect(await venue.cli("backup", "verify", await withoutNotes(url!, digest!), ...withKey)).toContain(
+      `not compared   positions 1 to ${last}, except for the replies and events up to position ${last}`,
+    );
+    expect(
+      await venue.cli("backup", "verify", await withoutNotes(url!, "0".repeat(16)), ...withKey),
+    ).toContain(`does not reproduce what was recorded for one of the positions 1 to ${last}`);
+  }, 120_000);
+
   test("starts after a restore with --accept-answers, and has its own results", async () => {
     const data = newPath();
     const printed = await venue.cli("restore", ...backup, "--accept-answers", "--into", data);
@@ -214,8 +248,9 @@ describe("a build that differs only in what it stores", () => {
       expect((await cluster.startAndFail(1)).stderr).toMatch(REFUSED);
       onNats.running = onNats.right;
       await cluster.startNodes(1, 2);
-      for (const nodeId of cluster.nodeIds)
+      for (const nodeId of cluster.nodeIds) {
         expect((await cluster.query(nodeId, "referral/owed")).body).toEqual({ owed: 40 });
+      }
     },
     120_000,
   );

@@ -137,13 +137,16 @@ test("one build after the other rebuilds a lost history that none can replay alo
     await cli("snapshot");
   }
 
-  for (const finish of ["start", "rebuild"]) {
+  const byCli = async (): Promise<void> =>
+    expect(await cli("history", "rebuild")).toContain("rebuilt the rows up to");
+  const atStart = async (): Promise<void> => {};
+  for (const finish of [atStart, byCli]) {
     await cluster.terminate(1);
     rmSync(join(cluster.directoryOf(1), "history"), { recursive: true });
     use(changed);
     expect(await cli("history", "rebuild")).toMatch(/up to position \d+ are rebuilt/);
     use(newest);
-    if (finish === "rebuild") expect(await cli("history", "rebuild")).toContain("rebuilt the rows up to");
+    await finish();
     await cluster.startNodes(1);
     await expect.poll(changes, POLL).toEqual([5, 4, 3, 2, 500]);
     await expect.poll(() => existsSync(join(cluster.directoryOf(1), "history-partial"))).toBe(false);

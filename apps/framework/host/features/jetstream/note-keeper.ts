@@ -50,8 +50,9 @@ export class NoteKeeper {
       this.sentIndex = Math.max(this.sentIndex, appliedIndex);
       this.problem = undefined;
     } catch (error) {
-      if (this.problem === undefined)
+      if (this.problem === undefined) {
         this.logger.warn({ error: String(error) }, "could not copy the reply digests");
+      }
       this.problem = `could not copy the reply digests: ${String(error)}`;
       this.sentIndex = undefined;
     }
