@@ -208,6 +208,8 @@ export class OracleRun {
     const outcome = name === "PlaceOrder" ? this.answers.place(real) : this.scenario.when(name, real);
     const known = this.naive.serial;
     const expected = this.naive.apply(name, fields, principalId, roles, now);
+    // First, because the orders and balances would differ too, without naming the rejection.
+    same(rejectionIn(outcome.reply!), rejectionIn(expected), "the rejection differs from the oracle's");
     this.learnNew(outcome.events);
     this.coverage.add("command", name);
     if (outcome.reply!.template === "WorkedOrderState") {
@@ -520,6 +522,11 @@ export class OracleRun {
       if (moved !== undefined) coverage.add("order", "trigger moved");
     }
   }
+}
+
+/** The state of an algo order has a code under the same name. */
+function rejectionIn({ rejection }: Readonly<Record<string, unknown>>): string {
+  return typeof rejection === "string" ? rejection : "none";
 }
 
 /** Leaves out a rejection's value of 0, which has no meaning in some. */
