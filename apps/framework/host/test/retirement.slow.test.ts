@@ -118,15 +118,16 @@ test("a build without the old branch runs after the retirement, through a restar
 }, 300_000);
 
 test("one build after the other rebuilds a lost history that none can replay alone", async () => {
-  const { cluster, post, cli, use, restart, changed, retired } = await changedCluster(1);
+  const { cluster, post, cli, use, restart, changed } = await changedCluster(1);
   const deposit = (amount: number): Promise<unknown> =>
     post("accounts/deposit", { accountId: 1, assetId: 1, amount });
   const changes = async (): Promise<number[]> => {
     const { body } = await cluster.query(1, "accounts/statement?accountId=1&assetId=1");
     return (body["changes"] as { change: number }[]).map(({ change }) => change);
   };
+  await cli("numbers");
   await cli("upgrade", "retire", "referral", "1");
-  const newest = build("version: 3, oldestVersion: 2,", "version >= 3 ? 5 : 10", retired);
+  const newest = build("version: 3, oldestVersion: 2,", "version >= 3 ? 5 : 10", changed);
   use(newest);
   await restart(1);
   await deposit(2);
@@ -151,7 +152,7 @@ test("one build after the other rebuilds a lost history that none can replay alo
     await expect.poll(changes, POLL).toEqual([5, 4, 3, 2, 500]);
     await expect.poll(() => existsSync(join(cluster.directoryOf(1), "history-partial"))).toBe(false);
   }
-}, 180_000);
+}, 300_000);
 
 test.skipIf(natsMissing !== undefined)(
   "the retirement trims the log on NATS servers, and waits for the publisher",

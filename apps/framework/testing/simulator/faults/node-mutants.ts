@@ -53,7 +53,11 @@ export const NODE_MUTANTS: readonly NodeMutant[] = [
   },
   { name: "answers linearizable queries without asking the leader", foundBy: 3, patchNode: answerAtOnce },
   { name: "has a model that reads the node's own clock", patchOneMachine: readOwnClock },
-  { name: "leaves the timers of a snapshot out of its digest", patchMachine: overlookLoadedTimers },
+  {
+    name: "leaves the timers of a snapshot out of its digest",
+    foundBy: 2,
+    patchMachine: overlookLoadedTimers,
+  },
   { name: "appends nothing of its own when it begins to lead", patchNode: leadInSilence },
   {
     name: "votes as before when its disk has lost everything",
