@@ -19,7 +19,7 @@ import { ERASED_RETRIES, ExactlyOnce, type ExactlyOnceLimits, IN_ORDER, KEY_RATE
 import type { IdempotencyTable } from "./tables/idempotency.ts";
 import { limits as defaultLimits } from "../limits.ts";
 import { Outputs, RECORD_HEADER_BYTES, RecordStamp } from "./tables/outputs.ts";
-import { LocalRequests, WHOLE_REPLIES } from "./services/local-requests.ts";
+import { INNER_WRITES, LocalRequests, WHOLE_REPLIES } from "./services/local-requests.ts";
 import { ServiceCalls } from "./services/service-calls.ts";
 import { type HandlerFailure, type IdCounter, MachineContext } from "./services/service-context.ts";
 import { type ServedService, ServiceTable } from "./services/service-table.ts";
@@ -168,7 +168,13 @@ export class StateMachine {
     });
     context.calls = this.calls;
     const hasWholeReplies = (): boolean => this.ownVersion >= WHOLE_REPLIES;
-    context.local = this.local = new LocalRequests(context, services, this.limits.timersMax, hasWholeReplies);
+    context.local = this.local = new LocalRequests(
+      context,
+      services,
+      this.limits.timersMax,
+      hasWholeReplies,
+      () => this.ownVersion >= INNER_WRITES,
+    );
     context.effects = this.effects;
     context.keys = this.keys;
     context.writes = this.outputs.writes;

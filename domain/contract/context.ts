@@ -134,6 +134,8 @@ export interface WrittenPart {
 export interface LocalServices {
   /** 0 in a command or timer, 1 in what it has deferred, 2 in what that has deferred, and so on. */
   readonly depth: number;
+  /** Stands in for `Context.writes` where a product has wrapped the context. Absent in versions whose notes lack those writes. */
+  readonly writes?: WriteDigests | undefined;
   /** Returns the active version of a service; 0 if there is no such service. */
   versionOf(schemaId: number): number;
   /** True if the position has used fewer steps, and the cluster has room for timers. */

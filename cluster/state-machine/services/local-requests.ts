@@ -9,6 +9,8 @@ import type { ServiceTable } from "./service-table.ts";
 
 /** Version of the cluster's own tables from which a handler's query may have as large a reply as a client's. */
 export const WHOLE_REPLIES = 8;
+/** Version from which notes also have what hooks write within a product's inner commands. */
+export const INNER_WRITES = 8;
 
 interface FollowUp extends Caller {
   readonly act: (context: Context) => void;
@@ -42,7 +44,12 @@ export class LocalRequests implements LocalServices {
     private readonly services: ServiceTable,
     private readonly timersMax = 0,
     private readonly hasWholeReplies: () => boolean = () => true,
+    private readonly notesInnerWrites: () => boolean = () => false,
   ) {}
+
+  get writes(): Context["writes"] {
+    return this.notesInnerWrites() ? this.context.writes : undefined;
+  }
 
   versionOf(schemaId: number): number {
     return this.services.bySchemaId[schemaId]?.version ?? 0;

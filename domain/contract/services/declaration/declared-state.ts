@@ -136,8 +136,8 @@ export class DeclaredState {
     return hasChanges;
   }
 
-  /** Adds the checked changes of a command to the digests, before they are kept. */
-  addChanges(writes: WriteDigests): void {
+  /** Adds the checked changes of a command to the digests. `digest` relies on a call before each `keep` and `checkpoint`. */
+  addChanges(writes: Pick<WriteDigests, "add"> = TOTALS_ONLY): void {
     if (this.before !== undefined) this.valuesDigest.add(writes, 0, this.before, this.values);
     for (const { table, digest } of this.tableDigests) table.addChanges(digest, writes);
   }
@@ -241,6 +241,10 @@ export class DeclaredState {
     this.loadedDigest = (this.loadedDigest + sum - this.digest) | 0;
   }
 }
+
+const TOTALS_ONLY: Pick<WriteDigests, "add"> = {
+  add: (part, change) => void (part.total = (part.total + change) | 0),
+};
 
 const isTable = (form: string): boolean => form.startsWith("table");
 

@@ -278,7 +278,7 @@ export class Rows implements Table<Key, Row, Indexes> {
   }
 
   /** Adds the checked changes of the present command to the digests. */
-  addChanges(digest: RowDigest, writes: WriteDigests): void {
+  addChanges(digest: RowDigest, writes: Pick<WriteDigests, "add">): void {
     for (let slot = this.first; slot !== undefined; slot = slot.next) {
       digest.add(writes, hashOf(slot.key), slot.before, slot.row);
     }

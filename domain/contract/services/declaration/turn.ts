@@ -225,7 +225,7 @@ export class Turn {
   callUnchecked(handle: AnyHandler, fields: object, context: Context, version: number): object | undefined {
     this.context = context;
     this.version = this.model.version = version;
-    context.writes?.services.add(this.model.declaration.name);
+    notedWritesOf(context)?.services.add(this.model.declaration.name);
     return this.invoke(handle, fields, this);
   }
 
@@ -240,7 +240,7 @@ export class Turn {
   /** @param context that of this service */
   readonly keep = (context: Context): void => {
     this.sendWaiting(context);
-    if (context.writes !== undefined) this.model.addChanges(context.writes);
+    this.model.addChanges(notedWritesOf(context));
     this.model.keep();
   };
 
@@ -266,7 +266,7 @@ export class Turn {
   /** Keeps the checked changes of a handler that goes on. */
   protected checkpoint(): void {
     this.sendWaiting(this.context);
-    if (this.context.writes !== undefined) this.model.addChanges(this.context.writes);
+    this.model.addChanges(notedWritesOf(this.context));
     this.model.checkpoint();
   }
 
@@ -318,6 +318,11 @@ export class Turn {
     event.claim(this.trial, this.version).set(values);
     this.eventBytes = Math.max(this.eventBytes, this.trial.length);
   }
+}
+
+/** A product may call a hook with a context of its own, as for the two sides of a quote. */
+function notedWritesOf(context: Context): Context["writes"] {
+  return context.writes ?? context.local?.writes;
 }
 
 /** Copies checked fields with their lists, which the handler may change later. */
