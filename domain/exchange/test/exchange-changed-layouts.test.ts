@@ -44,8 +44,10 @@ function* breakingEdits(fields: Fields, version: number): Generator<readonly [st
     }
     yield [name, spliced(at, 1, [name, { ...field, kind: "i32" }])];
     yield [name, spliced(at, 1, [name, { ...field, optional: field.optional !== true }])];
-    // A contract lists fixed fields, groups and texts in any order among each other.
-    if (at > 0 && bytesPartOf(field) === bytesPartOf(entries[at - 1]![1])) {
+    // A contract lists fixed fields, groups and texts in any order among each other, and so the texts of different versions.
+    const before = entries[at - 1]?.[1];
+    const isOrdered = bytesPartOf(field) === 0 || field.since === before?.since;
+    if (before !== undefined && bytesPartOf(field) === bytesPartOf(before) && isOrdered) {
       yield [name, spliced(at - 1, 2, entries[at]!, entries[at - 1]!)];
     }
   }
