@@ -38,6 +38,11 @@ export function readBrand({ brand, module }: Pick<Application, "brand" | "module
   };
 }
 
+/** Names the application in the terminal: by its brand, if it has one. */
+export function titleOf({ name, brand }: Pick<Application, "name" | "brand">): string {
+  return brand?.name ?? `Lockstep ${name}`;
+}
+
 /** The name goes into the headers of emails, so it is one line. @throws CodedError BRAND */
 export function checkBrandName(name: unknown): void {
   if (typeof name !== "string" || name.trim() === "" || /[\p{Cc}\p{Zl}\p{Zp}]/u.test(name)) {

@@ -17,6 +17,7 @@ import { checkPorts } from "./local-ports.ts";
 import { membersText } from "../options/members.ts";
 import type { NetworkCommand, NodeAction, NodeCommand } from "./node-control.ts";
 import type { LocalClusterOptions } from "../options/options.ts";
+import { titleOf } from "../brand.ts";
 import { type Ready, readyText } from "./ready.ts";
 import type { Running } from "./signals.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
@@ -112,9 +113,7 @@ export async function startLocalCluster(
     await Promise.all(nodes.map(({ ended }) => ended));
   };
   process.once("exit", () => signal("SIGTERM"));
-  console.log(
-    `Lockstep ${application.name} is starting; in a few seconds it is at ${members[0]!.gatewayUrl}/`,
-  );
+  console.log(`${titleOf(application)} is starting; in a few seconds it is at ${members[0]!.gatewayUrl}/`);
   try {
     const all = await Promise.all(nodes.map(({ ready }) => ready)).finally(stopPrinting);
     console.log(readyText(application, all, options));

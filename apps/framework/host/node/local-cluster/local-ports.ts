@@ -6,6 +6,7 @@ import { givenWithout, startCommandOf } from "../options/command-lines.ts";
 import { hostAndPort } from "../options/members.ts";
 import { nodeDirectoriesIn, readAddresses } from "../node-addresses.ts";
 import type { LocalClusterOptions } from "../options/options.ts";
+import { titleOf } from "../brand.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
 /** Distance from a taken port to the proposed one: beyond the default ports of a cluster of five. */
@@ -56,7 +57,7 @@ export async function checkPlaces(application: Application, data: string, all: P
   );
 }
 
-async function checkNoneRuns({ name }: Application, data: string): Promise<void> {
+async function checkNoneRuns(application: Application, data: string): Promise<void> {
   for (const directory of nodeDirectoriesIn(data)) {
     try {
       await (await DirectoryLock.acquire(directory)).release();
@@ -66,7 +67,7 @@ async function checkNoneRuns({ name }: Application, data: string): Promise<void>
       const place = url === undefined ? "" : `, at ${url}/`;
       throw new CodedError(
         "ALREADY_RUNNING",
-        `Lockstep ${name} is already running${place}, with its logs in ${data}`,
+        `${titleOf(application)} is already running${place}, with its logs in ${data}`,
       );
     }
   }

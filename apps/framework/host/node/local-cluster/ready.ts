@@ -6,6 +6,7 @@ import { demoSiteOf } from "../../ports/demo-data.ts";
 import { shellWord, toolCommandOf } from "../options/command-lines.ts";
 import type { NodeOptions } from "../options/options.ts";
 import { ownFirst } from "../versions/package-contracts.ts";
+import { titleOf } from "../brand.ts";
 
 /** Report of a node that is up, sent to the process that started it. */
 export interface Ready {
@@ -82,15 +83,16 @@ function settings(application: Application, data: string): string[] {
   return resolve(data) === defaultData ? [] : [`export LOCKSTEP_DATA=${shellWord(resolve(data))}`];
 }
 
-function headline({ name }: Application, nodes: readonly Ready[], isMember: boolean): string {
+function headline(application: Application, nodes: readonly Ready[], isMember: boolean): string {
+  const title = titleOf(application);
   if (nodes.length > 1) {
     const halted = nodes.find((node) => node.halted !== undefined)?.halted;
     const state = halted === undefined ? "ready" : `up, but HALTED: ${halted}`;
-    return `Lockstep ${name}: nodes ${nodes.map(({ nodeId }) => nodeId).join(", ")} are ${state}.`;
+    return `${title}: nodes ${nodes.map(({ nodeId }) => nodeId).join(", ")} are ${state}.`;
   }
   const { nodeId, position, halted } = nodes[0]!;
   if (halted !== undefined) {
-    return `Lockstep ${name}: node ${nodeId} is up, but HALTED: ${halted.replace(/\.$/, "")}.`;
+    return `${title}: node ${nodeId} is up, but HALTED: ${halted.replace(/\.$/, "")}.`;
   }
-  return `Lockstep ${name}: node ${nodeId} is ready (position ${position})${isMember ? ", and is connecting to the others" : ""}.`;
+  return `${title}: node ${nodeId} is ready (position ${position})${isMember ? ", and is connecting to the others" : ""}.`;
 }
