@@ -16,6 +16,7 @@ import { fieldReader, isValueOf } from "./http/field-reader.ts";
 import { exampleOf } from "./documentation/example.ts";
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { parametersToJson } from "./http/parameters.ts";
+import type { OfferedProtocol } from "./offered-protocol.ts";
 import { Problem, problemBody, type ProblemBody } from "./problem.ts";
 
 /** Prefix of every route that is derived from a contract. */
@@ -280,7 +281,7 @@ export class Catalog {
     }
   }
 
-  #addRequests(protocol: Protocol, requests: RequestEntry[]): void {
+  #addRequests(protocol: OfferedProtocol, requests: RequestEntry[]): void {
     const { contract } = protocol;
     const rejections = new Map(rejectionsOf(protocol).map((each) => [each.label, each]));
     for (const message of protocol.messages) {
@@ -319,15 +320,16 @@ export class Catalog {
         whenGone: () =>
           whenGone === undefined ? undefined : this.request("command", `${contract.name}.${kebab(whenGone)}`),
       };
-      requests.push(entry);
-      (message.kind === "command" ? this.#commands : this.#queries).set(`${contract.name}.${name}`, entry);
       if (message.kind === "command") {
         this.#commandsByType.set(contract.schemaId * TEMPLATES + message.templateId, entry);
       }
+      if (protocol.withheld?.has(message.name)) continue;
+      requests.push(entry);
+      (message.kind === "command" ? this.#commands : this.#queries).set(`${contract.name}.${name}`, entry);
     }
   }
 
-  #addChannels(protocol: Protocol): void {
+  #addChannels(protocol: OfferedProtocol): void {
     const { contract } = protocol;
     for (const [name, { doc, key, image, private: isPrivate = false, sequence, replaces }] of Object.entries(
       contract.channels,
@@ -353,7 +355,7 @@ export class Catalog {
         sequence,
         identity: replaces,
       };
-      this.#channels.set(path, channel);
+      if (!protocol.withheld?.has(name)) this.#channels.set(path, channel);
       this.#addEvents(protocol, channel, events);
     }
   }
@@ -405,8 +407,10 @@ export function statusOf(name: string): number {
   return name.endsWith("Taken") ? 409 : 422;
 }
 
-function rejectionsOf(protocol: Protocol): Rejection[] {
-  return Object.values(protocol.contract.rejections).flatMap(({ code }) => protocol.rejection(code) ?? []);
+function rejectionsOf(protocol: OfferedProtocol): Rejection[] {
+  return Object.values(protocol.contract.rejections)
+    .flatMap(({ code }) => protocol.rejection(code) ?? [])
+    .filter(({ name }) => !protocol.withheld?.has(name));
 }
 
 function rejectionProblem(protocol: Protocol, body: Readonly<Record<string, unknown>>): ProblemBody {

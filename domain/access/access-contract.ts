@@ -26,7 +26,7 @@ export const accessContract = defineContract({
   schemaId: 4,
   version: 8,
   firstVersion: 0,
-  doc: "Principals, their API keys, their sign-in identities, and the sessions of FIX clients.",
+  doc: "Principals, with their API keys, sign-in identities and sessions.",
 
   enums: signInPart.enums,
   sets: {

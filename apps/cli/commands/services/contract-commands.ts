@@ -6,6 +6,7 @@ import { replyNames } from "@lockstep/domain/contract/define-contract";
 import { generateXml } from "@lockstep/domain/contract/generator/generate";
 import { generateApplicationTypes } from "@lockstep/domain/contract/generator/json-types";
 import { camel, kebab, upperSnake } from "@lockstep/domain/contract/wire/schema/names";
+import { offeredContract } from "@lockstep/gateway/offered-protocol";
 import { allProtocolsOf, type Application, versionOf } from "@lockstep/host/application";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
@@ -39,17 +40,19 @@ function schemaOf({ protocols }: Application, name: string = protocols[0]!.contr
 
 function typesOf({ protocols, projections = [] }: Application): string {
   const all = [...protocols, ...projections.map(({ protocol }) => protocol)];
-  return generateApplicationTypes(all.map(({ contract }) => contract)).trimEnd();
+  return generateApplicationTypes(all.map(offeredContract)).trimEnd();
 }
 
 /** @throws UnknownNameError when nothing has the name */
 export function contractText(application: Application, name?: string): string {
   const { name: applicationName } = application;
   const naming = roleNamingOf(application);
-  const all = allProtocolsOf(application).map(({ contract }) => ({
-    contract,
-    entries: entriesOf(contract, naming),
-  }));
+  const all = allProtocolsOf(application)
+    .map(offeredContract)
+    .map((contract) => ({
+      contract,
+      entries: entriesOf(contract, naming),
+    }));
   if (name === undefined) {
     const head = `${applicationName}, behaviour version ${versionOf(application)}`;
     return [head, ...all.map(({ contract, entries }) => serviceText(contract, entries))].join("\n\n");

@@ -30,7 +30,7 @@ export const accessApiGroups: readonly ApiGroup[] = [
   {
     title: "Gateway internals",
     section: "operators",
-    description: "Gateways send these themselves, to authenticate requests and to keep FIX sessions.",
+    description: "Gateways send these themselves, to authenticate requests and to keep sessions.",
     requests: {
       "access.create-api-key": "Store an encrypted API key",
       "access.api-key": "Get an encrypted API key",

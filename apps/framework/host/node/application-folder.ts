@@ -64,6 +64,11 @@ export function moduleOfPart(part: string, module: string): string {
   return pathToFileURL(join(folder, `${module}.js`)).href;
 }
 
+/** False for one of Lockstep's own packages that a fork has deleted. */
+export function hasPart(part: string): boolean {
+  return existsSync(isInstalled ? join(PARTS, part) : folderOfPart(part));
+}
+
 /** For a part that a fork has deleted, returns a folder that does not exist. */
 function folderOfPart(part: string): string {
   return (

@@ -65,7 +65,7 @@ export function withRoleNames(protocols: readonly Protocol[], roles: Roles): Pro
     const { contract } = protocol;
     if (contract.name !== "access" || !isOfPackage(contract)) return protocol;
     const sets = { ...contract.sets, Roles: { ...contract.sets["Roles"]!, naming } };
-    return withContract(protocol, { ...contract, sets });
+    return { ...protocol, ...withContract(protocol, { ...contract, sets }) };
   });
 }
 
