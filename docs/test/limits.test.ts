@@ -16,7 +16,7 @@ const rateOf = (size: number, keptUs: number): number => Math.floor((size * 5) /
 const requestRates = {
   "Idempotency keys": rateOf(limits.idempotencyKeysMax, limits.idempotencyKeptUs),
   "Signatures in the log": rateOf(limits.signaturesMax, limits.shortKeyKeptUs),
-  "The same with a Binance `recvWindow` above 10 s": rateOf(limits.signaturesMax, limits.mediumKeyKeptUs),
+  "The same with a `recvWindow` above 10 s": rateOf(limits.signaturesMax, limits.mediumKeyKeptUs),
   "Signatures in a gateway": rateOf(
     defaultLimits.signaturesRememberedMax / 2,
     2_000 * defaultLimits.signatureWindowMs,

@@ -13,6 +13,7 @@ test.each([".oxlintrc.json", ".oxfmtrc.json"])("%s skips no source but generated
   ];
   const args = ["ls-files", "--cached", "--ignored", ...excluded, "--", ...SOURCES];
   const skipped = execFileSync("git", args, { encoding: "utf8" }).split("\n").filter(existsSync);
-  expect(skipped.length).toBeGreaterThan(0);
+  // The linter skips only fixtures of the CLI's tests, which a fork may have left out.
+  expect(skipped.length).toBeGreaterThanOrEqual(existsSync("apps/cli/test/sbe-codecs.test.ts") ? 1 : 0);
   expect(skipped.filter((path) => !readFileSync(path, "utf8").startsWith("// Generated"))).toEqual([]);
 });

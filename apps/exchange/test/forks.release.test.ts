@@ -1,8 +1,10 @@
-import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { keep } from "@lockstep/tools/fork/keep";
-import { products } from "@lockstep/tools/layers";
+import { FORK_PAGE, mentions } from "@lockstep/tools/fork/mentions";
+import { repositoryFiles } from "@lockstep/tools/fork/repository-files";
+import { type Option, options, products } from "@lockstep/tools/layers";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
@@ -19,7 +21,6 @@ const AFFECTED_TESTS = "apps/ docs/ loadtest/ domain/contract/";
 const FEW_TESTS = "docs/ apps/framework/tools/test/packaging mirrored-code core-records --maxWorkers 1";
 /** It parses every file, and what it finds does not depend on the product. So only the smallest fork runs it. */
 const WITHOUT_ARCHITECTURE = "--exclude docs/test/architecture.test.ts";
-const FORK_PAGE = "docs/getting-started/fork.md";
 const COMMITTER = {
   GIT_AUTHOR_NAME: "Fork",
   GIT_AUTHOR_EMAIL: "fork@example.org",
@@ -90,15 +91,18 @@ describe("the trading fork", () => {
       await shell("git commit -qam Less");
       expect(
         await shell(
-          "git ls-files 'apps/trading/adapters/*/*' '*/deprecated/*' '*.release.test.ts' domain/bank",
+          "git ls-files 'apps/trading/adapters/*/*' '*/deprecated/*' '*.release.test.ts' 'cluster/*.test.ts' domain/bank",
         ),
       ).toBe("");
       const readme = readFileSync(path("README.md"), "utf8");
       expect(readme).toMatch(/^# Acme & Co\n[^]*npm run test:product/);
-      expect(readme).not.toMatch(/FIX|Binance/);
-      await startAfresh();
+      expect(JSON.parse(readFileSync(path("package.json"), "utf8"))).toMatchObject({ name: "acme-co" });
+      const output = await startAfresh();
+      expect(output).toContain("Acme & Co: node 1 is ready");
+      expect(output).not.toContain("Lockstep trading");
       await expectToServe("book BTC-USD", "65010.00");
       expect(await (await fetch(folder.url)).text()).toContain("<title>Acme &amp; Co</title>");
+      await expectNoLeftovers(output, Object.keys(options) as Option[]);
     });
 
     checkFork("trading", /stripe|pdfkit|jsqr|jspurefix|ibantools|csv-parse/);
@@ -119,8 +123,9 @@ describe("the theatre fork", () => {
     copyCompiled(path(""));
     rmSync(path("apps/theatre/dist"), { recursive: true });
     await reader.follow(splitBefore(forking, "npm start")[0]);
-    await startAfresh();
+    const output = await startAfresh();
     await expectToServe("shows", "on sale");
+    await expectNoLeftovers(output, ["fix", "binance", "customers"]);
     await folder.stopNodes();
     await folder.runIn("upstream", "sh", "-c", "echo later > LATER && git add LATER && git commit -qm Later");
     await reader.follow(fetching);
@@ -214,11 +219,43 @@ function splitBefore(page: string, command: string): [string, string] {
   return [`${page.slice(0, at)}\ntrue\n\`\`\`\n`, `\n\`\`\`sh${page.slice(at)}`]; // A block must not be empty.
 }
 
-/** Runs `npm start` without the data from before the fork. */
-async function startAfresh(): Promise<void> {
+/** Runs `npm start` without the data from before the fork. @returns its output */
+async function startAfresh(): Promise<string> {
   await shell("rm -rf data");
   onTestFinished(() => folder.stopNodes());
-  await folder.startNode(clone, "npm", "start", "--");
+  return folder.startNode(clone, "npm", "start", "--");
+}
+
+/** Searches all that the running fork shows to people: its output, help, routes, screens and manual. */
+async function expectNoLeftovers(output: string, parts: readonly Option[]): Promise<void> {
+  const read = (file: string): [string, string] => [file, readFileSync(path(file), "utf8")];
+  const pages = repositoryFiles(path(""), "*.md").map(read);
+  const built = "apps/framework/web/dist/page";
+  const screens = readdirSync(path(built), { recursive: true, encoding: "utf8" })
+    .filter((file) => /\.(js|html)$/.test(file))
+    .map((file) => read(`${built}/${file}`));
+  expect(screens.length).toBeGreaterThan(3);
+  const texts = new Map([["npm start", output], ...screens, ...pages.filter(([page]) => page !== FORK_PAGE)]);
+  for (const line of [
+    "npm start -- --help",
+    "npm run -s lockstep -- --help",
+    "npm run -s lockstep -- contract",
+  ]) {
+    texts.set(line, await shell(line));
+  }
+  for (const route of ["/docs/openapi.json", "/docs/asyncapi.json"]) {
+    const answer = await fetch(folder.url + route, { headers: { "X-Lockstep-Key": "dev" } });
+    expect(answer.status, route).toBe(200);
+    texts.set(route, await answer.text());
+  }
+  const found = parts.flatMap((part) =>
+    [...texts].flatMap(
+      ([place, text]) => mentions[part].exec(text)?.map((each) => `${place}: ${each}`)[0] ?? [],
+    ),
+  );
+  expect(found).toEqual([]);
+  const isShown = (picture: string): boolean => pages.some(([, text]) => text.includes(basename(picture)));
+  expect(repositoryFiles(path(""), "docs/*.png").filter((picture) => !isShown(picture))).toEqual([]);
 }
 
 async function expectToServe(command: string, answer: string): Promise<void> {

@@ -24,7 +24,14 @@ export interface Layer {
   readonly scripts?: readonly string[];
 }
 
-export type Option = "fix" | "binance" | "customers" | "bank" | "packaging" | "release-tests";
+export type Option =
+  | "fix"
+  | "binance"
+  | "customers"
+  | "bank"
+  | "packaging"
+  | "release-tests"
+  | "framework-tests";
 
 interface OptionDefinition {
   /** What goes, for `--help`. */
@@ -32,6 +39,10 @@ interface OptionDefinition {
   readonly implies?: readonly Option[];
   /** Ending of the files that go, in whatever layer they are. */
   readonly ending?: string;
+  /** Folders whose tests go. The helpers that other tests use stay. */
+  readonly testFolders?: readonly string[];
+  /** Its scripts in the root's `package.json`, if it is no layer. */
+  readonly scripts?: readonly string[];
   /** What a venue with data must do first. */
   readonly warning?: string;
 }
@@ -48,7 +59,21 @@ export const options: Readonly<Record<Option, OptionDefinition>> = {
   },
   bank: { doc: "bank statements, payment files and reconciliation" },
   packaging: { doc: "npm pack, API reports, old import paths and deprecated classes" },
-  "release-tests": { doc: "the tests of npm run test:release", ending: ".release.test.ts" },
+  "release-tests": {
+    doc: "the tests of npm run test:release",
+    ending: ".release.test.ts",
+    scripts: ["test:release"],
+  },
+  "framework-tests": {
+    doc: "the tests of the cluster, the gateway, the host and the CLI, if you never edit those",
+    testFolders: [
+      "cluster",
+      "gateway",
+      "apps/cli",
+      ...["contract", "access", "accounts", "partitions"].map((name) => `domain/${name}`),
+      ...["host", "testing", "web"].map((name) => `apps/framework/${name}`),
+    ].map((folder) => `${folder}/test`),
+  },
 };
 
 const within = (folder: string, ...paths: readonly string[]): string[] =>
@@ -221,6 +246,8 @@ export const layers: readonly Layer[] = [
 export interface Product {
   /** Folder of the application that `npm start` then runs. */
   readonly application: string;
+  /** For the root's `package.json`. */
+  readonly description: string;
   /** Page that becomes the fork's README. */
   readonly readme: string;
   /** What `npm run test:product` runs, in under a minute: files of any tier, and folders for their fast tier. */
@@ -230,6 +257,7 @@ export interface Product {
 export const products: Readonly<Record<string, Product>> = {
   trading: {
     application: "apps/trading",
+    description: "An exchange on a replicated, durable log.",
     readme: "apps/trading/README.md",
     tests: [
       "domain/exchange",
@@ -243,6 +271,7 @@ export const products: Readonly<Record<string, Product>> = {
   },
   theatre: {
     application: "apps/theatre",
+    description: "A ticket office on a replicated, durable log.",
     readme: "apps/theatre/README.md",
     tests: [
       "domain/ticketing",
@@ -257,6 +286,7 @@ export const products: Readonly<Record<string, Product>> = {
   },
   framework: {
     application: "apps/examples/counter",
+    description: "Deterministic services on a replicated, durable log.",
     readme: "apps/framework/host/README.md",
     tests: ["apps/examples/counter"],
   },

@@ -2,6 +2,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join, relative, sep } from "node:path";
 import { appParts } from "@lockstep/web/app-parts";
 
+/** The name under which projects install and import the package, whatever a fork has called it. */
+export const PACKAGE = "lockstep";
+
 /** Prefix of the clone's package names: `@lockstep/NAME`. */
 export const SCOPE = "@lockstep/";
 

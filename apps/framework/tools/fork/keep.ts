@@ -2,12 +2,14 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { checkBrandName } from "@lockstep/host/node/brand";
-import { isInside, type Layer, type Option, options, type Product, products } from "../layers.ts";
+import { isInside, type Layer, layers, type Option, options, type Product, products } from "../layers.ts";
 import { earlierChoices } from "./earlier-choices.ts";
 import { layerDocs } from "./layer-docs.ts";
-import { pruneManifests, pruneReferences } from "./manifests.ts";
+import { namePackage, pruneManifests, pruneReferences } from "./manifests.ts";
+import { FORK_PAGE, mentions, withoutMentions } from "./mentions.ts";
 import {
   forkReadme,
+  picturesOf,
   withoutDeadLinks,
   withoutDeadRows,
   withoutScripts,
@@ -17,6 +19,7 @@ import {
 import { planOf } from "./plan.ts";
 import { repositoryFiles, unsavedFiles } from "./repository-files.ts";
 import { brandNameIn, withBrandName, withoutNames } from "./sources.ts";
+import { unneededTestFiles } from "./test-files.ts";
 
 export interface Choices {
   /** Names of `options`, beside those of earlier runs. */
@@ -62,7 +65,13 @@ export function keep(root: string, productName: string, choices: Choices = {}): 
   const byEnding = fresh
     .flatMap((option) => options[option].ending ?? [])
     .flatMap((ending) => repositoryFiles(root, `*${ending}`));
-  const listed = [...gone.flatMap((layer) => layer.folders).filter(exists), ...byEnding, ...reports];
+  const leaving = gone.filter((layer) => layer.folders.some(exists));
+  const listed = [...leaving.flatMap((layer) => layer.folders).filter(exists), ...byEnding, ...reports];
+  const testFolders = fresh.flatMap((option) => options[option].testFolders ?? []);
+  if (testFolders.length > 0) {
+    const others = repositoryFiles(root).filter((path) => !listed.some((outer) => isInside(path, outer)));
+    listed.push(...unneededTestFiles(root, others, testFolders));
+  }
   const deleted = [...new Set(listed)].filter(
     (path) => !listed.some((outer) => outer !== path && isInside(path, outer)),
   );
@@ -70,6 +79,7 @@ export function keep(root: string, productName: string, choices: Choices = {}): 
   const paths = [...deleted, ...docs.flatMap(([page, heading]) => (heading === undefined ? page : []))];
   refuseUncommitted(root, paths);
 
+  const pictures = shownPictures(root);
   const page = "apps/framework/web/dist/page"; // It has the screens of all products.
   for (const path of [...paths, ...deleted.flatMap(compiledOf), page]) {
     rmSync(join(root, path), { recursive: true, force: true });
@@ -81,15 +91,27 @@ export function keep(root: string, productName: string, choices: Choices = {}): 
   }
   const files = repositoryFiles(root);
   pruneReferences(root, files);
-  const former = pruneManifests(root, product, without, dropped);
-  rewritePages(
-    root,
-    files,
-    product,
-    former,
-    dropped.flatMap(({ scripts = [] }) => scripts),
+  const scripts = [...dropped, ...fresh.map((option) => options[option])].flatMap(
+    (each) => each.scripts ?? [],
   );
+  const former = pruneManifests(root, product, without, dropped, scripts);
+  // A product takes its adapters with it. It may share an option, such as `packaging`, with layers that stay.
+  const parts = [...new Set([...fresh, ...leaving.flatMap(({ option }) => option ?? [])])].filter((part) =>
+    layers.every((layer) => layer.option !== part || gone.includes(layer)),
+  );
+  rewritePages(root, files, product, { former, scripts, parts });
+  const stillShown = shownPictures(root);
+  const unshown = pictures.filter((path) => !stillShown.includes(path));
+  const unsaved = unsavedFiles(root, unshown);
+  for (const path of unshown.filter((each) => !unsaved.includes(each))) {
+    rmSync(join(root, path), { force: true });
+  }
   if (naming !== undefined) {
+    const [before, after] = namePackage(root, naming.name, naming.former);
+    const packed = new RegExp(`\\b${before}(?=-[\\d.]+\\.tgz)`, "g");
+    for (const path of files.filter((each) => each.endsWith(".md"))) {
+      rewrite(join(root, path), (text) => text.replaceAll(packed, after));
+    }
     const titles = [naming.former, /^# (.*)/.exec(readFileSync(join(root, product.readme), "utf8"))?.[1]];
     rewrite(join(root, "README.md"), (text) => withTitle(text, naming.name, titles));
   }
@@ -157,16 +179,27 @@ function refuseUncommitted(root: string, paths: readonly string[]): void {
   );
 }
 
-/**
- * @param former folder of the application that `npm start` ran before
- * @param scripts that the root's `package.json` has lost
- */
+/** Lists the pictures of the manual that a page shows or links to. */
+function shownPictures(root: string): string[] {
+  return repositoryFiles(root, "*.md")
+    .flatMap((page) => picturesOf(readFileSync(join(root, page), "utf8"), page))
+    .filter((path) => isInside(path, "docs"));
+}
+
+/** What this run has taken from the fork. */
+interface Losses {
+  /** Folder of the application that `npm start` ran before. */
+  readonly former: string;
+  /** Those of the root's `package.json`. */
+  readonly scripts: readonly string[];
+  readonly parts: readonly Option[];
+}
+
 function rewritePages(
   root: string,
   files: readonly string[],
   product: Product,
-  former: string,
-  scripts: readonly string[],
+  { former, scripts, parts }: Losses,
 ): void {
   const exists = (path: string): boolean => existsSync(join(root, path));
   const read = (path: string): string | undefined =>
@@ -175,6 +208,9 @@ function rewritePages(
     rewrite(join(root, "README.md"), (text) => forkReadme(text, product.readme, read(product.readme)!));
   }
   rewrite(join(root, "CONTRIBUTING.md"), (text) => withoutScripts(text, scripts));
+  for (const path of files.filter((each) => each.endsWith(".md") && each !== FORK_PAGE)) {
+    for (const part of parts) rewrite(join(root, path), (text) => withoutMentions(text, mentions[part]));
+  }
   for (const folder of [".", "apps", "docs", dirname(product.readme)]) {
     rewrite(join(root, folder, "README.md"), (text) =>
       withoutDeadRows(text, (path) => exists(join(folder, path))),

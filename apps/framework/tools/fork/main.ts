@@ -25,7 +25,10 @@ const program = new Command("npm run keep --")
         .filter(Boolean),
     ],
   )
-  .option("--name <name>", "name of your venue, for the web UI, the API reference, emails and the README")
+  .option(
+    "--name <name>",
+    "name of your venue, for the web UI, the API reference, emails, the README and the package",
+  )
   .addHelpText("after", `\nParts:\n${tableOf(Object.keys(options) as Option[])}`)
   .action(run);
 try {
@@ -71,5 +74,5 @@ Until you commit, git restore . brings everything back. docs/getting-started/for
 }
 
 function tableOf(names: readonly Option[]): string {
-  return names.map((name) => `  ${name.padEnd(15)}${options[name].doc}`).join("\n");
+  return names.map((name) => `  ${name.padEnd(17)}${options[name].doc}`).join("\n");
 }

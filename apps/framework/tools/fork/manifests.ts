@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { librariesOf, SCOPE, workspacesOf } from "../parts.ts";
+import { librariesOf, PACKAGE, SCOPE, workspacesOf } from "../parts.ts";
 import { isInside, type Layer, type Option, type Product } from "../layers.ts";
 
 type Versions = Record<string, string>;
@@ -8,6 +8,7 @@ type Versions = Record<string, string>;
 /** The members of a `package.json` that a fork changes. */
 interface Manifest {
   name: string;
+  description: string;
   config: { application: string; without?: readonly string[] };
   scripts: Record<string, string>;
   dependencies?: Versions;
@@ -34,19 +35,21 @@ export function pruneReferences(root: string, files: readonly string[]): void {
  * product. `config.without` records the options, for the next run.
  *
  * @param dropped layers that this run deletes because of an option
+ * @param goneScripts that go with the options of this run
  * @returns the folder of the application that `npm start` ran before
  */
 export function pruneManifests(
   root: string,
-  { application }: Product,
+  { application, description }: Product,
   without: readonly Option[],
   dropped: readonly Layer[],
+  goneScripts: readonly string[],
 ): string {
   const exists = (path: string): boolean => existsSync(join(root, path));
-  const goneScripts = dropped.flatMap(({ scripts = [] }) => scripts);
   let former = "";
   change(root, (manifest) => {
     former = / (\S+)\/dist\/main\.js$/.exec(manifest.scripts["start"])?.[1] ?? application;
+    if (former !== application) manifest.description = description;
     manifest.config.application = basename(application);
     if (without.length > 0) manifest.config.without = without;
     const scripts = Object.entries(manifest.scripts).map(([name, line]) => {
@@ -74,6 +77,31 @@ export function pruneManifests(
   }
   change(root, (manifest) => Object.assign(manifest, librariesOf(root)));
   return former;
+}
+
+/**
+ * Names the root's package after the venue, unless the fork has chosen a name itself.
+ *
+ * @param former name of the venue
+ * @returns the package's name before and afterwards
+ */
+export function namePackage(root: string, venue: string, former: string | undefined): [string, string] {
+  const before = read(root).name;
+  const isOurs = before === PACKAGE || (former !== undefined && before === packageNameOf(former));
+  const after = isOurs ? packageNameOf(venue) : before;
+  change(root, (manifest) => (manifest.name = after));
+  return [before, after];
+}
+
+/** npm takes lower-case ASCII only, so a name in another script gives `venue`. */
+export function packageNameOf(venue: string): string {
+  const words = venue
+    .normalize("NFKD")
+    .replaceAll(/\p{M}/gu, "")
+    .toLowerCase()
+    .replaceAll("ß", "ss")
+    .match(/[a-z\d]+/g);
+  return words?.join("-").slice(0, 100) ?? "venue";
 }
 
 const read = (folder: string): Manifest =>

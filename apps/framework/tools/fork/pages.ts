@@ -27,6 +27,13 @@ export function withoutDeadLinks(
   });
 }
 
+/** Lists the pictures that a page shows or links to, from the repository's root. */
+export function picturesOf(text: string, page: string): string[] {
+  return [...text.matchAll(LINK)]
+    .map(([, , , file]) => posix.join(posix.dirname(page), file))
+    .filter((path) => /\.(png|svg)$/.test(path));
+}
+
 /** Removes table rows about nothing but pages or folders that no longer exist, and tables and sections left empty. */
 export function withoutDeadRows(text: string, exists: (path: string) => boolean): string {
   const isDead = (line: string): boolean => {

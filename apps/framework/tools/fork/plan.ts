@@ -46,7 +46,7 @@ export function optionsOf(product: string): Option[] {
   const needed = own.filter(({ option }) => option === undefined).flatMap(({ uses }) => uses);
   return ALL.filter((name) => {
     const deleted = own.filter(({ option }) => option === name);
-    if (deleted.length === 0) return options[name].ending !== undefined;
+    if (deleted.length === 0) return !layers.some(({ option }) => option === name);
     return !deleted.some((layer) => needed.includes(layer.name));
   });
 }

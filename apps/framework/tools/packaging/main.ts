@@ -5,7 +5,7 @@ import { aliasSources } from "../old-paths/alias-sources.ts";
 import { type Alias, planAliases, unexportedPlaces } from "../old-paths/aliases.ts";
 import { entryPointsOf } from "../entry-points.ts";
 import { movedModules } from "../old-paths/moved-modules.ts";
-import { modulesOf, dataFilesOf, type Part, partsOf, SCOPE, sourceOf } from "../parts.ts";
+import { modulesOf, dataFilesOf, PACKAGE, type Part, partsOf, SCOPE, sourceOf } from "../parts.ts";
 import { oldPaths } from "./releases.ts";
 import { sampleSources } from "./sample-sources.ts";
 import { type Exports, importedModule, readSurface, relativeImport } from "./surface.ts";
@@ -18,8 +18,7 @@ const output = join(repositoryRoot, "dist");
 const PUBLIC = "public";
 /** The code of the UI kit is in the built page. */
 const BROWSER_ONLY = `throw new Error("lockstep/ui runs in browsers: list the file in the application's ui instead of importing it");\n`;
-const { name } = JSON.parse(readFileSync(join(repositoryRoot, "package.json"), "utf8")) as { name: string };
-const ownImports = (text: string): string => text.replaceAll(SCOPE, `${name}/`);
+const ownImports = (text: string): string => text.replaceAll(SCOPE, `${PACKAGE}/`);
 
 const present = readSurface(repositoryRoot);
 const released = oldPaths();

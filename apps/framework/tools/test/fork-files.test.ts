@@ -5,7 +5,9 @@ import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/progr
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { earlierChoices } from "../fork/earlier-choices.ts";
 import { keep } from "../fork/keep.ts";
+import { namePackage, packageNameOf } from "../fork/manifests.ts";
 import { repositoryFiles, unsavedFiles } from "../fork/repository-files.ts";
+import { unneededTestFiles } from "../fork/test-files.ts";
 import { products } from "../layers.ts";
 
 let root: string;
@@ -84,4 +86,38 @@ test("a release gets the name of the last commit, and all that it and the main w
     applied: ["packaging"],
     name: undefined,
   });
+});
+
+test("tests go with the helpers that only they use, and a helper stays with those that it uses", () => {
+  const sources = {
+    "cluster/test/raft.test.ts": 'import "./own.ts"; import "./shared.ts";',
+    "cluster/test/own.ts": "",
+    "cluster/test/shared.ts": 'new URL("child.mjs", import.meta.url);',
+    "cluster/test/child.mjs": "",
+    "apps/exchange/test/order.test.ts": 'import "../../../cluster/test/shared.ts";',
+  };
+  for (const [path, text] of Object.entries(sources)) {
+    write(path);
+    writeFileSync(join(root, path), text);
+  }
+  expect(unneededTestFiles(root, Object.keys(sources), ["cluster/test"])).toEqual([
+    "cluster/test/raft.test.ts",
+    "cluster/test/own.ts",
+  ]);
+});
+
+test.each([
+  ["Acme & Co", "acme-co"],
+  ["Théâtre an der Straße", "theatre-an-der-strasse"],
+  ["歌舞伎座", "venue"],
+])("the package of %s is %s", (venue, name) => {
+  expect(packageNameOf(venue)).toBe(name);
+});
+
+test("a second name renames the package again, unless the fork has named it itself", () => {
+  writeFileSync(join(root, "package.json"), '{ "name": "lockstep" }');
+  expect(namePackage(root, "Acme", undefined)).toEqual(["lockstep", "acme"]);
+  expect(namePackage(root, "Apex", "Acme")).toEqual(["acme", "apex"]);
+  writeFileSync(join(root, "package.json"), '{ "name": "ours" }');
+  expect(namePackage(root, "Acme", "Apex")).toEqual(["ours", "ours"]);
 });

@@ -28,9 +28,17 @@ test("the brand's name is set as text, and its other members stay", () => {
 });
 
 test("a product is offered what it has and can do without", () => {
-  expect(optionsOf("trading")).toEqual(["fix", "binance", "customers", "bank", "packaging", "release-tests"]);
-  expect(optionsOf("theatre")).toEqual(["packaging", "release-tests"]);
-  expect(optionsOf("framework")).toEqual(["bank", "packaging", "release-tests"]);
+  expect(optionsOf("trading")).toEqual([
+    "fix",
+    "binance",
+    "customers",
+    "bank",
+    "packaging",
+    "release-tests",
+    "framework-tests",
+  ]);
+  expect(optionsOf("theatre")).toEqual(["packaging", "release-tests", "framework-tests"]);
+  expect(optionsOf("framework")).toEqual(["bank", "packaging", "release-tests", "framework-tests"]);
   expect(planOf("trading", ["customers", "binance"]).without).toEqual(["binance", "customers", "bank"]);
 });
 

@@ -10,10 +10,10 @@ test.each([
   [
     "the lock file and the client",
     /^(package-lock|apps\/client\/package)\.json$/,
-    /"name": "(?:lockstep|@lockstep\/client)",\n {2}"version": "(.+)"/g,
+    /"name": "[^"]+",\n {2}"version": "(.+)"/g,
   ],
   ["the Helm chart", /\/Chart\.yaml$/, /^(?:version|appVersion): "?([\d.]+)/gm],
-  ["the manual's name of the package", /\.md$/, /lockstep-(\d+\.\d+\.\d+)\.tgz/g],
+  ["the manual's name of the package", /\.md$/, /\w-(\d+\.\d+\.\d+)\.tgz/g],
 ])("the version of package.json is also in %s", (_, files, version) => {
   const versions = repositoryFiles(repositoryRoot)
     .filter((path) => files.test(path))

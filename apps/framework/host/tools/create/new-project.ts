@@ -76,7 +76,7 @@ function manifestOf(folder: string, name: string): object {
       build: "tsc",
       generate: "lockstep generate",
     },
-    dependencies: { [own]: source },
+    dependencies: { lockstep: source }, // A fork's package may have another name, and the samples import this one.
     devDependencies: Object.fromEntries(TOOLS.map((tool) => [tool, devDependencies[tool]])),
     // Without this, npm asks whether their install scripts may run; the project does not need them.
     allowScripts: { [source]: false, ...allowScripts },
@@ -89,7 +89,8 @@ function sourceOf(name: string, folder: string): string {
   const { dependencies, devDependencies }: Partial<Manifest> = existsSync(join(around, "package.json"))
     ? manifestIn(around)
     : {};
-  const source = dependencies?.[name] ?? devDependencies?.[name];
+  const sources = { ...devDependencies, ...dependencies };
+  const source = sources[name] ?? sources["lockstep"];
   if (source === undefined) return `file:${relative(folder, repositoryRoot)}`;
   if (!source.startsWith("file:")) return source;
   return `file:${relative(folder, resolve(around, source.slice("file:".length)))}`;
