@@ -11,27 +11,27 @@ import type { Node } from "../node.ts";
 import type { Logger, Scheduler } from "../ports.ts";
 import type { StartNodeOptions } from "../start-options.ts";
 
-/** Processes that may end at one place before it is held to be the cause: one may have been killed from outside. */
+/** Crashes at one position from which its command counts as their cause. One proves nothing: it may have been a kill. */
 const ENDS_MAX = 2;
-/** Most characters of a command in the log: a hall text has 60,000. */
+/** Length to which a command is cut in the node's log output. A seating plan can have 60,000 characters. */
 const WORDS_MAX = 500;
 const SKIP_TRY_MS = 1_000;
 /** Batches replayed between two reports of a recovery. */
 const SLICE_BATCHES = 64;
 
 /**
- * Keeps a command that ends the process (it takes all memory, or crashes the runtime) from ending it at each start. The
- * next start names the command and marks each one on its way. If the command ends the process again, the start after
- * that halts in front of it, as in front of one whose handler throws: the node stores, votes and answers `HALTED`, and
- * `lockstep skip` gets past it.
+ * Breaks the crash loop of a poison command: one that exhausts memory or crashes the runtime, and so would end the process at
+ * every start. After the first crash, the next start logs the command, and records each position before applying it. After a
+ * second crash at the same position, the node halts before that command, as if its handler had thrown. It still replicates,
+ * votes and answers `HALTED`, so an operator can run `lockstep skip`.
  */
 export class ApplyWatch {
   readonly mark: ApplyMark;
-  /** Options of the node, with services and recovery watched. */
+  /** The node's options, with its services and its recovery wrapped by this watch. */
   readonly options: StartNodeOptions;
   private readonly directory: string;
   private readonly ending: ApplyEnding | undefined;
-  /** Positions of the commands in `ending`. */
+  /** Range of the commands that were being applied when the last process crashed. */
   private readonly firstPosition: number;
   private readonly lastPosition: number;
   private position = 0;
@@ -66,7 +66,7 @@ export class ApplyWatch {
     this.mark = new ApplyMark(directory);
   }
 
-  /** Returns the services unchanged, unless an earlier process ended in the apply. */
+  /** Returns the services unchanged, unless the last process crashed while it applied commands. */
   private watched(services: readonly Service[]): readonly Service[] {
     if (this.ending === undefined) return services;
     this.report?.(services);
@@ -102,7 +102,7 @@ export class ApplyWatch {
     }
   }
 
-  /** @throws EndedProcessError in front of the command that ended processes */
+  /** @throws EndedProcessError before the command that has crashed the node twice */
   private look({ position }: Context, isTimer: boolean): void {
     const { ending, firstPosition, lastPosition } = this;
     if (ending === undefined || position < firstPosition) return;
@@ -164,7 +164,7 @@ function inWords(message: DataView, services: readonly Service[]): string {
   return `${words.slice(0, WORDS_MAX)}… (${words.length} characters)`;
 }
 
-/** Describes build and memory: with others, the process may get past the command that ended this one. */
+/** Describes the build and the memory limit. If either changes, the command gets another try. */
 function conditionsOf({ build }: StartNodeOptions): string {
   const memoryMiB = Math.round(getHeapStatistics().heap_size_limit / 2 ** 20);
   return `commit ${build?.commit ?? "unknown"}, version ${build?.version ?? 1}, ${memoryMiB} MiB`;
@@ -180,7 +180,7 @@ const HANDLERS = [
   "onRestored",
 ] as const;
 
-/** Thrown in place of applying a command that ended the processes that did. */
+/** Thrown instead of applying a command that has crashed the node repeatedly. */
 export class EndedProcessError extends CodedError {
   constructor(count: number, path: string) {
     const reason =

@@ -4,12 +4,12 @@ import type { BoxOffice } from "../office/box-office.ts";
 import { RefundState } from "../ticketing-messages.ts";
 import { isDue, isUnconfirmed, type LedgerPayment, totalOf, transferredWith } from "./ledger-payment.ts";
 
-/** Time after a payment's last change in which a bank's recall or return still finds it. */
+/** How long a payment is kept after its last change, so that a late recall or return by the bank can be matched to it. */
 const settledUs = 90 * DAY_US;
-/** The same while money is owed either way, or a statement is missing. */
+/** How long it is kept while the guest or the venue still owes money, or no bank statement has confirmed it. */
 const unsettledUs = 3 * 366 * DAY_US;
 
-/** Forgets the payments whose tickets, show and order have left memory, and that the bank is done with. */
+/** Removes the payments whose tickets, show and order have left memory, once their retention period has ended. */
 export function archivePayments(
   {
     ledgerBook,
@@ -33,7 +33,8 @@ export function archivePayments(
     if (changedAt !== 0 && context.now < changedAt + (isOwing || isUnseen ? unsettledUs : settledUs)) {
       continue;
     }
-    // What no statement has shown leaves the balance together with the lists of differences.
+    // The reconciliation lists unconfirmed transfers as differences only while their payment exists. So they must not count in
+    // the archived balance either, or the books would differ from the bank with no listed cause.
     const unseen = (isUnconfirmed(payment) ? payment.amount : 0) - unseenRefundsOf(payment);
     ledgerBook.archive(payment, transferredWith(payment) - unseen);
     for (const account of [payment, ...refunds]) refundAccounts.release(account, context);

@@ -12,12 +12,12 @@ import { verifyHistory } from "./verify-history.ts";
 
 /**
  * Copies a node's history rows into a copy of its data directory, up to the end of the copy's log. That log may begin
- * behind a snapshot, from which older rows cannot be made again.
+ * after a snapshot, so the older rows could not be rebuilt from it.
  */
 export class CarriedRows implements CarriedData {
-  /** Reach of the copied rows; `undefined` when the node keeps no rows. */
+  /** Positions that the copied rows cover; `undefined` when the node keeps no rows. */
   reach: RowsReach | undefined;
-  /** Position of copied rows that were ahead of the log, and had to be made anew from it; otherwise 0. */
+  /** If the copied rows were ahead of the log and had to be rebuilt from it, the position that they had reached; otherwise 0. */
   rewoundFrom = 0;
 
   constructor(
@@ -73,7 +73,7 @@ export class CarriedRows implements CarriedData {
   }
 }
 
-/** Reach of the rows: they are complete up to the first position, and lack events up to the second one (0: none). */
+/** What the rows cover: they go up to the first position. If the second is not 0, the events up to it are missing. */
 interface RowsReach {
   readonly position: number;
   readonly completeSince: number;
