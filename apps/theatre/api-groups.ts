@@ -1,7 +1,8 @@
-import type { ApiGroup } from "@lockstep/gateway/documentation/api-groups";
+import { type ApiGroup, withDetails } from "@lockstep/gateway/documentation/api-groups";
+import { theatreDetails } from "./request-details.ts";
 
 /** The ticket office's requests in `/docs`. The examples run against the demo, in their order. */
-export const theatreApiGroups: readonly ApiGroup[] = [
+export const theatreApiGroups: readonly ApiGroup[] = withDetails(theatreDetails, [
   {
     title: "Buy tickets",
     section: "start",
@@ -258,4 +259,4 @@ export const theatreApiGroups: readonly ApiGroup[] = [
       "ticketing.encrypt-plain-data": "Encrypt personal data",
     },
   },
-];
+]);

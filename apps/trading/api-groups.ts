@@ -1,7 +1,8 @@
-import type { ApiGroup } from "@lockstep/gateway/documentation/api-groups";
+import { type ApiGroup, withDetails } from "@lockstep/gateway/documentation/api-groups";
+import { tradingDetails } from "./request-details.ts";
 
 /** The exchange's requests in `/docs`. The examples run against the demo, in their order. */
-export const tradingApiGroups: readonly ApiGroup[] = [
+export const tradingApiGroups: readonly ApiGroup[] = withDetails(tradingDetails, [
   {
     title: "Trade",
     section: "start",
@@ -100,4 +101,4 @@ export const tradingApiGroups: readonly ApiGroup[] = [
       "exchange.connection-lost": "Report a lost connection",
     },
   },
-];
+]);

@@ -54,7 +54,7 @@ function retiredIn(page: string): string[] {
   );
 }
 
-/** Lists the retired terms in a source's strings. Single words and paths are names, and stay. */
+/** Lists the retired terms in a source's strings. Single words, paths and `code` are names, and stay. */
 function retiredInStrings(path: string, source: string): string[] {
   if (!RETIRED.some(([paraphrase]) => paraphrase.test(source))) return []; // Parsing every file takes too long.
   const texts: string[] = [];
@@ -64,7 +64,7 @@ function retiredInStrings(path: string, source: string): string[] {
   }).visit(parseSync(path, source).program);
   return texts
     .filter((text) => text.includes(" ") && !FIXED_TEXTS.includes(text))
-    .flatMap((text) => retiredTerms(text.replaceAll(/\/[\w-]+/g, "…")));
+    .flatMap((text) => retiredTerms(text.replaceAll(/\/[\w-]+|`[\w-]+`/g, "…")));
 }
 
 test("pages use the field's terms instead of the retired ones", () => {

@@ -33,13 +33,16 @@ export const accessContract = defineContract({
     ...keyLimitsPart.sets,
     // The gateway's role is missing: a gateway proves itself to a node, and no operator grants the role.
     Roles: flags("u8", {
-      Trader: [0, "places orders, holds and buys"],
-      MarketMaker: [1, "trades under a market maker's terms"],
-      Operator: [2, "sets up and runs the cluster"],
-      Viewer: [3, "reads everything, changes nothing"],
-      Clerk: [5, "sells and refunds tickets for customers; since version 2"],
-      Usher: [6, "checks tickets in; since version 2"],
-      Organiser: [7, "announces and runs the shows that pay its own account; since version 2"],
+      Trader: [0, "trades and buys tickets for its own accounts"],
+      MarketMaker: [1, "trades for its own accounts, under a market maker's terms"],
+      Operator: [2, "does everything in the built-in products, and runs the cluster"],
+      Viewer: [3, "checks that balances match deposits, and whether a ticket is valid"],
+      Clerk: [
+        5,
+        "sells, refunds and prints anyone's tickets, and sees sales; creates no money, keys or halls, and changes no shows of others",
+      ],
+      Usher: [6, "validates tickets, checks guests in and out, and searches them by name"],
+      Organiser: [7, "creates halls, sets their time zones, and runs the shows that pay its own account"],
     }),
   },
 

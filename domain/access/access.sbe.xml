@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- Written by npm run generate from access-contract.ts. Do not edit. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="access" id="4" version="8" description="Principals, with their API keys, sign-in identities and sessions." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
@@ -124,13 +125,13 @@
       <choice name="Operate" description="commands that only operators may send">3</choice>
     </set>
     <set name="Roles" encodingType="uint8">
-      <choice name="Trader" description="places orders, holds and buys">0</choice>
-      <choice name="MarketMaker" description="trades under a market maker's terms">1</choice>
-      <choice name="Operator" description="sets up and runs the cluster">2</choice>
-      <choice name="Viewer" description="reads everything, changes nothing">3</choice>
-      <choice name="Clerk" description="sells and refunds tickets for customers; since version 2">5</choice>
-      <choice name="Usher" description="checks tickets in; since version 2">6</choice>
-      <choice name="Organiser" description="announces and runs the shows that pay its own account; since version 2">7</choice>
+      <choice name="Trader" description="trades and buys tickets for its own accounts">0</choice>
+      <choice name="MarketMaker" description="trades for its own accounts, under a market maker's terms">1</choice>
+      <choice name="Operator" description="does everything in the built-in products, and runs the cluster">2</choice>
+      <choice name="Viewer" description="checks that balances match deposits, and whether a ticket is valid">3</choice>
+      <choice name="Clerk" description="sells, refunds and prints anyone's tickets, and sees sales; creates no money, keys or halls, and changes no shows of others">5</choice>
+      <choice name="Usher" description="validates tickets, checks guests in and out, and searches them by name">6</choice>
+      <choice name="Organiser" description="creates halls, sets their time zones, and runs the shows that pay its own account">7</choice>
     </set>
   </types>
   <sbe:message name="CreatePrincipal" id="1" description="Adds a principal: a user or a bot that may send requests." blockLength="5">

@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- Written by npm run generate from accounts-contract.ts. Do not edit. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="accounts" id="1" version="7" description="Accounts with free and held balances of assets, kept by double-entry bookkeeping." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">

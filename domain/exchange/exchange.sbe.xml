@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- Written by npm run generate from exchange-contract.ts. Do not edit. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange" id="2" version="7" description="Markets with a central limit order book and price-time priority." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">

@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- Written by npm run generate from partitions-contract.ts. Do not edit. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="partitions" id="5" version="2" description="Partitions: several logs that share the markets and shows, and transfers of money between them." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">

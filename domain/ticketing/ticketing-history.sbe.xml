@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- Written by npm run generate from ticketing-history-contract.ts. Do not edit. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="6" description="Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">

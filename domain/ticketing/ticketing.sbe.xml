@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- Written by npm run generate from ticketing-contract.ts. Do not edit. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing" id="3" version="8" description="A box office: seating charts, shows and their sale, seat holds, and tickets." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">

@@ -13,6 +13,7 @@ export interface FeedChannelTypes {
 export interface FeedListener<Channel extends FeedChannelTypes = FeedChannelTypes> {
   /** Called with the state of one symbol or account; it replaces everything derived from earlier messages. */
   onSnapshot?(snapshot: Channel["snapshot"]): void;
+  /** Called with each later change. */
   onUpdate?(update: Channel["update"]): void;
   /** Called in `trades` when an operator has reversed an earlier trade. */
   onBust?(bust: Channel extends { readonly bust: infer Bust } ? Bust : object): void;

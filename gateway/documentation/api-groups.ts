@@ -17,7 +17,38 @@ export interface TitledRequest {
   readonly title: string;
   /** Fields in JSON to try it with, in place of the contract's example. */
   readonly example?: Readonly<Record<string, unknown>>;
+  /** Markdown that follows the contract's `doc`, in `/docs` and in `lockstep contract NAME`. */
+  readonly details?: string;
 }
+
+/**
+ * Edge cases of requests, as paragraphs of Markdown by path. They stand beside the contracts and not in them, because every
+ * string that the exchange imports is part of its compiled core's fingerprints.
+ */
+export type RequestDetails = Readonly<Record<string, readonly string[]>>;
+
+/** @throws RangeError for the details of a path that no group lists */
+export function withDetails(details: RequestDetails, groups: readonly ApiGroup[]): ApiGroup[] {
+  const unknown = Object.keys(details).filter((path) => !groups.some(({ requests }) => path in requests));
+  if (unknown.length > 0) throw new RangeError(`no group lists ${unknown.join(", ")}`);
+  const detailed = ([path, request]: [string, string | TitledRequest]): [string, string | TitledRequest] => {
+    if (!(path in details)) return [path, request];
+    return [path, { ...titledOf(request), details: details[path].join("\n\n") }];
+  };
+  return groups.map((group) => ({
+    ...group,
+    requests: Object.fromEntries(Object.entries(group.requests).map(detailed)),
+  }));
+}
+
+/** Returns what the last group that lists a path says beyond the contract. */
+export function detailsOf(groups: readonly ApiGroup[], path: string): string | undefined {
+  const request = groups.findLast(({ requests }) => Object.hasOwn(requests, path))?.requests[path];
+  return request === undefined ? undefined : titledOf(request).details;
+}
+
+const titledOf = (request: string | TitledRequest): TitledRequest =>
+  typeof request === "string" ? { title: request } : request;
 
 /** Something that the reference lists. */
 export interface Operation {
@@ -69,7 +100,7 @@ export function chaptersOf<Each extends Operation>(
     const listed = chapter(group.title, group.section ?? "customers", group.description).operations;
     for (const [path, request] of Object.entries(group.requests)) {
       if (owners.get(path) !== group) continue;
-      const titled = typeof request === "string" ? { title: request } : request;
+      const titled = titledOf(request);
       listed.push(...operations.filter((each) => each.path === path).map((each) => ({ ...each, ...titled })));
     }
   }

@@ -153,10 +153,10 @@ function tagGroupsOf(chapters: readonly Chapter<unknown>[]): object {
 }
 
 /** A route that has only a summary keeps that as its description. */
-function withTitle(schema: FastifySchema, { title }: Partial<TitledRequest>): FastifySchema {
+function withTitle(schema: FastifySchema, { title, details }: Partial<TitledRequest>): FastifySchema {
   if (title === undefined) return schema;
-  const description = schema.description ?? schema.summary;
-  return { ...schema, summary: title, ...(description !== undefined && { description }) };
+  const description = [schema.description ?? schema.summary, details].filter(Boolean).join("\n\n");
+  return { ...schema, summary: title, ...(description !== "" && { description }) };
 }
 
 function requestSchema(catalog: Catalog, entry: RequestEntry, forms: FieldForms | undefined): FastifySchema {

@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- Written by npm run generate from statement-contract.ts. Do not edit. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="statement" id="11" version="2" description="Every change of an account's money, with its reason and the balance after it." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">

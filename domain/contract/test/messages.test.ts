@@ -33,7 +33,11 @@ describe("generated files are fresh", () => {
     "schema of %s",
     async (file) => {
       const [, contract] = await contractIn(join(root, file));
-      await expect(generateXml(contract)).toMatchFileSnapshot(`${baseOf(file)}.sbe.xml`);
+      // A service that `create` has made keeps its schema as `lockstep generate` writes it.
+      const note = file.startsWith("domain/")
+        ? `\n<!-- Written by npm run generate from ${basename(file)}. Do not edit. -->\n`
+        : "\n";
+      await expect(generateXml(contract).replace("\n", note)).toMatchFileSnapshot(`${baseOf(file)}.sbe.xml`);
     },
   );
 });

@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- Written by npm run generate from positions-contract.ts. Do not edit. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="positions" id="14" version="1" description="An account's positions, its profit and loss in each market, and its portfolio value." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">

@@ -9,18 +9,20 @@ import { ticketingCodecs } from "../ticketing-messages.ts";
 // Hooks of the ticket office, and the plain values that they get. Amounts are minor units of the show's asset.
 
 export interface TheatreHooks {
-  /** Runs before a customer gets seats and before a hold changes, after the office's own checks and `ticketPrice`. */
+  /** Runs before a customer or a clerk gets seats and before a hold changes, after the office's own checks and `ticketPrice`. */
   beforeHold(hold: WantedHold): Refusal;
-  /** Returns the price of a ticket without the booking fee. The hold keeps it until the hold itself changes. */
+  /** Returns the price of a ticket of a new or changed hold, or of an exchange, without the booking fee. The hold keeps it until the hold itself changes. */
   ticketPrice(ticket: PricedTicket): number | Refusal;
   /**
    * Returns an account of the extension that pays as much of a checkout as it has; another method pays the rest.
    * Refunds go back to it.
    */
   prepaidAccount(checkout: Checkout): number | Refusal;
+  /** Runs after a purchase, exchange or resale. */
   afterSale(sale: Sale): void;
-  /** Runs before tickets are taken back, except those of a cancelled show. */
+  /** Runs before a return, by staff or guest, unless the show is cancelled. */
   beforeRefund(refund: Refund): Refusal;
+  /** Runs after tickets are refunded. */
   afterRefund(refund: Refund): void;
 }
 

@@ -36,6 +36,7 @@ export type ChannelEvent<Events> = {
 export interface ChannelListener<Channel extends ChannelTypes = ChannelTypes> {
   /** Called with the state; it replaces everything derived from earlier events. */
   onImage?(image: Channel["image"], at: { readonly position: number; readonly sequence?: number }): void;
+  /** Called with each later change. */
   onEvent?(event: ChannelEvent<Channel["events"]>): void;
   /** Called after a group of events: a good moment to draw. A conflated channel's group never ends within a command. */
   onBatchEnd?(batch: { readonly firstSequence?: number; readonly lastSequence?: number }): void;

@@ -6,6 +6,7 @@ import { replyNames } from "@lockstep/domain/contract/define-contract";
 import { generateXml } from "@lockstep/domain/contract/generator/generate";
 import { generateApplicationTypes } from "@lockstep/domain/contract/generator/json-types";
 import { camel, kebab, upperSnake } from "@lockstep/domain/contract/wire/schema/names";
+import { detailsOf } from "@lockstep/gateway/documentation/api-groups";
 import { offeredContract } from "@lockstep/gateway/offered-protocol";
 import { allProtocolsOf, type Application, versionOf } from "@lockstep/host/application";
 import type { Command } from "commander";
@@ -38,9 +39,26 @@ function schemaOf({ protocols }: Application, name: string = protocols[0]!.contr
   throw new CodedError("UNKNOWN_NAME", `there is no service ${name}; there are: ${names}`);
 }
 
-function typesOf({ protocols, projections = [] }: Application): string {
-  const all = [...protocols, ...projections.map(({ protocol }) => protocol)];
-  return generateApplicationTypes(all.map(offeredContract)).trimEnd();
+function typesOf({ protocols, projections = [], apiGroups = [] }: Application): string {
+  const contracts = [...protocols, ...projections.map(({ protocol }) => protocol)].map(offeredContract);
+  // Editors show the docs, so these get the details too.
+  const detailed = <Request extends { doc: string }>(
+    service: string,
+    requests: Readonly<Record<string, Request>>,
+  ): Record<string, Request> =>
+    Object.fromEntries(
+      Object.entries(requests).map(([name, request]) => [
+        name,
+        { ...request, doc: `${request.doc} ${detailsOf(apiGroups, `${service}.${kebab(name)}`) ?? ""}` },
+      ]),
+    );
+  return generateApplicationTypes(
+    contracts.map((contract) => ({
+      ...contract,
+      commands: detailed(contract.name, contract.commands),
+      queries: detailed(contract.name, contract.queries),
+    })),
+  ).trimEnd();
 }
 
 /** @throws UnknownNameError when nothing has the name */
@@ -62,8 +80,10 @@ export function contractText(application: Application, name?: string): string {
   if (parts.length > 0) {
     return parts.map(({ contract, entries }) => serviceText(contract, entries)).join("\n\n");
   }
+  const detailed = ({ path, text }: Entry): string =>
+    [text, detailsOf(application.apiGroups ?? [], path)].filter(Boolean).join("\n\n");
   const found = all.flatMap(({ entries }) =>
-    entries.filter((entry) => entry.name === wanted || entry.path === wanted).map(({ text }) => text),
+    entries.filter((entry) => entry.name === wanted || entry.path === wanted).map(detailed),
   );
   if (found.length > 0) return found.join("\n\n");
   const names = all.flatMap(({ contract, entries }) => [

@@ -1,7 +1,8 @@
-import type { ApiGroup } from "@lockstep/gateway/documentation/api-groups";
+import { type ApiGroup, withDetails } from "@lockstep/gateway/documentation/api-groups";
+import { accessDetails } from "./access-details.ts";
 
 /** The requests of access in `/docs`. */
-export const accessApiGroups: readonly ApiGroup[] = [
+export const accessApiGroups: readonly ApiGroup[] = withDetails(accessDetails, [
   {
     title: "Users and API keys",
     section: "operators",
@@ -45,4 +46,4 @@ export const accessApiGroups: readonly ApiGroup[] = [
       "access.fix-reports": "List FIX reports",
     },
   },
-];
+]);

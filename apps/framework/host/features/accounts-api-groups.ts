@@ -1,7 +1,8 @@
-import type { ApiGroup } from "@lockstep/gateway/documentation/api-groups";
+import { type ApiGroup, withDetails } from "@lockstep/gateway/documentation/api-groups";
+import { accountsDetails } from "./accounts-details.ts";
 
 /** The requests of accounts in `/docs`. */
-export const accountsApiGroups: readonly ApiGroup[] = [
+export const accountsApiGroups: readonly ApiGroup[] = withDetails(accountsDetails, [
   {
     title: "Accounts and balances",
     requests: {
@@ -59,4 +60,4 @@ export const accountsApiGroups: readonly ApiGroup[] = [
       "accounts.erase-destinations": "Erase withdrawal destinations",
     },
   },
-];
+]);

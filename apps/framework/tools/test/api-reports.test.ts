@@ -15,5 +15,7 @@ const kept = Object.entries(entryPointTable).filter(
 );
 
 test.each(kept)("%s exports what its report says; npm run generate writes that", async (_, [module]) => {
-  await expect(reporter.report(module)).toMatchFileSnapshot(reportOf(module));
+  await expect(
+    `// Written by npm run generate. Do not edit.\n\n${reporter.report(module)}`,
+  ).toMatchFileSnapshot(reportOf(module));
 });

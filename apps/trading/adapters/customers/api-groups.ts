@@ -1,7 +1,8 @@
-import type { ApiGroup } from "@lockstep/gateway/documentation/api-groups";
+import { type ApiGroup, withDetails } from "@lockstep/gateway/documentation/api-groups";
+import { customersDetails } from "./request-details.ts";
 
 /** The requests of the wallet and the back office in `/docs`. */
-export const customersApiGroups: readonly ApiGroup[] = [
+export const customersApiGroups: readonly ApiGroup[] = withDetails(customersDetails, [
   {
     title: "Deposit and withdraw",
     requests: {
@@ -82,4 +83,4 @@ export const customersApiGroups: readonly ApiGroup[] = [
       "customers.pending-migrations": "List pending migrations",
     },
   },
-];
+]);
