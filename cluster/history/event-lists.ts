@@ -12,6 +12,10 @@ import type { SortedValues } from "./history-store.ts";
 import { EVENT_HEADER_BYTES, GatheredEvents } from "./gathered-events.ts";
 import { isAfter } from "./stretch-events.ts";
 
+// Storing events in blocks, with an index by key, would save about an eighth of the history's CPU time, but takes a fifth more
+// disk. Appending each event straight to its key's memory, instead of sorting at the commit, costs a sixth more in all,
+// because the writes are scattered.
+
 const LAST: EventCursor = { position: Number.MAX_SAFE_INTEGER, step: 0 };
 /** Size at which a stretch ends with its position: a reader checks and unpacks a stretch as a whole. */
 const STRETCH_BYTES = 131_072;

@@ -5,6 +5,9 @@ import type { AppendTask } from "../raft/raft.ts";
 import { decodeOffer } from "../snapshots/transfer/snapshot-offer.ts";
 import type { RaftStorage } from "./raft-storage.ts";
 
+// Syncing on the main thread would save two thread wake-ups. But a hung disk would then freeze the node, so a leader could not
+// hand over.
+
 /** Queues the log's reports until the next poll. Created before the log, which is created before the node. */
 export class LogCompletions implements LogListener {
   /** Called when a report is to be delivered. */

@@ -14,6 +14,9 @@ import { type ClientSessionLimits, ClientSessionTable } from "./tables/client-se
 import { type IdempotencyLimits, IdempotencyTable } from "./tables/idempotency.ts";
 import { type OutputBuffer, RecordFlag } from "./tables/outputs.ts";
 
+// Passing a session's pipelined commands to the compiled core in one call would save 4 % of a client's command, but needs a
+// second path through this deduplication.
+
 /** Version of the service `access` from which commands may name their predecessor. */
 export const IN_ORDER = 5;
 /** Version of that service from which a retry gets the first reply although its personal fields were erased (personal/retries.ts). */

@@ -10,7 +10,7 @@ import { entryHead, memberHead } from "@lockstep/cluster/members/configuration-e
 import type { PlacedField } from "@lockstep/domain/contract/wire/codec/layout";
 import { expect, test } from "vitest";
 
-const page = readFileSync("docs/reference/formats.md", "utf8");
+const page = readFileSync("cluster/FORMATS.md", "utf8");
 const frameSource = readFileSync("cluster/client-protocol/frame.ts", "utf8");
 
 /** Fields of a drawing, `8 u32 format`, without those that are zero. @param margin what its lines begin with */

@@ -32,6 +32,7 @@ export function asInManual(source: string): string {
 
 function fileBefore(lines: readonly string[], fence: number): string | undefined {
   if (lines[fence - 1] !== "") return undefined;
+  if (lines[fence - 2]?.startsWith("<!-- Generated")) return fileBefore(lines, fence - 2);
   let first = fence - 2;
   while (first > 0 && lines[first - 1] !== "") first--;
   return /^`([\w./-]+\.(?:m?[jt]s|json))`/.exec(lines[first] ?? "")?.[1];

@@ -4,6 +4,8 @@ import { expect, test } from "vitest";
 const read = (name: string): string => readFileSync(`docs/${name}.md`, "utf8");
 const page = [
   read("building/services"),
+  read("building/rules-for-classes").replace(/^## Effects$[^]*?(?=^## )/m, ""), // Those snippets are sketches.
+  read("building/call-a-service"),
   read("building/test-and-debug"),
   read("reference/service-reference"),
   // This one begins with an example that the reader writes step by step.

@@ -4,7 +4,7 @@ import { repositoryFiles } from "../../apps/framework/tools/fork/repository-file
 
 /** The pages about releases, and those for contributors, who compare builds and keep old data readable. */
 const MAY_HAVE_HISTORY =
-  /^(docs\/(operating\/upgrade|reference\/(release-notes|formats))\.md|docs\/internals\/|loadtest\/)/;
+  /^(docs\/operating\/upgrade\.md|docs\/internals\/|loadtest\/|\.ci\/|apps\/framework\/testing\/)/;
 
 const HISTORY: readonly RegExp[] = [
   /\b(earlier|older|old|previous|past|last) releases?\b/gi,
@@ -22,7 +22,7 @@ function historyIn(page: string): string[] {
   return HISTORY.flatMap((pattern) => prose.match(pattern) ?? []);
 }
 
-test("pages for users leave earlier releases to the release notes", () => {
+test("pages for users leave earlier releases to the changelog", () => {
   const pages = repositoryFiles(".", "docs/*.md", "*README.md").filter(
     (page) => !MAY_HAVE_HISTORY.test(page),
   );

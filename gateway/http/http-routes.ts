@@ -16,6 +16,9 @@ import { invalidParameter, parseReadOptions, READ_PARAMETERS } from "../requests
 import { outcomeProblem, type ReadOptions } from "../requests/requests.ts";
 import { expiringSignatureKey, SignedWriteAnswer } from "../access/signed-write.ts";
 
+// One route for all contracts would shorten a start by an eighth at most. But plugins and instrumentation would no longer see
+// a route for each request.
+
 /**
  * Adds `POST /<service>/<command>` and `GET /<service>/<query>` for all contracts. The routes have no Fastify schemas: the
  * contract's JSON form checks a request while it encodes it, and its errors name field, value and what the field takes.

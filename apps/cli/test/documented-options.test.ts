@@ -7,7 +7,7 @@ import { addCommands as addRecoverCommands } from "../commands/cluster/recover-c
 import { addCommands as addSnapshotCommands } from "../commands/cluster/snapshot-commands.ts";
 import { NamedCluster } from "../connection/named-cluster.ts";
 
-const page = ["storage-and-history", "backup", "restore", "scaling"]
+const page = ["storage-and-history", "inspect-a-node", "backup", "restore", "jetstream"]
   .map((name) => readFileSync(new URL(`../../../docs/operating/${name}.md`, import.meta.url), "utf8"))
   .join("\n");
 

@@ -1,13 +1,9 @@
 import { spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { asInManual, snippetsOf } from "../../../docs/test/page-snippets.ts";
 import { startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
 import { application } from "@lockstep/exchange/application";
-
-const PAGE = "docs/building/client-library.md";
 
 let node: ApplicationNode;
 beforeAll(async () => {
@@ -15,13 +11,6 @@ beforeAll(async () => {
   await node.filled;
 });
 afterAll(() => node.stop());
-
-test("the page shows the examples as they are", () => {
-  const page = readFileSync(PAGE, "utf8");
-  const examples = snippetsOf(page).filter(({ file }) => file !== undefined);
-  expect(examples.length).toBeGreaterThan(0);
-  for (const { file, text: shown } of examples) expect(shown).toBe(asInManual(readFileSync(file!, "utf8")));
-});
 
 test("the bid keeper bids below the best one, and takes its order back", async () => {
   expect(await run("bid-keeper", "0.1")).toBe("bid 0.05 at 64980.00\ncancelled; 0.00 was bought\n");

@@ -11,8 +11,8 @@ const FIRST_VERSION = 5;
 
 afterEach(stopProcesses);
 
-test("the activations in the release notes work as printed, oldest first, and leave nothing to activate", async () => {
-  const releases = readFileSync("docs/reference/release-notes.md", "utf8").split(/^## /m).toReversed();
+test("the activations in the changelog work as printed, oldest first, and leave nothing to activate", async () => {
+  const releases = readFileSync("CHANGELOG.md", "utf8").split(/^## /m).toReversed();
   const printed = releases.flatMap(
     (notes) => notes.replaceAll(/\s+/g, " ").match(/(?<=lockstep )upgrade activate( [\w-]+)? \d+/g) ?? [],
   );

@@ -27,6 +27,7 @@ const RECORDED = ["apps/exchange", "apps/trading", "apps/theatre"].filter((folde
  */
 const STEPS = [
   ...(existsSync("apps/framework/tools/packaging") ? [{ name: "api", update: updateApiReports }] : []),
+  { name: "manual", update: updateManual },
   { name: "log", update: RECORDED.length > 0 ? recordLogs : recordCounter },
   ...(existsSync("apps/trading/core") ? [{ name: "core", update: updateCore }] : []),
 ];
@@ -51,6 +52,15 @@ for (const { update } of steps) await update(named !== "");
 /** @type {() => void} */
 function updateApiReports() {
   run(["vitest", "run", "api-reports", "--update"]);
+}
+
+/**
+ * With one worker, because several tests write to the same pages.
+ *
+ * @type {() => void}
+ */
+function updateManual() {
+  run(["vitest", "run", "generated-manual", "--maxWorkers", "1"], { WRITE_MANUAL: "1" });
 }
 
 /**

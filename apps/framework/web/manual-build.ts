@@ -5,6 +5,7 @@ import http from "highlight.js/lib/languages/http";
 import { Marked, Renderer, type RendererObject, type Tokens } from "marked";
 import { appParts } from "./app-parts.ts";
 import { escapeHtml, type Manual, type ManualPage, type Part, type Section } from "./manual-page.ts";
+import { movedSections } from "./manual-redirects.ts";
 import { cloneRoot as root } from "./page-sources.ts";
 
 hljs.registerLanguage("http", http);
@@ -12,14 +13,26 @@ hljs.registerLanguage("http", http);
 /** Page that lists all others. The manual opens with it, and takes its navigation from it. */
 const INDEX = "docs/README.md";
 
+/** Pages beside the code to which the manual leads. The README of each part of `apps` is served too. */
+const BESIDE_CODE = [
+  "README.md",
+  "CHANGELOG.md",
+  "CONTRIBUTING.md",
+  "cluster/FORMATS.md",
+  ...`apps gateway loadtest cluster cluster/history cluster/shared-log domain/contract domain/exchange/core
+    apps/framework/host/node apps/framework/testing/checkers apps/framework/testing/simulator apps/framework/testing/system
+    apps/trading/page apps/theatre/payments apps/theatre/site`
+    .split(/\s+/)
+    .map((folder) => `${folder}/README.md`),
+];
+
 /** Names of all pages, by their paths from the repository's root. */
 const pages: ReadonlyMap<string, string> = new Map(
-  ["README.md", "CONTRIBUTING.md", "apps/README.md", "gateway/README.md", "loadtest/README.md"]
-    .concat(
-      appParts(root).flatMap(({ folder, isExample }) =>
-        isExample ? [] : relative(root, join(folder, "README.md")),
-      ),
-    )
+  BESIDE_CODE.concat(
+    appParts(root).flatMap(({ folder, isExample }) =>
+      isExample ? [] : relative(root, join(folder, "README.md")),
+    ),
+  )
     .filter((path) => existsSync(join(root, path))) // A fork may have deleted some.
     .concat(inDocs().filter((path) => path.endsWith(".md")))
     .map((path) => [path, nameOf(path)]),
@@ -68,8 +81,20 @@ function nameOf(path: string): string {
 function pageOf(path: string): ManualPage {
   const source = readFileSync(join(root, path), "utf8");
   const { html, sections } = renderMarkdown(source, (href) => targetOf(path, href));
-  const page = { title: sections[0]?.heading ?? path, html, sections };
+  const page = { title: sections[0]?.heading ?? path, html: movedNotices(nameOf(path)) + html, sections };
   return path === INDEX ? { ...page, parts: partsOf(source) } : page;
+}
+
+/** Gives each section that has left a page a notice, which is visible only to a reader who follows an old link to it. */
+function movedNotices(name: string): string {
+  const served = new Set(pages.values());
+  return Object.entries(movedSections[name] ?? {})
+    .filter(([, target]) => served.has(target.split("#")[0]!)) // A fork may have deleted it.
+    .map(
+      ([anchor, target]) =>
+        `<p class="moved" id="${anchor}"><a href="/manual/${target}">This topic has moved</a>.</p>\n`,
+    )
+    .join("");
 }
 
 /** Reads the navigation from the index: a part for each heading, with the link that begins each row of its table. */
@@ -106,7 +131,7 @@ interface Rendered {
 /** Returns the address that a link leads to in the manual; `undefined` if the manual does not have the file. */
 type TargetOf = (href: string) => string | undefined;
 
-/** Renders a page of the manual. HTML in it is shown as text. */
+/** Renders a page of the manual. HTML in it is shown as text, except comments. */
 function renderMarkdown(source: string, targetOf: TargetOf): Rendered {
   const sections: Section[] = [];
   const marked = new Marked({ renderer: rendererFor(targetOf, new Set()) });
@@ -136,7 +161,9 @@ function rendererFor(targetOf: TargetOf, ids: Set<string>): RendererObject {
       return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
     },
     // Wide parts scroll by themselves, also by keyboard.
-    code: (token) => `<div class="code"><pre tabindex="0"><code>${highlighted(token)}</code></pre></div>\n`,
+    // A line of JSON wraps instead, because the text is often about its end.
+    code: (token) =>
+      `<div class="code${token.text.includes('{"') ? " json" : ""}"><pre tabindex="0"><code>${highlighted(token)}</code></pre></div>\n`,
     table(token) {
       plain.parser = this.parser;
       return `<div class="wide" tabindex="0">${plain.table(token)}</div>\n`;
@@ -147,7 +174,7 @@ function rendererFor(targetOf: TargetOf, ids: Set<string>): RendererObject {
       return target === undefined ? label : `<a href="${escapeHtml(target)}">${label}</a>`;
     },
     image: ({ href, text }) => `<img src="${escapeHtml(targetOf(href) ?? href)}" alt="${escapeHtml(text)}">`,
-    html: ({ text }) => escapeHtml(text),
+    html: ({ text }) => (text.startsWith("<!--") ? "" : escapeHtml(text)),
   };
 }
 

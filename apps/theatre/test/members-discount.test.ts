@@ -31,14 +31,8 @@ test("only staff store members", () =>
     when(ann, "StoreMember", { memberNumber: 1, validUntilUs: now + HOUR_US }).expectRejection("Forbidden");
   }));
 
-test("the manual shows the whole example, which has fewer than 60 lines", () => {
-  const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
-  const source = read("../extensions/members-discount.ts");
-  expect(read("../../../docs/theatre/customise-theatre.md")).toContain(source);
-  expect(source.split("\n").length).toBeLessThan(60);
-});
-
-test("the numbers of the example are committed", () => {
-  const { path, text } = membersDiscount.numbers!;
-  expect(readFileSync(path, "utf8")).toBe(text);
+test("the example has fewer than 60 lines", () => {
+  expect(readFileSync("apps/theatre/extensions/members-discount.ts", "utf8").split("\n").length).toBeLessThan(
+    60,
+  );
 });

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { LoadBalancer } from "@lockstep/test-kit/processes/load-balancer";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
@@ -62,10 +61,4 @@ test("behind HAProxy and nginx, with and without gateway processes, no request f
   expect(heard).toEqual([all, all]);
   for (const url of urls) expect(await trading.listedBy(url)).toEqual(all);
   console.log(`${requests} requests, none failed, the longest took ${longestMs} ms; ${trades} trades`);
-});
-
-test("the manual shows the end of the HAProxy configuration that is tested", () => {
-  const configuration = readFileSync("docs/deploy/haproxy.cfg", "utf8");
-  const shown = configuration.slice(configuration.indexOf("frontend"));
-  expect(readFileSync("docs/operating/deploy.md", "utf8")).toContain(shown);
 });

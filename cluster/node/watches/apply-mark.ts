@@ -2,6 +2,9 @@ import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { readIfPresent } from "../../optional-file.ts";
 
+// The leader writes this marker too, although that costs it time: otherwise a restart could not tell a command that crashed
+// the node from a kill.
+
 /** Name of the file in a node's directory. */
 const FILE = "applying";
 const FIELDS = 4;

@@ -1,4 +1,4 @@
-# docs/operating/deploy.md#kubernetes explains installation, upgrades and recovery.
+# docs/operating/kubernetes.md explains installation, upgrades and recovery.
 
 # Required: an image from Lockstep's Dockerfile or a project's, with its tag or digest.
 image: ""

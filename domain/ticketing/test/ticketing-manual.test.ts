@@ -27,7 +27,7 @@ function demo(): BoxOfficeHost {
 test("the manual's examples do what they say", () => {
   const host = demo();
   host.now = Date.UTC(2027, 0, 1) * 1_000;
-  const examples = [...manual.matchAll(/send ticketing\.([a-z-]+) '(.+)'/g)];
+  const examples = [...manual.matchAll(/send ticketing\.([a-z-]+) '([^']+)'/g)];
   let holdId: unknown;
   const replies = examples.map(([, name = "", json = ""]) => {
     const command = Object.keys(ticketingContract.commands).find((one) => kebab(one) === name)!;

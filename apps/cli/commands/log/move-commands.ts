@@ -124,7 +124,7 @@ export function addLogCopyCommands(log: Command, cluster: NamedCluster): void {
       if (uncompared.length === 0) return;
       print(
         `The data of node ${uncompared.join(" and node ")} was not here. If NATS has lost messages, they may have later commands, so ` +
-          `ids jump as after a restore (docs/operating/scaling.md#move-back).\n${pausedText(application, ` --data ${shellWord(into)}`)}`,
+          `ids jump as after a restore (docs/operating/jetstream.md#move-back).\n${pausedText(application, ` --data ${shellWord(into)}`)}`,
       );
     });
 }

@@ -1,15 +1,8 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { cashback } from "./cashback.ts";
 import { ALICE, BOB, FEES, FUNDS, inExchange, MONEY, moneyOf, operator, trade } from "./extended-exchange.ts";
 
 const BUDGET = 4;
-
-test("the manual shows this cashback", () => {
-  expect(readFileSync("docs/building/extensions.md", "utf8")).toContain(
-    readFileSync("apps/trading/test/extensions/cashback.ts", "utf8"),
-  );
-});
 
 test("busts restore every balance, whether or not their trade has earned a cashback", () =>
   inExchange(

@@ -31,7 +31,7 @@ const OWN_NUMBERS: Readonly<Record<string, OwnNumbers>> = {
   },
 };
 
-const GUIDE = "docs/reference/release-notes.md#a-fork-that-has-taken-one-of-locksteps-numbers";
+const GUIDE = "CHANGELOG.md#a-fork-that-has-taken-one-of-locksteps-numbers";
 
 /** A product's contract as it was when an earlier build started. */
 interface Edition {

@@ -73,13 +73,6 @@ test.each([...fieldPolicies.keys()])(
   },
 );
 
-test("the manual lists the accepted values", () => {
-  const listed = Object.entries(ACCEPTED_VALUES).map(
-    ([name, values]) => `${name} ${tagOf(name)} (${values.join(" ")})`,
-  );
-  expect(manual).toContain(listed.join(", "));
-});
-
 test("a ListCancelRequest has no field to reject, so its handler needs no check", () => {
   expect(new Set(fieldPolicies.get("K")!.values())).toEqual(new Set(["obeyed", "informational"]));
 });

@@ -6,6 +6,9 @@ import type { Awaitable } from "@lockstep/gateway/requests/awaitable";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { SharedLoads } from "./shared-loads.ts";
 
+// A cached symbol cannot be trusted until an event reports its delisting: a follower that lags would use the old market, and
+// every gateway would have to read all of the exchange's events.
+
 interface CachedReply {
   readonly query: DataView;
   readonly bytes: Buffer;
