@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { externalData, missingData } from "@lockstep/test-kit/external-data";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
@@ -22,7 +23,6 @@ const TSC_OPTIONS = [
 const CLI = "node_modules/.bin/lockstep";
 /** Modules that start a program when they are imported, or need a browser. */
 const NO_LIBRARY = /^web\/ui\/|(main|worker|thread|process)$/;
-const RELEASED = "../shared/released";
 
 const folder = new WorkFolder();
 afterAll(() => folder.remove());
@@ -64,8 +64,8 @@ test("every old path exports its released values, and no others", async () => {
 });
 
 test("the package passes the check that was recorded from each release's package", async ({ skip }) => {
-  const released = join(repositoryRoot, RELEASED);
-  if (!existsSync(released)) skip(`no test data in ${RELEASED}`);
+  const released = externalData("released");
+  if (!existsSync(released)) skip(missingData(released));
   // One list for all releases, so that the modules are loaded once.
   const wanted: Record<string, string[]> = {};
   for (const path of readdirSync(released)

@@ -1,8 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
-import { relative, resolve } from "node:path";
+import { resolve } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { externalData, missingData } from "@lockstep/test-kit/external-data";
 import { afterEach, expect, test } from "vitest";
 
 afterEach(stopProcesses);
@@ -12,8 +13,8 @@ test.for(["cd98dec", "0731baa", "dccc272", "067cce7", "ec17525", "bd98589", "fb8
   { timeout: 900_000 },
   (release, context) => {
     // The data lie beside the checkout, with a script that tests a build on them.
-    const script = resolve(repositoryRoot, `../shared/released/${release}/data/check.sh`);
-    if (!existsSync(script)) context.skip(`no test data in ${relative(repositoryRoot, script)}`);
+    const script = externalData(`released/${release}/data/check.sh`);
+    if (!existsSync(script)) context.skip(missingData(script));
     const { status, stdout, stderr } = spawnSync("bash", [script], {
       cwd: repositoryRoot,
       env: { ...process.env, CURL_HOME: retryingCurlHome() },

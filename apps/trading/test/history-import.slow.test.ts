@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { externalData, missingData } from "@lockstep/test-kit/external-data";
 import { afterEach, expect, test } from "vitest";
 import { naiveTrades } from "./cli/order-flow.ts";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
@@ -14,7 +14,7 @@ afterEach(async () => {
   await stopProcesses();
 });
 
-const hour = join(import.meta.dirname, "../../../../shared/data/aapl-2012-06-21-first-hour-messages.csv.gz");
+const hour = externalData("data/aapl-2012-06-21-first-hour-messages.csv.gz");
 const MINUTE_US = 60_000_000;
 
 interface Trade {
@@ -26,7 +26,7 @@ interface Trade {
 test("an hour of AAPL: rows are the naive book's, and the same on nodes that were killed", async ({
   skip,
 }) => {
-  skip(!existsSync(hour), `no test data in ${hour}`);
+  skip(!existsSync(hour), missingData(hour));
   cluster = await ClusterProcesses.start(3, { application, demo: true });
   const addresses = cluster.nodeIds.map((nodeId) => cluster!.addressOf(nodeId)).join(",");
   const native = ["--client", addresses, "--data", cluster.data];

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { basename, join } from "node:path";
+import { externalData, missingData } from "@lockstep/test-kit/external-data";
 import { afterAll, expect, test } from "vitest";
 import { createChangeHandler } from "./change-handler.ts";
 import { type Directive, readDirectives } from "./data-driven.ts";
@@ -11,9 +11,7 @@ import { handleQuorum } from "./quorum-handler.ts";
  * The core against the data-driven tests of etcd-io/raft. The lines of its logger are left out of the comparison. The
  * files are read where they lie; their expectations are never written.
  */
-const repository = join(dirname(fileURLToPath(import.meta.url)), "../../..");
-const otherFolder = process.env["ETCD_RAFT_TESTDATA"];
-const folder = otherFolder ?? join(repository, "../shared/conformance/etcd-raft");
+const folder = externalData("conformance/etcd-raft");
 
 const handlers: Readonly<Record<string, () => (directive: Directive) => string>> = {
   quorum: () => handleQuorum,
@@ -42,8 +40,8 @@ const totals = { directives: 0, passed: 0, failed: 0 };
 test.for(files.length === 0 ? [folder] : [])(
   "etcd-io/raft: its data-driven scenarios",
   (_folder, { skip }) => {
-    expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
-    skip(`no test data in ${folder}; ETCD_RAFT_TESTDATA names another folder`);
+    skip(!existsSync(folder), missingData(folder));
+    expect(files, `there is nothing in ${folder}`).not.toEqual([]);
   },
 );
 

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { externalData, missingData } from "@lockstep/test-kit/external-data";
 import { describe, expect, test } from "vitest";
 import { Ledger } from "../../accounts/ledger.ts";
 import { Role } from "../../contract/context.ts";
@@ -119,10 +119,10 @@ function planOf(file: HallFile): HallPlan {
   return { chartId: 1, name: "Real hall", focalX: 592, focalY: 0, sections };
 }
 
-const hallPath = join(import.meta.dirname, "../../../../shared/data/hall-1115-seats.json");
+const hallPath = externalData("data/hall-1115-seats.json");
 const hasHall = existsSync(hallPath);
 
-describe.skipIf(!hasHall)(`the real hall${hasHall ? "" : ` (no test data in ${hallPath})`}`, () => {
+describe.skipIf(!hasHall)(`the real hall${hasHall ? "" : ` (${missingData(hallPath)})`}`, () => {
   const openHall = (): { host: BoxOfficeHost; file: HallFile } => {
     const file = JSON.parse(readFileSync(hallPath, "utf8")) as HallFile;
     const host = new BoxOfficeHost();

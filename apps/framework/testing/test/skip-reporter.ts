@@ -1,10 +1,11 @@
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
+import { externalData } from "../external-data.ts";
 import { noteFailure } from "./failure-reporter.ts";
 
-/** Words in the reason or the name of a test that is skipped because data beside the checkout is absent. */
-const NO_DATA = /no test data in \S*?\bshared\/([\w-]+)/;
+/** Words in the reason or the name of a test that is skipped because its external data is absent. */
+const NO_DATA = /no test data in (\S+): see/;
 /** Tests that need the right to mount, to trace or to make namespaces, or a second disk. */
 const NEEDS_RIGHTS = /\/(log-process|history-full-disk|crash-images|log-archive)\.[\w.]+$/;
 
@@ -34,7 +35,9 @@ export class SkipReporter implements Reporter {
 function excuseOf(test: TestCase): string | undefined {
   if (NEEDS_RIGHTS.test(test.module.moduleId)) return "for lack of rights";
   const result = test.result();
-  const [, name] = NO_DATA.exec(`${test.fullName} ${result.state === "skipped" ? result.note : ""}`) ?? [];
+  const [, path] = NO_DATA.exec(`${test.fullName} ${result.state === "skipped" ? result.note : ""}`) ?? [];
+  if (path === undefined) return undefined;
   // If the folder is there, the test has looked in the wrong place.
-  return name === undefined || existsSync(`../shared/${name}`) ? undefined : `without ../shared/${name}`;
+  const folder = externalData(relative(externalData(""), path).split("/")[0]!);
+  return existsSync(folder) ? undefined : `without ${folder}`;
 }

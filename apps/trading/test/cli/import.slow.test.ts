@@ -7,6 +7,7 @@ import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { type Ended, lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
+import { externalData, missingData } from "@lockstep/test-kit/external-data";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { expectedOf, madeUpMessages, madeUpTops, writeLines } from "./order-flow.ts";
 import { application } from "../../application.ts";
@@ -17,7 +18,7 @@ afterEach(async () => {
   await stopProcesses();
 });
 
-const shared = join(import.meta.dirname, "../../../../../shared/data");
+const shared = externalData("data");
 const messagesPath = join(shared, "aapl-2012-06-21-first-hour-messages.csv.gz");
 const topsPath = join(shared, "aapl-2012-06-21-first-hour-top-of-book.csv.gz");
 
@@ -133,7 +134,7 @@ describe("an import of made up order flow", () => {
 });
 
 const hasHour = existsSync(messagesPath) && existsSync(topsPath);
-describe.skipIf(!hasHour)(`an hour of AAPL${hasHour ? "" : ` (no test data in ${shared})`}`, () => {
+describe.skipIf(!hasHour)(`an hour of AAPL${hasHour ? "" : ` (${missingData(shared)})`}`, () => {
   const messages: string[] = [];
   const tops: string[] = [];
   beforeAll(() => {

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { externalData, missingData } from "@lockstep/test-kit/external-data";
 import { describe, expect, test } from "vitest";
 import {
   OrderType,
@@ -19,13 +20,13 @@ import { ExchangeScenario, MARKET, alice, bob } from "../../../../domain/exchang
 import { type BookTrade, NaiveBook } from "../../../../domain/exchange/test/naive-book.ts";
 import type { Outcome } from "../../../../domain/contract/test/scenario.ts";
 
-const folder = join(import.meta.dirname, "../../../../../shared/data");
+const folder = externalData("data");
 const messages = join(folder, "aapl-2012-06-21-first-hour-messages.csv.gz");
 const tops = join(folder, "aapl-2012-06-21-first-hour-top-of-book.csv.gz");
 
 const hasHour = existsSync(messages) && existsSync(tops);
 
-describe.skipIf(!hasHour)(`an hour of AAPL${hasHour ? "" : ` (no test data in ${folder})`}`, () => {
+describe.skipIf(!hasHour)(`an hour of AAPL${hasHour ? "" : ` (${missingData(folder)})`}`, () => {
   test("the exchange makes the naive book's trades, and agrees with NASDAQ in 96.5 % of the rows", () => {
     const naive = new NaiveBook();
     const exchange = new ExchangeScenario({ openOrdersMax: 10_000 }).withFunds(2 ** 51, alice, bob);

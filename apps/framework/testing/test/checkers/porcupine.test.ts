@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { externalData, missingData } from "../../external-data.ts";
 import { afterAll, expect, test } from "vitest";
 import { keyValueModel } from "../../checkers/linearizability/key-value-model.ts";
 import { checkLinearizability } from "../../checkers/linearizability/linearizability.ts";
@@ -10,13 +9,8 @@ import { toSequential } from "../../checkers/linearizability/sequential-model.ts
 import { listHistories, readKeyValueHistory, readRegisterHistory } from "./porcupine-files.ts";
 import type { RecordedHistory } from "./porcupine-files.ts";
 
-/**
- * Compares the checker with other authors' histories and verdicts. The files are read from the folder
- * PORCUPINE_TESTDATA, or from a folder beside the repository.
- */
-const repository = join(dirname(fileURLToPath(import.meta.url)), "../../../../..");
-const otherFolder = process.env["PORCUPINE_TESTDATA"];
-const folder = otherFolder ?? join(repository, "../shared/conformance/porcupine");
+/** Compares the checker with other authors' histories and verdicts. */
+const folder = externalData("conformance/porcupine");
 const histories = existsSync(folder) ? listHistories(folder) : [];
 
 /** A longer search has no verdict. */
@@ -27,8 +21,8 @@ let agreed = 0;
 test.for(histories.length === 0 ? [folder] : [])(
   "porcupine: histories are judged as their authors did",
   (_folder, { skip }) => {
-    expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
-    skip(`no test data in ${folder}; PORCUPINE_TESTDATA names another folder`);
+    skip(!existsSync(folder), missingData(folder));
+    expect(histories, `there is nothing in ${folder}`).not.toEqual([]);
   },
 );
 

@@ -1,18 +1,18 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createGateway } from "@lockstep/gateway/gateway";
+import { externalData, missingData } from "@lockstep/test-kit/external-data";
 import { expect, test } from "vitest";
 import { OPERATOR, startExchangeInMemory } from "../../../test/exchange-in-memory.ts";
 import { Acceptor } from "../acceptor.ts";
 import { playDefinition } from "./quickfix/definition-player.ts";
 
 /**
- * The gateway against the session tests of QuickFIX for acceptors. The files are read where they lie: in the folder
- * QUICKFIX_TESTDATA, which is `test/definitions/server/fix44` of quickfix/quickfix, or beside the repository.
+ * The gateway against the session tests of QuickFIX for acceptors. CI downloads them, and names their folder in
+ * QUICKFIX_TESTDATA.
  */
 const otherFolder = process.env["QUICKFIX_TESTDATA"];
-const folder =
-  otherFolder ?? join(import.meta.dirname, "../../../../../../shared/conformance/quickfix/fix44");
+const folder = otherFolder ?? externalData("conformance/quickfix/fix44");
 
 /** Definitions that this gateway answers otherwise. */
 const OTHER_RULES: Readonly<Record<string, string>> = {
@@ -32,7 +32,7 @@ const files = (existsSync(folder) ? readdirSync(folder) : []).filter((name) => n
 // Stands in for the tests below when their data is absent.
 test.for(files.length === 0 ? [folder] : [])("QuickFIX's definitions", (_folder, { skip }) => {
   expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
-  skip(`no test data in ${folder}; QUICKFIX_TESTDATA names another folder`);
+  skip(missingData(folder));
 });
 
 const played = files.filter((name) => !(name in OTHER_RULES));
