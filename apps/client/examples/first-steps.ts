@@ -1,25 +1,20 @@
-import { inDecimals, LockstepClient, Markets, OrderBook } from "@lockstep/client";
+import { FeedBook, inDecimals, LockstepClient } from "@lockstep/client";
 
 const client = new LockstepClient({
   urls: process.env["LOCKSTEP_URL"] ?? "http://127.0.0.1:8080",
   key: "dev",
 });
 
-const markets = await Markets.load(client);
-const market = markets.market("BTC-USD");
-const { marketId } = market;
-
-const book = new OrderBook(client, { marketId });
+const book = new FeedBook(client, { symbol: "BTC-USD" });
 await book.synced;
-console.log("best offer", market.price(book.offers[0]?.priceTicks ?? 0));
+console.log("best offer", book.asks[0]?.[0]);
 
-const trades = client.subscribe(
-  { channel: "exchange.trades", key: marketId },
-  {
-    onEvent: ({ body }) =>
-      console.log("trade", market.quantity(body.quantityLots), "at", market.price(body.priceTicks)),
-  },
-);
+const nextTrade = new Promise((resolve) => {
+  client.feed(
+    { channel: "trades", symbols: ["BTC-USD"] },
+    { onUpdate: ({ quantity, price }) => resolve(`${quantity} at ${price}`) },
+  );
+});
 
 const { status, executed } = await inDecimals(client).command("exchange.place-order", {
   accountId: 1,
@@ -29,6 +24,6 @@ const { status, executed } = await inDecimals(client).command("exchange.place-or
   quantity: "0.01",
 });
 console.log("order", status, executed);
+console.log("trade", await nextTrade);
 
-trades.close();
 client.close();

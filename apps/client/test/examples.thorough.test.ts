@@ -17,7 +17,7 @@ test("the bid keeper bids below the best one, and takes its order back", async (
 });
 
 test("first steps: the book, a trade, and the order that made it", async () => {
-  expect(await run("first-steps")).toBe("best offer 65010.00\ntrade 0.01 at 65010.00\norder filled 0.01\n");
+  expect(await run("first-steps")).toBe("best offer 65010.00\norder filled 0.01\ntrade 0.01 at 65010.00\n");
 });
 
 test("the seat picker buys what is free side by side, and other seats the next time", async () => {

@@ -75,6 +75,11 @@ test("the manual has the gateway's limits", () => {
           "",
         ],
         [
+          "Status subscriptions per session",
+          grouped(constantIn("apps/trading/adapters/fix/markets/market-requests.ts", "STATUSES_MAX")),
+          "The status is 20 (unknown)",
+        ],
+        [
           "Accounts per drop copy",
           grouped(constantIn("domain/access/fix-session-part.ts", "FIX_ACCOUNTS_MAX")),
           "",
