@@ -132,7 +132,7 @@ async function entryFacts(office: Office, entryId: string): Promise<EntryFacts |
   const { entries: [entry] = [], postings = [] } =
     (await unlessInactive(office.query("ticketing.bank-entries", { entryId }))) ?? {};
   if (entry === undefined) return undefined;
-  const [assets, { candidates }, staff, twin] = await Promise.all([
+  const [assets, { candidates }, staff, originals] = await Promise.all([
     allAssets(office),
     office.query("ticketing.bank-candidates", { entryId }),
     Promise.all(
@@ -140,7 +140,7 @@ async function entryFacts(office: Office, entryId: string): Promise<EntryFacts |
     ),
     entry.twinId === "0" ? undefined : office.query("ticketing.bank-entries", { entryId: entry.twinId }),
   ]);
-  return { assets, entry, postings, candidates, staff: new Map(staff), twin };
+  return { assets, entry, postings, candidates, staff: new Map(staff), originals };
 }
 
 async function invoicesNamedBy(office: Office, { purpose }: Transfer): Promise<ticketing.InvoiceDetails[]> {

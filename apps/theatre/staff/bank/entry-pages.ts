@@ -19,7 +19,7 @@ export interface EntryFacts {
   /** Names of staff by their principals. */
   readonly staff: ReadonlyMap<number, string>;
   /** The entry that it may repeat. */
-  readonly twin: ticketing.BankEntryList | undefined;
+  readonly originals: ticketing.BankEntryList | undefined;
 }
 
 /** Lists a page of the journal. */
@@ -91,19 +91,19 @@ const duplicateButton = (isDuplicate: boolean): Html =>
 const duplicateForm = ({ entryId }: Entry, buttons: Content): Html =>
   html`<form method="post" action="${BANK_PATH}/${entryId}/duplicate">${buttons}</form>`;
 
-function duplicateSection({ assets, entry, twin }: EntryFacts): Content {
+function duplicateSection({ assets, entry, originals }: EntryFacts): Content {
   if (entry.state === "duplicate") return duplicateForm(entry, duplicateButton(false));
   if (entry.state !== "held") return false;
-  const [original] = twin?.entries ?? [];
+  const [original] = originals?.entries ?? [];
   const details: [string, (each: Entry) => Content][] = [
     ["Date", ({ day }) => day],
     ["Amount", ({ assetId, amount }) => moneyText(assets, assetId, amount)],
     ["Details", (each) => detailsOf(each) || "Not kept after booking"],
-    ["Booked as", (each) => bookedAs(each, twin!.postings)],
+    ["Booked as", (each) => bookedAs(each, originals!.postings)],
   ];
   return html`<section>
     <h2>Is it a duplicate?</h2>
-    ${twin === undefined && html`<p>The bank's balance leaves no room for it.</p>`}
+    ${originals === undefined && html`<p>The bank's balance leaves no room for it.</p>`}
     ${
       original !== undefined &&
       html`<table aria-label="Comparison">

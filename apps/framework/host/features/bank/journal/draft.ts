@@ -1,10 +1,12 @@
 import type { KnownEntry, Period } from "./journal-port.ts";
 import { addTo, type Row } from "./rows.ts";
-import { Trait, Traits } from "./traits.ts";
+import { Detail, Details } from "./details.ts";
 
 /** An entry while an upload is planned. */
-export interface DraftEntry extends Mutable<Omit<KnownEntry, "traits">> {
-  traits: Traits;
+export interface DraftEntry extends Mutable<Omit<KnownEntry, "traits" | "twinId">> {
+  details: Details;
+  /** The entry that it most likely repeats. This is a guess, for staff to compare. */
+  originalId: string;
   /** The upload's best row for it. */
   row?: Row;
   change?: "added" | "changed" | undefined;
@@ -12,7 +14,7 @@ export interface DraftEntry extends Mutable<Omit<KnownEntry, "traits">> {
 type Mutable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
 /** A row or an entry, as far as they are compared. */
-export type Described = Readonly<Pick<DraftEntry, "day" | "amount" | "traits" | "contentId" | "bankId">>;
+export type Described = Readonly<Pick<DraftEntry, "day" | "amount" | "details" | "contentId" | "bankId">>;
 
 export const NO_ID = "0";
 
@@ -29,12 +31,12 @@ export function including(
   const ids = new Set(entries.map(({ entryId }) => entryId));
   const sumIds = new Set(entries.map(({ sumId }) => sumId));
   const stated = new Set(
-    rows.flatMap(({ traits }) => (traits.isStated ? traits.values(Trait.BatchContent) : [])),
+    rows.flatMap(({ details }) => (details.isStated ? details.values(Detail.BatchContent) : [])),
   );
-  const mayBeRow = ({ traits }: DraftEntry): boolean =>
-    traits.has(Trait.Batch)
-      ? traits.values(Trait.BatchContent).some((each) => stated.has(each))
-      : rows.length > 0 && !traits.sharesFormat(rows[0]!.traits);
+  const mayBeRow = ({ details }: DraftEntry): boolean =>
+    details.has(Detail.Batch)
+      ? details.values(Detail.BatchContent).some((each) => stated.has(each))
+      : rows.length > 0 && !details.sharesFormat(rows[0]!.details);
   return (entry) =>
     ids.has(entry.entryId) || sumIds.has(entry.entryId) || (ids.has(entry.sumId) && !mayBeRow(entry));
 }
@@ -54,7 +56,9 @@ export class Draft {
 
   constructor(known: readonly KnownEntry[], closed: readonly Period[]) {
     this.closed = [...closed];
-    for (const each of known) this.add(Object.assign({}, each, { traits: Traits.parse(each.traits) }));
+    for (const each of known) {
+      this.add(Object.assign({}, each, { details: Details.parse(each.traits), originalId: each.twinId }));
+    }
   }
 
   get days(): string[] {
@@ -65,10 +69,10 @@ export class Draft {
     this.entries.set(entry.entryId, entry);
     addTo(this.byDay, entry.day, entry);
     addTo(this.byAmount, entry.amount, entry);
-    if (entry.isPosted && entry.amount > 0 && entry.traits.has(Trait.Collective)) {
+    if (entry.isPosted && entry.amount > 0 && entry.details.has(Detail.Collective)) {
       addTo(this.bookedSums, entry.day, entry);
     }
-    if (entry.traits.isEmpty && entry.contentId !== 0) addTo(this.unseen, entry.contentId, entry);
+    if (entry.details.isEmpty && entry.contentId !== 0) addTo(this.unseen, entry.contentId, entry);
   }
 
   remove(entry: DraftEntry): void {

@@ -1,41 +1,41 @@
 /*
  * Finds the rows of a file that nothing tells from an entry of the journal. This only saves staff a click, and never moves
- * money: a row that is not found here is new only if proof.ts says so. A row that is wrongly taken for an entry counts as soon
- * as one witness lists both.
+ * money: a row that is not found here is new only if originals.ts says so. A row that is wrongly taken for an entry counts as soon
+ * as one file lists both.
  */
 import { type Described, type DraftEntry, isCounted } from "./draft.ts";
 import { pairUp, type Pass } from "./pair-up.ts";
 import { overlaps, spansOf } from "./runs.ts";
-import { BANK_IDS, intersect, Trait, type Traits } from "./traits.ts";
+import { BANK_IDS, intersect, Detail, type Details } from "./details.ts";
 
-const SAME_IN_FORMAT = [...BANK_IDS, Trait.EndToEnd, Trait.Words, Trait.Account];
-const SAME_EVERYWHERE = [Trait.EndToEnd, Trait.Account, Trait.Initials, Trait.BatchContent];
+const SAME_IN_FORMAT = [...BANK_IDS, Detail.EndToEnd, Detail.Words, Detail.Account];
+const SAME_EVERYWHERE = [Detail.EndToEnd, Detail.Account, Detail.Initials, Detail.BatchContent];
 
-const daysOf = ({ day, traits }: Described): string[] => [day, ...traits.values(Trait.OtherDay)];
+const daysOf = ({ day, details }: Described): string[] => [day, ...details.values(Detail.OtherDay)];
 const by = (valuesOf: (each: Described) => readonly string[]): Pass => ({
   keysOf: (each) => valuesOf(each).map((value) => `${each.amount} ${value}`),
   test: isSame,
 });
-const onDay = (valuesOf: (traits: Traits) => readonly string[]): Pass =>
-  by((each) => daysOf(each).flatMap((day) => valuesOf(each.traits).map((value) => `${day} ${value}`)));
+const onDay = (valuesOf: (details: Details) => readonly string[]): Pass =>
+  by((each) => daysOf(each).flatMap((day) => valuesOf(each.details).map((value) => `${day} ${value}`)));
 /** Of an entry that no upload has shown, only the fingerprints are known. */
 const byContent = (test: (rowId: number, entryId: number) => boolean): Pass => ({
   keysOf: ({ contentId }) => (contentId === 0 ? [] : [`${contentId}`]),
-  test: (row, entry) => entry.traits.isEmpty && test(row.bankId, entry.bankId),
+  test: (row, entry) => entry.details.isEmpty && test(row.bankId, entry.bankId),
 });
 
 /** Stronger evidence comes first, so that the order of the rows decides nothing. */
 const PASSES: readonly Pass[] = [
-  by(({ day, traits }) => traits.values(Trait.TransactionId).map((id) => `${day} ${id}`)),
-  by(({ day, traits }) => traits.bankIds.map((id) => `${day} ${id}`)),
-  by(({ day, traits }) => (traits.isStated ? [`${day} ${traits.reference}`] : [])),
-  by(({ traits }) => traits.bankIds),
-  onDay((traits) => traits.values(Trait.EndToEnd)),
-  onDay((traits) => traits.values(Trait.Words)),
-  onDay((traits) => [traits.reference]),
+  by(({ day, details }) => details.values(Detail.TransactionId).map((id) => `${day} ${id}`)),
+  by(({ day, details }) => details.bankIds.map((id) => `${day} ${id}`)),
+  by(({ day, details }) => (details.isStated ? [`${day} ${details.reference}`] : [])),
+  by(({ details }) => details.bankIds),
+  onDay((details) => details.values(Detail.EndToEnd)),
+  onDay((details) => details.values(Detail.Words)),
+  onDay((details) => [details.reference]),
   by((each) =>
-    [...daysOf(each), ...each.traits.values(Trait.ValueDay)].map(
-      (day) => `${day.slice(-5)} ${each.traits.reference}`,
+    [...daysOf(each), ...each.details.values(Detail.ValueDay)].map(
+      (day) => `${day.slice(-5)} ${each.details.reference}`,
     ),
   ),
   by((each) => spansOf(each).map(({ day, after }) => `${day} ${after}`)),
@@ -50,7 +50,7 @@ export const knownRows = <Row extends Described>(
 ): Map<Row, DraftEntry> => pairUp(rows, [...candidates.filter(isCounted), ...candidates], PASSES);
 
 function isSame(row: Described, entry: Described): boolean {
-  const [a, b] = [row.traits, entry.traits];
+  const [a, b] = [row.details, entry.details];
   if (entry.day === row.day && b.with(a) === b) return true;
   if (b.isEmpty || SAME_IN_FORMAT.some((kind) => a.differsInFormat(b, kind))) return false;
   if (SAME_EVERYWHERE.some((kind) => a.differs(b, kind))) return false;
@@ -63,7 +63,7 @@ function isSame(row: Described, entry: Described): boolean {
   if (!isOnDay && (a.sharesFormat(b) || (areStated && !hasId))) return false;
   if (hasId) return isOnDay || !(a.isStatedByBank && b.isStatedByBank);
   if (areStated && entry.day === row.day && !isInSpan) return false;
-  if (a.batchTotal !== b.batchTotal && !a.shares(b, Trait.EndToEnd)) return false;
-  if ((a.has(Trait.Collective) && b.isSingle) || (b.has(Trait.Collective) && a.isSingle)) return false;
+  if (a.batchTotal !== b.batchTotal && !a.shares(b, Detail.EndToEnd)) return false;
+  if ((a.has(Detail.Collective) && b.isSingle) || (b.has(Detail.Collective) && a.isSingle)) return false;
   return isInSpan || a.reference === b.reference;
 }

@@ -5,9 +5,9 @@
  */
 import { sumOf } from "@lockstep/domain/bank/journal-state";
 import { type Draft, type DraftEntry, isCounted } from "./draft.ts";
-import { REPEAT_DAYS } from "./proof.ts";
+import { REPEAT_DAYS } from "./originals.ts";
 import { addDays, addTo } from "./rows.ts";
-import { intersect, Trait, type Traits } from "./traits.ts";
+import { intersect, Detail, type Details } from "./details.ts";
 
 export interface Span {
   readonly day: string;
@@ -22,8 +22,8 @@ export interface Segment extends Span {
   readonly addsUp: boolean;
 }
 
-export const spansOf = ({ day, traits }: { readonly day: string; readonly traits: Traits }): Span[] =>
-  traits.values(Trait.Span).map((text) => spanOf(day, text));
+export const spansOf = ({ day, details }: { readonly day: string; readonly details: Details }): Span[] =>
+  details.values(Detail.Span).map((text) => spanOf(day, text));
 
 function spanOf(day: string, text: string): Span {
   const [before, after] = text.split(":").map(Number) as [number, number];
@@ -69,7 +69,7 @@ export class Runs {
     if (!this.segments.has(day)) {
       const bySpan = new Map<string, DraftEntry[]>();
       for (const entry of this.draft.on(day)) {
-        for (const text of new Set(entry.traits.values(Trait.Span))) addTo(bySpan, text, entry);
+        for (const text of new Set(entry.details.values(Detail.Span))) addTo(bySpan, text, entry);
       }
       const segments = Array.from(bySpan, ([text, entries]) => segmentOf(spanOf(day, text), entries));
       const worth = ({ entries, addsUp }: Segment): number =>
@@ -115,7 +115,7 @@ export class Runs {
     return run.filter(
       (segment) =>
         !own.some((span) => sharesBalance(span, segment)) ||
-        segment.entries.some(({ traits }) => intersect(traits.layouts, layouts)),
+        segment.entries.some(({ details }) => intersect(details.layouts, layouts)),
     );
   }
 
@@ -124,7 +124,7 @@ export class Runs {
     const own = this.on(entry.day)
       .filter(({ entries }) => entries.includes(entry))
       .slice(0, 1);
-    return [...own, ...this.around(own, entry.traits.layouts)];
+    return [...own, ...this.around(own, entry.details.layouts)];
   }
 
   /** True if balances leave no room for another entry: a statement has closed the day, or a run leads past it. */

@@ -3,7 +3,7 @@ import { sumOf } from "@lockstep/domain/bank/journal-state";
 import { type Draft, type DraftEntry, isCounted, NO_ID } from "./draft.ts";
 import { addTo, daysBetween, groupBy } from "./rows.ts";
 import { overlaps, type Runs, spansOf } from "./runs.ts";
-import { intersect, Trait } from "./traits.ts";
+import { intersect, Detail } from "./details.ts";
 
 /** Days by which files may date a sum and its transfers apart: from Thursday to Tuesday over Easter. */
 const NEAR_DAYS = 5;
@@ -27,8 +27,8 @@ export function splitsOf(draft: Draft, runs: Runs, listed: ReadonlySet<DraftEntr
     .flatMap((day) => draft.on(day));
   const sums = groupBy(
     entries.filter(
-      ({ state, traits, isPosted, openAmount, amount }) =>
-        state !== "duplicate" && !traits.isEmpty && (isPosted || openAmount === amount),
+      ({ state, details, isPosted, openAmount, amount }) =>
+        state !== "duplicate" && !details.isEmpty && (isPosted || openAmount === amount),
     ),
     ({ amount }) => amount,
   );
@@ -59,10 +59,10 @@ export function splitsOf(draft: Draft, runs: Runs, listed: ReadonlySet<DraftEntr
 }
 
 const sharesId = (one: DraftEntry, other: DraftEntry): boolean =>
-  intersect(one.traits.bankIds, other.traits.bankIds);
+  intersect(one.details.bankIds, other.details.bankIds);
 
 const doubtOf = (sum: DraftEntry, part: DraftEntry): number =>
-  (isCounted(sum) || sum.twinId === NO_ID ? 0 : 1_000) +
+  (isCounted(sum) || sum.originalId === NO_ID ? 0 : 1_000) +
   (sharesId(sum, part) ? 0 : 100) +
   (sum.isPosted || !isCounted(sum) ? 10 : 0) +
   daysBetween(sum.day, part.day);
@@ -71,21 +71,23 @@ const doubtOf = (sum: DraftEntry, part: DraftEntry): number =>
 function groupsOf(entries: readonly DraftEntry[]): DraftEntry[][] {
   const [batches, unmarked] = [new Map<string, DraftEntry[]>(), new Map<string, DraftEntry[]>()];
   // A layout that marks batches lists nothing else as a part of one.
-  const marking = new Set(entries.flatMap(({ traits }) => (traits.has(Trait.Batch) ? traits.layouts : [])));
+  const marking = new Set(
+    entries.flatMap(({ details }) => (details.has(Detail.Batch) ? details.layouts : [])),
+  );
   for (const entry of entries) {
-    const { day, amount, traits } = entry;
-    for (const batch of new Set(traits.values(Trait.Batch))) addTo(batches, batch, entry);
+    const { day, amount, details } = entry;
+    for (const batch of new Set(details.values(Detail.Batch))) addTo(batches, batch, entry);
     if (
-      !traits.isStated &&
-      !traits.isEmpty &&
-      (traits.has(Trait.Batch) || !(marking.has(traits.layouts[0]!) || traits.has(Trait.Collective)))
+      !details.isStated &&
+      !details.isEmpty &&
+      (details.has(Detail.Batch) || !(marking.has(details.layouts[0]!) || details.has(Detail.Collective)))
     ) {
-      addTo(unmarked, `${day} ${amount > 0} ${traits.layouts[0]} ${traits.values(Trait.Batch)[0]}`, entry);
+      addTo(unmarked, `${day} ${amount > 0} ${details.layouts[0]} ${details.values(Detail.Batch)[0]}`, entry);
     }
   }
   const isLoose = ({ sumId }: DraftEntry): boolean => sumId === NO_ID;
   return [
-    ...[...batches.values()].filter((parts) => sumOf(parts) === parts[0]!.traits.batchTotal),
+    ...[...batches.values()].filter((parts) => sumOf(parts) === parts[0]!.details.batchTotal),
     ...[...unmarked.values()].flatMap((all) => (all.every(isLoose) ? [all] : [all.filter(isLoose), all])),
   ].filter((parts) => parts.length > 1 && parts.some(isLoose));
 }
@@ -95,38 +97,39 @@ const completes = ({ isPosted, openAmount }: DraftEntry, parts: readonly DraftEn
 
 /** False if the equal amount may be chance. */
 function maySum(sum: DraftEntry, parts: readonly DraftEntry[], isClosed: () => boolean): boolean {
-  const { traits, isPosted, payoutId } = sum;
-  const isBatch = parts.every((part) => part.traits.batchTotal === sum.amount);
+  const { details, isPosted, payoutId } = sum;
+  const isBatch = parts.every((part) => part.details.batchTotal === sum.amount);
   if (daysBetween(sum.day, parts[0]!.day) > (isBatch ? NEAR_DAYS : 0)) return false;
   // If statements have both, they must be two statements of the same entries.
-  const stated = traits.isStated ? parts.filter((part) => part.traits.isStated) : [];
+  const stated = details.isStated ? parts.filter((part) => part.details.isStated) : [];
   const isApart = (part: DraftEntry): boolean =>
     !spansOf(part).some((one) => spansOf(sum).some((other) => overlaps(one, other)));
   if (
     stated.some(
-      (part) => isApart(part) || (part.traits.shares(traits, Trait.Span) && part.traits.sharesFormat(traits)),
+      (part) =>
+        isApart(part) || (part.details.shares(details, Detail.Span) && part.details.sharesFormat(details)),
     )
   ) {
     return false;
   }
-  if (!isBatch && parts.some((part) => part.traits.sharesFormat(traits))) return false;
-  const named = parts.flatMap((part) => part.traits.values(Trait.Reference));
+  if (!isBatch && parts.some((part) => part.details.sharesFormat(details))) return false;
+  const named = parts.flatMap((part) => part.details.values(Detail.Reference));
   if (
-    traits.has(Trait.File) &&
+    details.has(Detail.File) &&
     !isBatch &&
     named.filter((each) => each.startsWith("-")).length < parts.length
   ) {
     return false;
   }
   // A sum may quote the reference of one of its transfers.
-  if (traits.has(Trait.Reference) && !(isPosted && intersect(traits.values(Trait.Reference), named))) {
+  if (details.has(Detail.Reference) && !(isPosted && intersect(details.values(Detail.Reference), named))) {
     return false;
   }
   if (isPosted && parts.some((part) => part.isPosted)) return false;
   // Two payment files of one day may have the same sum.
   if (isPosted && sum.amount < 0 && named.length > 0 && !named.includes(`-${payoutId}`)) return false;
-  if (traits.has(Trait.Collective) || sharesId(sum, parts[0]!)) return true;
-  return sum.day === parts[0]!.day && !traits.isSingle && (isBatch || isClosed());
+  if (details.has(Detail.Collective) || sharesId(sum, parts[0]!)) return true;
+  return sum.day === parts[0]!.day && !details.isSingle && (isBatch || isClosed());
 }
 
 /**
@@ -138,16 +141,17 @@ function mayRepeatBatch(
   parts: readonly DraftEntry[],
   listed: ReadonlySet<DraftEntry>,
 ): boolean {
-  const keyOf = ({ amount, traits }: DraftEntry): string => `${amount} ${traits.reference}`;
+  const keyOf = ({ amount, details }: DraftEntry): string => `${amount} ${details.reference}`;
   const [own, total, first] = [new Set(parts), sumOf(parts), parts[0]!];
   const others = draft
     .like(parts)
-    .filter((each) => !own.has(each) && (isCounted(each) || each.traits.isStated || listed.has(each)))
+    .filter((each) => !own.has(each) && (isCounted(each) || each.details.isStated || listed.has(each)))
     .filter(
-      ({ day, traits }) => daysBetween(day, first.day) <= NEAR_DAYS && [0, total].includes(traits.batchTotal),
+      ({ day, details }) =>
+        daysBetween(day, first.day) <= NEAR_DAYS && [0, total].includes(details.batchTotal),
     )
     .filter((each) => !(listed.has(each) && listed.has(first)));
-  return [...groupBy(others, ({ day, traits }) => `${day} ${traits.batchTotal}`).values()].some((group) => {
+  return [...groupBy(others, ({ day, details }) => `${day} ${details.batchTotal}`).values()].some((group) => {
     const alike = groupBy(group, keyOf);
     return parts.every((part) => alike.get(keyOf(part))?.pop() !== undefined);
   });

@@ -4,7 +4,7 @@
  *
  * Invariants:
  * - A row is a known entry, a part of a posted sum, or a new entry. None is skipped.
- * - A new entry is held. It counts once a witness proves it (proof.ts) and the balances have room for it, or staff say so.
+ * - A new entry is held. It counts once a file proves it (originals.ts) and the balances have room for it, or staff say so.
  * - A balance is recorded as the bank states it.
  */
 import { sumOf } from "@lockstep/domain/bank/journal-state";
@@ -14,8 +14,8 @@ import { knownRows } from "./known-rows.ts";
 import { addDays, groupBy, type Row, type RowList } from "./rows.ts";
 import { entriesOf, Runs, type Span } from "./runs.ts";
 import { type Split, splitsOf } from "./sums.ts";
-import { fingerprint, type Place, shortHash, Trait, Traits } from "./traits.ts";
-import { Witness } from "./witness.ts";
+import { fingerprint, type Place, shortHash, Detail, Details } from "./details.ts";
+import { FileCheck } from "./file-check.ts";
 
 interface DescribedRow extends Described {
   readonly row: Row;
@@ -48,7 +48,7 @@ export class UploadPlan {
     const spans = spansIn(list);
     const rows = describe(list, spans);
     const before = new Runs(draft);
-    const run = before.around(spans, rows[0]?.traits.layouts ?? []);
+    const run = before.around(spans, rows[0]?.details.layouts ?? []);
     this.addBalance(list, spans.at(-1), before);
 
     const isInRun = including(entriesOf(run), rows);
@@ -67,29 +67,29 @@ export class UploadPlan {
     const splits = splitsOf(draft, runs, listed);
     const posted = splits.filter(({ sum }) => sum.isPosted);
     for (const split of posted) this.keepOut(split, listed);
-    const witness = new Witness(draft, runs, { entries: listed, spans, run }, splits);
-    for (const split of splits) if (!split.sum.isPosted && witness.provesSplit(split)) this.split(split);
+    const check = new FileCheck(draft, runs, { entries: listed, spans, run }, splits);
+    for (const split of splits) if (!split.sum.isPosted && check.provesSplit(split)) this.split(split);
     // An earlier upload may have left some of those transfers held.
     const keptOut = new Set(posted.flatMap(({ parts }) => parts));
-    for (const entry of [...witness.entries].filter((each) => !isCounted(each) && !keptOut.has(each))) {
-      const original = witness.originalOf(entry);
-      if (original === undefined && witness.proves(entry) && witness.hasRoomFor(entry)) this.release(entry);
-      else if (original !== undefined && entry.change === "added") entry.twinId = original.entryId;
+    for (const entry of [...check.entries].filter((each) => !isCounted(each) && !keptOut.has(each))) {
+      const original = check.originalOf(entry);
+      if (original === undefined && check.proves(entry) && check.hasRoomFor(entry)) this.release(entry);
+      else if (original !== undefined && entry.change === "added") entry.originalId = original.entryId;
     }
   }
 
-  private addEntry({ row, day, amount, traits, contentId, bankId }: DescribedRow): DraftEntry {
+  private addEntry({ row, day, amount, details, contentId, bankId }: DescribedRow): DraftEntry {
     const entry: DraftEntry = {
       entryId: String(fingerprint(this.uploadId, this.entryOf.size)),
       state: "held",
       day,
       amount,
       openAmount: amount,
-      twinId: NO_ID,
+      originalId: NO_ID,
       sumId: NO_ID,
       contentId,
       bankId,
-      traits,
+      details,
       isPosted: false,
       payoutId: NO_ID,
       isDescribed: false,
@@ -101,16 +101,16 @@ export class UploadPlan {
     return entry;
   }
 
-  private learn(entry: DraftEntry, { row, day, amount, traits }: DescribedRow): DraftEntry {
-    const before = entry.traits;
+  private learn(entry: DraftEntry, { row, day, amount, details }: DescribedRow): DraftEntry {
+    const before = entry.details;
     // The first statement with balances says on which day it counts.
-    if (before.isEmpty || (entry.day !== day && !before.isStated && traits.isStated)) {
+    if (before.isEmpty || (entry.day !== day && !before.isStated && details.isStated)) {
       this.draft.remove(entry);
-      this.draft.add(Object.assign(entry, { traits: before.datedOn(entry.day).with(traits), day, amount }));
-    } else entry.traits = before.with(entry.day === day ? traits : traits.datedOn(day));
+      this.draft.add(Object.assign(entry, { details: before.datedOn(entry.day).with(details), day, amount }));
+    } else entry.details = before.with(entry.day === day ? details : details.datedOn(day));
     if (entry.row === undefined || entry.row.named.length < row.named.length) entry.row = row;
     const lacksText = entry.state === "open" && !entry.isDescribed;
-    if (entry.traits !== before || lacksText) entry.change ??= "changed";
+    if (entry.details !== before || lacksText) entry.change ??= "changed";
     return entry;
   }
 
@@ -120,15 +120,15 @@ export class UploadPlan {
    */
   private keepOut({ sum, parts }: Split, listed: Set<DraftEntry>): void {
     for (const part of parts.filter((each) => each.change === "added" && !isCounted(each))) {
-      part.twinId = sum.entryId;
+      part.originalId = sum.entryId;
       if (sum.amount > 0) continue;
       this.draft.remove(part);
       listed.delete(part);
       listed.add(sum);
       this.entryOf.set(part.row!, sum);
       this.news.delete(part.row!);
-      const traits = part.day === sum.day ? sum.traits.with(part.traits.only(Trait.Span)) : sum.traits;
-      if (traits !== sum.traits) Object.assign(sum, { traits, change: sum.change ?? "changed" });
+      const details = part.day === sum.day ? sum.details.with(part.details.only(Detail.Span)) : sum.details;
+      if (details !== sum.details) Object.assign(sum, { details, change: sum.change ?? "changed" });
     }
   }
 
@@ -199,8 +199,12 @@ function describe(list: RowList, spans: readonly Span[]): DescribedRow[] {
   const [batches, final] = [batchesOf(list.rows), firstClosedDay(list) === "" ? undefined : ""];
   return list.rows.map((row) => {
     const [{ amount, contentId, bankId, line }, day] = [row, dayIn(list, row)];
-    const traits = Traits.of(row, list, { span: texts.get(day), final, ...batches.get(line.batch?.booking) });
-    return { row, day, amount, contentId, bankId, traits };
+    const details = Details.of(row, list, {
+      span: texts.get(day),
+      final,
+      ...batches.get(line.batch?.booking),
+    });
+    return { row, day, amount, contentId, bankId, details };
   });
 }
 

@@ -4,9 +4,9 @@ import { isDay, OPENING_DAY } from "@lockstep/domain/bank/days";
 import { BankFileError } from "../bank-entry.ts";
 import { type DraftEntry, isCounted, NO_ID } from "./draft.ts";
 import type { EntryStatus, JournalPort, KnownEntries, KnownEntry, Period, Turn } from "./journal-port.ts";
-import { REPEAT_DAYS } from "./proof.ts";
+import { REPEAT_DAYS } from "./originals.ts";
 import { addDays, marksOf, type Named, type Row, type RowList, withDayAndMonthSwapped } from "./rows.ts";
-import { fingerprint, Trait } from "./traits.ts";
+import { fingerprint, Detail } from "./details.ts";
 import { UploadPlan } from "./upload-plan.ts";
 
 const IN_FLIGHT_MAX = 100;
@@ -134,8 +134,8 @@ async function record<Status extends EntryStatus>(
   turn: Turn,
   entry: DraftEntry,
 ): Promise<Status> {
-  const { entryId, day, amount, twinId, sumId, contentId, bankId, row } = entry;
-  const files = [...new Set(entry.traits.values(Trait.File))].map((targetId): Named => ({
+  const { entryId, day, amount, originalId, sumId, contentId, bankId, row } = entry;
+  const files = [...new Set(entry.details.values(Detail.File))].map((targetId): Named => ({
     target: "file",
     targetId,
   }));
@@ -145,11 +145,11 @@ async function record<Status extends EntryStatus>(
     entryId,
     day,
     amount,
-    twinId,
+    twinId: originalId,
     sumId,
     contentId,
     bankId,
-    traits: entry.traits.toString(),
+    traits: entry.details.toString(),
     isHeld: !isCounted(entry),
     ...marksOf(row?.line),
     named,

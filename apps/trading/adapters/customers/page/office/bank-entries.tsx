@@ -65,13 +65,13 @@ export function WaitingEntry(entry: Waiting): JSX.Element {
 
 function Held({ entryId }: { readonly entryId: string }): JSX.Element {
   const [entry] = useQuery("customers.journal-entries", { entryId }).data?.entries ?? [];
-  const twin = useQuery("customers.journal-entries", { entryId: entry?.twinId ?? "0" }).data;
-  const [original] = twin?.entries ?? [];
+  const originals = useQuery("customers.journal-entries", { entryId: entry?.twinId ?? "0" }).data;
+  const [original] = originals?.entries ?? [];
   const sides: [string, (each: Entry) => JSX.Element | string][] = [
     ["Date", ({ day }) => day],
     ["Amount", ({ amount, assetId }) => formatAmount(amount, assetId)],
     ["Details", ({ purpose }) => <div class="long">{purpose || "Not kept after booking"}</div>],
-    ["Booked as", (each) => <Postings entry={each} postings={twin!.postings} />],
+    ["Booked as", (each) => <Postings entry={each} postings={originals!.postings} />],
   ];
   return (
     <>

@@ -1,7 +1,7 @@
 // Uploads until version 2 is active, and the fingerprints that version 1 has stored.
 import type { StatementLine } from "@lockstep/host/features/bank/bank-entry";
 import { fileOf } from "@lockstep/host/features/bank/journal/rows";
-import { fingerprint } from "@lockstep/host/features/bank/journal/traits";
+import { fingerprint } from "@lockstep/host/features/bank/journal/details";
 import { asReleased } from "@lockstep/host/features/bank/legacy/released-line";
 import type { RelayedRequests } from "@lockstep/host/features/bank/relayed-requests";
 import type { CustomersApi, Sent, UploadedStatement } from "../../api.ts";

@@ -1,5 +1,5 @@
 /*
- * Traits are what files have said about an entry, beyond its day and amount. Each is stored as a word: a letter for its kind,
+ * Details are what files have said about an entry, beyond its day and amount. Each is stored as a word: a letter for its kind,
  * a digit for the format that gave it, and a value. Values of personal data are short hashes, which many people share.
  *
  * The journal keeps these words, so their letters, digits and hashes must not change.
@@ -9,7 +9,7 @@ import { TRAITS_BYTES_MAX } from "@lockstep/domain/bank/journal-fields";
 import type { StatementFormat } from "../bank-entry.ts";
 import type { Row, RowList } from "./rows.ts";
 
-export const Trait = {
+export const Detail = {
   EntryId: "e",
   TransactionId: "t",
   OtherId: "u",
@@ -42,9 +42,9 @@ export const Trait = {
   /** `MM-DD` of its value date. */
   ValueDay: "v",
 } as const;
-export type Trait = (typeof Trait)[keyof typeof Trait];
+export type Detail = (typeof Detail)[keyof typeof Detail];
 
-export const BANK_IDS: readonly Trait[] = [Trait.TransactionId, Trait.OtherId, Trait.EntryId];
+export const BANK_IDS: readonly Detail[] = [Detail.TransactionId, Detail.OtherId, Detail.EntryId];
 
 const SOURCES: Readonly<Record<StatementFormat, string>> = {
   MT940: "0",
@@ -60,47 +60,50 @@ const SPANS_MAX = 6;
 const INITIALS = 4;
 const NONE: readonly string[] = [];
 
-/** Values of the traits that depend on a row's neighbours. */
+/** Values of the details that depend on a row's neighbours. */
 export type Place = Readonly<
   Partial<Record<"span" | "final" | "batch" | "batchContent", string | undefined>>
 >;
 
-export class Traits {
+export class Details {
   constructor(private readonly words: readonly string[]) {}
 
-  static parse(text: string): Traits {
-    return new Traits(text === "" ? [] : text.split(" "));
+  static parse(text: string): Details {
+    return new Details(text === "" ? [] : text.split(" "));
   }
 
-  static of({ line, named }: Row, { format, layout }: RowList, place: Place): Traits {
+  static of({ line, named }: Row, { format, layout }: RowList, place: Place): Details {
     const { references, payer, iban = "", text, purpose, valuedOn } = line;
     const words: string[] = [];
-    const add = (kind: Trait, value: string | undefined): unknown =>
+    const add = (kind: Detail, value: string | undefined): unknown =>
       value === undefined || words.push(kind + SOURCES[format] + value);
-    const addHash = (kind: Trait, letters: string, length: number): unknown =>
+    const addHash = (kind: Detail, letters: string, length: number): unknown =>
       letters === "" || add(kind, shortHash(letters, length));
-    const addId = (kind: Trait, id: string = ""): void => {
+    const addId = (kind: Detail, id: string = ""): void => {
       for (const spelling of spellingsOf(id)) addHash(kind, spelling, 8);
     };
-    add(Trait.Words, shortHash(lettersOf(`${payer} ${purpose || text}`), 4));
-    add(Trait.Layout, layout);
-    addId(Trait.EntryId, references.entry);
-    addId(Trait.TransactionId, references.transaction);
-    for (const id of references.others?.slice(0, OF_KIND_MAX) ?? []) addId(Trait.OtherId, id);
-    addHash(Trait.EndToEnd, lettersOf(references.endToEnd ?? ""), 6);
+    add(Detail.Words, shortHash(lettersOf(`${payer} ${purpose || text}`), 4));
+    add(Detail.Layout, layout);
+    addId(Detail.EntryId, references.entry);
+    addId(Detail.TransactionId, references.transaction);
+    for (const id of references.others?.slice(0, OF_KIND_MAX) ?? []) addId(Detail.OtherId, id);
+    addHash(Detail.EndToEnd, lettersOf(references.endToEnd ?? ""), 6);
     for (const { target, targetId } of named.slice(0, OF_KIND_MAX)) {
-      add(target === "file" ? Trait.File : Trait.Reference, target === "payout" ? `-${targetId}` : targetId);
+      add(
+        target === "file" ? Detail.File : Detail.Reference,
+        target === "payout" ? `-${targetId}` : targetId,
+      );
     }
-    addHash(Trait.Account, lettersOf(iban), 3);
-    addHash(Trait.Name, nameOf(payer), 3);
-    addHash(Trait.Initials, lettersOf(payer).slice(0, INITIALS), 3);
-    add(Trait.Batch, place.batch);
-    add(Trait.BatchContent, place.batchContent);
-    add(Trait.Collective, line.kind === "collective" ? "" : undefined);
-    add(Trait.Span, place.span);
-    add(Trait.Final, place.final);
-    add(Trait.ValueDay, valuedOn?.match(/\d\d-\d\d$/)?.[0]);
-    return new Traits(words);
+    addHash(Detail.Account, lettersOf(iban), 3);
+    addHash(Detail.Name, nameOf(payer), 3);
+    addHash(Detail.Initials, lettersOf(payer).slice(0, INITIALS), 3);
+    add(Detail.Batch, place.batch);
+    add(Detail.BatchContent, place.batchContent);
+    add(Detail.Collective, line.kind === "collective" ? "" : undefined);
+    add(Detail.Span, place.span);
+    add(Detail.Final, place.final);
+    add(Detail.ValueDay, valuedOn?.match(/\d\d-\d\d$/)?.[0]);
+    return new Details(words);
   }
 
   /** True for an entry that no upload has shown yet. */
@@ -110,69 +113,69 @@ export class Traits {
 
   /** True if a statement with balances has listed it. */
   get isStated(): boolean {
-    return this.has(Trait.Span);
+    return this.has(Detail.Span);
   }
 
   /** The same without CSV files, whose balances may go by value dates. */
   get isStatedByBank(): boolean {
-    return this.words.some((word) => word[0] === Trait.Span && word[1] !== SOURCES.CSV);
+    return this.words.some((word) => word[0] === Detail.Span && word[1] !== SOURCES.CSV);
   }
 
   /** Our first reference in it, which may be the id of a payment file; empty without one. */
   get reference(): string {
-    const file = this.values(Trait.File).find((id) => id !== "0");
-    return this.values(Trait.Reference)[0] ?? (file === undefined ? "" : `file ${file}`);
+    const file = this.values(Detail.File).find((id) => id !== "0");
+    return this.values(Detail.Reference)[0] ?? (file === undefined ? "" : `file ${file}`);
   }
 
   /** True if it has another party, and so is no sum. */
   get isSingle(): boolean {
-    return !this.has(Trait.Collective) && (this.has(Trait.Initials) || this.has(Trait.Account));
+    return !this.has(Detail.Collective) && (this.has(Detail.Initials) || this.has(Detail.Account));
   }
 
   /** Total of its batch, or 0. */
   get batchTotal(): number {
-    return Number.parseInt(this.values(Trait.Batch)[0] ?? "0", 10);
+    return Number.parseInt(this.values(Detail.Batch)[0] ?? "0", 10);
   }
 
   /** Formats disagree on which id is the booking's, so all kinds are compared. */
   get bankIds(): readonly string[] {
-    return this.words.filter((word) => BANK_IDS.includes(word[0] as Trait)).map((word) => word.slice(2));
+    return this.words.filter((word) => BANK_IDS.includes(word[0] as Detail)).map((word) => word.slice(2));
   }
 
   /** The layouts that have listed it. Each format but CSV is one layout. */
   get layouts(): readonly string[] {
-    return [...this.sources.filter((source) => source !== SOURCES.CSV), ...this.values(Trait.Layout)];
+    return [...this.sources.filter((source) => source !== SOURCES.CSV), ...this.values(Detail.Layout)];
   }
 
   get isFromCsv(): boolean {
     return this.sources.includes(SOURCES.CSV);
   }
 
-  has(kind: Trait): boolean {
+  has(kind: Detail): boolean {
     return this.words.some((word) => word[0] === kind);
   }
 
-  values(kind: Trait): readonly string[] {
+  values(kind: Detail): readonly string[] {
     let values: string[] | undefined;
     for (const word of this.words) if (word[0] === kind) (values ??= []).push(word.slice(2));
     return values ?? NONE;
   }
 
-  shares(other: Traits, kind: Trait): boolean {
+  shares(other: Details, kind: Detail): boolean {
     return intersect(this.values(kind), other.values(kind));
   }
 
-  sharesFormat(other: Traits): boolean {
+  sharesFormat(other: Details): boolean {
     return intersect(this.sources, other.sources);
   }
 
-  /** True if both have the trait, with no value in common. */
-  differs(other: Traits, kind: Trait): boolean {
+  /** True if both have the detail, with no value in common. */
+  differs(other: Details, kind: Detail): boolean {
     return areDisjoint(this.values(kind), other.values(kind));
   }
 
   /** The same within one format, in which a bank writes a value the same way each time. */
-  differsInFormat(other: Traits, kind: Trait): boolean {
+  differsInFormat(other: Details, kind: Detail): boolean {
     let isComparable = false;
     for (const word of this.words) {
       if (word[0] !== kind) continue;
@@ -183,28 +186,28 @@ export class Traits {
   }
 
   /** Adds what another file says. @returns the same object if nothing is new */
-  with(other: Traits): Traits {
+  with(other: Details): Details {
     const added = other.words.filter((word) => !this.words.includes(word));
     if (added.length === 0) return this;
     const all = [...this.words, ...added];
-    const outdated = all.filter((word) => word[0] === Trait.Span).slice(0, -SPANS_MAX);
+    const outdated = all.filter((word) => word[0] === Detail.Span).slice(0, -SPANS_MAX);
     let room = TRAITS_BYTES_MAX + 1;
-    return new Traits(all.filter((word) => !outdated.includes(word) && (room -= word.length + 1) >= 0));
+    return new Details(all.filter((word) => !outdated.includes(word) && (room -= word.length + 1) >= 0));
   }
 
   /** Replaces its spans, which hold only for the day that its files have given, with a note of that day. */
-  datedOn(day: string): Traits {
-    const notes = this.sources.map((source) => Trait.OtherDay + source + day);
-    return new Traits([...this.words.filter((word) => word[0] !== Trait.Span), ...notes]);
+  datedOn(day: string): Details {
+    const notes = this.sources.map((source) => Detail.OtherDay + source + day);
+    return new Details([...this.words.filter((word) => word[0] !== Detail.Span), ...notes]);
   }
 
   /** True if that was noted for this day and the row's format. */
-  isDatedOn(day: string, row: Traits): boolean {
-    return this.words.includes(Trait.OtherDay + row.sources[0]! + day);
+  isDatedOn(day: string, row: Details): boolean {
+    return this.words.includes(Detail.OtherDay + row.sources[0]! + day);
   }
 
-  only(kind: Trait): Traits {
-    return new Traits(this.words.filter((word) => word[0] === kind));
+  only(kind: Detail): Details {
+    return new Details(this.words.filter((word) => word[0] === kind));
   }
 
   toString(): string {
@@ -212,7 +215,7 @@ export class Traits {
   }
 
   private get sources(): string[] {
-    return this.words.filter((word) => word[0] === Trait.Words).map((word) => word[1]!);
+    return this.words.filter((word) => word[0] === Detail.Words).map((word) => word[1]!);
   }
 }
 

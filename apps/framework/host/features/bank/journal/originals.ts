@@ -1,12 +1,12 @@
 /*
- * The rule: money with one reference and amount counts as often as one witness lists it. A witness is a file, or a run of
- * statements. So each counted entry that a witness does not list keeps one of the witness's rows waiting, because that row
- * may be the entry again. What counts is a maximum over witnesses, never a sum, whatever the files say about names and ids.
+ * The rule: money with one reference and amount counts as often as one file lists it, or a run of
+ * statements. So each counted entry that a file does not list keeps one of its rows waiting, because that row
+ * may be the entry again. What counts is a maximum over files, never a sum, whatever the files say about names and ids.
  */
 import { byDay, type Described, type Draft, type DraftEntry, isCounted, NO_ID } from "./draft.ts";
 import { pairUp, type Pass } from "./pair-up.ts";
 import { daysBetween, groupBy, withDayAndMonthSwapped } from "./rows.ts";
-import { areDisjoint, intersect, Trait } from "./traits.ts";
+import { areDisjoint, intersect, Detail } from "./details.ts";
 
 /** No two files date a transfer further apart, so a monthly standing order needs no proof. */
 export const REPEAT_DAYS = 14;
@@ -14,7 +14,7 @@ export const REPEAT_DAYS = 14;
 /**
  * Applies the rule.
  *
- * @param waiting entries of the witness that do not count
+ * @param waiting entries of the file that do not count
  * @param isListed true for all of its entries
  * @returns the entry that each unproved one may repeat
  */
@@ -33,11 +33,11 @@ export function originalsOf(
   };
 
   for (const row of waiting.filter(
-    ({ state, twinId }) => state === "duplicate" && draft.entries.has(twinId),
+    ({ state, originalId }) => state === "duplicate" && draft.entries.has(originalId),
   )) {
-    take(draft.entries.get(row.twinId)!, row);
+    take(draft.entries.get(row.originalId)!, row);
   }
-  for (const series of seriesOf(all.filter(({ traits }) => !traits.isEmpty))) {
+  for (const series of seriesOf(all.filter(({ details }) => !details.isEmpty))) {
     const [earlier, doubtful] = [
       series.filter((each) => originals.has(each)),
       series.filter((each) => rows.has(each)),
@@ -55,7 +55,7 @@ export function originalsOf(
 /** Groups entries by reference and amount. A gap of more than two weeks begins another series: the first exception. */
 function seriesOf(entries: readonly DraftEntry[]): DraftEntry[][] {
   const series: DraftEntry[][] = [];
-  for (const alike of groupBy(entries, ({ amount, traits }) => `${amount} ${traits.reference}`).values()) {
+  for (const alike of groupBy(entries, ({ amount, details }) => `${amount} ${details.reference}`).values()) {
     for (const [at, entry] of alike.sort(byDay).entries()) {
       if (at > 0 && areNear(alike[at - 1]!, entry)) series.at(-1)!.push(entry);
       else series.push([entry]);
@@ -66,13 +66,13 @@ function seriesOf(entries: readonly DraftEntry[]): DraftEntry[][] {
 
 /** The second exception: an entry is none of some others if their one layout gives it another payer and another bank id. */
 function mayBeAmong(others: readonly DraftEntry[]): (entry: DraftEntry) => boolean {
-  const marksOf = ({ traits }: DraftEntry): string[] => [...traits.values(Trait.Name), ...traits.bankIds];
+  const marksOf = ({ details }: DraftEntry): string[] => [...details.values(Detail.Name), ...details.bankIds];
   // A row that already waits may do so in place of another one of its file, which was the copy.
   const layoutsOf = (each: DraftEntry): readonly string[] =>
-    each.traits.has(Trait.Name) &&
-    each.traits.bankIds.length > 0 &&
-    (isCounted(each) || each.twinId === NO_ID)
-      ? each.traits.layouts
+    each.details.has(Detail.Name) &&
+    each.details.bankIds.length > 0 &&
+    (isCounted(each) || each.originalId === NO_ID)
+      ? each.details.layouts
       : [];
   const marks = new Set(others.flatMap(marksOf));
   const common = others
@@ -82,7 +82,8 @@ function mayBeAmong(others: readonly DraftEntry[]): (entry: DraftEntry) => boole
   return (entry) => !intersect(layoutsOf(entry), common) || marksOf(entry).some((mark) => marks.has(mark));
 }
 
-const payerOf = ({ traits }: Described): string => `${traits.values(Trait.Initials)[0]} ${traits.batchTotal}`;
+const payerOf = ({ details }: Described): string =>
+  `${details.values(Detail.Initials)[0]} ${details.batchTotal}`;
 const areNear = (one: Described, other: Described): boolean => daysBetween(one.day, other.day) <= REPEAT_DAYS;
 
 /** Any row of its series may be an original. Staff see the pair, so it should be one payer's, on days close together. */
@@ -99,23 +100,23 @@ const BEYOND_THE_RULE: readonly Pass[] = [
   // Of an entry that a client or an earlier version has booked, the journal has no reference.
   {
     keysOf: ({ contentId }) => (contentId === 0 ? [] : [`${contentId}`]),
-    test: ({ traits }) => traits.isEmpty,
+    test: ({ details }) => details.isEmpty,
   },
   {
     keysOf: ({ amount }) => [`${amount}`],
-    test: (entry, row) => entry.traits.isEmpty && areNear(entry, row),
+    test: (entry, row) => entry.details.isEmpty && areNear(entry, row),
   },
   // A layout may not show the reference. Calling the row a duplicate gives that to an unassigned original, which is
   // harmless only for the same payer's payment.
   {
-    keysOf: ({ amount, day, traits }) => [`${amount} ${traits.has(Trait.Collective) ? "sum" : day}`],
+    keysOf: ({ amount, day, details }) => [`${amount} ${details.has(Detail.Collective) ? "sum" : day}`],
     test: (entry, row) => {
-      const [a, b] = [entry.traits, row.traits];
+      const [a, b] = [entry.details, row.details];
       const isStranger =
-        a.differs(b, Trait.Initials) || a.differs(b, Trait.Account) || intersect(a.layouts, b.layouts);
+        a.differs(b, Detail.Initials) || a.differs(b, Detail.Account) || intersect(a.layouts, b.layouts);
       return (
         (a.reference === "") !== (b.reference === "") &&
-        (!b.has(Trait.Reference) || (row.amount > 0 && !b.reference.startsWith("-"))) &&
+        (!b.has(Detail.Reference) || (row.amount > 0 && !b.reference.startsWith("-"))) &&
         areNear(entry, row) &&
         (!isStranger || intersect(a.bankIds, b.bankIds))
       );
@@ -123,11 +124,11 @@ const BEYOND_THE_RULE: readonly Pass[] = [
   },
   // A CSV file may have been read with day and month swapped.
   {
-    keysOf: ({ amount, day, traits }) =>
-      traits
-        .values(Trait.Words)
+    keysOf: ({ amount, day, details }) =>
+      details
+        .values(Detail.Words)
         .map((words) => `${amount} ${words} ${[day, withDayAndMonthSwapped(day)].sort()[0]}`),
-    test: ({ day, traits: a }, { day: other, traits: b }) =>
-      day !== other && b.isFromCsv && !a.differs(b, Trait.Span) && !areDisjoint(a.bankIds, b.bankIds),
+    test: ({ day, details: a }, { day: other, details: b }) =>
+      day !== other && b.isFromCsv && !a.differs(b, Detail.Span) && !areDisjoint(a.bankIds, b.bankIds),
   },
 ];

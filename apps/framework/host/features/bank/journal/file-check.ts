@@ -1,10 +1,10 @@
 // What one file proves, together with its run of statements and the sums that its transfers split.
 import { type Draft, type DraftEntry, including, isCounted } from "./draft.ts";
-import { originalsOf, REPEAT_DAYS } from "./proof.ts";
+import { originalsOf, REPEAT_DAYS } from "./originals.ts";
 import { groupBy } from "./rows.ts";
 import { entriesOf, overlaps, periodAround, type Runs, type Segment, type Span } from "./runs.ts";
 import type { Split } from "./sums.ts";
-import { Trait } from "./traits.ts";
+import { Detail } from "./details.ts";
 
 export interface ListedFile {
   readonly entries: ReadonlySet<DraftEntry>;
@@ -13,7 +13,7 @@ export interface ListedFile {
   readonly run: readonly Segment[];
 }
 
-export class Witness {
+export class FileCheck {
   /** Entries that are certainly different transfers. */
   readonly entries: ReadonlySet<DraftEntry>;
   private readonly originals = new Map<DraftEntry, DraftEntry>();
@@ -34,14 +34,14 @@ export class Witness {
     const { entries, spans, run } = file;
     this.entries = this.withSplits([...entries, ...entriesOf(run)]);
     // A notice has no balances, but the transfers of a sum are in the sum's run.
-    const lent = splits.filter(({ sum }) => spans.length === 0 && sum.traits.isStated && !sum.isPosted);
+    const lent = splits.filter(({ sum }) => spans.length === 0 && sum.details.isStated && !sum.isPosted);
     const lentParts = new Set(lent.flatMap(({ sum, parts }) => [sum, ...parts]));
     const own = [...this.entries].filter((each) => !lentParts.has(each));
     this.judge(own, own, this.entries);
     for (const ofDay of groupBy(lent, ({ sum }) => sum.day).values()) {
       const parts = ofDay.flatMap((split) => [split.sum, ...split.parts]);
       const ofRun = new Set([...this.withSplits(entriesOf(runs.through(ofDay[0]!.sum))), ...parts]);
-      // The notice and the run may have a transfer in common, so each is a witness by itself.
+      // The notice and the run may have a transfer in common, so each is judged by itself.
       this.judge(parts, [...ofRun], ofRun);
       if (!parts.every((each) => this.proves(each))) this.judge(parts, [...lentParts], this.entries);
     }
@@ -73,11 +73,11 @@ export class Witness {
     this.needed = new Set(entriesOf(near.filter((each) => !isFull(each))));
   }
 
-  /** True if an entry repeats no other. Staff who have called it a duplicate are overruled only by a witness of both. */
+  /** True if an entry repeats no other. Staff who have called it a duplicate are overruled only by a file with both. */
   proves(entry: DraftEntry): boolean {
     if (isCounted(entry)) return true;
-    const twin = this.draft.entries.get(entry.twinId);
-    const isOpen = entry.state === "held" || (twin !== undefined && this.entries.has(twin));
+    const original = this.draft.entries.get(entry.originalId);
+    const isOpen = entry.state === "held" || (original !== undefined && this.entries.has(original));
     return isOpen && this.judged.has(entry) && !this.originals.has(entry);
   }
 
@@ -100,11 +100,11 @@ export class Witness {
   originalOf(entry: DraftEntry): DraftEntry | undefined {
     const mayContain = (sum: DraftEntry | undefined): boolean =>
       sum?.isPosted === true && sum.amount !== entry.amount && !this.file.entries.has(sum);
-    const isBeside = ({ traits }: DraftEntry): boolean => traits.shares(entry.traits, Trait.Span);
+    const isBeside = ({ details }: DraftEntry): boolean => details.shares(entry.details, Detail.Span);
     const sums = this.draft
       .bookedSumsOn(entry.day)
       .filter((sum) => entry.amount > 0 && entry.amount < sum.amount && !isBeside(sum));
-    return this.originals.get(entry) ?? [this.draft.entries.get(entry.twinId), ...sums].find(mayContain);
+    return this.originals.get(entry) ?? [this.draft.entries.get(entry.originalId), ...sums].find(mayContain);
   }
 
   /**
@@ -136,4 +136,4 @@ export class Witness {
   }
 }
 
-const isFinal = ({ traits }: DraftEntry): boolean => traits.has(Trait.Final);
+const isFinal = ({ details }: DraftEntry): boolean => details.has(Detail.Final);
