@@ -56,7 +56,7 @@ const amount = i53("negative for money out", "minor units of the asset");
 const openAmount = i53("part that is not explained", "minor units of the asset");
 const state = enumOf("EntryState", "state of the entry");
 const number = u53("grows with each new entry");
-const twinId = id("entry that it may repeat; 0 for none");
+const originalId = id("entry that it may repeat; 0 for none");
 const revision = u53("counts the changes that uploads have made");
 
 export const targetFields = {
@@ -74,7 +74,7 @@ export const postingFields = {
 const identity = {
   day,
   amount,
-  twinId,
+  twinId: originalId,
   sumId: id("collective booking of which it is a part; 0 for none"),
   contentId: u53("fingerprint of its content, as a client that books single entries gives it"),
   bankId: u53("the same of the bank's reference; 0 without one"),
@@ -166,7 +166,7 @@ export const listEntriesReply = {
     amount,
     state,
     openAmount,
-    twinId,
+    twinId: originalId,
     itemisedAmount: i53("part that other entries itemise", "minor units of the asset"),
     postingCount: u32("number of its postings"),
     ...texts,

@@ -33,6 +33,7 @@ import {
   sumOf,
   type Values,
 } from "./journal-state.ts";
+import { passedOn } from "./legacy/duplicate-reference.ts";
 
 const { Open, Held, Decided, Settled, Duplicate } = EntryState;
 /** Time for which an entry that staff have assigned keeps its texts, so that they can correct a slip. */
@@ -155,14 +156,14 @@ export class Journal<Rejection extends object> {
     if (entry === undefined) return this.books.rejectionOf("unknownEntry", entryId);
     const isUsed = entry.openAmount === 0 || entry.openAmount !== entry.amount || entry.sumId !== 0;
     if (isDuplicate && isUsed) return this.books.rejectionOf("stillPosted");
-    const twin = isDuplicate ? this.tables.journal.get(entry.twinId) : undefined;
-    if (twin?.state === Open && entry.twinId !== entryId) {
-      // The copy may have the reference or the payer's account that its twin lacks.
-      const { named, iban, holder } = entry;
-      this.change(entry.twinId, {
-        ...(twin.named.length === 0 && { named }),
-        ...(twin.iban === "" && { iban, holder }),
-      });
+    const original = this.tables.journal.get(entry.twinId);
+    if (
+      this.books.passesOnReferences &&
+      isDuplicate &&
+      original?.state === Open &&
+      entry.twinId !== entryId
+    ) {
+      this.change(entry.twinId, passedOn(entry, original));
       this.match(entry.twinId);
     }
     this.change(entryId, { state: isDuplicate ? Duplicate : Open });

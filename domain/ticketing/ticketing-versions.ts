@@ -189,3 +189,5 @@ export const COUNTER_TERMS = 8;
 export const KEPT_COUNTER_HOLDS = 8;
 /** Staff change a reservation whose card payment is merely requested, and the order's timeline notes each change. */
 export const CHANGED_RESERVATIONS = 8;
+/** A duplicate gives nothing to the entry that it may repeat, which is a guess. */
+export const PLAIN_DUPLICATES = 8;

@@ -12,6 +12,7 @@ import type { Office } from "../office/office.ts";
 import { encoders, RejectionCode } from "../ticketing-messages.ts";
 import { byTransfer, isFor, isReceivedTransfer } from "./expectations.ts";
 import { ORDER_TARGET } from "./order-target.ts";
+import { PLAIN_DUPLICATES } from "../ticketing-versions.ts";
 
 export type BankOffice = Pick<
   Office,
@@ -40,6 +41,7 @@ export class OfficeBooks implements Books<Rejection> {
   readonly journal: Journal<Rejection>;
   readonly now: number;
   readonly principalId: number;
+  readonly passesOnReferences: boolean;
   readonly limits: Books<Rejection>["limits"];
   /** True once this request has paid for seats that are gone. */
   isLate = false;
@@ -50,6 +52,7 @@ export class OfficeBooks implements Books<Rejection> {
   ) {
     const { knownTransfersMax: entriesMax, openTransfersMax: waitingMax } = office.limits;
     ({ now: this.now, principalId: this.principalId } = context);
+    this.passesOnReferences = context.version < PLAIN_DUPLICATES;
     this.limits = { entriesMax, waitingMax, keptFromDay: OPENING_DAY };
     this.journal = new Journal(office.bank, this);
   }

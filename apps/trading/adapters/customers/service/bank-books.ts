@@ -12,7 +12,7 @@ import { Cause, DepositStatus, DIFFERENCES_MAX, PayoutStatus, ROWS_MAX } from ".
 import { withdrawalsOfFile } from "./payment-files.ts";
 import { creditReference, payoutReference } from "./references.ts";
 import { isClosed } from "./standing.ts";
-import { PERSONAL_DATA } from "./versions.ts";
+import { PERSONAL_DATA, PLAIN_DUPLICATES } from "./versions.ts";
 
 export type Transfer = Pick<Entry, "assetId" | "day" | "amount">;
 
@@ -77,10 +77,12 @@ export function eraseUnusedText({ state, version, erase }: Writing, contentId: n
 class CustomerBooks implements Books<Refusal> {
   readonly now: number;
   readonly principalId: number;
+  readonly passesOnReferences: boolean;
   readonly limits: Books<Refusal>["limits"];
 
   constructor(private readonly context: Writing) {
     ({ now: this.now, principalId: this.principalId } = context);
+    this.passesOnReferences = context.version < PLAIN_DUPLICATES;
     this.limits = {
       entriesMax: ROWS_MAX,
       waitingMax: DIFFERENCES_MAX,

@@ -12,3 +12,5 @@ export const NOTICES = 2;
 export const BANK_JOURNAL = 2;
 /** What people enter about a customer is encrypted, and her erasure destroys the keys. */
 export const PERSONAL_DATA = 3;
+/** A duplicate gives nothing to the entry that it may repeat, which is a guess. */
+export const PLAIN_DUPLICATES = 4;
