@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import AdmZip from "adm-zip";
 import { describe, expect, test } from "vitest";
-import { readBankFile, readStatement } from "../features/bank/bank-file.ts";
+import { readBankFile, readStatement, type Statement } from "../features/bank/bank-file.ts";
 import { identityOf } from "../features/bank/transfer-identity.ts";
 import { paymentsIn, referenceOf } from "../features/bank/transfer-reference.ts";
 import { amountIn } from "../features/bank/written-amount.ts";
@@ -372,6 +372,25 @@ describe("totals", () => {
     expect(amountsIn(dated([...day, ...day, ",Total,260.00,C"]), "1260.00")).toHaveLength(4);
   });
 
+  test.each([
+    ["the account's name", "Main account,Total credits"],
+    ["the period", "January 2027,Total"],
+    ["a word that may also be a purpose", "Main account,Turnover"],
+    ["a cell beyond the header", ",Total", ",2 items"],
+  ])("a total is no transfer beside %s", (_, texts, beyond = "") => {
+    const rows = dated([
+      "Main account,Tickets,120.00",
+      "Main account,Gift,30.00",
+      `${texts},150.00${beyond}`,
+    ]);
+    expect(readBankFile(Buffer.from(csvOf("Date,Account,Details,Amount", ...rows)))).toHaveLength(2);
+  });
+
+  test("a type of transaction that reads like a total makes none", () => {
+    const rows = dated(["Movement,Tickets,+60.00", "Movement,Gift,+30.00", "Movement,Tickets,+90.00"]);
+    expect(readBankFile(Buffer.from(csvOf("Date,Type,Details,Amount", ...rows)))).toHaveLength(3);
+  });
+
   test("one row may have both sums", () => {
     const rows = dated(["Tickets,,120.00", "Rent,20.00,", "Turnover,20.00,120.00"]);
     expect(readBankFile(Buffer.from(csvOf("Date,Details,Debit,Credit", ...rows)))).toHaveLength(1);
@@ -406,6 +425,98 @@ describe("totals", () => {
       return readBankFile(Buffer.from(csvOf("Date,Details,Amount,Balance", ...rows))).length;
     };
     expect(["300.00", ""].map(countWith)).toEqual([3, 2]);
+  });
+});
+
+describe("balances around the table", () => {
+  const fileWith = (heading: string, footer: string): Buffer =>
+    Buffer.from(
+      csvOf(
+        "Umsätze",
+        "Konto;Filial-/Kontonummer;IBAN;Währung",
+        "Business Giro;100 2000300 00;DE89370400440532013000;EUR",
+        "",
+        "4.1.2027 - 5.1.2027",
+        heading,
+        "Buchungstag;Wert;Umsatzart;Begünstigter / Auftraggeber;Verwendungszweck;IBAN / Kontonummer;Fremde Gebühren;Betrag;Soll;Haben;Währung",
+        "5.1.2027;5.1.2027;SEPA Lastschrift;Druckerei;Plakate;;;-80,5;-80,5;;EUR",
+        "4.1.2027;4.1.2027;SEPA Überweisung;Ann Lee;Karten;;;120;;120;EUR",
+        footer,
+      ),
+    );
+  const OPENING = "Letzter Kontostand;;;;1.000,00;EUR";
+
+  test.each([
+    [OPENING, "Kontostand;5.1.2027;;;1.039,50;EUR"],
+    ["Neuer Kontostand;1.039,50 EUR", "Alter Kontostand;1.000,00 EUR"],
+  ])("are read from %s and %s", (heading, footer) => {
+    expect(readStatement({ bytes: fileWith(heading, footer), layouts: {} })).toMatchObject({
+      lines: { length: 2 },
+      accounts: [
+        {
+          opening: { day: "4.1.2027", decimal: "1000.00" },
+          closing: { day: "5.1.2027", decimal: "1039.50" },
+        },
+      ],
+    });
+  });
+
+  test("are not taken from a footer alone, which may be today's", () => {
+    const { accounts } = readStatement({
+      bytes: fileWith("", "Kontostand;9.1.2027;;;7,00;EUR"),
+      layouts: {},
+    });
+    expect(accounts!.map(({ closing }) => closing)).toEqual([undefined]);
+  });
+
+  test("must add up, unless the clerk says that the export is filtered", () => {
+    const bytes = fileWith(OPENING, "Kontostand;5.1.2027;;;939,50;EUR");
+    const { problem, table } = readStatement({ bytes, layouts: {} });
+    expect(problem).toMatch(/sum to 39.50, but the balance changes by -60.50.*choose None/);
+    const { lines, accounts } = readStatement({
+      bytes,
+      layouts: { [table!.layoutId]: { columns: { balance: -1 } } },
+    });
+    expect([lines.length, accounts![0]!.closing]).toEqual([2, undefined]);
+  });
+});
+
+describe("a fee column", () => {
+  const HEADER = "Type,Completed Date,Description,Amount,Fee,Currency,State,Balance";
+  const statementOf = (...rows: string[]): Statement => {
+    const dated = rows.map((row, at) => `TRANSFER,2027-01-04 10:0${at}:00,${row}`);
+    return readStatement({ bytes: Buffer.from(csvOf(HEADER, ...dated)), layouts: {} });
+  };
+  const amountsOf = ({ lines }: Statement): string[] =>
+    lines
+      .filter(({ kind }) => kind !== "pending")
+      .map(({ isCredit, decimal }) => (isCredit ? "" : "-") + decimal);
+
+  test.each(["", "-"])("with the sign “%s” gives entries of their own, which name no invoice", (sign) => {
+    const statement = statementOf(
+      "Rent,-10.00,0.00,EUR,COMPLETED,10.00",
+      `${referenceOf("17")},120.00,${sign}0.50,EUR,COMPLETED,129.50`,
+      `Plan,0.00,${sign}9.00,EUR,COMPLETED,120.50`,
+      `Poster,-20.00,${sign}0.20,EUR,PENDING,`,
+    );
+    expect(amountsOf(statement)).toEqual(["120", "-10", "-0.5", "-9"]);
+    expect(statement.lines.flatMap(({ text }) => paymentsIn(text))).toEqual(["17"]);
+    expect(statement.accounts![0]!.closing?.decimal).toBe("120.50");
+  });
+
+  test("may begin with the refund of a fee", () => {
+    const rows = ["Rent,-10.00,0.00,EUR,COMPLETED,10.00", "Refund,5.00,-0.50,EUR,COMPLETED,15.50"];
+    expect(amountsOf(statementOf(...rows))).toEqual(["5", "0.5", "-10"]);
+  });
+
+  test("adds nothing if the balances show that the amounts include it", () => {
+    const rows = ["Rent,-10.00,0.00,EUR,COMPLETED,10.00", "Tickets,119.50,0.50,EUR,COMPLETED,129.50"];
+    expect(amountsOf(statementOf(...rows))).toEqual(["119.5", "-10"]);
+  });
+
+  test("does not excuse a missing row", () => {
+    const rows = ["Rent,-10.00,0.00,EUR,COMPLETED,10.00", "Tickets,120.00,0.50,EUR,COMPLETED,140.00"];
+    expect(statementOf(...rows).problem).toMatch(/^Line 3: The balances .* do not add up/);
   });
 });
 

@@ -22,15 +22,19 @@ export const totalOf = (amounts: readonly bigint[]): bigint =>
 export const movementOf = ({ kind, decimal, isCredit }: StatementLine): bigint =>
   kind === "pending" ? 0n : exact(decimal, !isCredit);
 
-/** Describes a statement whose entries do not lead from its opening balance to its closing balance. */
-function unbalanced(entries: string, change: string): BankFileError {
-  return new BankFileError(
-    `The balances do not add up: the entries sum to ${entries}, but the balance changes by ${change}. Download the whole statement again.`,
-  );
-}
+/** A statement whose entries do not lead from one of its balances to the next. */
+export class UnbalancedError extends BankFileError {}
 
-/** @throws BankFileError unless the movements lead from one balance to the other */
-export function checkBalances(opening: bigint, movements: readonly bigint[], closing: bigint): void {
+/** @throws UnbalancedError unless the movements lead from one balance to the other */
+export function checkBalances(
+  opening: bigint,
+  movements: readonly bigint[],
+  closing: bigint,
+  remedy: string = "Download the whole statement again.",
+): void {
   const total = totalOf(movements);
-  if (opening + total !== closing) throw unbalanced(exactText(total), exactText(closing - opening));
+  if (opening + total === closing) return;
+  throw new UnbalancedError(
+    `The balances do not add up: the entries sum to ${exactText(total)}, but the balance changes by ${exactText(closing - opening)}. ${remedy}`,
+  );
 }

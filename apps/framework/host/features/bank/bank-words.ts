@@ -87,6 +87,10 @@ export const BATCH_TYPE: RegExp = /\b(batch|bulk|collective|sammel|sammler|verza
 
 /** Names of amounts that are not the booked one. */
 export const OTHER_AMOUNT: RegExp = /balance|saldo|solde|origin|ursprung|foreign|fremd|fee\b|gebuhr/;
+/** Whole names of a column with the bank's fee for the row. */
+export const FEE_NAME: RegExp = /^(fees?|gebuhr(en)?|frais|comision|commissione|kosten)( \(?[a-z]{3}\)?)?$/;
+/** Names of amounts from which the fee is already deducted. */
+export const NET_AMOUNT: RegExp = /\b(net(to)?|total)/;
 
 export const CREDIT_MARK: RegExp =
   /^(\+|[chk]|cr|crdt|cdt|bij|in)$|^(credit|credito|kredit|haben|haber|avere|gutschrift|eingang|incoming|deposit|abono|ingreso|accredito)\b/;
@@ -105,10 +109,10 @@ export const ABOUT_PARTIES: RegExp =
 
 // A row with a date is a balance or a total only if its whole text says so: payers have names such as "Total Dance Studio".
 export const OPENING_BALANCE: RegExp =
-  /^((opening|starting|beginning|previous) balance|balance (brought )?forward|anfangssaldo|alter (saldo|kontostand)|beginsaldo|solde (initial|precedent)|ancien solde|saldo (inicial|iniziale))$/;
+  /^((opening|starting|beginning|previous|old) balance|balance (brought )?forward|anfangssaldo|(alter|letzter) (saldo|kontostand)|beginsaldo|solde (initial|precedent)|ancien solde|saldo (inicial|iniziale))$/;
 export const CLOSING_BALANCE: RegExp =
   /^((closing|ending|new) balance|balance carried forward|(end|schluss)saldo|neuer (saldo|kontostand)|eindsaldo|solde final|nouveau solde|saldo finale?)$/;
-export const ANY_BALANCE: RegExp = /^(tagessaldo|saldo|solde|kontostand)$/;
+export const ANY_BALANCE: RegExp = /^(tagessaldo|saldo|solde|kontostand|account balance)$/;
 /** Beginning of a row without a date that is no transaction. */
 export const SUMMARY_ROW: RegExp =
   /^(total[es]?|sum(me)?|gesamt(summe|betrag)?|totaal|(opening |closing )?balance|(anfangs|end)?saldo|(alter |neuer )?kontostand|solde)\b/;

@@ -9,7 +9,7 @@ import {
   PENDING_MARK,
   plain,
 } from "./bank-words.ts";
-import { type ColumnMapping, type ColumnRole, NO_COLUMN } from "./column-mapping.ts";
+import { type ColumnMapping, type ColumnRole, NO_COLUMN, type TableMapping } from "./column-mapping.ts";
 import type { Table } from "./csv-table.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { writtenAmount } from "./written-amount.ts";
@@ -19,7 +19,7 @@ type Columns = ColumnMapping["columns"];
 export interface Detection {
   /** Columns without the clerk's corrections. */
   readonly detected: Columns;
-  readonly mapping: ColumnMapping;
+  readonly mapping: TableMapping;
   /** Question that a clerk must answer before the mapping is used. */
   readonly doubt: string | undefined;
 }
@@ -60,7 +60,8 @@ export function detectColumns(table: Table, corrections: ColumnMapping = { colum
     (hasMoney ? undefined : doubtAboutAmount(all, columns)) ??
     doubtAboutDate(table, columns) ??
     (corrections.columns.direction === undefined ? doubtAboutDirection(table, all, columns) : undefined);
-  return { detected, mapping: { ...corrections, columns }, doubt };
+  const isFiltered = corrections.columns.balance === NO_COLUMN;
+  return { detected, mapping: { ...corrections, columns, ...(isFiltered && { isFiltered }) }, doubt };
 }
 
 function rolesOf(all: readonly Column[]): Columns {

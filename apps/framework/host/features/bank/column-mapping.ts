@@ -33,6 +33,12 @@ export interface ColumnMapping {
   readonly dateOrder?: DateOrder | undefined;
 }
 
+/** A mapping with the detected columns, by which a table is read. */
+export interface TableMapping extends ColumnMapping {
+  /** True if the clerk has chosen no balance, because the export leaves rows out. */
+  readonly isFiltered?: true;
+}
+
 export const DATE_ORDERS = ["dayFirst", "monthFirst"] as const;
 export type DateOrder = (typeof DATE_ORDERS)[number];
 

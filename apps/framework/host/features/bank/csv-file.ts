@@ -1,4 +1,4 @@
-import { checkBalances, exact, exactText, movementOf, totalOf } from "./balances.ts";
+import { checkBalances, exact, exactText, movementOf, totalOf, UnbalancedError } from "./balances.ts";
 import {
   type BankEntry,
   BankFileError,
@@ -23,11 +23,12 @@ import {
   SUMMARY_ROW,
 } from "./bank-words.ts";
 import { detectColumns } from "./column-detection.ts";
-import type { ColumnMapping, ColumnRole } from "./column-mapping.ts";
+import type { ColumnRole, TableMapping } from "./column-mapping.ts";
 import { CsvDetails } from "./csv-details.ts";
 import { type Row, type Table, tableIn } from "./csv-table.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { withoutRowNumbers } from "./entry-references.ts";
+import { withFeeRows } from "./fee-rows.ts";
 import { brokenBalanceIn, type Movement, periodOf } from "./running-balance.ts";
 import { type Label, labelOf, totalsAmong } from "./total-rows.ts";
 import { idOf } from "./transfer-identity.ts";
@@ -50,9 +51,22 @@ export function entriesInCsv(text: string): BankEntry[] {
 }
 
 /** Reads every row. @throws BankFileError at the first row that the mapping leaves in doubt */
-export function rowsInTable(table: Table, mapping: ColumnMapping): Rows {
-  return new TableReader(table, mapping).rows();
+export function rowsInTable(table: Table, mapping: TableMapping): Rows {
+  const reader = new TableReader(table, mapping);
+  let firstError: UnbalancedError | undefined;
+  for (const reading of withFeeRows(table, mapping, (row) => reader.isEntry(row))) {
+    try {
+      return new TableReader(reading, mapping).rows();
+    } catch (error) {
+      if (!(error instanceof UnbalancedError)) throw error;
+      firstError ??= error;
+    }
+  }
+  throw firstError!;
 }
+
+const IF_FILTERED =
+  "Export all rows of one account, or choose None as the balance if your export leaves rows out.";
 
 interface Amount extends WrittenAmount {
   readonly row: Row;
@@ -63,6 +77,7 @@ interface Amount extends WrittenAmount {
 interface Stated {
   readonly opening: bigint;
   readonly closing: bigint;
+  readonly isInHeading: boolean;
 }
 
 class TableReader {
@@ -73,7 +88,7 @@ class TableReader {
 
   constructor(
     private readonly table: Table,
-    private readonly mapping: ColumnMapping,
+    private readonly mapping: TableMapping,
   ) {
     this.details = new CsvDetails(table, mapping);
     const stemOf = (name: string): string => name.replace(/[ _-]?\d{1,2}$/, "");
@@ -134,6 +149,8 @@ class TableReader {
       lineOf.delete(row);
       summaries.add(row);
     }
+    const wide = rows.find((row) => !summaries.has(row) && this.isTooWide(row));
+    if (wide !== undefined) throw tooWide(wide);
     const unclear = undirected.find((row) => lineOf.has(row));
     if (unclear !== undefined) {
       throw fault(
@@ -143,7 +160,14 @@ class TableReader {
     }
     const [lines, movements] = [[...lineOf.values()], this.movementsOf(lineOf, mark)];
     this.checkRunningBalance(movements);
-    if (stated !== undefined) checkBalances(stated.opening, lines.map(movementOf), stated.closing);
+    if (stated !== undefined) {
+      checkBalances(
+        stated.opening,
+        lines.map(movementOf),
+        stated.closing,
+        stated.isInHeading ? IF_FILTERED : undefined,
+      );
+    }
     const balances = statements.size === 1 ? balancesOf(movements, stated?.closing) : {};
     const accounts = Array.from(statements.keys(), (name): StatedAccount => ({
       name,
@@ -156,6 +180,11 @@ class TableReader {
       ...others.map((row) => skip(row, summaries.has(row) ? "summary" : "noAmount")),
     ];
     return { lines: withoutRowNumbers(lines), skipped, accounts };
+  }
+
+  /** False for a row that may be a balance or a total. */
+  isEntry(row: Row): boolean {
+    return !this.isSummary(row) && (this.labelOf(row) ?? "possible") === "possible";
   }
 
   /** Finds the rows that have a date and an amount, but only sum others. */
@@ -200,29 +229,51 @@ class TableReader {
     return byCurrency;
   }
 
-  /** @throws BankFileError if the running balance does not add up */
+  /** @throws UnbalancedError if the running balance does not add up */
   private checkRunningBalance(byCurrency: ReadonlyMap<string | undefined, Movement[]>): void {
     const line = Array.from(byCurrency.values(), brokenBalanceIn).find((each) => each !== undefined);
     if (line === undefined) return;
-    throw fault(
-      { line },
-      `The balances in the column "${this.nameOf("balance")}" do not add up. Export all rows of one account, or choose None as the balance if your export leaves rows out.`,
+    throw new UnbalancedError(
+      `Line ${line}: The balances in the column "${this.nameOf("balance")}" do not add up. ${IF_FILTERED}`,
     );
   }
 
-  /** Reads the balances of a table that has one row for the opening balance and one for the closing balance. */
+  /** Reads the balances of a file that has one row for the opening balance and one for the closing one, in or around its table. */
   private statedIn(summaries: readonly Row[], mark: DecimalMark): Stated | undefined {
-    const [opening, closing] = [OPENING_BALANCE, CLOSING_BALANCE].map((label) => {
-      const [row, other] = summaries.filter((each) => label.test(this.wordsOf(each)[0]!));
-      if (row === undefined || other !== undefined) return undefined;
-      const role = (["balance", "amount", "credit", "debit"] as const).find(
-        (each) => this.cell(row, each) !== "",
+    const headings = this.mapping.isFiltered === true ? [] : this.table.headings;
+    const labelled = (rows: readonly Row[], label: RegExp): Row[] =>
+      rows.filter((row) => label.test(this.wordsOf(row, 1)[0] ?? ""));
+    const [openings, closings] = [OPENING_BALANCE, CLOSING_BALANCE].map((label) =>
+      labelled([...headings, ...summaries], label),
+    ) as [Row[], Row[]];
+    // Under an opening balance in the heading, a footer need not say that its balance is the closing one.
+    if (closings.length === 0 && headings.includes(openings[0]!)) {
+      closings.push(
+        ...labelled(
+          summaries.filter((row) => row === this.table.rows.at(-1)),
+          ANY_BALANCE,
+        ),
       );
-      const balance = role && signed(this.cell(row, role), mark);
-      const isDebit = role === "debit" || DEBIT_MARK.test(plain(this.cell(row, "direction")));
-      return balance !== undefined && balance > 0n && isDebit ? -balance : balance;
-    });
-    return opening === undefined || closing === undefined ? undefined : { opening, closing };
+    }
+    if (openings.length !== 1 || closings.length !== 1) return undefined;
+    const rows = [...openings, ...closings];
+    const [opening, closing] = rows.map((row) => this.balanceIn(row, mark));
+    const isInHeading = rows.some((row) => headings.includes(row));
+    return opening === undefined || closing === undefined ? undefined : { opening, closing, isInHeading };
+  }
+
+  /** A heading or footer does not keep to the columns. Its balance is its only amount. */
+  private balanceIn(row: Row, mark: DecimalMark): bigint | undefined {
+    const role = (["balance", "amount", "credit", "debit"] as const).find(
+      (each) => signed(this.cell(row, each), mark) !== undefined,
+    );
+    if (role === undefined || this.table.headings.includes(row)) {
+      const amounts = row.cells.flatMap((cell) => signed(cell, mark) ?? []);
+      return amounts.length === 1 ? amounts[0] : undefined;
+    }
+    const balance = signed(this.cell(row, role), mark)!;
+    const isDebit = role === "debit" || DEBIT_MARK.test(plain(this.cell(row, "direction")));
+    return balance > 0n && isDebit ? -balance : balance;
   }
 
   private entryOf(
@@ -254,9 +305,7 @@ class TableReader {
 
   /** @returns undefined for a row without money */
   private amountOf(row: Row): Amount | undefined {
-    if (row.cells.slice(this.table.names.length).some(Boolean)) {
-      throw fault(row, "The row has more columns than the header. Export the file from the bank again.");
-    }
+    if (this.isTooWide(row) && this.labelOf(row) === undefined) throw tooWide(row);
     const roles =
       this.mapping.columns.amount === undefined ? (["credit", "debit"] as const) : (["amount"] as const);
     const [amount, other] = roles.flatMap((role) => {
@@ -274,6 +323,11 @@ class TableReader {
       throw fault(row, "The row names an invoice, but has no amount.");
     }
     return amount;
+  }
+
+  /** Only a total may be. In any other row, a separator within a text has moved the cells. */
+  private isTooWide({ cells }: Row): boolean {
+    return cells.slice(this.table.names.length).some(Boolean);
   }
 
   private directionOf({ row, role, sign }: Amount, isSigned: boolean): EntryKind | undefined {
@@ -331,7 +385,7 @@ class TableReader {
   /** A row that names another party or an invoice is no total, whatever else it says. */
   private labelOf(row: Row): Label | undefined {
     if (!this.labels.has(row)) {
-      const [label, payer] = [labelOf(this.wordsOf(row).join(" ")), plain(this.cell(row, "payer"))];
+      const [label, payer] = [this.labelInTexts(row), plain(this.cell(row, "payer"))];
       const isTransfer =
         label === undefined ||
         (payer !== "" && (labelOf(payer) ?? "possible") === "possible") ||
@@ -340,6 +394,22 @@ class TableReader {
       this.labels.set(row, isTransfer ? undefined : label);
     }
     return this.labels.get(row);
+  }
+
+  /** A label may stand beside any text in another column, such as the account's name or the period. */
+  private labelInTexts(row: Row): Label | undefined {
+    const texts = this.wordsOf(row);
+    const whole = labelOf(texts.join(" "));
+    if (whole !== "possible") return whole;
+    const certain = texts.find((text) => labelOf(text) === "certain");
+    // A payer may be called "Total".
+    if (certain !== undefined)
+      return /^\S+$/.test(certain) && certain === plain(this.cell(row, "payer")) ? "likely" : "certain";
+    // A word such as "Movement" that other rows have too is the type of a transaction.
+    const at = row.cells.findIndex((cell) => labelOf(plain(cell)) === "likely");
+    const isOwn =
+      at >= 0 && this.table.rows.every((each) => each === row || each.cells[at] !== row.cells[at]);
+    return isOwn ? "likely" : whole;
   }
 
   /** Lists the texts of a row, without its date, amounts, currency and marks. */
@@ -426,5 +496,8 @@ function signed(cell: string, mark: DecimalMark): bigint | undefined {
   return decimal === undefined ? undefined : exact(decimal, written!.sign === "-");
 }
 
-const fault = ({ line }: Pick<Row, "line">, problem: string): BankFileError =>
+const tooWide = (row: Row): BankFileError =>
+  fault(row, "The row has more columns than the header. Export the file from the bank again.");
+
+const fault = ({ line }: Row, problem: string): BankFileError =>
   new BankFileError(`Line ${line}: ${problem}`);

@@ -134,6 +134,9 @@ function Entries({
   );
 }
 
+/** Differs from "None", which is an answer. */
+const NOT_DETECTED = -2;
+
 function Columns({
   table,
   read,
@@ -145,6 +148,8 @@ function Columns({
   const [dateOrder, setDateOrder] = useState<NonNullable<Reading["dateOrder"]> | "">("");
   const correct = (changes: Partial<ColumnMapping>): void => setMapping({ ...mapping, ...changes });
   const options = [[NO_COLUMN, "None"] as const, ...table.names.map((name, at) => [at, name] as const)];
+  const columnOf = (role: ColumnRole): number =>
+    mapping.columns[role] ?? table.detected[role] ?? NOT_DETECTED;
   return (
     <div class="item">
       <Form actions={{ "Read again": () => read({ mapping, ...(dateOrder !== "" && { dateOrder }) }) }}>
@@ -152,8 +157,8 @@ function Columns({
           <Choice
             key={role}
             label={COLUMN_ROLES[role]}
-            options={options}
-            value={mapping.columns[role] ?? table.detected[role] ?? NO_COLUMN}
+            options={columnOf(role) === NOT_DETECTED ? [[NOT_DETECTED, "Not detected"], ...options] : options}
+            value={columnOf(role)}
             onChange={(at) => correct({ columns: { ...mapping.columns, [role]: at } })}
           />
         ))}
