@@ -1,6 +1,11 @@
 import { readBankFile } from "@lockstep/host/features/bank/bank-file";
 import { Random } from "@lockstep/test-kit/drawing/random";
-import { BANK_FORMATS, type BankHabits, drawValueDates } from "@lockstep/test-kit/providers/bank/habits";
+import {
+  BANK_FORMATS,
+  type BankHabits,
+  drawPurposeLengths,
+  drawValueDates,
+} from "@lockstep/test-kit/providers/bank/habits";
 import { SimulatedBank } from "@lockstep/test-kit/providers/bank/simulated-bank";
 import { bankSeeds, BankWeek } from "@lockstep/test-kit/reconciliation/bank-week";
 import { describe, expect, test } from "vitest";
@@ -35,8 +40,7 @@ async function open(version?: number) {
 }
 
 test.each([
-  ["another number and payer", "T-1002,Bob Stone", "paid"],
-  ["another number and a similar payer", "T-1002,Ann Lewis", "paid"],
+  ["another number and payer", "T-1002,Bob Stone", "possibleDuplicate"],
   ["another number", "T-1002,Ann Lee", "possibleDuplicate"],
   ["another payer", ",Bob Stone", "possibleDuplicate"],
   ["a number that a spreadsheet has rounded", "1.001E+15,Ann Lee", "known"],
@@ -205,6 +209,15 @@ describe("a week with the bank", () => {
     "does so if notices or exports give value dates: seed %i",
     async (seed) => {
       await expect(play(seed, { valueDates: drawValueDates(new Random(seed, 1)) })).resolves.toBeDefined();
+    },
+  );
+
+  test.each(bankSeeds(6))(
+    "does so if files cut references, and staff assign by hand: seed %i",
+    async (seed) => {
+      const purposeLengthsMax = drawPurposeLengths(new Random(seed, 2));
+      const valueDates = seed % 2 === 0 && { valueDates: drawValueDates(new Random(seed, 1)) };
+      await expect(play(seed, { purposeLengthsMax, ...valueDates })).resolves.toBeDefined();
     },
   );
 

@@ -3,7 +3,8 @@
  * order, are cut off while they do, assign money to the wrong person, and correct that.
  *
  * Invariants:
- * - At any time, the report adds up, and no payer is credited automatically with more than the bank has booked.
+ * - At any time, the report adds up, and no more of a payer's money is credited, automatically or by hand, than the bank
+ *   has booked.
  * - Once all files are in, the bank's balance is the books plus the listed differences, and the only gap is the opening balance.
  * - Staff can resolve every difference, and each payer then has what they have paid.
  */
@@ -13,9 +14,10 @@ import type { StateName } from "@lockstep/host/features/bank/journal/journal-por
 import type { TargetName } from "@lockstep/host/features/bank/journal/rows";
 import type { Ask } from "@lockstep/host/node/workers/worker-pool";
 import type { Random } from "../drawing/random.ts";
-import { type Booking, dayAfter, sumOf, type Transfer } from "../providers/bank/bookings.ts";
+import { dayAfter, sumOf, type Transfer, transfersOf } from "../providers/bank/bookings.ts";
 import type { BankHabits } from "../providers/bank/habits.ts";
 import { SimulatedBank } from "../providers/bank/simulated-bank.ts";
+import { BankStaff } from "./bank-staff.ts";
 import type { JsonRun } from "./json-run.ts";
 
 export interface Payer {
@@ -24,6 +26,8 @@ export interface Payer {
   readonly name: string;
   readonly iban: string;
   readonly reference: string;
+  /** The `bookingId` of all their postings, if the product has one. */
+  readonly orderId?: string;
 }
 
 export interface ListedEntry {
@@ -33,6 +37,7 @@ export interface ListedEntry {
   readonly openAmount: number;
   readonly itemisedAmount: number;
   readonly state: StateName;
+  readonly payer: string;
   readonly purpose: string;
 }
 
@@ -45,6 +50,8 @@ export interface EntryPage {
     readonly target: TargetName;
     readonly targetId: string;
     readonly amount: number;
+    readonly bookingId: string;
+    readonly isInForce: boolean;
     readonly principalId: number;
   }[];
 }
@@ -101,6 +108,7 @@ export class BankWeek {
   /** What has happened, for a check that the seeds reach it. */
   readonly seen: Set<string> = new Set();
   readonly bank: SimulatedBank;
+  readonly staff: BankStaff;
   private readonly inbox: string[] = [];
 
   constructor(
@@ -115,11 +123,14 @@ export class BankWeek {
       openingCents: OPENING_CENTS,
       habits,
     });
+    this.staff = new BankStaff(venue, this.bank, run.ask, this.seen);
   }
 
   async play(): Promise<void> {
     await this.uploadAll();
-    await this.resolve();
+    await this.staff.decideAll();
+    await this.checkBalance();
+    await this.staff.assignAll();
     await this.checkAtEnd();
   }
 
@@ -134,7 +145,10 @@ export class BankWeek {
         run.play({ kind: "time", toUs: run.nowUs + BANK_DAY_US });
       }
       if (random.chance(0.7)) this.download();
+      // Where files lose references, staff assign by hand before the next file shows the same transfers.
+      if (bank.habits.purposeLengthsMax !== undefined) await this.staff.assignSome(random);
       while (this.inbox.length > 0 && random.chance(0.75)) await this.uploadOne();
+      await this.staff.correctAssignments();
       if (random.chance(0.3)) await this.slip();
       await this.checkAlways();
     }
@@ -192,7 +206,9 @@ export class BankWeek {
   /** Books a waiting credit on anybody, or as nobody's, and takes that back. */
   private async slip(): Promise<void> {
     const { random, venue } = this;
-    const open = (await this.journal()).entries.filter((each) => each.state === "open" && each.amount > 0);
+    const open = (await this.staff.journal()).entries.filter(
+      (each) => each.state === "open" && each.amount > 0,
+    );
     if (open.length === 0) return;
     const entry = random.pick(open);
     await venue.assign(entry, random.pick(["payment", "payment", "own"]), random.pick(venue.payers).id);
@@ -201,131 +217,20 @@ export class BankWeek {
     this.seen.add("undo");
   }
 
-  /** Staff look each waiting entry up in online banking. */
-  private async resolve(): Promise<void> {
-    const { venue } = this;
-    const hasDismissed = await this.dismissSums();
-    if (hasDismissed || this.bank.habits.valueDates !== undefined) await this.bookMissing();
-    if (this.bank.habits.valueDates !== undefined) await this.bookMissingPayouts();
-    for (const { entryId, state } of (await this.journal()).entries) {
-      // Otherwise, the last statement has released all that are transfers of their own.
-      if (state === "held") await venue.decide(entryId, true);
-      if (state === "held") this.seen.add("duplicate");
-    }
-    await this.checkBalance();
-    for (const isTakenBack of [false, true]) {
-      for (const { entryId } of (await this.journal()).entries
-        .toReversed()
-        .filter(({ state }) => state === "open")) {
-        const entry = (await this.journal()).entries.find((each) => each.entryId === entryId)!;
-        if (entry.state === "open") await this.assignByTruth(entry, isTakenBack);
-      }
-    }
-    await venue.tidy?.();
-  }
-
-  /** Staff upload the notices of the week. @returns true if they had to dismiss a sum of credits that still waited */
-  private async dismissSums(): Promise<boolean> {
-    const { venue, bank, run } = this;
-    const batchOf = ({ state, day, amount }: ListedEntry): Booking | undefined =>
-      this.bookingsOn(day).find(
-        ({ cents, transfers }) => state === "open" && cents === amount && transfers.length > 1,
-      );
-    if (!(await this.journal()).entries.some(batchOf)) return false;
-    await venue.upload(bank.statement("camt.054").text, run.ask);
-    const { entries } = await this.journal();
-    const sums = entries.filter((each) => each.amount > 0 && !this.transferOf(each) && batchOf(each));
-    for (const { entryId } of sums) await venue.decide(entryId, true);
-    return sums.length > 0;
-  }
-
-  /** Staff count the equal credits of a payer at the bank and in the journal, and book those that wait beyond that. */
-  private async bookMissing(): Promise<void> {
-    for (const held of (await this.journal()).entries.filter(
-      ({ state, amount }) => state === "held" && amount > 0,
-    )) {
-      const transfer = this.transferOf(held);
-      const { entries, postings } = await this.journal();
-      const paid = transfersOf(this.bank.bookings).filter(({ cents }) => cents === held.amount);
-      const counted = entries.filter(
-        (each) =>
-          each.amount === held.amount &&
-          each.itemisedAmount === 0 &&
-          !["held", "duplicate"].includes(each.state),
-      );
-      if (transfer === undefined || counted.length >= paid.length) continue;
-      const payerId = this.venue.payers.find(({ reference }) => reference === transfer.purpose)?.id;
-      const isOfPayer = (entry: ListedEntry): boolean =>
-        entry.purpose === ""
-          ? postings.some(
-              ({ entryId, target, targetId }) =>
-                entryId === entry.entryId && target === "payment" && targetId === payerId,
-            )
-          : isOf(entry, transfer);
-      if (
-        counted.filter(isOfPayer).length < paid.filter(({ purpose }) => purpose === transfer.purpose).length
-      ) {
-        await this.venue.decide(held.entryId, false);
-      }
-    }
-  }
-
-  /** They also book a waiting payout, if no entry has paid it. */
-  private async bookMissingPayouts(): Promise<void> {
-    const payouts = transfersOf(this.bank.bookings.filter(({ fileId }) => fileId !== ""));
-    for (const held of (await this.journal()).entries.filter(({ state }) => state === "held")) {
-      const payout = payouts.find((each) => isOf(held, each));
-      if (payout === undefined || payouts.some((each) => each !== payout && isOf(held, each))) continue;
-      const isPaid = (await this.journal()).postings.some(
-        ({ target, targetId, amount }) =>
-          target === "payout" && amount < 0 && targetId === numberIn(payout.endToEnd),
-      );
-      if (!isPaid) await this.venue.decide(held.entryId, false);
-    }
-  }
-
-  private transferOf(entry: ListedEntry): Transfer | undefined {
-    return transfersOf(this.bookingsOn(entry.day)).find((each) => isOf(entry, each));
-  }
-
-  private async assignByTruth(entry: ListedEntry, isTakenBack: boolean): Promise<unknown> {
-    const { venue } = this;
-    const bookings = this.bookingsOn(entry.day);
-    const transfer = this.transferOf(entry);
-    if ((transfer?.takesBack !== undefined) !== isTakenBack) return undefined;
-    if (transfer === undefined) {
-      const { fileId } = bookings.find(({ cents, fileId: id }) => cents === entry.amount && id !== "") ?? {};
-      assert(fileId !== undefined, `the bank does not know ${JSON.stringify(entry)}`);
-      this.seen.add("file by hand");
-      return venue.assign(entry, "file", numberIn(fileId));
-    }
-    const payer = venue.payers.find(({ iban }) => iban === transfer.iban);
-    if (payer === undefined) return venue.assign(entry, "own", "0");
-    if ((transfer.takesBack ?? transfer).cents > 0) return venue.assign(entry, "payment", payer.id);
-    return venue.assign(entry, "payout", numberIn(transfer.endToEnd));
-  }
-
-  /** Lists the bookings with this booking date, and then those with this value date. */
-  private bookingsOn(date: string): Booking[] {
-    const { bookings, habits } = this.bank;
-    const dates = new Set([date, dayAfter(date, -(habits.valueDates?.daysAfterBooking ?? 0))]);
-    return [...dates].flatMap((each) => bookings.filter(({ day }) => day === each));
-  }
-
   private async checkAlways(): Promise<void> {
     const { bankAmount, ledgerAmount, acceptedAmount, differences } = await this.venue.report();
     const listed = differences.reduce((sum, each) => sum + each.bankAmount - each.ledgerAmount, 0);
     assert.equal(bankAmount, ledgerAmount + acceptedAmount + listed, "the report adds up");
     for (const { cause } of differences) this.seen.add(cause);
     assert(!this.seen.has("ledgerGap"), "the payments explain the ledger");
-    const { postings } = await this.journal();
+    const { postings } = await this.staff.journal();
     for (const { id, iban, name } of this.venue.payers) {
       const credited = postings
         .filter(
           (each) =>
             each.target === "payment" && each.targetId === id && each.principalId === 0 && each.amount > 0,
         )
-        .reduce((sum, { amount }) => sum + amount, 0);
+        .reduce((sum, { amount }) => sum + amount, this.staff.assignedOf(id));
       const paid = sumOf(
         transfersOf(this.bank.bookings).filter(
           (each) => each.iban === iban && each.cents > 0 && !each.takesBack,
@@ -359,17 +264,6 @@ export class BankWeek {
       this.seen.add("file as one sum");
     }
   }
-
-  private async journal(): Promise<Pick<EntryPage, "entries" | "postings">> {
-    const pages = [await this.venue.entries({})];
-    for (let page = pages[0]!; page.nextNumber !== 0; page = pages.at(-1)!) {
-      pages.push(await this.venue.entries({ toDay: page.nextDay, beforeNumber: page.nextNumber }));
-    }
-    return {
-      entries: pages.flatMap(({ entries }) => entries),
-      postings: pages.flatMap(({ postings }) => postings),
-    };
-  }
 }
 
 /** The seeds of a test: `BANK_SEEDS=1-200`, or the first few. */
@@ -377,10 +271,3 @@ export function bankSeeds(count: number): number[] {
   const [first = 1, last = first] = (process.env["BANK_SEEDS"] ?? `1-${count}`).split("-").map(Number);
   return Array.from({ length: last - first + 1 }, (_, at) => first + at);
 }
-
-const transfersOf = (bookings: readonly Booking[]): Transfer[] =>
-  bookings.flatMap(({ transfers }) => transfers);
-const compact = (text: string): string => text.toLowerCase().replaceAll(/\W/g, "");
-const isOf = (entry: ListedEntry, { cents, purpose }: Transfer): boolean =>
-  cents === entry.amount && compact(entry.purpose).includes(compact(purpose));
-const numberIn = (id: string): string => String(Number(/\d+$/.exec(id)![0]));

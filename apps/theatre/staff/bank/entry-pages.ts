@@ -103,7 +103,7 @@ function duplicateSection({ assets, entry, originals }: EntryFacts): Content {
   ];
   return html`<section>
     <h2>Is it a duplicate?</h2>
-    ${originals === undefined && html`<p>The bank's balance leaves no room for it.</p>`}
+    ${originals === undefined && html`<p>The bank's balance leaves no room for it, or it may be a part of an unassigned sum.</p>`}
     ${
       original !== undefined &&
       html`<table aria-label="Comparison">

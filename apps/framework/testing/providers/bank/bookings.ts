@@ -45,6 +45,10 @@ export interface Extract {
   readonly bookings: readonly ShownBooking[];
 }
 
+/** True for money that another party has sent, and for its recall. */
+export const isPayers = (transfer: Transfer): boolean => (transfer.takesBack ?? transfer).cents > 0;
+export const transfersOf = (bookings: readonly Booking[]): Transfer[] =>
+  bookings.flatMap(({ transfers }) => transfers);
 export const sumOf = (all: readonly { readonly cents: number }[]): number =>
   all.reduce((sum, { cents }) => sum + cents, 0);
 export const unsigned = (cents: number, mark: string): string =>

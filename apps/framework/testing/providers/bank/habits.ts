@@ -38,6 +38,8 @@ export interface BankHabits {
   readonly overlapDaysMax: number;
   /** Without it, every file has the booking date. */
   readonly valueDates?: ValueDates;
+  /** Formats that cut what payers have written to so many characters, and with it their references. */
+  readonly purposeLengthsMax?: Readonly<Partial<Record<BankFormat, number>>>;
   readonly camtVersion: 2 | 8;
   readonly mt940Dialect: "german" | "dutch";
   readonly csv: { readonly isGerman: boolean; readonly hasBalance: boolean; readonly isNewestFirst: boolean };
@@ -48,6 +50,11 @@ export const drawValueDates = (random: Random): ValueDates => ({
   daysAfterBooking: random.pick([-2, -1, 1, 2]),
   renumbersNotices: random.chance(0.5),
 });
+
+export const drawPurposeLengths = (random: Random): NonNullable<BankHabits["purposeLengthsMax"]> =>
+  Object.fromEntries(
+    BANK_FORMATS.filter(() => random.chance(0.5)).map((format) => [format, random.pick([0, 4])]),
+  );
 
 export function drawHabits(random: Random): BankHabits {
   const ofFormat = (format: BankFormat): FormatHabits => ({

@@ -4,6 +4,7 @@ import {
   type Booking,
   dayAfter,
   type Extract,
+  isPayers,
   type ShownBooking,
   sumOf,
   type Transfer,
@@ -178,13 +179,14 @@ export class SimulatedBank {
   private shown(booking: Booking, format: BankFormat): ShownBooking {
     const { hasEntryReference, hasTransactionReference, hasEndToEnd, hasDetails, nameLengthMax } =
       this.habits.of[format];
-    const { valueDates, csv } = this.habits;
+    const { valueDates, purposeLengthsMax, csv } = this.habits;
     const prefix = valueDates?.renumbersNotices && format === "camt.054" ? "N" : "";
     const count = booking.transfers.length;
     const isListed = count === 1 || (hasDetails && (booking.fileId === "" || this.habits.payouts !== "sum"));
     const transfers = (isListed ? booking.transfers : []).map((each) => ({
       ...each,
       name: each.name.slice(0, nameLengthMax).trim(),
+      purpose: isPayers(each) ? each.purpose.slice(0, purposeLengthsMax?.[format]) : each.purpose,
       reference: hasTransactionReference ? prefix + each.reference : "",
       endToEnd: hasEndToEnd ? each.endToEnd : "",
     }));

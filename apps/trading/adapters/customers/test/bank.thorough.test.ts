@@ -1,11 +1,16 @@
 import { Random } from "@lockstep/test-kit/drawing/random";
-import { BANK_FORMATS, type BankHabits, drawValueDates } from "@lockstep/test-kit/providers/bank/habits";
+import {
+  BANK_FORMATS,
+  type BankHabits,
+  drawPurposeLengths,
+  drawValueDates,
+} from "@lockstep/test-kit/providers/bank/habits";
 import { SimulatedBank } from "@lockstep/test-kit/providers/bank/simulated-bank";
 import { bankSeeds, BankWeek, type Payer } from "@lockstep/test-kit/reconciliation/bank-week";
 import { describe, expect, test } from "vitest";
 import { BankedExchange } from "../testing/banked-exchange.ts";
 
-async function open(habits: Partial<BankHabits> = {}, version: 1 | 2 = 2, seed = 1) {
+async function open(habits: Partial<BankHabits> = {}, version?: number, seed = 1) {
   const venue = await BankedExchange.open(version);
   const bank = new SimulatedBank(new Random(seed), {
     iban: venue.iban,
@@ -50,7 +55,7 @@ describe("an entry", () => {
   test.each(pairs)("of a %s file is known in a %s file, which adds an equal one", async (first, second) => {
     const { bank, ann, from, upload, balances, listed } = await open(
       {},
-      2,
+      undefined,
       pairs.findIndex(([a, b]) => a === first && b === second),
     );
     bank.book(from(ann, 500));
@@ -113,7 +118,7 @@ describe("an entry", () => {
   test.each([
     [0, 1],
     [1, 0],
-  ])("is not its twin in the day's next statement, uploaded as %i and %i", async (...order) => {
+  ])("is not the equal one in the day's next statement, uploaded as %i and %i", async (...order) => {
     const { venue, ann, upload, balances, listed } = await open();
     const page = (at: number): string =>
       `:20:1\n:25:${venue.iban}\n:28C:${at + 1}\n:60F:C260101EUR${5 * at},00\n:61:260101C5,00NTRFNONREF\n:86:${ann.reference}\n:62F:C260101EUR${5 * at + 5},00\n-`;
@@ -230,13 +235,16 @@ describe("an entry", () => {
     ]);
   });
 
-  test("gets the reference of its duplicate", async () => {
-    const { venue, bank, ann, from, upload, balances, waiting } = await open();
+  test.each([
+    ["gets nothing from its duplicate", undefined, 0],
+    ["gets the reference of its duplicate up to version 3", 3, 500],
+  ])("%s", async (_, version, balance) => {
+    const { venue, bank, ann, from, upload, balances, waiting } = await open({}, version);
     bank.book(from(ann, 500));
     await upload("Date,Purpose,Amount\n2026-01-01,Credit,5.00");
     expect(await upload(bank.statement("camt.054").text)).toEqual(["held"]);
     await venue.decide((await waiting()).entryId, true);
-    expect(await balances()).toEqual([500, 0]);
+    expect(await balances()).toEqual([balance, 0]);
   });
 
   test("is booked once by uploads that run at the same time", async () => {
@@ -403,6 +411,15 @@ describe("a week with the bank", () => {
   ])("does so if notices or exports give value dates: seed %i", async (seed) => {
     await expect(play(seed, { valueDates: drawValueDates(new Random(seed, 1)) })).resolves.toBeDefined();
   });
+
+  test.each(bankSeeds(6))(
+    "does so if files cut references, and staff assign by hand: seed %i",
+    async (seed) => {
+      const purposeLengthsMax = drawPurposeLengths(new Random(seed, 2));
+      const valueDates = seed % 2 === 0 && { valueDates: drawValueDates(new Random(seed, 1)) };
+      await expect(play(seed, { purposeLengthsMax, ...valueDates })).resolves.toBeDefined();
+    },
+  );
 
   test("is the same with a restart after each step", async () => {
     const { run } = await play(1);

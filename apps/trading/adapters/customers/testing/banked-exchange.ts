@@ -28,7 +28,7 @@ const start = JsonRun.of(
 const assetId = 1;
 const EURO = { assetId, code: "EUR", decimals: 2, iban: VENUE_IBAN };
 
-/** An exchange with four customers, whose staff work through the requests of the back office. */
+/** An exchange with customers, whose staff work through the requests of the back office. */
 export class BankedExchange implements Venue {
   readonly iban: string = VENUE_IBAN;
   readonly payers: Payer[] = [];
@@ -42,20 +42,23 @@ export class BankedExchange implements Venue {
     this.staff = relayedRequests(run.ask);
   }
 
-  static async open(version: 1 | 2 = 2): Promise<BankedExchange> {
-    const venue = new BankedExchange(start({ customers: version }), version === 2);
+  static async open(version?: number, names: readonly string[] = PAYER_NAMES): Promise<BankedExchange> {
+    const venue = new BankedExchange(
+      start(version === undefined ? {} : { customers: version }),
+      version !== 1,
+    );
     const { command } = venue.staff;
     await command("accounts.create-asset", { code: "EUR", decimals: 2 });
     await command("customers.set-funding-method", { assetId, iban: VENUE_IBAN, holder: "Venue" });
     const rights = { mayDeposit: true, mayTrade: true, mayWithdraw: true, isTrusted: true };
     await command("customers.define-level", { level: 1, name: "Trusted", ...rights, limits: [] });
-    for (const [at, name] of PAYER_NAMES.entries()) {
+    for (const [at, name] of names.entries()) {
       const { accountId } = await command("accounts.open-account", { ownerPrincipalId: 10 + at });
       await command("customers.enrol-customer", { accountId, name, level: 1 });
       venue.payers.push({
         id: `${accountId}`,
         name,
-        iban: ibanOf("DE", `50010517000000010${at}`),
+        iban: ibanOf("DE", `500105170000000${100 + at}`),
         reference: depositReference(accountId),
       });
     }

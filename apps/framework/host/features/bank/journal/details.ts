@@ -23,6 +23,8 @@ export const Detail = {
   Name: "f",
   /** The beginning of that name, on which formats agree although they shorten it. */
   Initials: "p",
+  /** Each longer word of that name, of which some stay when it is spelled another way. */
+  NameWord: "h",
   /** All of name and purpose. Every row has it. */
   Words: "w",
   /** The header of a CSV file, and the roles of its columns. */
@@ -66,6 +68,10 @@ export type Place = Readonly<
 >;
 
 export class Details {
+  // An upload asks for these many times.
+  #bankIds: readonly string[] | undefined;
+  #layouts: readonly string[] | undefined;
+
   constructor(private readonly words: readonly string[]) {}
 
   static parse(text: string): Details {
@@ -97,6 +103,9 @@ export class Details {
     addHash(Detail.Account, lettersOf(iban), 3);
     addHash(Detail.Name, nameOf(payer), 3);
     addHash(Detail.Initials, lettersOf(payer).slice(0, INITIALS), 3);
+    for (const word of payer.match(/\p{L}{3,}/gu)?.slice(-OF_KIND_MAX) ?? []) {
+      addHash(Detail.NameWord, lettersOf(word), 3);
+    }
     add(Detail.Batch, place.batch);
     add(Detail.BatchContent, place.batchContent);
     add(Detail.Collective, line.kind === "collective" ? "" : undefined);
@@ -139,12 +148,17 @@ export class Details {
 
   /** Formats disagree on which id is the booking's, so all kinds are compared. */
   get bankIds(): readonly string[] {
-    return this.words.filter((word) => BANK_IDS.includes(word[0] as Detail)).map((word) => word.slice(2));
+    return (this.#bankIds ??= this.words
+      .filter((word) => BANK_IDS.includes(word[0] as Detail))
+      .map((word) => word.slice(2)));
   }
 
   /** The layouts that have listed it. Each format but CSV is one layout. */
   get layouts(): readonly string[] {
-    return [...this.sources.filter((source) => source !== SOURCES.CSV), ...this.values(Detail.Layout)];
+    return (this.#layouts ??= [
+      ...this.sources.filter((source) => source !== SOURCES.CSV),
+      ...this.values(Detail.Layout),
+    ]);
   }
 
   get isFromCsv(): boolean {
@@ -206,8 +220,8 @@ export class Details {
     return this.words.includes(Detail.OtherDay + row.sources[0]! + day);
   }
 
-  only(kind: Detail): Details {
-    return new Details(this.words.filter((word) => word[0] === kind));
+  only(kinds: readonly Detail[]): Details {
+    return new Details(this.words.filter((word) => kinds.includes(word[0] as Detail)));
   }
 
   toString(): string {
@@ -223,17 +237,19 @@ export const intersect = (one: readonly string[], other: readonly string[]): boo
   one.some((value) => other.includes(value));
 
 /** True if both have values, and none in common. */
-export const areDisjoint = (one: readonly string[], other: readonly string[]): boolean =>
+const areDisjoint = (one: readonly string[], other: readonly string[]): boolean =>
   one.length > 0 && other.length > 0 && !intersect(one, other);
 
 export const shortHash = (text: string, length: number): string =>
   hash("sha1", text, "base64url").slice(0, length);
 
 const lettersOf = (text: string): string =>
-  text
-    .normalize("NFKD")
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}]/gu, "");
+  /^[ -~]*$/.test(text)
+    ? text.toLowerCase().replaceAll(/[^a-z\d]/g, "")
+    : text
+        .normalize("NFKD")
+        .toLowerCase()
+        .replaceAll(/[^\p{L}\p{N}]/gu, "");
 
 /** A spreadsheet drops the leading zeros of an id, and turns a long one into `2.02701E+15`, which identifies nothing. */
 function spellingsOf(id: string): Set<string> {

@@ -41,6 +41,9 @@ export function including(
     ids.has(entry.entryId) || sumIds.has(entry.entryId) || (ids.has(entry.sumId) && !mayBeRow(entry));
 }
 
+/** Lists the days that files have given it. */
+export const daysOf = ({ day, details }: Described): string[] => [day, ...details.values(Detail.OtherDay)];
+
 export const byDay = (one: Described, other: Described): number =>
   Number(one.day > other.day) - Number(one.day < other.day);
 
@@ -51,7 +54,6 @@ export class Draft {
   readonly closed: Period[];
   private readonly byDay = new Map<string, DraftEntry[]>();
   private readonly byAmount = new Map<number, DraftEntry[]>();
-  private readonly bookedSums = new Map<string, DraftEntry[]>();
   private readonly unseen = new Map<number, DraftEntry[]>();
 
   constructor(known: readonly KnownEntry[], closed: readonly Period[]) {
@@ -69,9 +71,6 @@ export class Draft {
     this.entries.set(entry.entryId, entry);
     addTo(this.byDay, entry.day, entry);
     addTo(this.byAmount, entry.amount, entry);
-    if (entry.isPosted && entry.amount > 0 && entry.details.has(Detail.Collective)) {
-      addTo(this.bookedSums, entry.day, entry);
-    }
     if (entry.details.isEmpty && entry.contentId !== 0) addTo(this.unseen, entry.contentId, entry);
   }
 
@@ -90,18 +89,16 @@ export class Draft {
     return this.closed.some(({ fromDay, toDay }) => fromDay <= day && day <= toDay);
   }
 
-  /** Lists the credits of a day that the bank marks as sums, and that staff have booked as a whole. */
-  bookedSumsOn(day: string): readonly DraftEntry[] {
-    return this.bookedSums.get(day) ?? [];
-  }
-
-  /**
-   * Lists the entries with the amount of any of these. Of an entry that an earlier version has booked, only the fingerprints
-   * are known, so those with equal content are included.
-   */
+  /** Lists the entries that may be any of these. */
   like(rows: readonly Described[]): DraftEntry[] {
     const amounts = [...new Set(rows.map(({ amount }) => amount))];
-    const unseen = rows.flatMap(({ contentId }) => this.unseen.get(contentId) ?? []);
-    return [...new Set([...amounts.flatMap((amount) => this.byAmount.get(amount) ?? []), ...unseen])];
+    return [
+      ...new Set([...amounts.flatMap((amount) => this.byAmount.get(amount) ?? []), ...this.unseenLike(rows)]),
+    ];
+  }
+
+  /** Lists the entries with their content that an earlier version has booked. Of those, only the fingerprints are known. */
+  unseenLike(rows: readonly Described[]): DraftEntry[] {
+    return rows.flatMap(({ contentId }) => this.unseen.get(contentId) ?? []);
   }
 }

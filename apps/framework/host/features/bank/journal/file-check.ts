@@ -1,12 +1,13 @@
 // What one file proves, together with its run of statements and the sums that its transfers split.
+import { type Coverage, REPEAT_DAYS } from "./candidates.ts";
 import { type Draft, type DraftEntry, including, isCounted } from "./draft.ts";
-import { originalsOf, REPEAT_DAYS } from "./originals.ts";
+import { originalsOf } from "./originals.ts";
 import { groupBy } from "./rows.ts";
 import { entriesOf, overlaps, periodAround, type Runs, type Segment, type Span } from "./runs.ts";
 import type { Split } from "./sums.ts";
 import { Detail } from "./details.ts";
 
-export interface ListedFile {
+export interface ListedFile extends Coverage {
   readonly entries: ReadonlySet<DraftEntry>;
   /** Empty if it has no balances. */
   readonly spans: readonly Span[];
@@ -96,15 +97,9 @@ export class FileCheck {
     );
   }
 
-  /** Finds what a held entry may repeat: an entry like it, or a sum that staff have booked as a whole. */
+  /** Returns the entry that a held one most likely repeats. */
   originalOf(entry: DraftEntry): DraftEntry | undefined {
-    const mayContain = (sum: DraftEntry | undefined): boolean =>
-      sum?.isPosted === true && sum.amount !== entry.amount && !this.file.entries.has(sum);
-    const isBeside = ({ details }: DraftEntry): boolean => details.shares(entry.details, Detail.Span);
-    const sums = this.draft
-      .bookedSumsOn(entry.day)
-      .filter((sum) => entry.amount > 0 && entry.amount < sum.amount && !isBeside(sum));
-    return this.originals.get(entry) ?? [this.draft.entries.get(entry.originalId), ...sums].find(mayContain);
+    return this.originals.get(entry);
   }
 
   /**
@@ -120,7 +115,7 @@ export class FileCheck {
   ): void {
     const waiting = rows.filter((each) => !isCounted(each) && this.draft.entries.has(each.entryId));
     if (waiting.length === 0) return;
-    const originals = originalsOf(this.draft, waiting, including([...listed], waiting));
+    const originals = originalsOf(this.draft, this.file, waiting, including([...listed], waiting));
     for (const entry of some) {
       this.judged.add(entry);
       if (originals.has(entry)) this.originals.set(entry, originals.get(entry)!);

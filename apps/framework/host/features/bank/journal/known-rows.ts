@@ -3,7 +3,7 @@
  * money: a row that is not found here is new only if originals.ts says so. A row that is wrongly taken for an entry counts as soon
  * as one file lists both.
  */
-import { type Described, type DraftEntry, isCounted } from "./draft.ts";
+import { daysOf, type Described, type DraftEntry, isCounted } from "./draft.ts";
 import { pairUp, type Pass } from "./pair-up.ts";
 import { overlaps, spansOf } from "./runs.ts";
 import { BANK_IDS, intersect, Detail, type Details } from "./details.ts";
@@ -11,7 +11,6 @@ import { BANK_IDS, intersect, Detail, type Details } from "./details.ts";
 const SAME_IN_FORMAT = [...BANK_IDS, Detail.EndToEnd, Detail.Words, Detail.Account];
 const SAME_EVERYWHERE = [Detail.EndToEnd, Detail.Account, Detail.Initials, Detail.BatchContent];
 
-const daysOf = ({ day, details }: Described): string[] => [day, ...details.values(Detail.OtherDay)];
 const by = (valuesOf: (each: Described) => readonly string[]): Pass => ({
   keysOf: (each) => valuesOf(each).map((value) => `${each.amount} ${value}`),
   test: isSame,
@@ -43,11 +42,25 @@ const PASSES: readonly Pass[] = [
   byContent((rowId, entryId) => rowId === 0 || entryId === 0),
 ];
 
+/** Every pass but those by content needs one of these in common. A value date has no year. */
+const linksOf = (each: Described): string[] => [
+  ...daysOf(each).map((day) => day.slice(-5)),
+  ...each.details.values(Detail.ValueDay),
+  ...each.details.bankIds,
+];
+
 /** Gives each entry to one row at most, because the rows of a file are different transfers. */
-export const knownRows = <Row extends Described>(
+export function knownRows<Row extends Described>(
   rows: readonly Row[],
-  candidates: readonly DraftEntry[],
-): Map<Row, DraftEntry> => pairUp(rows, [...candidates.filter(isCounted), ...candidates], PASSES);
+  entries: readonly DraftEntry[],
+): Map<Row, DraftEntry> {
+  // Most files have only new days, which leaves no entry for the passes to index.
+  const links = new Set(entries.length > 0 ? rows.flatMap(linksOf) : []);
+  const candidates = entries.filter(
+    (each) => each.details.isEmpty || linksOf(each).some((link) => links.has(link)),
+  );
+  return pairUp(rows, [...candidates.filter(isCounted), ...candidates], PASSES);
+}
 
 function isSame(row: Described, entry: Described): boolean {
   const [a, b] = [row.details, entry.details];
@@ -65,5 +78,8 @@ function isSame(row: Described, entry: Described): boolean {
   if (areStated && entry.day === row.day && !isInSpan) return false;
   if (a.batchTotal !== b.batchTotal && !a.shares(b, Detail.EndToEnd)) return false;
   if ((a.has(Detail.Collective) && b.isSingle) || (b.has(Detail.Collective) && a.isSingle)) return false;
-  return isInSpan || a.reference === b.reference;
+  // The entry gets the row's reference, and with it perhaps a posting, so an equal amount between the same balances is too little.
+  const isOfPayer =
+    a.has(Detail.Reference) === b.has(Detail.Reference) || SAME_EVERYWHERE.some((kind) => a.shares(b, kind));
+  return a.reference === b.reference || (isInSpan && isOfPayer);
 }

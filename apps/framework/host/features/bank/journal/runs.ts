@@ -5,7 +5,7 @@
  */
 import { sumOf } from "@lockstep/domain/bank/journal-state";
 import { type Draft, type DraftEntry, isCounted } from "./draft.ts";
-import { REPEAT_DAYS } from "./originals.ts";
+import { REPEAT_DAYS } from "./candidates.ts";
 import { addDays, addTo } from "./rows.ts";
 import { intersect, Detail, type Details } from "./details.ts";
 

@@ -1,12 +1,11 @@
 // A bank may show a batch as one sum in one file, and as its transfers in another. Its money must count once.
 import { sumOf } from "@lockstep/domain/bank/journal-state";
+import { MOVED_DAYS } from "./candidates.ts";
 import { type Draft, type DraftEntry, isCounted, NO_ID } from "./draft.ts";
 import { addTo, daysBetween, groupBy } from "./rows.ts";
 import { overlaps, type Runs, spansOf } from "./runs.ts";
 import { intersect, Detail } from "./details.ts";
 
-/** Days by which files may date a sum and its transfers apart: from Thursday to Tuesday over Easter. */
-const NEAR_DAYS = 5;
 /** The doubt about a split that the journal already has in part. */
 const BEGUN = -1;
 
@@ -23,7 +22,7 @@ export interface Split {
 export function splitsOf(draft: Draft, runs: Runs, listed: ReadonlySet<DraftEntry>): Split[] {
   const own = [...new Set(Array.from(listed, ({ day }) => day))];
   const entries = draft.days
-    .filter((day) => own.some((each) => daysBetween(day, each) <= NEAR_DAYS))
+    .filter((day) => own.some((each) => daysBetween(day, each) <= MOVED_DAYS))
     .flatMap((day) => draft.on(day));
   const sums = groupBy(
     entries.filter(
@@ -99,7 +98,7 @@ const completes = ({ isPosted, openAmount }: DraftEntry, parts: readonly DraftEn
 function maySum(sum: DraftEntry, parts: readonly DraftEntry[], isClosed: () => boolean): boolean {
   const { details, isPosted, payoutId } = sum;
   const isBatch = parts.every((part) => part.details.batchTotal === sum.amount);
-  if (daysBetween(sum.day, parts[0]!.day) > (isBatch ? NEAR_DAYS : 0)) return false;
+  if (daysBetween(sum.day, parts[0]!.day) > (isBatch ? MOVED_DAYS : 0)) return false;
   // If statements have both, they must be two statements of the same entries.
   const stated = details.isStated ? parts.filter((part) => part.details.isStated) : [];
   const isApart = (part: DraftEntry): boolean =>
@@ -148,7 +147,7 @@ function mayRepeatBatch(
     .filter((each) => !own.has(each) && (isCounted(each) || each.details.isStated || listed.has(each)))
     .filter(
       ({ day, details }) =>
-        daysBetween(day, first.day) <= NEAR_DAYS && [0, total].includes(details.batchTotal),
+        daysBetween(day, first.day) <= MOVED_DAYS && [0, total].includes(details.batchTotal),
     )
     .filter((each) => !(listed.has(each) && listed.has(first)));
   return [...groupBy(others, ({ day, details }) => `${day} ${details.batchTotal}`).values()].some((group) => {

@@ -8,6 +8,7 @@
  * - A balance is recorded as the bank states it.
  */
 import { sumOf } from "@lockstep/domain/bank/journal-state";
+import type { Coverage } from "./candidates.ts";
 import { byDay, type Described, Draft, type DraftEntry, including, isCounted, NO_ID } from "./draft.ts";
 import type { KnownEntries, RecordedBalance } from "./journal-port.ts";
 import { knownRows } from "./known-rows.ts";
@@ -48,9 +49,11 @@ export class UploadPlan {
     const spans = spansIn(list);
     const rows = describe(list, spans);
     const before = new Runs(draft);
-    const run = before.around(spans, rows[0]?.details.layouts ?? []);
     this.addBalance(list, spans.at(-1), before);
+    if (rows.length === 0) return;
 
+    const coverage = coverageOf(rows);
+    const run = before.around(spans, coverage.layouts);
     const isInRun = including(entriesOf(run), rows);
     const known = knownRows(
       rows,
@@ -67,14 +70,26 @@ export class UploadPlan {
     const splits = splitsOf(draft, runs, listed);
     const posted = splits.filter(({ sum }) => sum.isPosted);
     for (const split of posted) this.keepOut(split, listed);
-    const check = new FileCheck(draft, runs, { entries: listed, spans, run }, splits);
+    const check = new FileCheck(draft, runs, { entries: listed, spans, run, ...coverage }, splits);
     for (const split of splits) if (!split.sum.isPosted && check.provesSplit(split)) this.split(split);
-    // An earlier upload may have left some of those transfers held.
-    const keptOut = new Set(posted.flatMap(({ parts }) => parts));
-    for (const entry of [...check.entries].filter((each) => !isCounted(each) && !keptOut.has(each))) {
+    // A file lists a sum only in place of its parts, so neither counts beside the other unless the split is made.
+    const keptOut = new Set(
+      splits.flatMap(({ sum, parts }) => [
+        ...(isCounted(sum) ? parts : []),
+        ...(parts.some(isCounted) ? [sum] : []),
+      ]),
+    );
+    for (const entry of [...check.entries].filter((each) => !isCounted(each))) {
       const original = check.originalOf(entry);
-      if (original === undefined && check.proves(entry) && check.hasRoomFor(entry)) this.release(entry);
-      else if (original !== undefined && entry.change === "added") entry.originalId = original.entryId;
+      if (!keptOut.has(entry) && check.proves(entry) && check.hasRoomFor(entry)) this.release(entry);
+      else if (
+        entry.change === "added" &&
+        entry.originalId === NO_ID &&
+        original &&
+        mayName(entry, original)
+      ) {
+        entry.originalId = original.entryId;
+      }
     }
   }
 
@@ -127,7 +142,7 @@ export class UploadPlan {
       listed.add(sum);
       this.entryOf.set(part.row!, sum);
       this.news.delete(part.row!);
-      const details = part.day === sum.day ? sum.details.with(part.details.only(Detail.Span)) : sum.details;
+      const details = part.day === sum.day ? sum.details.with(part.details.only([Detail.Span])) : sum.details;
       if (details !== sum.details) Object.assign(sum, { details, change: sum.change ?? "changed" });
     }
   }
@@ -166,6 +181,15 @@ export class UploadPlan {
     this.balances.push({ day, balance: amount, closesFrom, isInterim: false });
     if (closesFrom !== "") this.draft.closed.push({ fromDay: closesFrom, toDay: day });
   }
+}
+
+/** While an earlier version is active, an unassigned original gets the reference of its duplicate. A sum must not. */
+const mayName = (entry: DraftEntry, original: DraftEntry): boolean =>
+  original.amount === entry.amount || original.isPosted || !entry.details.has(Detail.Reference);
+
+function coverageOf(rows: readonly DescribedRow[]): Coverage {
+  const days = [...new Set(rows.map(({ day }) => day))].sort();
+  return { fromDay: days[0]!, toDay: days.at(-1)!, layouts: rows[0]!.details.layouts };
 }
 
 /** A value date may lie after the balance that includes it. */

@@ -4,7 +4,7 @@ import { isDay, OPENING_DAY } from "@lockstep/domain/bank/days";
 import { BankFileError } from "../bank-entry.ts";
 import { type DraftEntry, isCounted, NO_ID } from "./draft.ts";
 import type { EntryStatus, JournalPort, KnownEntries, KnownEntry, Period, Turn } from "./journal-port.ts";
-import { REPEAT_DAYS } from "./originals.ts";
+import { REPEAT_DAYS } from "./candidates.ts";
 import { addDays, marksOf, type Named, type Row, type RowList, withDayAndMonthSwapped } from "./rows.ts";
 import { fingerprint, Detail } from "./details.ts";
 import { UploadPlan } from "./upload-plan.ts";

@@ -76,7 +76,10 @@ function Held({ entryId }: { readonly entryId: string }): JSX.Element {
   return (
     <>
       {entry?.twinId === "0" && (
-        <p>{formatAmount(entry.amount, entry.assetId)}: the bank's balance leaves no room for it.</p>
+        <p>
+          {formatAmount(entry.amount, entry.assetId)}: the bank's balance leaves no room for it, or it may be
+          a part of an unassigned sum.
+        </p>
       )}
       {entry !== undefined && original !== undefined && (
         <Table

@@ -42,13 +42,14 @@ describe("a repeated row", () => {
       const { venue, random, ann, newBank, upload, entries } = await open(seed);
       const [cents, count] = [random.pick([5_000, -5_000]), random.between(1, 3)];
       const reference = random.pick([ann.reference, ann.reference, ""]);
-      // The rule lets two files of one layout differ in their payers or in their ids, but not in both.
+      // Layouts differ in payers, and by two weeks in dates. One layout keeps its payer, and moves a date by five days at most.
       const names = new Map(BANK_FORMATS.map((format) => [format, random.pick(PAYER_NAMES)]));
+      const offsets = new Map(BANK_FORMATS.map((format) => [format, random.below(9)]));
       for (let file = 0; file < 5; file++) {
         const format = random.pick(BANK_FORMATS);
         // Balances that join would be proof.
         const bank = newBank(
-          dayAfter(FIRST_DAY, random.below(13)),
+          dayAfter(FIRST_DAY, offsets.get(format)! + random.below(5)),
           random.pick([0, 0, 1 + random.below(99)]),
         );
         for (let row = 0; row < count; row++) {
@@ -78,13 +79,54 @@ describe("a repeated row", () => {
     ["those zeros lost, and the name in another encoding", "4711,2025-12-03,Ann MÃ¼ller,ANN,5", "held"],
     ["another id, and the name turned round", '4712,2025-12-03,"Müller, Ann",ANN,5', "held"],
     ["day and month swapped", "004711,2025-03-12,Ann Müller,ANN,5", "held"],
-    ["a date two weeks later", "004712,2025-12-17,Ann Müller,ANN,5", "held"],
-    ["a date more than two weeks later", "004711,2025-12-18,Ann Müller,ANN,5", "deposit"],
-    ["another id and another payer", "004712,2025-12-03,Ann Miller,ANN,5", "deposit"],
+    ["a date five days later", "004712,2025-12-08,Ann Müller,ANN,5", "held"],
+    ["a date six days later", "004712,2025-12-09,Ann Müller,ANN,5", "deposit"],
+    ["another id and another payer", "004712,2025-12-03,Bob Stone,ANN,5", "held"],
+    ["another reference", "004712,2025-12-03,Ann Müller,BEN,5", "deposit"],
+    ["no reference and another payer", "004712,2025-12-03,Bob Stone,Tickets,5", "held"],
+    ["those on the next day", "004712,2025-12-04,Bob Stone,Tickets,5", "unassigned"],
+    ["no reference and her initials on the next day", "004712,2025-12-04,Ann Miller,Tickets,5", "held"],
+    ["no reference and her surname on the next day", "004712,2025-12-04,Mrs A. Müller,Tickets,5", "held"],
   ])("with %s is judged by the rule", async (_, row, booking) => {
     const { csv } = await open();
     await csv(HEADER, "004711,2025-12-03,Ann Müller,ANN,5.00");
     expect(await csv(HEADER, row)).toEqual([booking]);
+  });
+
+  test.each([
+    ["2025-12-17", "held"],
+    ["2025-12-18", "deposit"],
+  ])("that another layout dates %s, instead of two weeks or more before, is %s", async (day, booking) => {
+    const { csv } = await open();
+    await csv(HEADER, "1001,2025-12-03,Ann Müller,ANN,5.00");
+    expect(await csv("Date,Purpose,Amount", `${day},ANN,5.00`)).toEqual([booking]);
+  });
+
+  test("waits if its file covers the day of an entry that it omits, however long before", async () => {
+    const { csv } = await open();
+    await csv(HEADER, "1001,2025-12-03,Ann Müller,ANN,5.00");
+    const rows = ["1000,2025-12-01,Ben,BEN,1.00", "1002,2025-12-28,Ann Müller,ANN,5.00"];
+    expect(await csv(HEADER, ...rows)).toEqual(["deposit", "held"]);
+  });
+
+  test("keeps only one of two identical rows waiting", async () => {
+    const { csv } = await open();
+    await csv("Date,Purpose,Amount", "2025-12-01,ANN,5.00");
+    const row = "2025-12-02,ANN,5.00";
+    expect(await csv("Date,Purpose,Amount", row, row)).toEqual(["held", "deposit"]);
+  });
+
+  test("waits if another layout has shown it less charges", async () => {
+    const { csv } = await open();
+    await csv("Date,Purpose,Amount", "2025-12-03,ANN,4.70");
+    expect(await csv(HEADER, "1001,2025-12-03,Ann Müller,ANN,5.00")).toEqual(["held"]);
+  });
+
+  test("waits if it may be a part of a sum that the bank has not marked", async () => {
+    const { venue, ann, csv, entries } = await open();
+    await csv("Date,Purpose,Amount", "2025-12-03,Credits,5.70");
+    await venue.assign((await entries())[0]!, "payment", ann.id);
+    expect(await csv(HEADER, "1001,2025-12-04,Ann Müller,ANN,5.00")).toEqual(["held"]);
   });
 
   test("waits at the end of a month of equal transfers that another layout dates a day later", async () => {
@@ -120,6 +162,107 @@ describe("a repeated row", () => {
     await csv("Value date,Purpose,Amount,Balance", "2025-12-02,ANN,5.00,5.00", "2025-12-03,Rent,-5.00,0.00");
     expect(await balances()).toEqual([500, 0]);
   });
+});
+
+describe("a row with the reference that an earlier file has cut", () => {
+  const HEADER = "Date,Payer,Purpose,Amount";
+  const later = ["2025-12-01", "2025-12-03"].flatMap((day) =>
+    ["Ann Müller", "Mueller Ann", "A. Müller", ""].flatMap((payer) =>
+      [HEADER, "Booking date,Name,Reference,Amount"].map((header) => [header, `${day},${payer},ANN,5.00`]),
+    ),
+  );
+
+  test.each(["ann", "ben", "own", "nobody"] as const)(
+    "is not credited if staff have assigned that one to %s",
+    async (to) => {
+      for (const [header, row] of later) {
+        const opened = await open();
+        const { venue, csv, balances, entries } = opened;
+        await csv(HEADER, "2025-12-01,Ann Müller,Deposit RF,5.00");
+        const [entry] = await entries();
+        if (to === "own") await venue.assign(entry!, "own", "");
+        else if (to !== "nobody") await venue.assign(entry!, "payment", opened[to].id);
+        const before = await balances();
+        expect([row, await csv(header!, row!), await balances()]).toEqual([row, ["held"], before]);
+      }
+    },
+  );
+
+  test("gives it to no entry that only has its amount and balances", async () => {
+    const { venue, ann, csv, balances, entries } = await open();
+    await csv(
+      "Date,Purpose,Amount,Balance",
+      "2025-12-01,From Ann,5.00,5.00",
+      "2025-12-01,From Ben,5.00,10.00",
+    );
+    await venue.assign(
+      (await entries()).find(({ purpose }) => purpose === "From Ann")!,
+      "payment",
+      ann.id,
+    );
+    const bank = (await open()).newBank();
+    for (const { reference } of [venue.payers[1]!, ann]) bank.book({ cents: 500, purpose: reference });
+    await venue.upload(bank.statement("camt.053").text);
+    expect(await balances()).toEqual([500, 0]);
+  });
+
+  test("stands for that entry once staff have called it a duplicate", async () => {
+    const { venue, csv, entries } = await open();
+    await csv("Date,Purpose,Amount", "2025-12-01,Deposit RF,5.00");
+    const copy = "2025-12-01,Ann Müller,ANN,5.00";
+    await csv(HEADER, copy);
+    await venue.decide((await entries()).find(({ state }) => state === "held")!.entryId, true);
+    expect(await csv(HEADER, copy, "2025-12-02,Ben Ode,BEN,5.00")).toEqual(["known", "deposit"]);
+  });
+});
+
+describe("an ordinary week of 51 deposits", () => {
+  // Families share a surname. Payers whose names begin alike would count as one.
+  const surnames = ["Berg", "Lind", "Okafor", "Said", "Stone", "Weber", "Young"];
+  const names = Array.from(
+    { length: 49 },
+    (_, at) => `${"BDFKLMN"[at % 7]}${"aeiouyr"[Math.floor(at / 7)]}na ${surnames[at % 6]}`,
+  );
+  const downloads = [
+    ...BANK_FORMATS.map(
+      (format) => [format, false, 0, format === "CSV" || format === "camt.054" ? 2 : 0] as const,
+    ),
+    ["CSV", true, 0, 0],
+    ["CSV", false, 2, 1],
+    ["CSV", false, 6, 0],
+  ] as const;
+
+  test.each(downloads)(
+    "in daily %s files (running balance: %s, %i days repeated) needs %i decisions",
+    async (format, hasBalance, overlapDays, decisionCount) => {
+      const venue = await BankedExchange.open(undefined, names);
+      const habits = { collectsCredits: false, csv: { isGerman: true, hasBalance, isNewestFirst: true } };
+      const bank = new SimulatedBank(new Random(1), { iban: venue.iban, day: FIRST_DAY, habits });
+      // Twenty save every week. Of the others, who all pay one price, five forget their reference, and two pay twice.
+      const [savers, others] = [venue.payers.slice(0, 20), venue.payers.slice(20)];
+      for (let day = 0; day < 21; day++) {
+        const isDue = (_: Payer, at: number): boolean => at % 7 === day % 7;
+        const again = day === 15 ? [others[7]!] : day === 19 ? [others[8]!] : [];
+        for (const payer of [...savers.filter(isDue), ...(day < 14 ? [] : others.filter(isDue)), ...again]) {
+          const purpose = others.slice(0, 5).includes(payer) ? "Deposit" : payer.reference;
+          bank.book({
+            cents: savers.includes(payer) ? 2_500 : 6_000,
+            name: payer.name,
+            iban: payer.iban,
+            purpose,
+          });
+        }
+        bank.nextDay();
+        const [firstDay, lastDay] = [dayAfter(bank.day, -1 - overlapDays), dayAfter(bank.day, -1)];
+        await venue.upload(bank.statement(format, firstDay, lastDay).text);
+      }
+      const causes = (await venue.report()).differences.map(({ cause }) => cause);
+      expect([bank.bookings.length, causes.toSorted()]).toEqual([
+        2 * savers.length + 51,
+        [...Array<string>(decisionCount).fill("possibleDuplicate"), ...Array<string>(5).fill("unassigned")],
+      ]);
+    },
+  );
 });
 
 describe("consecutive statements", () => {
