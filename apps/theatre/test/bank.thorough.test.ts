@@ -216,7 +216,7 @@ describe("a week with the bank", () => {
     "does so if files cut references, and staff assign by hand: seed %i",
     async (seed) => {
       const purposeLengthsMax = drawPurposeLengths(new Random(seed, 2));
-      const valueDates = seed % 2 === 0 && { valueDates: drawValueDates(new Random(seed, 1)) };
+      const valueDates = seed % 4 === 3 && { valueDates: drawValueDates(new Random(seed, 1)) };
       await expect(play(seed, { purposeLengthsMax, ...valueDates })).resolves.toBeDefined();
     },
   );

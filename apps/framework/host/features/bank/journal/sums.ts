@@ -132,7 +132,7 @@ function maySum(sum: DraftEntry, parts: readonly DraftEntry[], isClosed: () => b
 }
 
 /**
- * True if another day's batch or single transfers have all these references and amounts. A bank books a batch whole, so
+ * True if another day's batch or single transfers have all these amounts, and show no other references. A bank books a batch whole, so
  * otherwise none of its parts is among the entries of a run, which is the proof that a sum lends them.
  */
 function mayRepeatBatch(
@@ -140,7 +140,6 @@ function mayRepeatBatch(
   parts: readonly DraftEntry[],
   listed: ReadonlySet<DraftEntry>,
 ): boolean {
-  const keyOf = ({ amount, details }: DraftEntry): string => `${amount} ${details.reference}`;
   const [own, total, first] = [new Set(parts), sumOf(parts), parts[0]!];
   const others = draft
     .like(parts)
@@ -150,8 +149,18 @@ function mayRepeatBatch(
         daysBetween(day, first.day) <= MOVED_DAYS && [0, total].includes(details.batchTotal),
     )
     .filter((each) => !(listed.has(each) && listed.has(first)));
-  return [...groupBy(others, ({ day, details }) => `${day} ${details.batchTotal}`).values()].some((group) => {
-    const alike = groupBy(group, keyOf);
-    return parts.every((part) => alike.get(keyOf(part))?.pop() !== undefined);
-  });
+  const groups = groupBy(others, ({ day, details }) => `${day} ${details.batchTotal}`);
+  return [...groups.values()].some((group) => mayInclude(group, parts));
+}
+
+function mayInclude(entries: readonly DraftEntry[], parts: readonly DraftEntry[]): boolean {
+  const byAmount = groupBy(entries, ({ amount }) => amount);
+  const byReference = groupBy(entries, ({ amount, details }) => `${amount} ${details.reference}`);
+  const take = (amount: number, reference: string): boolean =>
+    byReference.get(`${amount} ${reference}`)?.pop() !== undefined;
+  return parts.every(
+    ({ amount, details: { reference } }) =>
+      byAmount.get(amount)?.pop() !== undefined &&
+      (reference === "" || take(amount, reference) || take(amount, "")),
+  );
 }
