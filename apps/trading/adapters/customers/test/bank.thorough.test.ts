@@ -412,7 +412,7 @@ describe("a week with the bank", () => {
     await expect(play(seed, { valueDates: drawValueDates(new Random(seed, 1)) })).resolves.toBeDefined();
   });
 
-  test.each([...bankSeeds(6), 734])(
+  test.each([...bankSeeds(6), 226, 734])(
     "does so if files cut references, and staff assign by hand: seed %i",
     async (seed) => {
       const purposeLengthsMax = drawPurposeLengths(new Random(seed, 2));

@@ -30,12 +30,17 @@ export function including(
 ): (entry: DraftEntry) => boolean {
   const ids = new Set(entries.map(({ entryId }) => entryId));
   const sumIds = new Set(entries.map(({ sumId }) => sumId));
-  const stated = new Set(
-    rows.flatMap(({ details }) => (details.isStated ? details.values(Detail.BatchContent) : [])),
+  const stated = rows.map(({ details }) => details).filter((each) => each.isStated && each.has(Detail.Batch));
+  const contents = new Set(stated.flatMap((each) => each.values(Detail.BatchContent)));
+  // The content of a batch includes its references, which a file may have cut. Then only the totals can be compared.
+  const totals = new Set(stated.map(({ batchTotal }) => batchTotal));
+  const cutTotals = new Set(
+    stated.filter((each) => !each.has(Detail.Reference)).map(({ batchTotal }) => batchTotal),
   );
   const mayBeRow = ({ details }: DraftEntry): boolean =>
     details.has(Detail.Batch)
-      ? details.values(Detail.BatchContent).some((each) => stated.has(each))
+      ? details.values(Detail.BatchContent).some((each) => contents.has(each)) ||
+        (details.has(Detail.Reference) ? cutTotals : totals).has(details.batchTotal)
       : rows.length > 0 && !details.sharesFormat(rows[0]!.details);
   return (entry) =>
     ids.has(entry.entryId) || sumIds.has(entry.entryId) || (ids.has(entry.sumId) && !mayBeRow(entry));
