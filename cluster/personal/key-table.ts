@@ -33,7 +33,7 @@ export interface KeyTableCopy extends Pick<KeyTable, "keyringId" | "count" | "us
   readonly schemaIds: readonly number[];
 }
 
-const TOKEN_NUMBERS = new RegExp(`${TOKEN_PREFIX}(\\d{1,9}):`, "g");
+const TOKEN_NUMBERS = new RegExp(`${TOKEN_PREFIX}(\\d{1,9}):(?:[\\w-]{38,}@([\\da-z]{6}))?`, "g");
 
 /** Names a key's owner by an id of a service, or by one that all services share. */
 export function ownerName(schemaId: number, field: string, id: number): string {
@@ -120,8 +120,9 @@ export class KeyTable {
   accept(view: DataView, offset: number, length: number): void {
     const message = Buffer.from(view.buffer, view.byteOffset + offset, length);
     if (!message.includes(TOKEN_PREFIX)) return;
-    for (const [, number] of message.toString("latin1").matchAll(TOKEN_NUMBERS)) {
+    for (const [, number, lookup] of message.toString("latin1").matchAll(TOKEN_NUMBERS)) {
       this.provisional.delete(Number(number));
+      if (lookup !== undefined) this.provisional.delete(Number.parseInt(lookup, 36));
     }
   }
 

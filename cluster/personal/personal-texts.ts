@@ -1,7 +1,12 @@
 import type { CustomField, CustomFieldsField, Fields } from "@lockstep/domain/contract/contract";
 import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
 import type { Service } from "@lockstep/domain/contract/context";
-import { comparable, TOKEN_PATTERN, TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
+import {
+  comparable,
+  keyNumberOf,
+  TOKEN_PATTERN,
+  TOKEN_PREFIX,
+} from "@lockstep/domain/contract/values/personal";
 import { isUtf8Text } from "@lockstep/domain/contract/values/text";
 import { ownerName } from "./key-table.ts";
 import type { PersonalText } from "./personal-messages.ts";
@@ -42,26 +47,28 @@ export function encrypted(
     const id = name === undefined ? value : sibling(name)!;
     return typeof id === "number" ? { name: ownerName(schemaId, name!, id) } : { text: identifying(id) };
   };
-  if (byFirstLine === true) {
-    const [first, ...others] = text.trimStart().split("\n");
-    const rest = others.length === 0 ? "" : `\n${encrypt(others.join("\n"), ownerOf(first))}`;
-    return text.slice(0, -text.trimStart().length) + encrypt(first, ownerOf(first)) + rest;
-  }
   if (!("format" in field)) {
     const {
       text: stored = text,
       isPlain,
       getsKey,
       of: chosen,
-    } = beforeEncryption?.({ path, text, sibling }) ?? {};
+      hasLookupKey,
+    } = beforeEncryption?.({ path, text, sibling, version: versionOf(schemaId) }) ?? {};
     if (isPlain === true || stored.trim() === "") return plain(stored);
-    if (chosen === undefined) return encrypt(stored, ownerOf(stored));
-    const [name, id] = chosen;
-    const owner: Owner =
-      typeof id === "number"
-        ? { name: ownerName(schemaId, name, id) }
-        : { text: identifyingAs(name, id), isExact: true };
-    return getsKey === false && hasKey?.(owner) !== true ? plain(stored) : encrypt(stored, owner);
+    const [first, ...others] = byFirstLine === true ? stored.trimStart().split("\n") : [stored];
+    const owner = chosen === undefined ? ownerOf(first) : chosenOwner(schemaId, chosen);
+    if (chosen !== undefined && getsKey === false && hasKey?.(owner) !== true) return plain(stored);
+    const token = encrypt(first, owner);
+    const lookup =
+      hasLookupKey === true
+        ? `@${keyNumberOf(encrypt("", ownerOf(first)))!
+            .toString(36)
+            .padStart(6, "0")}`
+        : "";
+    if (byFirstLine !== true) return token + lookup;
+    const rest = others.length === 0 ? "" : `\n${encrypt(others.join("\n"), owner)}`;
+    return stored.slice(0, -stored.trimStart().length) + token + lookup + rest;
   }
   return withPersonalMembers(field, text, (value, { personal, max }) => {
     if (versionOf(personal!.schemaId!) < personal!.since) return plain(value);
@@ -69,6 +76,11 @@ export function encrypted(
     return isUtf8Text(value, max) && encrypt(value, ownerOf(value));
   });
 }
+
+const chosenOwner = (schemaId: number, [name, id]: readonly [string, number | string]): Owner =>
+  typeof id === "number"
+    ? { name: ownerName(schemaId, name, id) }
+    : { text: identifyingAs(name, id), isExact: true };
 
 /**
  * Decrypts a personal field, or the personal members of custom fields. Erased members are left out.

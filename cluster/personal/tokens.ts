@@ -22,7 +22,7 @@ export function encryptText(text: string, number: number, key: Uint8Array): stri
 
 /** @returns undefined unless the token was made with this key */
 export function decryptText(token: string, key: Uint8Array): string | undefined {
-  const bytes = Buffer.from(token.slice(token.lastIndexOf(":") + 1), "base64url");
+  const bytes = Buffer.from(token.slice(token.lastIndexOf(":") + 1).split("@", 1)[0], "base64url");
   const keys = hash("sha512", key, "buffer");
   const iv = bytes.subarray(0, IV_BYTES);
   const padded = crypt(keys, iv, bytes.subarray(IV_BYTES));

@@ -70,7 +70,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/contract/values/invariant.ts": "6b57af1570d5 18ef1388929b",
   "domain/contract/values/moment.ts": "ec53659174cc 45ecd96afcee",
   "domain/contract/values/money.ts": "04bce1ebff5c 10a9077a29ba",
-  "domain/contract/values/personal.ts": "3c8d3aa82fa8 181b42902413",
+  "domain/contract/values/personal.ts": "1f546ae0cac9 4599fa65497f",
   "domain/contract/values/restored-ids.ts": "03bc48b9c067 a6cd3196a5d2",
   "domain/contract/values/shares.ts": "eefad4fa7f14 7651d28ec8e3",
   "domain/contract/values/text.ts": "fe16a21b7601 45489af32fe7",

@@ -3,7 +3,7 @@ import type { VariableField } from "../contract.ts";
 /*
  * A node replaces the text of a personal field by a token before it sequences the command: `~pii:17:…`, the number of the
  * person's key and the ciphertext. Services and projections see only the token, so they behave the same after the key is
- * destroyed. Logs from before a field was marked, and scenario tests, have plain text in its place.
+ * destroyed. It may end with the number of a lookup key in six digits of base 36: `~pii:17:…@00000i`. Logs from before a field was marked, and scenario tests, have plain text in its place.
  */
 
 /**
@@ -17,6 +17,8 @@ export interface EnteredText {
   /** Such as `SaveAddress.street`. */
   readonly path: string;
   readonly text: string;
+  /** Active version of the service. */
+  readonly version?: number;
   /** Returns an id, a text, or a one-byte enum or set of the same request; undefined if it is absent, blank or 0. */
   readonly sibling: (name: string) => string | number | undefined;
 }
@@ -33,11 +35,16 @@ export interface TextHandling {
   readonly getsKey?: boolean;
   /** Replaces the mark's `of`. A text here identifies the person exactly as it is, and only under this name. */
   readonly of?: readonly [name: string, id: number | string] | undefined;
+  /**
+   * True to also name, beside the key that `of` chooses, the one that the mark would have. `personOf` compares that lookup key,
+   * so a person is still found under all their keys. `erase` of the token destroys only the chosen one.
+   */
+  readonly hasLookupKey?: boolean;
 }
 
 export const TOKEN_PREFIX = "~pii:";
 /** Source of a regular expression that matches a token. The group is the number of its key. */
-export const TOKEN_PATTERN: string = `${TOKEN_PREFIX}(0|[1-9]\\d{0,8}):[\\w-]{38,}`;
+export const TOKEN_PATTERN: string = `${TOKEN_PREFIX}(0|[1-9]\\d{0,8}):[\\w-]{38,}(?:@[\\da-z]{6})?`;
 const WHOLE_TOKEN = new RegExp(`^${TOKEN_PATTERN}$`);
 
 /** Returns the number of a token's key; undefined for plain text. */
@@ -45,6 +52,15 @@ export function keyNumberOf(value: string): number | undefined {
   const number = value.startsWith(TOKEN_PREFIX) ? WHOLE_TOKEN.exec(value)?.[1] : undefined;
   return number === undefined ? undefined : Number(number);
 }
+
+/** Returns the number of the key by which a token's person is found: its lookup key, or else its own. */
+export function lookupNumberOf(value: string): number | undefined {
+  const [number, at] = [keyNumberOf(value), value.lastIndexOf("@")];
+  return number === undefined || at < 0 ? number : Number.parseInt(value.slice(at + 1), 36);
+}
+
+/** Returns a token without a text, which stands for a key in `erase` and `personOf`. */
+export const tokenOfKey = (number: number): string => `${TOKEN_PREFIX}${number}:${"0".repeat(38)}`;
 
 /** Makes unmarked input safe to copy into a personal field, where a node would decrypt a token that somebody has typed. */
 export const withoutTokens = (text: string): string => text.replaceAll(TOKEN_PREFIX, "~pii ");
@@ -55,7 +71,7 @@ export function isEncrypted(value: string): boolean {
 
 /** Returns a text that is equal for all personal values of one person, for comparisons and as the key of an index. */
 export function personOf(value: string): string {
-  const number = keyNumberOf(value);
+  const number = lookupNumberOf(value);
   return number === undefined ? comparable(value) : `${TOKEN_PREFIX}${number}`;
 }
 
