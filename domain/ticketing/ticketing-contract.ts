@@ -4,6 +4,7 @@ import { afterSalePart } from "./after-sale/after-sale-part.ts";
 import { bankPart } from "./bank/bank-part.ts";
 import { journalPart } from "./bank/journal-part.ts";
 import { booksPart } from "./books/books-part.ts";
+import { erasurePart } from "./customers/erasure-part.ts";
 import { counterPart } from "./counter/counter-part.ts";
 import { customersPart } from "./customers/customers-part.ts";
 import { doorPart } from "./door/door-part.ts";
@@ -59,6 +60,7 @@ export const ticketingContract = defineContract({
     ledgerPart,
     journalPart,
     counterPart,
+    erasurePart,
   ),
   rejections: { ...accountsRejections, ...ticketingRejections },
 });

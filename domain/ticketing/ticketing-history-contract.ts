@@ -18,6 +18,7 @@ import { office } from "./ticketing-roles.ts";
 import { customFields } from "../contract/services/extensions/custom-field-messages.ts";
 import { orderHistoryPart } from "./orders/order-history-part.ts";
 import { guestName } from "./messages/personal-fields.ts";
+import { erasureHistoryPart } from "./customers/erasure-part.ts";
 import { documentHistoryPart } from "./documents/documents-part.ts";
 
 /** The box office, and organisers for shows of their own. */
@@ -29,7 +30,7 @@ export const ticketingHistoryContract = defineContract({
   name: "ticketing-history",
   partOf: "ticketing",
   schemaId: 13,
-  version: 6,
+  version: 8,
   doc: "Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts.",
   enums: {
     TicketStatus: ticketingContract.enums.TicketStatus,
@@ -73,6 +74,7 @@ export const ticketingHistoryContract = defineContract({
     ...receiptsPart.queries,
     ...orderHistoryPart.queries,
     ...documentHistoryPart.queries,
+    ...erasureHistoryPart.queries,
   },
   replies: {
     TicketPage: {
@@ -123,6 +125,7 @@ export const ticketingHistoryContract = defineContract({
     ...receiptsPart.replies,
     ...orderHistoryPart.replies,
     ...documentHistoryPart.replies,
+    ...erasureHistoryPart.replies,
   },
   rejections: {
     ...accountsRejections,

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Written by npm run generate from ticketing-history-contract.ts. Do not edit. -->
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="6" description="Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="8" description="Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -26,6 +26,10 @@
     <type name="id" primitiveType="uint64" maxValue="9007199254740991" semanticType="id"/>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
     <type name="u53" primitiveType="uint64" maxValue="9007199254740991"/>
+    <composite name="groupSizeMax100">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="100"/>
+    </composite>
     <composite name="groupSizeMax1000">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
@@ -55,10 +59,6 @@
       <type name="numInGroup" primitiveType="uint16" maxValue="200"/>
     </composite>
     <type name="u16" primitiveType="uint16" maxValue="65535"/>
-    <composite name="groupSizeMax100">
-      <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="100"/>
-    </composite>
     <composite name="utf8Max394">
       <type name="length" primitiveType="uint32" maxValue="394"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
@@ -88,6 +88,10 @@
     <composite name="utf8Max60000">
       <type name="length" primitiveType="uint32" maxValue="60000"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="groupSizeMax300">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="300"/>
     </composite>
     <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <enum name="TicketStatus" encodingType="uint8">
@@ -226,6 +230,14 @@
     <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
     <field name="paymentId" id="2" description="the payment of the invoice" type="id"/>
     <field name="noteNumber" id="3" description="number of the credit note among those of the invoice; 0 for the invoice" type="u53"/>
+  </sbe:message>
+  <sbe:message name="KeyUses" id="17" description="Lists the buyers and invoices in the history that belong to these orders, or that have one of these keys." sinceVersion="8" blockLength="0">
+    <group name="orders" id="1" description="the orders" dimensionType="groupSizeMax100" blockLength="8">
+      <field name="orderId" id="1" description="order id" type="id"/>
+    </group>
+    <group name="keys" id="2" description="the keys" dimensionType="groupSizeMax1000" blockLength="4">
+      <field name="keyNumber" id="1" description="number of a key that encrypts personal data" type="u32"/>
+    </group>
   </sbe:message>
   <sbe:message name="TicketPage" id="40" description="Tickets with their buyers." blockLength="40">
     <field name="cursor" id="1" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
@@ -453,6 +465,15 @@
     <data name="iban" id="17" description="IBAN of the venue's account; empty without one" type="utf8Max34"/>
     <data name="holder" id="18" description="name of its holder" type="utf8Max140"/>
     <data name="letterhead" id="19" description="the venue's details, currency and wording as JSON; empty until they are logged" type="utf8Max60000"/>
+  </sbe:message>
+  <sbe:message name="KeyUseList" id="53" description="Uses of keys." sinceVersion="8" blockLength="1">
+    <field name="isLast" id="1" description="false if there are more" type="bool"/>
+    <group name="uses" id="2" description="the uses" dimensionType="groupSizeMax300" blockLength="20">
+      <field name="keyNumber" id="1" description="the key of the address or name, which other orders may share" type="u32"/>
+      <field name="orderId" id="2" description="the order; absent for an invoice from before there were orders" type="idOptional" presence="optional"/>
+      <field name="invoiceNumber" id="3" description="number of the invoice; absent for the buyer of an order" type="u53Optional" presence="optional"/>
+      <data name="recipient" id="4" description="name and address of the school or group" type="utf8Max643"/>
+    </group>
   </sbe:message>
   <sbe:message name="Rejected" id="65535" description="The service rejected the request. Nothing has changed." blockLength="16">
     <field name="code" id="1" description="reason, one of RejectionCode" type="u16"/>

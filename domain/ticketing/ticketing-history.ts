@@ -26,6 +26,7 @@ import {
 import { decoders } from "./ticketing-messages.ts";
 import { OrderRows } from "./orders/order-rows.ts";
 import { OrderSearch } from "./orders/order-search.ts";
+import { KeyUses } from "./customers/key-uses.ts";
 import { DocumentRows } from "./documents/document-rows.ts";
 
 /** Tables of the tickets with their buyers, and of the revenue of shows. */
@@ -85,7 +86,7 @@ export const ticketingHistory: Projection = {
 };
 
 class TicketingHistory extends ProjectionHandlers {
-  readonly handledBy: readonly [ReceiptQueries, OrderSearch, DocumentRows];
+  readonly handledBy: readonly [ReceiptQueries, OrderSearch, DocumentRows, KeyUses];
 
   constructor(
     private readonly history: History,
@@ -100,6 +101,7 @@ class TicketingHistory extends ProjectionHandlers {
       new ReceiptQueries(history, receipts),
       new OrderSearch(history, orders, tickets, receipts),
       documents,
+      new KeyUses(history, orders, receipts, documents),
     ];
   }
 

@@ -2,6 +2,7 @@ import type { Accounts } from "../accounts/accounts.ts";
 import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../contract/context.ts";
 import type { Lifecycle } from "../contract/service.ts";
 import { StoredState } from "../contract/services/state/stored-state.ts";
+import type { EnteredText, TextHandling } from "../contract/values/personal.ts";
 import { journalParts } from "./bank/journal-book.ts";
 import { bankParts } from "./legacy/transfer-book.ts";
 import { Catalogue } from "./halls/catalogue.ts";
@@ -22,6 +23,7 @@ import { Extensions } from "../contract/services/extensions/extensions.ts";
 import { extensionParts } from "./extensions/extension-records.ts";
 import { orderParts } from "./orders/order-book.ts";
 import { keyLinksPart } from "./customers/key-links.ts";
+import { keyOfBuyer, orderKeysParts } from "./customers/order-keys.ts";
 import { depositsPart } from "./legacy/stored-deposits.ts";
 import { refundAccountsPart } from "./ledger/refund-accounts.ts";
 import { settingsParts } from "./site/venue-settings.ts";
@@ -45,6 +47,7 @@ const wholeState = new StoredState<TicketingState>([
   ...ledgerParts,
   refundFilesPart,
   ...journalParts,
+  ...orderKeysParts,
 ]);
 
 /** The ticketing service: the lifecycle of the `Office`, and the commands that involve several of its handlers. */
@@ -116,6 +119,10 @@ export class Ticketing implements Lifecycle {
 
   onOfficeFigures(_query: Decoder<"OfficeFigures">, context: Context): void {
     answerFigures(this.office, context);
+  }
+
+  beforeEncryption(entered: EnteredText): TextHandling | undefined {
+    return keyOfBuyer(this.office.orders, entered);
   }
 
   onVersionActivated(context: Context): void {

@@ -191,3 +191,5 @@ export const KEPT_COUNTER_HOLDS = 8;
 export const CHANGED_RESERVATIONS = 8;
 /** A duplicate gives nothing to the entry that it may repeat, which is a guess. */
 export const PLAIN_DUPLICATES = 8;
+/** Each order has keys of its own, and staff erase the orders that they choose. */
+export const ORDER_KEYS = 8;

@@ -152,19 +152,19 @@
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="text24Optional" primitiveType="char" length="24" presence="optional" characterEncoding="UTF-8" sinceVersion="3"/>
+    <composite name="groupSizeMax100">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="100"/>
+    </composite>
+    <composite name="groupSizeMax1000">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
+    </composite>
     <composite name="groupSizeMax128">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="128"/>
     </composite>
     <type name="ascii10Optional" primitiveType="char" length="10" presence="optional" characterEncoding="US-ASCII"/>
-    <composite name="groupSizeMax1000">
-      <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
-    </composite>
-    <composite name="groupSizeMax100">
-      <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="100"/>
-    </composite>
     <type name="text8Optional" primitiveType="char" length="8" presence="optional" characterEncoding="UTF-8" sinceVersion="3"/>
     <composite name="groupSizeMax10000">
       <type name="blockLength" primitiveType="uint16"/>
@@ -711,10 +711,10 @@
     <data name="name" id="2" description="name of the customer; may be empty" type="utf8Max188"/>
     <data name="mail" id="3" description="email address of the customer; may be empty" type="utf8Max394"/>
   </sbe:message>
-  <sbe:message name="ForgetCustomer" id="331" description="Erases name, email address, language and custom fields of all accounts and orders with this email address, and destroys their keys. Their tickets and receipts stay." sinceVersion="3" blockLength="0">
+  <sbe:message name="ForgetCustomer" id="331" description="Erases name, email address, language and custom fields of all accounts and orders with this email address, and destroys their keys. Their tickets and receipts stay. To erase only some orders, send `EraseOrders`." sinceVersion="3" blockLength="0">
     <data name="mail" id="1" description="email address of the customer; may be empty" type="utf8Max394"/>
   </sbe:message>
-  <sbe:message name="ForgetGuest" id="338" description="Erases a name that was recorded with box office sales or that begins an invoice's recipient, with their custom fields, and destroys their keys. Their tickets and receipts stay." sinceVersion="3" blockLength="0">
+  <sbe:message name="ForgetGuest" id="338" description="Erases a name that was recorded with box office sales or that begins an invoice's recipient, for everybody with exactly that name, with their custom fields, and destroys their keys. Their tickets and receipts stay. An order that has an email address too keeps the buyer that `ChangeOrder` has given it." sinceVersion="3" blockLength="0">
     <data name="name" id="1" description="name of the guest, case-insensitive" type="utf8Max188"/>
   </sbe:message>
   <sbe:message name="EncryptPlainData" id="450" description="Stores the entries of `PlainData` encrypted. The leader sends it after the upgrade to version 4." sinceVersion="4" blockLength="0">
@@ -1099,6 +1099,17 @@
     <field name="holdId" id="1" description="the hold" type="id"/>
     <field name="code" id="2" description="code of the voucher; absent to remove it" type="text24Optional" presence="optional"/>
   </sbe:message>
+  <sbe:message name="EraseOrders" id="1980" description="Erases the names, addresses, invoice recipients, bank accounts and custom fields of orders, also of archived ones, and destroys each key that nobody else has. Their tickets and receipts stay." sinceVersion="8" blockLength="0">
+    <group name="orders" id="1" description="the orders" dimensionType="groupSizeMax100" blockLength="8">
+      <field name="orderId" id="1" description="order id" type="id"/>
+    </group>
+    <group name="contacts" id="2" description="contacts to erase, beside those that only these orders share" dimensionType="groupSizeMax100" blockLength="4">
+      <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
+    </group>
+    <group name="earlierKeys" id="3" description="keys of earlier releases that no other order has, as `KeyUses` shows; all other earlier keys are kept" dimensionType="groupSizeMax1000" blockLength="4">
+      <field name="keyNumber" id="1" description="number of a key that encrypts personal data" type="u32"/>
+    </group>
+  </sbe:message>
   <sbe:message name="Chart" id="22" description="Returns the sections of a chart." blockLength="4">
     <field name="chartId" id="1" description="the chart" type="u32"/>
   </sbe:message>
@@ -1301,6 +1312,20 @@
   <sbe:message name="SeatHolder" id="1972" description="Returns the hold or ticket that has a seat, and its order." sinceVersion="8" blockLength="8">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="seat" id="2" description="index of the seat in the chart, from 0" type="u32"/>
+  </sbe:message>
+  <sbe:message name="ErasurePlan" id="1981" description="Returns what `EraseOrders` would do, and changes nothing." sinceVersion="8" blockLength="0">
+    <group name="orders" id="1" description="the orders" dimensionType="groupSizeMax100" blockLength="8">
+      <field name="orderId" id="1" description="order id" type="id"/>
+    </group>
+    <group name="contacts" id="2" description="contacts to erase, beside those that only these orders share" dimensionType="groupSizeMax100" blockLength="4">
+      <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
+    </group>
+    <group name="earlierKeys" id="3" description="keys of earlier releases that no other order has, as `KeyUses` shows; all other earlier keys are kept" dimensionType="groupSizeMax1000" blockLength="4">
+      <field name="keyNumber" id="1" description="number of a key that encrypts personal data" type="u32"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="GuestRecords" id="1982" description="Lists the orders and contacts that have or had exactly this email address, or this name from the box office or an invoice. For archived orders of earlier releases, pass the key to `KeyUses`." sinceVersion="8" blockLength="0">
+    <data name="guest" id="1" description="email address or name; case and spacing do not matter" type="utf8Max394"/>
   </sbe:message>
   <sbe:message name="ChartChanged" id="40" description="The size of the chart so far." blockLength="15">
     <field name="chartId" id="1" description="the chart" type="u32"/>
@@ -2357,6 +2382,35 @@
     <field name="holdId" id="1" description="the pending hold" type="idOptional" presence="optional"/>
     <field name="ticketId" id="2" description="the valid ticket" type="idOptional" presence="optional"/>
     <field name="orderId" id="3" description="its order; absent for a hold that is not yet reserved or being paid" type="idOptional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="ErasureDetails" id="1983" description="What an erasure destroys, and what it keeps." sinceVersion="8" blockLength="0">
+    <group name="contacts" id="1" description="customers' stored names and addresses" dimensionType="groupSizeMax100" blockLength="4">
+      <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
+      <data name="name" id="2" description="name of the buyer; may be empty" type="utf8Max188"/>
+      <data name="mail" id="3" description="email address of the buyer; may be empty" type="utf8Max394"/>
+    </group>
+    <group name="keys" id="2" description="the keys of these orders and contacts" dimensionType="groupSizeMax1000" blockLength="7">
+      <field name="keyNumber" id="1" description="number of a key that encrypts personal data" type="u32"/>
+      <field name="isLookup" id="2" description="true if it encrypts none of their data, and only finds them by an address or name" type="bool"/>
+      <field name="isEarlier" id="3" description="true if it is from an earlier release, so that archived orders may share it" type="bool"/>
+      <field name="isDestroyed" id="4" description="false if it is kept: others share it, or it is earlier and not among `earlierKeys`" type="bool"/>
+    </group>
+    <group name="sharers" id="3" description="other orders and contacts that have those keys" dimensionType="groupSizeMax1000" blockLength="16">
+      <field name="keyNumber" id="1" description="number of a key that encrypts personal data" type="u32"/>
+      <field name="orderId" id="2" description="order id" type="idOptional" presence="optional"/>
+      <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32Optional" presence="optional"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="GuestRecordList" id="1984" description="Orders and contacts, the newest first." sinceVersion="8" blockLength="4">
+    <field name="keyNumber" id="1" description="number of a key that encrypts personal data" type="u32Optional" presence="optional"/>
+    <group name="orders" id="2" description="the orders" dimensionType="groupSizeMax100" blockLength="8">
+      <field name="orderId" id="1" description="order id" type="id"/>
+    </group>
+    <group name="contacts" id="3" description="customers' stored names and addresses" dimensionType="groupSizeMax100" blockLength="4">
+      <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
+      <data name="name" id="2" description="name of the buyer; may be empty" type="utf8Max188"/>
+      <data name="mail" id="3" description="email address of the buyer; may be empty" type="utf8Max394"/>
+    </group>
   </sbe:message>
   <sbe:message name="SaleChanged" id="80" description="A show was announced, or its sale has entered another phase." blockLength="13">
     <field name="showId" id="1" description="the show" type="u32"/>

@@ -3,7 +3,6 @@ import { RejectedError } from "@lockstep/gateway/problem";
 import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 import type { Receipt } from "../books/bills.ts";
 import { showNames } from "../books/show-names.ts";
-import { readOrder } from "../site/guest-orders.ts";
 import type { Office } from "../site/office.ts";
 import type { VenueClock } from "./venue-clock.ts";
 import type { MoneyFacts } from "./money-page.ts";
@@ -26,7 +25,7 @@ export async function moneyFacts(
   day: string,
   hasHistory: boolean,
   records: Office = office,
-): Promise<Omit<MoneyFacts, "holdId" | "said">> {
+): Promise<Omit<MoneyFacts, "holdId">> {
   // A clerk who has just taken money must see it in the drawer's total. A linearizable query makes the history catch up.
   if (hasHistory) {
     await Promise.race([
@@ -67,17 +66,6 @@ export async function staffName(records: Office, principalId: number): Promise<s
     if (!(error instanceof RejectedError)) throw error;
     return "Operator"; // The development key and the CLI have no entry.
   }
-}
-
-/** True if the box office still has to pay a refund to a guest. @param guest email address or name */
-export async function isOwedMoney(records: Office, guest: string): Promise<boolean> {
-  const { refunds } = await records.query("ticketing.owed-money", {});
-  const byHand = refunds.filter(({ way, isRefused }) => way !== "card" || isRefused);
-  for (const orderId of new Set(byHand.flatMap((refund) => refund.orderId ?? []))) {
-    const { name = "", mail = "" } = (await readOrder(records, orderId)) ?? {};
-    if ([name, mail].some((text) => text.toLowerCase() === guest.toLowerCase())) return true;
-  }
-  return false;
 }
 
 async function latestReceipts(office: Office, payees: readonly number[], period: object): Promise<Receipt[]> {

@@ -2,10 +2,11 @@ import type { ticketing, ticketingHistory } from "../client/index.ts";
 import type { Receipt } from "../books/bills.ts";
 import type { NamedShow } from "../books/show-names.ts";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
-import { confirmed, NO_DEFAULT_BUTTON } from "../site/confirmation.ts";
+import { confirmed } from "../site/confirmation.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import { BANK_PATH, STATEMENT_FORM } from "./bank/transfer-pages.ts";
 import { CLOSING_PATH } from "./closing-page.ts";
+import { searchSection } from "./erasure/erasure-pages.ts";
 import { staffTable } from "./staff-table.ts";
 import type { VenueClock } from "./venue-clock.ts";
 import { moneyText } from "./money-text.ts";
@@ -32,7 +33,7 @@ export interface MoneyFacts extends RefundFacts {
   /** Day of the clerks' cash, such as `2027-03-02`. */
   readonly day: string;
   /** Sentence about what was just done. */
-  readonly said: string | undefined;
+  readonly said?: string | undefined;
 }
 
 /** Money of the ticket office: what is open, the bank's file, the cash of each clerk, and the books of a month. */
@@ -145,23 +146,7 @@ export function moneyPage(facts: MoneyFacts): Html {
         "This day has no receipts.",
       )}
     </section>
-    <section>
-      <h2>Erase a guest's data</h2>
-      <form method="post" action="/staff/money/forget">
-        <label
-          >Email address, or the name at the box office or on an invoice <input name="guest" required
-        /></label>
-        <label
-          >If a refund is still to pay
-          <select name="whenOwed">
-            <option value="keep">Keep the data</option>
-            <option value="erase">Erase it anyway</option>
-          </select></label
-        >
-        ${NO_DEFAULT_BUTTON}
-        ${confirmed("Erase name and address", "This cannot be undone. Invoices to this guest lose their recipient: first print those that you must keep.", html`<button>Erase permanently</button>`)}
-      </form>
-    </section>`;
+    ${searchSection()}`;
 }
 
 function reservationSection({ reservations = [], assets, clock }: MoneyFacts): Html | false {

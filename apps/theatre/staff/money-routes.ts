@@ -13,21 +13,17 @@ import { acceptForms, FORM_ROUTE, once, textOf } from "./staff-forms.ts";
 import { VenueClock } from "./venue-clock.ts";
 import { CLOSING_PATH, closingPage } from "./closing-page.ts";
 import { bookkeeperOf, BOX_OFFICE, mayRead } from "./money-access.ts";
-import { isOwedMoney, moneyFacts, staffName } from "./money-facts.ts";
+import { moneyFacts, staffName } from "./money-facts.ts";
 import { booksForm, moneyPage } from "./money-page.ts";
 import { monthFile } from "./month-file.ts";
 import { explainErrors, sendPage, staffPages } from "@lockstep/host/features/pages/staff-pages";
+import { erasureRoute } from "./erasure/erasure-route.ts";
 import { refundRoutes } from "./refund-routes.ts";
 import { showNames } from "../books/show-names.ts";
 import { issuerWithoutSite, languageOf, UNNAMED_ISSUER } from "../books/letterhead.ts";
 import { type Document, documentsIn, documentsOf } from "../books/documents.ts";
 import { billPage } from "../books/bill-page.ts";
 import { archivedInvoices } from "../legacy/archived-invoices.ts";
-
-const ERASED =
-  "The guest's data has been erased. An unassigned bank transfer keeps its payer's name until you assign or dismiss it.";
-const STILL_OWED =
-  "Nothing was erased, because this guest is still owed a refund. Pay it first: an erasure removes the name and the bank account.";
 
 interface MoneyRoute {
   readonly Querystring: Partial<
@@ -79,18 +75,14 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   explainErrors(app, "/staff/money");
   acceptForms(app);
 
-  async function send(
-    request: FastifyRequest<MoneyRoute>,
-    reply: FastifyReply,
-    { said }: { readonly said?: string } = {},
-  ): Promise<FastifyReply> {
+  async function send(request: FastifyRequest<MoneyRoute>, reply: FastifyReply): Promise<FastifyReply> {
     if (!mayRead(request)) {
-      return sendPage(reply, "Accounting", html`<p>${said ?? "Done."}</p>`);
+      return sendPage(reply, "Accounting", html`<p>Done.</p>`);
     }
     const { day = today(), hold: holdId = "" } = request.query;
     const facts = await moneyFacts(officeOf(request), clock, dayIn(day), hasHistory, bookkeeperOf(request));
     const [{ bankAccount }, hasFixedFiles] = await Promise.all([issuer(), hasLedger(officeOf(request))]);
-    return sendPage(reply, "Accounting", moneyPage({ ...facts, bankAccount, hasFixedFiles, holdId, said }));
+    return sendPage(reply, "Accounting", moneyPage({ ...facts, bankAccount, hasFixedFiles, holdId }));
   }
 
   app.get<MoneyRoute>("/staff/money", books, async (request, reply) => {
@@ -114,6 +106,7 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     return sendPage(reply, "Close the day", await closingPage(bookkeeperOf(request), clock, closing));
   });
 
+  erasureRoute(app, clock);
   refundRoutes(app, async () => (await issuer()).bankAccount);
 
   // Clerks learn the names of those who have worked on an order, and of no other principal.
@@ -152,23 +145,6 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   app.post<MoneyRoute>("/staff/money/invoices/:id", form, async (request, reply) => {
     await officeOf(request).command("ticketing.cancel-invoice", { paymentId: request.params.id });
     return reply.redirect("/staff/money", 303);
-  });
-  app.post<MoneyRoute>("/staff/money/forget", form, async (request, reply) => {
-    const [office, guest] = [officeOf(request), textOf(request.body, "guest")];
-    if (textOf(request.body, "whenOwed") === "keep" && (await isOwedMoney(bookkeeperOf(request), guest))) {
-      return send(request, reply, { said: STILL_OWED });
-    }
-    // Only the history knows a guest whose shows have left memory, but they still have a key.
-    const hasKey = app.personalData?.numberOf({ text: guest }) !== undefined;
-    const count = guest.includes("@")
-      ? (await office.command("ticketing.forget-customer", { mail: guest })).accountCount
-      : (await office.command("ticketing.forget-guest", { name: guest })).saleCount;
-    const unknown = guest.includes("@")
-      ? "No guest has this address."
-      : "No box office sale or invoice has this name. For an online buyer, enter the email address.";
-    return send(request, reply, {
-      said: count === 0 && !hasKey ? unknown : ERASED,
-    });
   });
 
   app.get<MoneyRoute>("/staff/money/invoices/:id", page, async (request, reply) => {

@@ -17,6 +17,12 @@ const her = { name: "Quirina Zwetschge", mail: "zwetschge@example.org" };
 const ben = { name: "Ben Okafor", mail: "ben@example.org" };
 const WAIT = { timeout: 30_000 };
 
+const fieldsIn = (page: string, type: string): [string, string][] =>
+  Array.from(
+    page.matchAll(new RegExp(`type="${type}"\\s+name="(\\w+)"(?:\\s+value="([^"]*)")?`, "g")),
+    ([, name, value = "on"]) => [name!, value],
+  );
+
 async function theatre(served: Application = application, data = makeDirectory()) {
   const logs = { logFile: join(data, "node.log"), logLevel: "info" } as const;
   const node = await startNodeInProcess(served, { data, site: makeDirectory(), ...logs });
@@ -55,20 +61,66 @@ async function theatre(served: Application = application, data = makeDirectory()
     expect(moments.filter((moment) => moment.includes("urn:lockstep:problem"))).toEqual([]);
     return moments.join("\n");
   };
-  const forget = async (guest: string): Promise<string> => {
+  const post = async (fields: [string, string][]): Promise<string> => {
     const headers = {
       "x-lockstep-key": DEVELOPMENT_KEY,
       "content-type": "application/x-www-form-urlencoded",
     };
-    const payload = new URLSearchParams({ guest }).toString();
+    const payload = new URLSearchParams(fields).toString();
     return (await app.inject({ method: "POST", url: "/staff/money/forget", headers, payload })).body;
+  };
+  /** Searches, ticks these orders or else all that is found, and confirms what the review lists. */
+  const forget = async (guest: string, ...orderIds: string[]): Promise<string> => {
+    const results = await post([
+      ["guest", guest],
+      ["step", "search"],
+    ]);
+    const ticked = fieldsIn(results, "checkbox").filter(
+      ([name, id]) => orderIds.length === 0 || (name === "order" && orderIds.includes(id)),
+    );
+    const review = await post([["guest", guest], ...ticked, ["step", "review"]]);
+    return post([...fieldsIn(review, "hidden"), ["step", "erase"]]);
+  };
+  const invoice = async (recipient: string): Promise<{ orderId: string; paymentId: string }> => {
+    const { payeeAccountId } = await client.query("ticketing.show", { showId: 1 });
+    const terms = {
+      holdId: await hold(payeeAccountId, { diet: "none" }),
+      payBy: (Date.now() + 3_600_000) * 1_000,
+    };
+    const { orderId, paymentId } = await client.command("ticketing.write-invoice", { ...terms, recipient });
+    return { orderId: orderId!, paymentId };
+  };
+  const recipientOf = async ({ paymentId }: { paymentId: string }): Promise<string> =>
+    (await client.query("ticketing.invoice", { paymentId })).recipient;
+  const sell = async (guestName: string): Promise<string> => {
+    const { payeeAccountId } = await client.query("ticketing.show", { showId: 1 });
+    const holdId = await hold(payeeAccountId, { diet: "none" });
+    return (await client.command("ticketing.sell-hold", { holdId, guestName })).orderId!;
   };
   const found = async (text: string): Promise<string[]> =>
     (await client.query("ticketing.find-orders", { text })).orders.map(({ name }) => name);
   const mailsSent = async (): Promise<void> => {
     await expect.poll(async () => (await client.query("ticketing.mails", {})).waitingCount, WAIT).toBe(0);
   };
-  return { node, app, client, data, get, hold, customer, buy, past, forget, found, mailsSent, stop };
+  return {
+    node,
+    app,
+    client,
+    data,
+    get,
+    hold,
+    customer,
+    buy,
+    past,
+    post,
+    forget,
+    invoice,
+    recipientOf,
+    sell,
+    found,
+    mailsSent,
+    stop,
+  };
 }
 
 test("after an erasure no route shows the guest and no file has her, while the books and other guests stay", async () => {
@@ -133,7 +185,7 @@ test("after an erasure no route shows the guest and no file has her, while the b
   expect(await found("zwetsch")).toEqual([her.name]);
   expect(await past()).toMatch(/example\.com[^]*abandoned[^]*no Zwetschgen/);
 
-  expect(await forget("Zwetschge@example.org")).toContain("data has been erased.");
+  expect(await forget("Zwetschge@example.org")).toContain("data has been erased");
   expect(await showing()).toEqual([]);
   expect(await past()).not.toMatch(HER);
   expect(filesWith(data, HER)).toEqual([]);
@@ -141,7 +193,7 @@ test("after an erasure no route shows the guest and no file has her, while the b
   expect(await past()).toContain("vegan");
   expect(await get("/staff/mails")).toContain(ben.mail);
   expect(await books()).toEqual(booksBefore);
-  expect(await forget(her.mail)).not.toContain("data has been erased.");
+  expect(await forget(her.mail)).not.toContain("data has been erased");
   expect(await past()).not.toMatch(HER);
 });
 
@@ -152,6 +204,67 @@ test("an address that a guest mistyped keeps its key if it is another customer's
   await client.command("ticketing.change-order", { orderId, ...her });
   await forget(her.mail);
   expect([await found("zwetsch"), await found("okaf")]).toEqual([[], [ben.name]]);
+});
+
+test("a namesake keeps her order, and nothing is erased before the clerk confirms", async () => {
+  const { client, post, forget, sell, found } = await theatre();
+  const [orderId, namesake] = [await sell(her.name), await sell(her.name)];
+  expect(await post([["guest", her.name]])).toContain("Nothing was erased");
+  await post([
+    ["guest", her.name],
+    ["order", orderId],
+    ["step", "review"],
+  ]);
+  expect(await found("zwetschge")).toHaveLength(2);
+  expect(await forget(her.name, orderId)).toMatch(new RegExp(`Still found[^]*Order ${namesake}`));
+  const names = [orderId, namesake].map(
+    async (each) => (await client.query("ticketing.order", { orderId: each })).name,
+  );
+  expect(await Promise.all(names)).toEqual(["", her.name]);
+  expect(await client.command("ticketing.forget-guest", { name: her.name })).toEqual({ saleCount: 1 });
+  expect(await found("zwetschge")).toEqual([]);
+});
+
+test("a teacher is erased with her order's invoice, and the school's other invoice stays", async () => {
+  const { client, past, forget, invoice, recipientOf } = await theatre();
+  const school = "Riverside School\nMill Lane 4";
+  const [other, hers] = [await invoice(school), await invoice(school)];
+  await client.command("ticketing.change-order", { orderId: hers.orderId, ...her });
+  await forget(her.mail);
+  expect([await recipientOf(other), await recipientOf(hers)]).toEqual([school, ""]);
+  expect(await past()).not.toMatch(HER);
+});
+
+test("a guest from the counter is found by her name, and erased with the address that she gave later", async () => {
+  const { client, data, past, forget, sell, mailsSent } = await theatre();
+  const orderId = await sell(her.name);
+  await client.command("ticketing.change-order", { orderId, ...her });
+  await client.command("ticketing.resend-order", { orderId });
+  await mailsSent();
+  expect(await forget(her.name)).toContain("data has been erased");
+  expect([HER.test(await past()), filesWith(data, HER)]).toEqual([false, []]);
+});
+
+test("of two people who order with one address, one is erased, and the screen says that the address is kept", async () => {
+  const { client, customer, buy, past, forget, found } = await theatre();
+  const mail = "family@example.org";
+  const accountId = await customer({ ...her, mail });
+  const hers = await buy(accountId);
+  await client.command("ticketing.store-contact", { accountId, ...ben, mail });
+  const his = await buy(accountId);
+  expect((await client.query("ticketing.buyer-orders", { orderId: his })).orders).toHaveLength(2);
+  expect(await forget(mail, hers)).toMatch(
+    new RegExp(`data has been erased[^]*same address or name[^]*Order ${his}`),
+  );
+  expect([HER.test(await past()), await found(mail)]).toEqual([false, [ben.name]]);
+  expect(await forget(mail, his)).toContain("data has been erased");
+  expect(await past()).not.toContain(mail);
+});
+
+test("an order's lookup keys outlive those of rejected commands", async () => {
+  const { node, sell } = await theatre();
+  await sell(her.name);
+  expect(node.node.node.applier.machine.keys.provisional.size).toBe(0);
 });
 
 test("a name from the window or an invoice is erased with its postal address, and so is the payer of its transfer", async () => {

@@ -27,7 +27,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     [],
     `CreateChart AddSection AddSeats SealChart BuildChart SetTimeZone CreateShow ChangeSale ExtendHold
     ReleaseHold ChangeShow ChangePrices ChangeCapacity AssignSeats RepeatShow SettleShow
-    SettleOrganiser CheckIn CheckOut StoreContact ForgetCustomer ForgetGuest EncryptPlainData WriteToGuests
+    SettleOrganiser CheckIn CheckOut StoreContact ForgetCustomer ForgetGuest EraseOrders EncryptPlainData WriteToGuests
     SendTicketsAgain TakeMails ChooseLanguage ReportMail TransferTickets OfferTicket
     DismissTransfer StoreBankLayout ReportReversal BeginRefund ChangeOrder ResendOrder OrdersGoOn ReservationStands
     ReportRefund CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher

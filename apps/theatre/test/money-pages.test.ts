@@ -275,11 +275,12 @@ test("an invoice and its receipts show the same tax, which leaves out the bookin
 
 test("a guest's name and address are deleted on request, and the tickets stay", async () => {
   await client.command("ticketing.store-contact", { accountId, name: "Ann Lee", mail: "ann@example.org" });
-  const forget = async (): Promise<string> =>
-    (await submit("/staff/money/forget", { guest: "Ann@example.org" })).body;
-  expect(await forget()).toContain("data has been erased.");
+  const post = async (fields: Record<string, string>): Promise<string> =>
+    (await submit("/staff/money/forget", { guest: "Ann@example.org", ...fields })).body;
+  expect(await post({ step: "search" })).toContain(`Contact of account ${accountId}`);
+  expect(await post({ step: "erase", contact: `${accountId}` })).toMatch(/Erased/);
   expect(await client.query("ticketing.contact", { accountId })).toMatchObject({ name: "", mail: "" });
-  expect(await forget()).toContain("No guest has this address.");
+  expect(await post({ step: "search" })).not.toContain("Contact of account");
 });
 
 test.each([

@@ -189,8 +189,8 @@ test("refunds go to the account of the statement, or to one that the guest enter
   });
   await staff(`/refund-accounts/${asked.orderId}`, { iban: OF_VENUE, holder: "Other" });
   expect(await staff(path)).toBe(file);
-  const erasure = { guest: known.mail.toUpperCase(), whenOwed: "keep" };
-  expect(await staff("/forget", erasure)).toContain("still owed a refund");
+  const erasure = { guest: known.mail.toUpperCase(), order: known.orderId, step: "erase" };
+  expect(await staff("/forget", erasure)).toContain("a refund is still to pay");
   const later = await invoice();
   await client.command("ticketing.pay-order", { orderId: later.orderId, way: "transfer", amount: 7_000 });
   await staff(`/refund-accounts/${later.orderId}`, { iban: "NL91 ABNA 0417 1643 00", holder: "Later" });
@@ -263,7 +263,7 @@ test("a clerk books a row on a reservation from the row's page, and takes it bac
   await client.command("ticketing.reserve-hold", { holdId, payBy: inDays(9) });
   const orderId = (await client.query("ticketing.hold", { holdId })).orderId!;
   await client.command("ticketing.change-order", { orderId, name: "Hugo Tell", mail: "hugo@example.org" });
-  await upload(`2027-01-04,M. Berg,${OF_SCHOOL},Two tickets for Hugo,63.00`);
+  await upload(`2026-12-21,M. Berg,${OF_SCHOOL},Two tickets for Hugo,63.00`);
   const { transfers } = await client.query("ticketing.open-transfers", {});
   const path = `/bank/${transfers.find(({ payer }) => payer === "M. Berg")!.transferId}`;
   expect(wordsOf(await staff(path))).toMatch(/Reservations .* Hugo Tell 63.00 EUR Assign/);

@@ -9,9 +9,10 @@ import {
 } from "../payments/payment-book.ts";
 import { holdFee, holdTax } from "../prices/seat-price.ts";
 import { type Decoder, encoders, type Message, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
+import { pairsIn } from "../customers/order-keys.ts";
 import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
-import { ORDER_LEDGER, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
+import { ORDER_LEDGER, ORDER_KEYS, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
 import { creditLinesMax } from "./books-part.ts";
 
 const listMax = 500;
@@ -33,6 +34,7 @@ export class InvoiceHandlers {
       | "paymentRequests"
       | "placement"
       | "orders"
+      | "orderKeys"
       | "ledger"
       | "reservationNotices"
       | "emailHandlers"
@@ -75,6 +77,9 @@ export class InvoiceHandlers {
       orderId: this.office.placement.checkOut(holdIds, nameIn(recipient), context),
       recipient,
     });
+    // A long first line is no name of the order.
+    if (context.version >= ORDER_KEYS)
+      this.office.orderKeys.note(invoice.orderId, pairsIn(recipient.trim().split("\n", 1)[0]));
     const isCovered = split !== undefined && split.addedAmount > 0 && split.dueAmount === 0;
     if (split !== undefined && split.dueAmount > 0) checkouts.prepay(invoice.orderId, split, context);
     const issued = {

@@ -1,9 +1,9 @@
 import type { Context } from "../../contract/context.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
-import type { Order } from "../orders/order-book.ts";
+import type { Buyer, Order } from "../orders/order-book.ts";
 import { personOf } from "../../contract/values/personal.ts";
-import { DAY_US } from "../../contract/values/wall-clock.ts";
 import { forgetGuest } from "../legacy/before-orders.ts";
+import { contactOf, pairsIn } from "./order-keys.ts";
 import type { Office } from "../office/office.ts";
 
 /** Keeps the names and email addresses that customers give with a purchase. Cold path. */
@@ -13,7 +13,7 @@ export class ContactHandlers {
   private readonly details = new encoders.ContactDetails();
 
   constructor(
-    private readonly office: Pick<
+    protected readonly office: Pick<
       Office,
       | "tickets"
       | "guests"
@@ -25,6 +25,8 @@ export class ContactHandlers {
       | "orders"
       | "placement"
       | "keyLinks"
+      | "orderKeys"
+      | "erasureHandlers"
     >,
   ) {}
 
@@ -34,12 +36,7 @@ export class ContactHandlers {
     const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
     const former = contacts.byAccount.get(accountId);
-    // An address that is replaced soon, and has bought nothing, was mistyped. Any other may be an earlier buyer's.
-    const isCorrected =
-      former !== undefined &&
-      former.givenAt + DAY_US > context.now &&
-      orders.withAddress(former.mail).length === 0;
-    if (isCorrected) this.office.keyLinks.addAlias(contact.mail, former.mail);
+    this.noteKeys(accountId, contact, context);
     const forgotten = contacts.store(accountId, contact, context.now);
     this.stored.reply(context).accountId = accountId;
     events.guest(accountId, undefined, contact.name, context);
@@ -59,7 +56,7 @@ export class ContactHandlers {
     const theirs = orders.withAddress(mail).map((orderId) => orders.get(orderId)!);
     this.erase(theirs, context);
     const all = new Set([...accountIds, ...theirs.map(({ accountId }) => accountId)]);
-    this.destroyKeys(mail, all, context);
+    this.destroyKeys(mail, theirs, accountIds, context);
     this.forgotten.reply(context).accountCount = all.size;
   }
 
@@ -72,7 +69,7 @@ export class ContactHandlers {
     const named = orders.withName(name).filter(({ accountId }) => !contacts.byAccount.has(accountId));
     new encoders.GuestForgotten().reply(context).saleCount = holdIds.size + named.length;
     this.erase(named, context);
-    this.destroyKeys(name, new Set(), context);
+    this.destroyKeys(name, named, [], context);
     for (const { id, holdId } of tickets.all()) {
       if (holdIds.size === 0) break;
       if (holdIds.delete(holdId)) forgetGuest(this.office, id, context);
@@ -88,36 +85,37 @@ export class ContactHandlers {
   }
 
   /** @returns the accounts with that contact */
-  private forgetContacts(mail: string, context: Context): number[] {
-    const { contacts, emails, events, customFieldHandlers } = this.office;
-    const accountIds = contacts.accountsOf(mail);
-    for (const accountId of accountIds) {
-      contacts.delete(accountId);
-      emails.languages.delete(accountId);
-      events.guest(accountId, undefined, "", context);
-      customFieldHandlers.forgetAccount(accountId, context);
-    }
+  protected forgetContacts(mail: string, context: Context): number[] {
+    const accountIds = this.office.contacts.accountsOf(mail);
+    for (const accountId of accountIds) this.forgetContact(accountId, context);
     return accountIds;
   }
 
-  /**
-   * Destroys the key of an erased guest, also if nothing of them is in memory, and those of their former addresses and names.
-   * A mistyped address may be another customer's, whose key stays.
-   */
-  private destroyKeys(value: string, ownAccountIds: ReadonlySet<number>, context: Context): void {
-    const { contacts, orders, keyLinks } = this.office;
-    context.erase?.(value);
-    for (const alias of keyLinks.takeAliases(value)) {
-      const isShared =
-        contacts.accountsOf(alias).some((accountId) => !ownAccountIds.has(accountId)) || orders.names(alias);
-      if (isShared) continue;
-      this.forgetContacts(alias, context);
-      this.destroyKeys(alias, ownAccountIds, context);
-    }
+  forgetContact(accountId: number, context: Context): void {
+    const { contacts, emails, events, customFieldHandlers } = this.office;
+    contacts.delete(accountId);
+    emails.languages.delete(accountId);
+    events.guest(accountId, undefined, "", context);
+    customFieldHandlers.forgetAccount(accountId, context);
+  }
+
+  protected noteKeys(accountId: number, { name, mail }: Buyer, _context: Context): void {
+    this.office.orderKeys.note(contactOf(accountId), pairsIn(name, mail));
+  }
+
+  /** Destroys the keys of an erased guest, also if nothing of them is in memory. */
+  protected destroyKeys(
+    value: string,
+    orders: readonly Order[],
+    accountIds: readonly number[],
+    context: Context,
+  ): void {
+    const orderIds = orders.map(({ orderId }) => orderId);
+    this.office.erasureHandlers.forget(value, orderIds, accountIds, context);
   }
 
   /** Erases the buyers of orders, and the custom fields of their purchases. */
-  private erase(orders: readonly Order[], context: Context): void {
+  erase(orders: readonly Order[], context: Context): void {
     const { tickets, placement, customFieldHandlers } = this.office;
     placement.erase(orders, context);
     for (const { orderId } of orders) {

@@ -31,7 +31,7 @@ export const customersPart = addedIn(CONTACTS, {
     },
     ForgetCustomer: {
       id: 331,
-      doc: "Erases name, email address, language and custom fields of all accounts and orders with this email address, and destroys their keys. Their tickets and receipts stay.",
+      doc: "Erases name, email address, language and custom fields of all accounts and orders with this email address, and destroys their keys. Their tickets and receipts stay. To erase only some orders, send `EraseOrders`.",
       example: { mail: "ann@example.org" },
       roles: office,
       reply: "CustomerForgotten",
@@ -39,7 +39,7 @@ export const customersPart = addedIn(CONTACTS, {
     },
     ForgetGuest: {
       id: 338,
-      doc: "Erases a name that was recorded with box office sales or that begins an invoice's recipient, with their custom fields, and destroys their keys. Their tickets and receipts stay.",
+      doc: "Erases a name that was recorded with box office sales or that begins an invoice's recipient, for everybody with exactly that name, with their custom fields, and destroys their keys. Their tickets and receipts stay. An order that has an email address too keeps the buyer that `ChangeOrder` has given it.",
       example: { name: "Ann Lee" },
       roles: office,
       reply: "GuestForgotten",

@@ -9,8 +9,8 @@ const ownersMax = 1_000_000;
 const linksMax = 1_000;
 
 /**
- * Further keys that an erasure has to destroy, although the office no longer has what they encrypt: those of a guest's former
- * addresses and names, and those of the holds for which an account gave answers. Links outlive shows, as the log does.
+ * Further keys that an erasure has to destroy, although the office no longer has what they encrypt: those of the holds for which
+ * an account gave answers, and the aliases that earlier versions noted (legacy/shared-keys.ts). Links outlive shows, as the log does.
  */
 export class KeyLinks {
   readonly byOwner: Map<string, readonly string[]> = new Map();
@@ -21,6 +21,10 @@ export class KeyLinks {
     const [person, other] = [personOf(value), personOf(alias)];
     const isKnown = this.byOwner.get(person)?.some((each) => personOf(each) === other) === true;
     if (other !== person && !isKnown) this.add(person, alias);
+  }
+
+  aliasesOf(value: string): readonly string[] {
+    return this.byOwner.get(personOf(value)) ?? [];
   }
 
   takeAliases(value: string): readonly string[] {

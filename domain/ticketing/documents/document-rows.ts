@@ -45,6 +45,18 @@ export class DocumentRows {
     this.letterheads.set([letterheadId], { letterhead });
   }
 
+  /** Lists all invoices, without their credit notes. */
+  *invoices(): Generator<TicketingMessage<"DocumentIssued">> {
+    for (const { value } of this.documents.range({ from: [0], to: [Number.MAX_SAFE_INTEGER] })) {
+      if (value.noteNumber === 0) yield value;
+    }
+  }
+
+  invoicesOf(orderId: number): TicketingMessage<"DocumentIssued">[] {
+    const invoices = rowsOf(this.byOrder, orderId).filter(({ noteNumber }) => noteNumber === 0);
+    return invoices.map(({ paymentId }) => this.documents.get([paymentId, 0])!);
+  }
+
   onIssuedDocuments(query: Decoder<"IssuedDocuments">, context: Context): void {
     const page = readPeriod(this.byDate, query, context);
     if (page !== undefined) this.answer(page.rows, page.cursor, context);

@@ -1,11 +1,12 @@
 // How earlier versions kept orders and their money. Each override calls today's rule from the version that it names.
-import type { Buyer } from "../orders/order-book.ts";
+import type { Buyer, Order } from "../orders/order-book.ts";
 import { type Decoder, type Message, PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import {
   BANK_JOURNAL,
   CHECKED_REFUNDS,
   CHECKS_PER_PAYMENT,
   ORDER_LEDGER,
+  ORDER_KEYS,
   ORDERS,
   PAYMENT_LEDGER,
   REFUND_EFFECTS,
@@ -53,6 +54,12 @@ export class VersionedOrderPlacement extends OrderPlacement {
   protected override contactAtCheckout(accountId: number, context: Context): Buyer | undefined {
     if (context.version < SHARED_CHECKOUT) return this.office.contacts.byAccount.get(accountId);
     return super.contactAtCheckout(accountId, context);
+  }
+
+  protected override noteKeys(order: Order, buyer: Buyer, context: Context): void {
+    if (context.version >= ORDER_KEYS) return super.noteKeys(order, buyer, context);
+    const { name, mail } = buyer;
+    for (const alias of [order.mail, order.name, name]) this.office.keyLinks.addAlias(mail || name, alias);
   }
 
   override reserve(hold: Hold, context: Context): boolean {

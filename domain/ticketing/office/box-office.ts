@@ -17,6 +17,7 @@ import { Contacts } from "../customers/contacts.ts";
 import { EmailBook } from "../emails/email-book.ts";
 import { ExtensionRecords } from "../extensions/extension-records.ts";
 import { OrderBook } from "../orders/order-book.ts";
+import { OrderKeys } from "../customers/order-keys.ts";
 import { KeyLinks } from "../customers/key-links.ts";
 import { Deposits } from "../ledger/deposits.ts";
 import { RefundAccounts } from "../ledger/refund-accounts.ts";
@@ -56,6 +57,7 @@ export class BoxOffice {
   readonly proofs: Proofs = new Proofs();
   readonly contacts: Contacts;
   readonly keyLinks: KeyLinks = new KeyLinks();
+  readonly orderKeys: OrderKeys = new OrderKeys();
   readonly emails: EmailBook;
   readonly records: ExtensionRecords = new ExtensionRecords();
 

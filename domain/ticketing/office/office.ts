@@ -10,7 +10,8 @@ import { OwedMoneyHandlers } from "../books/owed-money-handlers.ts";
 import { DocumentIssuer } from "../documents/document-issuer.ts";
 import { DocumentMigration } from "../legacy/document-migration.ts";
 import type { ReceiptBook } from "../books/receipt-book.ts";
-import { ContactHandlers } from "../customers/contact-handlers.ts";
+import { ErasureHandlers } from "../customers/erasure-handlers.ts";
+import type { ContactHandlers } from "../customers/contact-handlers.ts";
 import { CounterHandlers } from "../counter/counter-handlers.ts";
 import { DoorHandlers } from "../door/door-handlers.ts";
 import { QueueHandlers } from "../fairness/queue-handlers.ts";
@@ -102,6 +103,7 @@ import {
   VersionedOutageWatch,
   VersionedPermissions,
 } from "../legacy/versioned-holds.ts";
+import { VersionedContactHandlers } from "../legacy/shared-keys.ts";
 import { VersionedReceiptBook } from "../legacy/versioned-events.ts";
 
 /**
@@ -169,7 +171,8 @@ export class Office extends BoxOffice {
   readonly settingsHandlers: VenueSettingsHandlers = new VenueSettingsHandlers(this);
   readonly programmeQueries: ProgrammeQueries = new ProgrammeQueries(this);
   readonly takingsReport: TakingsReport = new TakingsReport(this);
-  readonly contactHandlers: ContactHandlers = new ContactHandlers(this);
+  readonly contactHandlers: ContactHandlers = new VersionedContactHandlers(this);
+  readonly erasureHandlers: ErasureHandlers = new ErasureHandlers(this);
   readonly journalHandlers: JournalHandlers = new JournalHandlers(this);
   readonly reconciliation: Reconciliation = new Reconciliation(this);
   readonly transferHandlers: TransferHandlers = new VersionedTransferHandlers(this);

@@ -5,6 +5,7 @@ import { CHANGED_RESERVATIONS } from "../ticketing-versions.ts";
 import type { Buyer, Order } from "./order-book.ts";
 import { isEncrypted, storedBytesMax } from "../../contract/values/personal.ts";
 import { buyer } from "./orders-part.ts";
+import { pairsIn } from "../customers/order-keys.ts";
 import type { Office } from "../office/office.ts";
 import type { Hold } from "../holds/hold.ts";
 import type { Ticket } from "../tickets/ticket.ts";
@@ -24,6 +25,7 @@ export class OrderPlacement {
       | "orders"
       | "timeline"
       | "keyLinks"
+      | "orderKeys"
       | "refundAccounts"
       | "journalHandlers"
     >,
@@ -161,8 +163,8 @@ export class OrderPlacement {
   }
 
   /**
-   * Removes the orders whose shows have all left memory. The history keeps a buyer with an email address, by which it can
-   * be erased later. A name alone goes now, because no command could find it any more.
+   * Removes the orders whose shows have all left memory. The history keeps a buyer with an email address. A name alone goes
+   * now, but its key stays for the order's invoice.
    */
   retire(shows: ReadonlyMap<number, unknown>, context: Context): void {
     for (const { orderId, accountId, name, mail } of this.office.orders.forgetWithout(shows)) {
@@ -175,7 +177,7 @@ export class OrderPlacement {
   setBuyer(order: Order, { name, mail }: Buyer, context: Context): void {
     const { orderId, accountId } = order;
     const language = name === "" && mail === "" ? "" : order.language;
-    for (const alias of [order.mail, order.name, name]) this.office.keyLinks.addAlias(mail || name, alias);
+    this.noteKeys(order, { name, mail }, context);
     this.office.orders.set({ ...order, name, mail, language });
     new encoders.OrderChanged().publish(context).set({ orderId, accountId, name, mail });
   }
@@ -189,6 +191,18 @@ export class OrderPlacement {
     const order = { ...known, showIds: [...new Set([...known.showIds, ...showIds])] };
     orders.set(order);
     return order;
+  }
+
+  /** Notes the keys of a new buyer, and those of the former one, which an earlier version may have set. */
+  protected noteKeys(
+    { orderId, accountId, ...former }: Order,
+    { name, mail }: Buyer,
+    _context: Context,
+  ): void {
+    const { contacts, orderKeys } = this.office;
+    const contact = contacts.byAccount.get(accountId);
+    if (contact?.name === name && contact.mail === mail) orderKeys.takeContacts(accountId, orderId);
+    orderKeys.note(orderId, pairsIn(former.name, former.mail, name, mail));
   }
 
   private rename(order: Order, name: string, context: Context): void {

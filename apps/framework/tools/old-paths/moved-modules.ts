@@ -204,6 +204,7 @@ export const movedModules: Moves = {
   "exchange/site/*": "theatre/site/*",
   "exchange/staff/*": "theatre/staff/*",
   "exchange/payments/*": "theatre/payments/*",
+  "theatre/staff/money-facts#{isOwedMoney}": "theatre/legacy/owed-guest",
   "theatre/payments/bank/match-transfers": "theatre/legacy/match-transfers",
   "theatre/payments/bank/*": "host/features/bank/*",
   "exchange/books/*": "theatre/books/*",

@@ -40,3 +40,5 @@ export interface GuestTicketList extends JsonOf<Contract, "GuestTicketList"> {}
 export interface IssuedDocuments extends JsonOf<Contract, "IssuedDocuments"> {}
 export interface InvoiceDocuments extends JsonOf<Contract, "InvoiceDocuments"> {}
 export interface Document extends JsonOf<Contract, "Document"> {}
+export interface KeyUses extends JsonOf<Contract, "KeyUses"> {}
+export interface KeyUseList extends JsonOf<Contract, "KeyUseList"> {}

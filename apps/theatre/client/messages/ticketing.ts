@@ -311,3 +311,8 @@ export interface WaiveFee extends JsonOf<Contract, "WaiveFee"> {}
 export interface ApplyVoucher extends JsonOf<Contract, "ApplyVoucher"> {}
 export interface SeatHolder extends JsonOf<Contract, "SeatHolder"> {}
 export interface SeatHolderDetails extends JsonOf<Contract, "SeatHolderDetails"> {}
+export interface EraseOrders extends JsonOf<Contract, "EraseOrders"> {}
+export interface ErasurePlan extends JsonOf<Contract, "ErasurePlan"> {}
+export interface GuestRecords extends JsonOf<Contract, "GuestRecords"> {}
+export interface ErasureDetails extends JsonOf<Contract, "ErasureDetails"> {}
+export interface GuestRecordList extends JsonOf<Contract, "GuestRecordList"> {}

@@ -27,7 +27,7 @@ const OWN_NUMBERS: Readonly<Record<string, OwnNumbers>> = {
   ticketing: {
     versions: [1, 2, 3, 4, 5, 6, 7, 8],
     unnotedVersion: 6,
-    counts: { messages: 299, fields: 1_453, "enum values": 114, rejections: 119 },
+    counts: { messages: 304, fields: 1_486, "enum values": 114, rejections: 119 },
   },
 };
 

@@ -1,0 +1,136 @@
+// What the erasure screen reads. All requests need an operator's role.
+import type { ticketing, ticketingHistory } from "../../client/index.ts";
+import { type Office, unlessRejected } from "../../site/office.ts";
+
+export type Contact = ticketing.GuestRecordList["contacts"][number];
+type KeyUse = ticketingHistory.KeyUseList["uses"][number];
+
+export interface ListedOrder {
+  readonly orderId: string;
+  readonly placedAtUs: number | undefined;
+  readonly name: string;
+  readonly mail: string;
+  readonly invoices: readonly KeyUse[];
+}
+
+export interface Records {
+  readonly orders: readonly ListedOrder[];
+  readonly contacts: readonly Contact[];
+  /** False if there are more. */
+  readonly isWhole: boolean;
+}
+
+export interface Found extends Records {
+  /** True if the text has a key, although no order or contact has it any more. */
+  readonly isOnlyInLog: boolean;
+}
+
+/** What the clerk has ticked. */
+export interface Choice {
+  readonly orderIds: readonly string[];
+  readonly accountIds: readonly number[];
+  /** An address or name that only the log has. */
+  readonly loggedText: string | undefined;
+}
+
+export interface Review {
+  readonly erased: Records;
+  /** Others that share a key with those, which is therefore kept. */
+  readonly sharers: Records;
+  /** The same of invoices that have no order. */
+  readonly invoiceNumbers: readonly number[];
+  /** True if such a key encrypts some of the erased data. Otherwise the others only have an equal address or name. */
+  readonly isAnyKept: boolean;
+  /** Orders that are still owed a refund by hand, which needs their name or bank account. */
+  readonly owedOrderIds: readonly string[];
+  readonly command: ticketing.EraseOrders;
+}
+
+export const CHOSEN_MAX = 100;
+
+/** Finds orders by parts of their buyer, and everything that has or had exactly this address or name. */
+export async function search(office: Office, guest: string): Promise<Found> {
+  const [exact, page] = await Promise.all([
+    office.query("ticketing.guest-records", { guest }),
+    office.query("ticketing.find-orders", { text: guest }),
+  ]);
+  const { keyNumber, contacts } = exact;
+  const { uses } = await office.query("ticketing.key-uses", {
+    keys: keyNumber === undefined ? [] : [{ keyNumber }],
+  });
+  const orderIds = [...page.orders, ...exact.orders, ...uses].flatMap(({ orderId }) => orderId ?? []);
+  const found = await recordsOf(office, orderIds, contacts);
+  const isOnlyInLog = keyNumber !== undefined && exact.orders.length + contacts.length + uses.length === 0;
+  return { ...found, isWhole: found.isWhole && page.cursor === undefined, isOnlyInLog };
+}
+
+/** Plans an erasure. A key of an earlier release is destroyed only if the history has no other order or invoice under it. */
+export async function review(office: Office, { orderIds, accountIds, loggedText }: Choice): Promise<Review> {
+  const orders = orderIds.map((orderId) => ({ orderId }));
+  const chosen = { orders, contacts: accountIds.map((accountId) => ({ accountId })) };
+  const own = await office.query("ticketing.key-uses", { orders });
+  const logged =
+    loggedText === undefined ? [] : [await office.query("ticketing.guest-records", { guest: loggedText })];
+  const archivedKeys = keysOf([...own.uses, ...logged]);
+  const { keys } = await office.query("ticketing.erasure-plan", { ...chosen, earlierKeys: archivedKeys });
+  const earlier = keysOf(keys.filter(({ isEarlier }) => isEarlier));
+  const { uses, isLast } = await office.query("ticketing.key-uses", { keys: earlier });
+  const others = uses.filter(({ orderId }) => orderId === undefined || !orderIds.includes(orderId));
+  const shared = keysOf(isLast ? others : earlier).map(({ keyNumber }) => keyNumber);
+  const earlierKeys = keysOf([...earlier, ...archivedKeys]).filter(
+    ({ keyNumber }) => !shared.includes(keyNumber),
+  );
+  const command = { ...chosen, earlierKeys };
+  const plan = await office.query("ticketing.erasure-plan", command);
+
+  const otherAccountIds = new Set(plan.sharers.flatMap(({ accountId }) => accountId ?? []));
+  const otherContacts = await Promise.all(
+    [...otherAccountIds]
+      .slice(0, CHOSEN_MAX)
+      .map((accountId) => office.query("ticketing.contact", { accountId })),
+  );
+  const otherOrderIds = [...plan.sharers, ...others].flatMap(({ orderId }) => orderId ?? []);
+  const lookups = plan.keys.flatMap(({ keyNumber, isLookup }) => (isLookup ? keyNumber : []));
+  const { refunds } = await office.query("ticketing.owed-money", {});
+  const byHand = refunds.filter(({ way, isRefused }) => way !== "card" || isRefused);
+  return {
+    erased: await recordsOf(office, orderIds, plan.contacts),
+    sharers: await recordsOf(office, otherOrderIds, otherContacts),
+    invoiceNumbers: others.flatMap(({ orderId, invoiceNumber }) =>
+      orderId === undefined ? invoiceNumber! : [],
+    ),
+    isAnyKept: shared.some((keyNumber) => !lookups.includes(keyNumber)) || plan.keys.some(keepsData),
+    owedOrderIds: orderIds.filter((orderId) => byHand.some((refund) => refund.orderId === orderId)),
+    command,
+  };
+}
+
+export const keepsData = ({ isDestroyed, isLookup }: ticketing.ErasureDetails["keys"][number]): boolean =>
+  !isDestroyed && !isLookup;
+
+const keysOf = (rows: readonly { readonly keyNumber?: number | undefined }[]): { keyNumber: number }[] =>
+  Array.from(new Set(rows.flatMap(({ keyNumber }) => keyNumber ?? [])), (keyNumber) => ({ keyNumber }));
+
+async function recordsOf(
+  office: Office,
+  orderIds: readonly string[],
+  contacts: readonly Contact[],
+): Promise<Records> {
+  const all = [...new Set(orderIds)].toSorted((one, other) => Number(other) - Number(one));
+  const listed = all.slice(0, CHOSEN_MAX);
+  const { uses } = await office.query("ticketing.key-uses", {
+    orders: listed.map((orderId) => ({ orderId })),
+  });
+  const orders = await Promise.all(
+    listed.map(async (orderId): Promise<ListedOrder> => {
+      const record = await unlessRejected(
+        office.query("ticketing.order-record", { orderId }),
+        "UNKNOWN_ORDER",
+      );
+      const { placedAtUs, name = "", mail = "" } = record ?? {};
+      const invoices = uses.filter((use) => use.orderId === orderId && use.invoiceNumber !== undefined);
+      return { orderId, placedAtUs, name, mail, invoices };
+    }),
+  );
+  return { orders, contacts, isWhole: listed.length === all.length };
+}

@@ -1,0 +1,106 @@
+import { Role } from "../../contract/context.ts";
+import { bool, group, id, optional, u32, u53 } from "../../contract/fields.ts";
+import { addedIn } from "../messages/contract-part.ts";
+import { emailAddress, recipient } from "../messages/personal-fields.ts";
+import { accountId } from "../messages/ticketing-fields.ts";
+import { buyer, orderId } from "../orders/orders-part.ts";
+import { ORDER_KEYS } from "../ticketing-versions.ts";
+
+/** Most orders, and most contacts, in one erasure or list. */
+export const erasedMax = 100;
+/** Most keys, and most of their uses, in one message. */
+export const keyRowsMax = 1_000;
+export const keyUsesMax = 300;
+
+const keyNumber = u32("number of a key that encrypts personal data");
+const orders = group(erasedMax, "the orders", { orderId });
+const contacts = group(erasedMax, "customers' stored names and addresses", { accountId, ...buyer });
+const chosen = {
+  orders,
+  contacts: group(erasedMax, "contacts to erase, beside those that only these orders share", { accountId }),
+  earlierKeys: group(
+    keyRowsMax,
+    "keys of earlier releases that no other order has, as `KeyUses` shows; all other earlier keys are kept",
+    { keyNumber },
+  ),
+};
+const plan = {
+  contacts,
+  keys: group(keyRowsMax, "the keys of these orders and contacts", {
+    keyNumber,
+    isLookup: bool("true if it encrypts none of their data, and only finds them by an address or name"),
+    isEarlier: bool("true if it is from an earlier release, so that archived orders may share it"),
+    isDestroyed: bool("false if it is kept: others share it, or it is earlier and not among `earlierKeys`"),
+  }),
+  sharers: group(keyRowsMax, "other orders and contacts that have those keys", {
+    keyNumber,
+    orderId: optional(orderId),
+    accountId: optional(accountId),
+  }),
+};
+
+/** Erasure part of the contract. Clerks use it through the Accounting screen, which checks earlier keys in the history. */
+export const erasurePart = addedIn(ORDER_KEYS, {
+  commands: {
+    EraseOrders: {
+      id: 1980,
+      doc: "Erases the names, addresses, invoice recipients, bank accounts and custom fields of orders, also of archived ones, and destroys each key that nobody else has. Their tickets and receipts stay.",
+      example: { orders: [{ orderId: "1" }] },
+      roles: Role.Operator,
+      reply: "ErasureDetails",
+      fields: chosen,
+    },
+  },
+  queries: {
+    ErasurePlan: {
+      id: 1981,
+      doc: "Returns what `EraseOrders` would do, and changes nothing.",
+      roles: Role.Operator,
+      reply: "ErasureDetails",
+      fields: chosen,
+    },
+    GuestRecords: {
+      id: 1982,
+      doc: "Lists the orders and contacts that have or had exactly this email address, or this name from the box office or an invoice. For archived orders of earlier releases, pass the key to `KeyUses`.",
+      roles: Role.Operator,
+      reply: "GuestRecordList",
+      fields: { guest: emailAddress("email address or name; case and spacing do not matter") },
+    },
+  },
+  replies: {
+    ErasureDetails: { id: 1983, doc: "What an erasure destroys, and what it keeps.", fields: plan },
+    GuestRecordList: {
+      id: 1984,
+      doc: "Orders and contacts, the newest first.",
+      fields: { keyNumber: optional(keyNumber), orders, contacts },
+    },
+  },
+});
+
+/** Erasure part of the history's contract. */
+export const erasureHistoryPart = addedIn(ORDER_KEYS, {
+  queries: {
+    KeyUses: {
+      id: 17,
+      doc: "Lists the buyers and invoices in the history that belong to these orders, or that have one of these keys.",
+      roles: Role.Operator,
+      reply: "KeyUseList",
+      fields: { orders, keys: group(keyRowsMax, "the keys", { keyNumber }) },
+    },
+  },
+  replies: {
+    KeyUseList: {
+      id: 53,
+      doc: "Uses of keys.",
+      fields: {
+        isLast: bool("false if there are more"),
+        uses: group(keyUsesMax, "the uses", {
+          keyNumber: { ...keyNumber, doc: "the key of the address or name, which other orders may share" },
+          orderId: optional(id("the order; absent for an invoice from before there were orders")),
+          invoiceNumber: optional(u53("number of the invoice; absent for the buyer of an order")),
+          recipient,
+        }),
+      },
+    },
+  },
+});
