@@ -29,6 +29,7 @@ export const layerDocs: Readonly<Record<string, readonly string[]>> = {
   customers: [
     "building/money-and-banks.md#Deposit addresses for customers",
     "exchange/customers.md",
+    "exchange/payouts.md",
     "operating/bank-reconciliation.md#Exchange back office",
     "internals/performance.md#Many customers",
     "operating/scaling.md#Many customers",
@@ -56,6 +57,7 @@ export const layerDocs: Readonly<Record<string, readonly string[]>> = {
   theatre: [
     "building/act-on-the-product.md#Issue tickets",
     "building/money-and-banks.md#Card payments for tickets",
+    "building/personal-data.md#Erase a guest of the ticket office",
     "operating/bank-reconciliation.md#Ticket office",
     "operating/restore.md#Ticket office",
     "reference/glossary.md#Tickets",
