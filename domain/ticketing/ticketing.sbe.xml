@@ -2384,7 +2384,7 @@
     <field name="orderId" id="3" description="its order; absent for a hold that is not yet reserved or being paid" type="idOptional" presence="optional"/>
   </sbe:message>
   <sbe:message name="ErasureDetails" id="1983" description="What an erasure destroys, and what it keeps." sinceVersion="8" blockLength="0">
-    <group name="contacts" id="1" description="customers' stored names and addresses" dimensionType="groupSizeMax100" blockLength="4">
+    <group name="contacts" id="1" description="customers' stored names and addresses" dimensionType="groupSizeMax50" blockLength="4">
       <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
       <data name="name" id="2" description="name of the buyer; may be empty" type="utf8Max188"/>
       <data name="mail" id="3" description="email address of the buyer; may be empty" type="utf8Max394"/>
@@ -2406,7 +2406,7 @@
     <group name="orders" id="2" description="the orders" dimensionType="groupSizeMax100" blockLength="8">
       <field name="orderId" id="1" description="order id" type="id"/>
     </group>
-    <group name="contacts" id="3" description="customers' stored names and addresses" dimensionType="groupSizeMax100" blockLength="4">
+    <group name="contacts" id="3" description="customers' stored names and addresses" dimensionType="groupSizeMax50" blockLength="4">
       <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
       <data name="name" id="2" description="name of the buyer; may be empty" type="utf8Max188"/>
       <data name="mail" id="3" description="email address of the buyer; may be empty" type="utf8Max394"/>

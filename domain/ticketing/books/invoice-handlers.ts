@@ -78,8 +78,9 @@ export class InvoiceHandlers {
       recipient,
     });
     // A long first line is no name of the order.
-    if (context.version >= ORDER_KEYS)
+    if (context.version >= ORDER_KEYS) {
       this.office.orderKeys.note(invoice.orderId, pairsIn(recipient.trim().split("\n", 1)[0]));
+    }
     const isCovered = split !== undefined && split.addedAmount > 0 && split.dueAmount === 0;
     if (split !== undefined && split.dueAmount > 0) checkouts.prepay(invoice.orderId, split, context);
     const issued = {

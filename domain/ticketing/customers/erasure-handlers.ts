@@ -6,7 +6,7 @@ import type { Context } from "../../contract/context.ts";
 import { lookupNumberOf, tokenOfKey } from "../../contract/values/personal.ts";
 import type { Office } from "../office/office.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "../ticketing-messages.ts";
-import { erasedMax, keyRowsMax } from "./erasure-part.ts";
+import { erasedMax, keyRowsMax, listedContactsMax } from "./erasure-part.ts";
 import { contactOf, type KeyPair, pairsIn } from "./order-keys.ts";
 
 interface Plan {
@@ -15,9 +15,6 @@ interface Plan {
   /** With the other owners of each. */
   readonly keys: readonly (Message<"ErasureDetails">["keys"][number] & { readonly others: number[] })[];
 }
-
-/** So many fit into a reply beside the keys, however long their texts are. */
-const listedContactsMax = 50;
 
 /** An anonymous or archived order has no entry, but may have answers or a bank account in memory. */
 const NO_ENTRY = { accountId: 0, name: "", mail: "", language: "", paymentId: 0, showIds: [] };

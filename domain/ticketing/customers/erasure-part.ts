@@ -10,11 +10,13 @@ import { ORDER_KEYS } from "../ticketing-versions.ts";
 export const erasedMax = 100;
 /** Most keys, and most of their uses, in one message. */
 export const keyRowsMax = 1_000;
+/** So many fit into a reply beside the keys, however long their texts are. */
+export const listedContactsMax = 50;
 export const keyUsesMax = 300;
 
 const keyNumber = u32("number of a key that encrypts personal data");
 const orders = group(erasedMax, "the orders", { orderId });
-const contacts = group(erasedMax, "customers' stored names and addresses", { accountId, ...buyer });
+const contacts = group(listedContactsMax, "customers' stored names and addresses", { accountId, ...buyer });
 const chosen = {
   orders,
   contacts: group(erasedMax, "contacts to erase, beside those that only these orders share", { accountId }),

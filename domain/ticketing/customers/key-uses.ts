@@ -55,8 +55,9 @@ export class KeyUses {
     for (const { key, value } of this.books.invoices.range(ALL)) {
       const { invoiceNumber, recipient } = value;
       const accountId = key[0] as number;
-      if (!issued.has(`${accountId} ${invoiceNumber}`))
+      if (!issued.has(`${accountId} ${invoiceNumber}`)) {
         yield this.ofInvoice({ accountId, invoiceNumber, recipient });
+      }
     }
   }
 

@@ -109,8 +109,9 @@ export class BankStaff {
       );
     if (sumsIn(await this.journal(), ["open", "held"]).length === 0) return;
     await this.venue.upload(this.bank.statement("camt.054").text, this.ask);
-    for (const sum of sumsIn(await this.journal(), ["open"]))
+    for (const sum of sumsIn(await this.journal(), ["open"])) {
       if (sum.amount > 0) await this.decide(sum, true);
+    }
   }
 
   /** Lists the keys of the bank's transfers that no counted entry has. */
@@ -123,9 +124,9 @@ export class BankStaff {
     for (const entry of entries.filter(({ state }) => state !== "held" && state !== "duplicate")) {
       const own = postings.filter(({ entryId, isInForce }) => entryId === entry.entryId && isInForce);
       const [transfer, [first]] = [this.transferOf(entry), own];
-      if (first?.target === "payout")
+      if (first?.target === "payout") {
         count(own.map(({ amount, targetId }) => `${amount} payout ${targetId}`));
-      else if (first !== undefined) {
+      } else if (first !== undefined) {
         const payer = this.venue.payers.find(({ id, orderId }) =>
           orderId === undefined ? id === first.targetId : orderId === first.bookingId,
         );

@@ -24,8 +24,9 @@ export function erasureRoute(app: FastifyInstance, clock: VenueClock): void {
     const office = bookkeeperOf(request);
     const [guest, step] = [textOf(request.body, "guest"), textOf(request.body, "step")];
     if (!mayRead(request)) throw new Problem("FORBIDDEN", `This key may not read orders. ${BY_API}`);
-    if (app.nodeOptions.history === false)
+    if (app.nodeOptions.history === false) {
       throw new Problem("NOT_FOUND", `This node has no history to search. ${BY_API}`);
+    }
     if (guest === "" || Buffer.byteLength(guest) > GUEST_BYTES_MAX) {
       throw new Problem(
         "INVALID_MESSAGE",

@@ -403,8 +403,9 @@ class TableReader {
     if (whole !== "possible") return whole;
     const certain = texts.find((text) => labelOf(text) === "certain");
     // A payer may be called "Total".
-    if (certain !== undefined)
+    if (certain !== undefined) {
       return /^\S+$/.test(certain) && certain === plain(this.cell(row, "payer")) ? "likely" : "certain";
+    }
     // A word such as "Movement" that other rows have too is the type of a transaction.
     const at = row.cells.findIndex((cell) => labelOf(plain(cell)) === "likely");
     const isOwn =
