@@ -23,7 +23,6 @@ export function erasureRoute(app: FastifyInstance, clock: VenueClock): void {
   app.post<{ readonly Body: FormData }>(ERASURE_PATH, form, async (request, reply) => {
     const office = bookkeeperOf(request);
     const [guest, step] = [textOf(request.body, "guest"), textOf(request.body, "step")];
-    if (!mayRead(request)) throw new Problem("FORBIDDEN", `This key may not read orders. ${BY_API}`);
     if (app.nodeOptions.history === false) {
       throw new Problem("NOT_FOUND", `This node has no history to search. ${BY_API}`);
     }
@@ -33,6 +32,7 @@ export function erasureRoute(app: FastifyInstance, clock: VenueClock): void {
         "Enter the guest's email address or name, or the number of an order.",
       );
     }
+    if (!mayRead(request)) throw new Problem("FORBIDDEN", `This key may not read orders. ${BY_API}`);
     if ((await unlessInactive(office.query("ticketing.erasure-plan", {}))) === undefined) {
       throw new Problem(
         "NOT_FOUND",
