@@ -258,7 +258,7 @@ export const theatreDetails: RequestDetails = {
       "| Data | Is erased |",
       "|--|--|",
       "| Name and email address, in all orders with that address, including those of past seasons | When you erase by address |",
-      "| Earlier addresses and names that were corrected in those orders or at checkout | With those orders, unless another current customer uses the same one |",
+      "| Earlier addresses and names that were corrected in those orders or at checkout | With those orders. For orders of earlier releases, use `erase-orders` |",
       "| A name from the box office; the name and postal address on an invoice | When you erase by name, for everyone with exactly that name. Case and spacing do not matter |",
       "| Checkout answers that are marked `personal` | With the guest |",
       "| Emails to the guest in the outbox | With the address |",

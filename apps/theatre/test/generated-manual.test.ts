@@ -86,6 +86,12 @@ test("it has the ticket office's tables", () => {
           "After two years or an erasure; otherwise the oldest makes room",
         ],
         [
+          "Orders and contacts with personal keys",
+          `${grouped(constantIn("domain/ticketing/customers/order-keys.ts", "ownersMax"))}, with ${grouped(constantIn("domain/ticketing/customers/order-keys.ts", "pairsMax"))} keys each`,
+          "Never",
+          "By an erasure; otherwise the oldest makes room",
+        ],
+        [
           "Links to a guest's further personal keys",
           `${grouped(constantIn("domain/ticketing/customers/key-links.ts", "ownersMax"))} guests, with ${grouped(constantIn("domain/ticketing/customers/key-links.ts", "linksMax"))} each`,
           "Never",
