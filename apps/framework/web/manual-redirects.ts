@@ -66,6 +66,20 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "assertions-and-bounds": "cluster#assertions-and-bounds",
     "add-a-command": "domain-contract#add-a-command",
     "add-a-field-to-an-order": "fork#change-a-rule",
+    contracts: "domain-contract#what-derives-from-a-contract",
+  },
+  backup: {
+    "the-store": "backup-stores",
+  },
+  "change-a-live-service": {
+    "migrate-the-state": "migrate-and-repair#migrate-the-state",
+    "make-up-for-a-failed-hook": "migrate-and-repair#make-up-for-a-failed-hook",
+    "retire-an-old-branch": "retire-rename-or-remove#retire-a-version",
+    "rename-something": "retire-rename-or-remove#rename-something",
+    "edits-that-cannot-wait-for-an-activation":
+      "retire-rename-or-remove#edits-that-cannot-wait-for-an-activation",
+    "the-exchanges-generated-writers": "change-a-service-in-classes#built-in-services",
+    "services-in-classes": "change-a-service-in-classes",
   },
   "client-library": {
     throughput: "client-library#send-commands-and-queries",
@@ -91,6 +105,7 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "replace-a-lost-volume": "kubernetes#replace-a-lost-volume",
     "restore-a-backup": "kubernetes#restore-a-backup",
     "what-is-tested": "kubernetes#what-is-tested",
+    kubernetes: "kubernetes",
   },
   "effects-and-webhooks": {
     "in-the-class-form": "rules-for-classes#effects",
@@ -117,6 +132,7 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "issue-tickets": "act-on-the-product#issue-tickets",
     rights: "act-on-the-product#rights",
     limits: "service-reference#limits-of-extensions",
+    "move-money-orders-and-tickets": "act-on-the-product",
   },
   "open-a-theatre": {
     "verify-the-counts": "theatre-reference#metrics",
@@ -162,6 +178,9 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
   replication: {
     membership: "cluster#membership",
   },
+  restore: {
+    "card-payments": "reconcile-the-ticket-office#card-payments",
+  },
   scaling: {
     "request-routing": "partitions#request-routing",
     "move-money": "partitions#move-money",
@@ -175,6 +194,7 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "watch-the-servers": "jetstream#watch-the-servers",
     fencing: "cluster-shared-log#fencing",
     "test-failover-on-jetstream": "cluster-shared-log#test-failover-on-jetstream",
+    "large-books": "performance#large-books",
   },
   "sell-tickets": {
     "find-seats": "sell-tickets#sell-at-the-counter",
@@ -194,6 +214,7 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "timers-in-classes": "rules-for-classes#timers-in-classes",
     snapshots: "rules-for-classes#snapshots",
     projections: "rules-for-classes#projections",
+    "in-classes": "rules-for-classes",
   },
   "services-in-classes": {
     "add-a-command": "rules-for-classes#add-a-command",
@@ -238,6 +259,9 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "replace-add-and-move-nodes": "replace-a-node",
     "replace-a-node": "replace-a-node",
     "move-a-node": "replace-a-node#move-a-node",
+  },
+  upgrade: {
+    messages: "upgrade-errors",
   },
   "web-ui": {
     "theatre-screens": "open-a-theatre#the-back-office",
