@@ -21,7 +21,7 @@ const BESIDE_CODE = [
   "cluster/FORMATS.md",
   ...`apps gateway loadtest cluster cluster/history cluster/shared-log domain/contract domain/exchange/core
     apps/framework/host/node apps/framework/testing/checkers apps/framework/testing/simulator apps/framework/testing/system
-    apps/trading/page apps/theatre/payments apps/theatre/site`
+    apps/trading/extensions apps/trading/page apps/theatre/payments apps/theatre/site`
     .split(/\s+/)
     .map((folder) => `${folder}/README.md`),
 ];

@@ -25,12 +25,14 @@ export const manualRedirects: ReadonlyMap<string, string> = new Map<string, stri
   ["invoices", "payments#find-invoices-and-credit-notes"],
   ["keys", "access-control"],
   ["mails", "emails"],
+  ["margin-lending", "apps-extensions#margin-lending"],
   ["members", "replace-a-node"],
   ["money", "money-and-banks"],
   ["one-file", "services"],
   ["operations", "troubleshooting"],
   ["orders", "sell-tickets#orders"],
   ["packages", "package"],
+  ["prediction-market", "apps-extensions#prediction-market"],
   ["programming-model", "services"],
   ["reconcile", "restore#reconcile-after-a-restore"],
   ["release-notes", "changelog"],
@@ -91,6 +93,10 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
   },
   customers: {
     "find-a-customer": "customers#withdrawals",
+  },
+  "customise-exchange": {
+    "margin-lending": "apps-extensions#margin-lending",
+    "prediction-market": "apps-extensions#prediction-market",
   },
   "customise-theatre": {
     holds: "customise-theatre#hooks",
