@@ -278,7 +278,9 @@ test("allowed code has no violations", () => {
 });
 
 test("the way of a command passes at most 18 files, which have the functions that the manual names", () => {
-  const manual = readFileSync("docs/internals/architecture.md", "utf8");
+  const manual = readFileSync("cluster/README.md", "utf8")
+    .split("\n## A command through the code\n")[1]
+    .split("\n## ")[0];
   const rows = [...manual.matchAll(/^\| \d? ?\| `(\S+\.ts)` \| (.*) \|$/gm)];
   const isKept = (file: string): boolean => layerOf(file)?.folders.some(existsSync) ?? true;
   const missing = rows

@@ -36,6 +36,7 @@ export const manualRedirects: ReadonlyMap<string, string> = new Map<string, stri
   ["programming-model", "services"],
   ["reconcile", "restore#reconcile-after-a-restore"],
   ["release-notes", "changelog"],
+  ["replication", "cluster"],
   ["scenarios", "test-and-debug"],
   ["screens", "web-ui#add-a-screen-or-a-panel"],
   ["service", "deploy"],
@@ -44,7 +45,7 @@ export const manualRedirects: ReadonlyMap<string, string> = new Map<string, stri
   ["sizing", "scaling"],
   ["storage", "storage-and-history"],
   ["style", "contributing#style"],
-  ["system-simulation", "testing#whole-system-simulation"],
+  ["system-simulation", "apps-system"],
   ["theatre", "open-a-theatre"],
   ["ticketing", "open-a-theatre"],
   ["tickets", "sell-tickets#sell-through-the-api"],
@@ -110,7 +111,7 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "upgrade-and-roll-back": "kubernetes#upgrade-and-roll-back",
     "replace-a-lost-volume": "kubernetes#replace-a-lost-volume",
     "restore-a-backup": "kubernetes#restore-a-backup",
-    "what-is-tested": "kubernetes#what-is-tested",
+    "what-is-tested": "kubernetes#limits",
     kubernetes: "kubernetes",
   },
   "effects-and-webhooks": {
@@ -140,6 +141,9 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     limits: "service-reference#limits-of-extensions",
     "move-money-orders-and-tickets": "act-on-the-product",
   },
+  kubernetes: {
+    "what-is-tested": "kubernetes#limits",
+  },
   "open-a-theatre": {
     "verify-the-counts": "theatre-reference#metrics",
     limits: "open-a-theatre#past-shows",
@@ -154,6 +158,9 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "history-checks": "cluster-history#history-checks",
     "partition-routing": "apps-partitions#partition-routing",
     "routing-of-extensions": "apps-partitions#routing-of-extensions",
+    "ticket-office-ids": "domain-contract#id-jumps-after-a-restore",
+    "exchange-ids": "domain-contract#id-jumps-after-a-restore",
+    "id-jumps-after-a-restore": "domain-contract#id-jumps-after-a-restore",
   },
   package: {
     "deprecated-exchange-classes": "package#deprecated-imports",
@@ -180,9 +187,6 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     cart: "public-site#seat-map-and-cart",
     "large-seasons": "apps-site#large-seasons",
     limits: "public-site#rate-limits",
-  },
-  replication: {
-    membership: "cluster#membership",
   },
   restore: {
     "card-payments": "reconcile-the-ticket-office#card-payments",
@@ -253,6 +257,10 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     fuzzing: "apps-testing#fuzzing",
     "what-commands-cost": "apps-testing#what-commands-cost",
     "check-linearizability": "apps-checkers#check-linearizability",
+    "write-a-test": "apps-testing#write-a-test",
+    simulation: "apps-simulator",
+    "whole-system-simulation": "apps-system",
+    "torture-and-fuzzing": "apps-testing#torture",
   },
   "theatre-reference": {
     "show-fields": "open-a-theatre#announce-a-show",
@@ -274,5 +282,6 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "exchange-screens": "web-ui#the-built-in-screens",
     "the-trading-screen": "apps-page#the-trading-screen",
     "change-the-built-in-screens": "apps-web",
+    routes: "apps-web#routes-of-the-cluster-screen-and-the-time-machine",
   },
 };

@@ -14,6 +14,13 @@ import { startPrometheus } from "./prometheus.ts";
 import { Sandboxes } from "./sandboxes.ts";
 import { ServiceClients } from "./service-clients.ts";
 
+// Installs the chart with Helm on a real API server, with etcd, the StatefulSet controller and the
+// `restricted` Pod Security Standard. A stand-in for the kubelet runs each pod's command, environment and
+// probes from the image's files, as user 1000 on a read-only root. Every new pod has a new address, which the
+// others learn late. The tests cover installation, a rolling update under load without a failed request, a
+// lost volume, and the verification and restore of a backup in a directory. They shorten `drainSeconds` and
+// `readyDelaySeconds`.
+//
 // The tests follow one cluster through its life, so each needs the ones before it.
 
 const TOOLS = ["helm", "etcd", "kube-apiserver", "kube-controller-manager", "bwrap", "prometheus"];
