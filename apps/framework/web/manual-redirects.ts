@@ -74,6 +74,12 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
   backup: {
     "the-store": "backup-stores",
   },
+  "binance-api": {
+    binance: "apps-binance#binance",
+    binancespot: "apps-binance#binancespot",
+    "binance-api-node": "apps-binance#binance-api-node",
+    "node-binance-api": "apps-binance#node-binance-api",
+  },
   "change-a-live-service": {
     "migrate-the-state": "migrate-and-repair#migrate-the-state",
     "make-up-for-a-failed-hook": "migrate-and-repair#make-up-for-a-failed-hook",
@@ -128,6 +134,11 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     markets: "markets",
     "market-rules": "markets#rules",
     "many-markets-and-assets": "markets#limits",
+    "endpoints-and-streams": "apps-binance#endpoints-and-streams",
+    "order-parameters": "apps-binance#order-parameters",
+    pagination: "apps-binance#pagination",
+    "differences-from-binance": "apps-binance#differences-from-binance",
+    "binance-api": "apps-binance",
   },
   extensions: {
     "with-partitions": "partitions#extensions",

@@ -32,7 +32,7 @@ export const layerDocs: Readonly<Record<string, readonly string[]>> = {
     "operating/scaling.md#Many customers",
     "reference/limits.md#Customer funding",
   ],
-  binance: ["exchange/binance-api.md", "reference/exchange-reference.md#Binance API"],
+  binance: ["exchange/binance-api.md"],
   fix: [
     "exchange/fix.md",
     "operating/restore.md#FIX sessions",
