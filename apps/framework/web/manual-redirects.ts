@@ -139,6 +139,8 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     pagination: "apps-binance#pagination",
     "differences-from-binance": "apps-binance#differences-from-binance",
     "binance-api": "apps-binance",
+    "calendar-options": "markets#trading-hours",
+    "lobster-files": "markets#import-lobster-order-flow",
   },
   extensions: {
     "with-partitions": "partitions#extensions",
@@ -172,6 +174,7 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "ticket-office-ids": "domain-contract#id-jumps-after-a-restore",
     "exchange-ids": "domain-contract#id-jumps-after-a-restore",
     "id-jumps-after-a-restore": "domain-contract#id-jumps-after-a-restore",
+    "restore-failures": "restore#restore-a-backup",
   },
   package: {
     "deprecated-exchange-classes": "package#deprecated-imports",

@@ -16,6 +16,22 @@ import { print } from "@lockstep/cli/output/terminal";
 import { TimeZone } from "@lockstep/host/node/time-zone";
 import { disambiguation, printNotes } from "@lockstep/cli/input/zone-options";
 
+const CALENDAR_NOTES = `
+Dates can be 2030-03-04, 2030/3/4 or 04.03.2030. 03/04/2030 is rejected as
+ambiguous. The file of --holidays is text or CSV, and a date may have a name or
+weekday beside it.
+
+--disambiguation resolves times that daylight saving skips or repeats: earlier,
+later, reject or compatible. The default is compatible: later if skipped,
+earlier if repeated. The output lists each case.
+
+The CLI converts local times to instants, and the log stores those. It takes the
+time zone rules from moment-timezone, not from Node.js, and prints their
+version. It warns about zones without daylight saving, such as EST and
+Etc/GMT+5. Sessions that are already scheduled do not move when you update the
+rules:
+  npm install -E -w apps/framework/host moment-timezone@latest`;
+
 interface CalendarOptions {
   readonly zone: string;
   readonly open: string;
@@ -45,6 +61,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .option("--holidays <file>", "file of days without a session, one date per line")
     .addOption(disambiguation())
     .option("--dry-run", "print the sessions without sending them")
+    .addHelpText("after", CALENDAR_NOTES)
     .action(async (symbol: string, options: CalendarOptions) => {
       const sessions = resolveCalendar({
         ...options,

@@ -22,6 +22,17 @@ import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { progressBar } from "@lockstep/cli/output/progress";
 import { print } from "@lockstep/cli/output/terminal";
 
+const LOBSTER_NOTES = `
+The file may be UTF-8 or UTF-16, even saved from a spreadsheet. It is validated
+first: a bad line is reported and nothing is sent. The file of --check is
+LOBSTER's order book file, or one whose rows begin with a time.
+
+The market needs a lot of one share and a tick of one cent, or 0.0001 for shares
+below a dollar.
+
+Afterwards the CLI cancels its orders and withdraws its funds, so imports are
+repeatable.`;
+
 interface ImportOptions {
   readonly market: string;
   readonly check?: string;
@@ -54,6 +65,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     )
     .option("--rate <lines>", "lines per second; default: as fast as possible", rateOf)
     .option("--keep-orders", "leave open orders in the book at the end")
+    .addHelpText("after", LOBSTER_NOTES)
     .action(async (file: string, options: ImportOptions) => {
       // Both files are checked completely before the first order is sent.
       const read = (tick: number): OrderFlow => readFiles(file, options.check, tick);

@@ -32,6 +32,46 @@ import { verifyBackups } from "../../backup/store-verification.ts";
 import { findBackups, isContinuousBackup, readBackup } from "../../backup/stored-backup.ts";
 import { print, printError, setExitCode } from "../../output/terminal.ts";
 
+const RESTORE_NOTES = `
+--to may name a command in the middle of a batch, as in replay --to. The whole
+of that batch is compared. --to-time is exact to the millisecond and needs a
+zone: 2026-01-31T09:30:00Z, "2026-01-31 10:30 +01:00" or
+"2026-01-31T10:30[Europe/Berlin]". If the backup ends earlier, the line "stopped
+after" shows where.
+
+If the restore fails:
+- The backup is not complete yet: its first snapshot was not sent. Start the
+  cluster again.
+- Log before the target is missing, damaged or from a diverged log: use the
+  suggested --to. If it is a segment, add another node's.
+- The target needs a retired version: restore with a build that still has it.
+- A segment belongs to another cluster: remove it.
+- The target is before the oldest snapshot, or its position is after the end:
+  choose another target.
+- The target or snapshot is between a command and its "lockstep skip": stop
+  before the command, or at the skip.
+
+It only warns if:
+- A snapshot is missing or damaged in the store. It begins at an older one, if
+  there is any.
+- Log before the last snapshot is missing or damaged. The audit trail then
+  begins after the gap.`;
+
+const COPY_NOTES = `
+A one-off copy (--into):
+- If the CLI's build does not reproduce the log, the copy is made all the same,
+  but the command prints "not verified" and exits with 1.
+- The command fails if the keyring is damaged, or if the node's api-keys.secret
+  does not match its log.
+- The copy of a killed node may lack the last acknowledged commands, which the
+  output lists as "unconfirmed". To keep them, pass the node's directory to
+  restore --archive.
+- The copy's log, and so its audit trail, begins at the node's newest snapshot.
+- If you copy with --no-history, or restore to a point before the copy's end,
+  statements and receipts are listed only from its snapshot on.
+- On a node without --backup, the metric lockstep_backup_timestamp_seconds
+  reports the time of the last copy.`;
+
 interface RestoreOptions {
   readonly into: string;
   readonly archive?: readonly string[];
@@ -62,6 +102,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       "copy a running or stopped node into this directory, and verify the copy; it contains secrets, so protect it like the node itself",
     )
     .option("--no-history", "omit the history, which serves queries about the past, such as statements")
+    .addHelpText("after", COPY_NOTES)
     .action(async ({ into, history }: { into?: string; history: boolean }) => {
       if (into === undefined) {
         backupCommand.error("error: use backup verify <url>, or --into <directory> for a one-off copy");
@@ -144,6 +185,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       "--accept-answers",
       "do not compare this build's replies, events and stored state with those that the cluster recorded",
     )
+    .addHelpText("after", RESTORE_NOTES)
     .action(
       async (
         backup: string,

@@ -18,6 +18,15 @@ import { progressBar } from "../../output/progress.ts";
 import { shownText } from "../../output/terminal-text.ts";
 import { print, printError, setExitCode } from "../../output/terminal.ts";
 
+const BACKTEST_NOTES = `
+In the table, a row of commands has the values of the first one. Fields are
+added up over the rows that differ, and balances are those at the end. The table
+has eight rows of each kind, and --json has all.
+
+With --from 1, the draft is tried in place of all earlier versions. A backtest
+works for any service with a newer version, and for a fork. A build that does
+not replay the past as it was gets no figures, but the first difference.`;
+
 interface BacktestOptions extends ReplayRange {
   readonly json?: true;
 }
@@ -37,6 +46,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     )
     .option("--to <position>", "stop after this position", positiveInteger)
     .option("--json", "print JSON")
+    .addHelpText("after", BACKTEST_NOTES)
     .action((name: string, capture: string | undefined, options: BacktestOptions) => {
       checkCompiled(cluster.application, name);
       // A hook that reads the clock would halt the cluster: here it fails, and is reported.

@@ -18,6 +18,19 @@ import { checkDirectory, clusterDirectoryIn, isNodeDirectory } from "../../node-
 import { pausedText } from "../../output/effects-text.ts";
 import { print, printError, setExitCode } from "../../output/terminal.ts";
 
+const IMPORT_NOTES = `
+An import is a restore from the stream and the nodes in --data, whichever goes
+further. It checks the hash chain, and refuses while a node runs, or if the
+lease shows that acknowledged commands are in neither.
+
+- Only voters get a directory. Add learners again.
+- Imported nodes read the new cluster id from their directories. A node with an
+  empty disk needs the printed --cluster.
+- If a voter's directory is missing, it may have commands that NATS has lost, so
+  the import changes nothing and exits with 2. With --accept-loss, the new
+  cluster begins like a restored one: ids jump, and effects wait for "lockstep
+  effects resume".`;
+
 interface ImportOptions {
   readonly from: string;
   readonly into: string;
@@ -86,6 +99,7 @@ export function addLogCopyCommands(log: Command, cluster: NamedCluster): void {
       "--accept-loss",
       "proceed without the directories of all voters, which may have commands that NATS has lost",
     )
+    .addHelpText("after", IMPORT_NOTES)
     .action(async ({ from, into, cluster: given, acceptLoss }: ImportOptions) => {
       await cluster.nodeDirectory(); // Refuses options that name different clusters.
       const data = clusterDirectoryIn(cluster.path);
