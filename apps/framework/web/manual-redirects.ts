@@ -297,5 +297,6 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "the-trading-screen": "apps-page#the-trading-screen",
     "change-the-built-in-screens": "apps-web",
     routes: "apps-web#routes-of-the-cluster-screen-and-the-time-machine",
+    "sign-in": "access-control#sign-in",
   },
 };
