@@ -5,7 +5,7 @@ import type { DiskIdentity, LogPoint } from "../log-store.ts";
 /**
  * Log in which acknowledged batches are missing or invalid: a port. Nothing is appended to it; it is rebuilt, batch by
  * batch and in order, from its own valid batches and those that other members supply, and then opened anew.
- * log-repair.ts asks the others; docs/internals/replication.md explains why this node neither votes nor acknowledges meanwhile.
+ * log-repair.ts asks the others; cluster/README.md explains why this node neither votes nor acknowledges meanwhile.
  */
 export interface DamagedLog {
   readonly clusterId: number;

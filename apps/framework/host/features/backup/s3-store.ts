@@ -183,7 +183,7 @@ function reasonOf(error: NodeJS.ErrnoException): string {
 
 function adviceFor({ name, message }: Error): string {
   if (name === "NotImplemented") {
-    return "; the store may lack conditional writes: docs/operating/backup.md#the-store";
+    return "; the store may lack conditional writes: docs/operating/backup-stores.md";
   }
   if (name === "CredentialsProviderError") {
     return "; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE";
