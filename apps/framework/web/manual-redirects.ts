@@ -141,6 +141,7 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "binance-api": "apps-binance",
     "calendar-options": "markets#trading-hours",
     "lobster-files": "markets#import-lobster-order-flow",
+    "invalid-messages": "apps-fix#invalid-messages",
   },
   extensions: {
     "with-partitions": "partitions#extensions",
@@ -175,11 +176,13 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "exchange-ids": "domain-contract#id-jumps-after-a-restore",
     "id-jumps-after-a-restore": "domain-contract#id-jumps-after-a-restore",
     "restore-failures": "restore#restore-a-backup",
+    "jetstream-objects": "cluster-shared-log#jetstream-objects",
   },
   package: {
     "deprecated-exchange-classes": "package#deprecated-imports",
     "deprecated-ticket-office-classes": "package#deprecated-imports",
     "the-client-alone": "client-reference#install-it-without-the-server",
+    examples: "apps#examples",
   },
   payments: {
     "what-a-document-keeps": "payments#find-invoices-and-credit-notes",
@@ -230,6 +233,10 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
   },
   "service-reference": {
     "commands-for-debugging": "operations-reference#commands",
+    migrations: "domain-contract#how-migrations-run",
+    "fields-of-snapshots": "domain-contract#fields-of-snapshots",
+    "members-of-a-projection": "domain-contract#members-of-a-projection",
+    "methods-of-effects-in-classes": "domain-contract#methods-of-effects-in-classes",
   },
   services: {
     "contract-and-class": "rules-for-classes#contract-and-class",
