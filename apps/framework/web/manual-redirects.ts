@@ -193,6 +193,7 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "beside-other-systems": "performance#beside-other-logs",
     "trade-offs": "loadtest#where-the-time-goes",
     "what-an-orders-terms-cost": "loadtest#what-an-orders-terms-cost",
+    "the-cost-of-each-request": "loadtest#the-cost-of-each-request",
   },
   "place-orders": {
     "partly-rejected-requests": "place-orders#when-an-order-is-rejected",
@@ -288,6 +289,7 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "check-in-requests": "open-a-theatre#check-in",
     "sales-reports": "open-a-theatre#reports-and-settlement",
     "what-an-erasure-removes": "sell-tickets#erase-a-guests-data-gdpr",
+    "gift-card-requests": "customise-theatre#gift-cards",
   },
   troubleshooting: {
     "rebuild-a-node": "replace-a-node#rebuild-a-node",
