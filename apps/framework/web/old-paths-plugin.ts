@@ -5,7 +5,7 @@ const TABLE = new URL("../tools/old-paths/generated/forwarded-paths.txt", import
 
 /** Resolves a fork's imports of moved modules. Vite and Vitest read sources, and miss the forwarding files in `dist`. */
 export function oldPathsPlugin(): Plugin {
-  const rows = readFileSync(TABLE, "utf8").trim().split("\n");
+  const rows = readFileSync(TABLE, "utf8").match(/^[^#\n].*/gm) ?? [];
   const presentPaths = new Map(rows.map((row) => row.split(" ", 2) as [old: string, present: string]));
   return {
     name: "lockstep:old-paths",

@@ -6,7 +6,7 @@ import { dirname, posix } from "node:path";
 const SCOPE = "node_modules/@lockstep";
 const table = readFileSync(new URL("generated/forwarded-paths.txt", import.meta.url), "utf8");
 
-for (const line of table.trim().split("\n")) {
+for (const line of table.match(/^[^#\n].*/gm) ?? []) {
   const [[old, present, ...values], types = []] = line.split(" | ").map((part) => part.split(" "));
   // A fork may have deleted the module, or have one of its own at the old path.
   if (!existsSync(`${SCOPE}/${present}.ts`) || existsSync(`${SCOPE}/${old}.ts`)) continue;
