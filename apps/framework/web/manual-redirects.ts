@@ -89,6 +89,10 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
       "retire-rename-or-remove#edits-that-cannot-wait-for-an-activation",
     "the-exchanges-generated-writers": "change-a-service-in-classes#built-in-services",
     "services-in-classes": "change-a-service-in-classes",
+    behaviour: "change-a-service-in-classes#behaviour",
+    messages: "change-a-service-in-classes#messages",
+    state: "change-a-service-in-classes#state",
+    "built-in-services": "change-a-service-in-classes#built-in-services",
   },
   "client-library": {
     throughput: "client-library#send-commands-and-queries",
@@ -98,12 +102,19 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     "use-symbols-and-decimals": "client-reference#use-symbols-and-decimals",
     "install-it-without-the-server": "client-reference#install-it-without-the-server",
   },
+  cluster: {
+    raft: "cluster#elections",
+    "exactly-once": "cluster#sessions",
+  },
   customers: {
     "find-a-customer": "customers#withdrawals",
   },
   "customise-exchange": {
     "margin-lending": "apps-extensions#margin-lending",
     "prediction-market": "apps-extensions#prediction-market",
+    "margin-level": "apps-extensions#margin-level",
+    liquidation: "apps-extensions#liquidation",
+    "before-you-lend-real-money": "apps-extensions#before-you-lend-real-money",
   },
   "customise-theatre": {
     holds: "customise-theatre#hooks",
@@ -208,6 +219,11 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
   },
   restore: {
     "card-payments": "reconcile-the-ticket-office#card-payments",
+    access: "reconcile-a-restored-cluster#access",
+    erasures: "reconcile-a-restored-cluster#erasures",
+    "pending-effects": "reconcile-a-restored-cluster#pending-effects",
+    "deposits-and-withdrawals": "reconcile-a-restored-cluster#deposits-and-withdrawals",
+    "refunds-and-disputes": "reconcile-the-ticket-office#refunds-and-disputes",
   },
   scaling: {
     "request-routing": "partitions#request-routing",
