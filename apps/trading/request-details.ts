@@ -57,6 +57,7 @@ export const tradingDetails: RequestDetails = {
     "- The reply to a retry includes the fills only while they are among the exchange's last 8,192 trades.",
   ],
   "exchange.place-bracket": [
+    "- If one leg trades only in part, the other shrinks by as much, and is cancelled once nothing is left.",
     "- When the stop triggers or the whole position is sold, the rest of the entry is cancelled.",
     "- Cancelling either leg cancels both. `takeProfitClientOrderId` and `stopClientOrderId` set their client order " +
       "ids.",

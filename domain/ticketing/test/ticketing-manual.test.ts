@@ -43,6 +43,7 @@ test("the manual's examples do what they say", () => {
     "ShowChanged",
     "ShowList",
     "SeriesStored",
+    "VoucherStored",
     "HoldPlaced",
     "SeriesHeld",
     "HoldPlaced",
