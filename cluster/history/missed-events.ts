@@ -10,7 +10,7 @@ import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
 import { findSkips } from "../state-machine/replay.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
-import { VersionUnsupportedError } from "../state-machine/version-unsupported-error.ts";
+import { VersionRetiredError, VersionUnsupportedError } from "../state-machine/version-unsupported-error.ts";
 import { machineBefore, type Past, type Replayable } from "../time-travel/past.ts";
 import { StoredPast } from "../time-travel/stored-past.ts";
 import type { EventTaker } from "./event-taker.ts";
@@ -227,10 +227,21 @@ function continuedSnapshots({ log, snapshots }: Past): SnapshotInfo[] {
   return snapshots.list.filter(({ index }) => index + 1 >= log.firstIndex);
 }
 
-const isAtLeast =
-  (position: number) =>
-  (snapshot: SnapshotInfo): boolean =>
-    snapshot.position >= position;
+/** @param snapshots newest first @throws VersionRetiredError if this build has retired the versions of all */
+function oldestUnretired(
+  past: Past,
+  application: Replayable,
+  snapshots: readonly SnapshotInfo[],
+): StateMachine | undefined {
+  for (const snapshot of snapshots.toReversed()) {
+    try {
+      return machineBefore(past, application, snapshot.position);
+    } catch (error) {
+      if (!(error instanceof VersionRetiredError) || snapshot === snapshots[0]) throw error;
+    }
+  }
+  return undefined;
+}
 
 /** False if the node has halted at the same command, or has since activated a version that this build lacks. */
 function canGoOnAfter(past: Past, application: Replayable, position: number): boolean {
@@ -253,9 +264,11 @@ function leaveOut(
   cause: string,
 ): StateMachine | undefined {
   const { application, taker, notice, leaveOutThrough } = options;
-  const oldest = continuedSnapshots(past).findLast(isAtLeast(from));
-  if (oldest === undefined || oldest.position > leaveOutThrough) return undefined;
-  const machine = machineBefore(past, application, oldest.position);
+  const allowed = continuedSnapshots(past).filter(
+    ({ position }) => position >= from && position <= leaveOutThrough,
+  );
+  const machine = oldestUnretired(past, application, allowed);
+  if (machine === undefined) return undefined;
   const { appliedPosition, clusterTimeUs } = machine;
   if (appliedPosition < from) return undefined; // The snapshot does not load.
   notice(

@@ -3,8 +3,14 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { makeDirectory, Program } from "@lockstep/test-kit/processes/program";
 
-/** Writes a project whose extension adds up shares of fees in its state. @param before folder of the previous build @returns its folder */
-export function build(members: string, share: string, before?: string): string {
+/**
+ * Writes a project whose extension adds up shares of fees in its state.
+ *
+ * @param before folder of the previous build
+ * @param hasRows false for a history with nothing but events
+ * @returns its folder
+ */
+export function build(members: string, share: string, before?: string, hasRows: boolean = true): string {
   const folder = makeDirectory();
   symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
   const files = {
@@ -16,7 +22,7 @@ export function build(members: string, share: string, before?: string): string {
         commands: { Charge: { handle: (_, { state, version }) => void (state.owed += ${share}) } },
         queries: { Owed: { reply: { owed }, handle: (_, { state }) => state } },
       });
-      const history = { name: "statements", projections: ({ statement }) => [statement] };
+      const history = { name: "statements", projections: ({ statement }) => [${hasRows ? "statement" : "{ ...statement, hasRows: false }"}] };
       export const application = defineApplication({
         name: "venue", description: "A venue.", module: import.meta.url, features: [accounts, access, webhooks, referral, history],
       });`,

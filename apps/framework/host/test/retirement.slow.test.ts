@@ -175,3 +175,44 @@ test.skipIf(natsMissing !== undefined)(
   },
   120_000,
 );
+
+test.for(["its own history", "a history that must be rebuilt"])(
+  "after a retirement, a backup with an older snapshot is restored with %s, also without a projection's rows",
+  { timeout: 120_000 },
+  async (history) => {
+    const [store, key] = [makeDirectory(), join(makeDirectory(), "key")];
+    writeFileSync(key, "ab".repeat(32));
+    let folder = build("", "20", undefined, false);
+    const program = nodeProgram(
+      () => join(folder, "main.js"),
+      `--backup=${store}`,
+      `--backup-key-file=${key}`,
+    );
+    const cluster = await ClusterProcesses.start(1, { program });
+    const cli = (...words: string[]): Promise<string> => cliOf(folder, cluster.data, ...words);
+    await expect.poll(async () => (await cluster.rawQuery(1, "referral/owed")).status, POLL).toBe(200);
+    await cluster.command(1, "referral/charge", {});
+    await cli("snapshot");
+    await expect.poll(() => readdirSync(join(store, "bases")).join(), POLL).toContain("history");
+    await cluster.stop();
+    folder = build("version: 2,", "version >= 2 ? 10 : 20", folder, false);
+    await cluster.startNodes(1);
+    await cli("upgrade", "activate", "referral", "2");
+    expect(await cli("upgrade", "retire", "referral", "1")).toContain("oldestVersion: 2,");
+    await cluster.command(1, "referral/charge", {});
+    await cluster.stop();
+
+    const isRebuilt = history !== "its own history";
+    folder = build("version: 2, oldestVersion: 2,", "10", folder, isRebuilt);
+    const printed = await cli(
+      "restore",
+      store,
+      "--backup-key-file",
+      key,
+      "--into",
+      join(makeDirectory(), "data"),
+    );
+    expect(printed).toMatch(/holds cluster \d+/);
+    expect(printed.includes("the history is rebuilt from the snapshot")).toBe(isRebuilt);
+  },
+);

@@ -90,7 +90,9 @@ export function projectionsNote(application: Projections): string {
 
 /** True if the directory has rows that the application can read, even of other projection versions. */
 export function hasRowsOf(directory: string, application: Projections): boolean {
-  return canAnswer(noteIn(directory) ?? "", projectionsNote(application));
+  const [note, wanted] = [noteIn(directory), projectionsNote(application)];
+  // An application whose projections have no rows, as of a one-file service, still keeps its events there.
+  return note === wanted || canAnswer(note ?? "", wanted);
 }
 
 /** Copies a directory's note into its rows, where it has a checksum. */
