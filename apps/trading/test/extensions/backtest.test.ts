@@ -129,6 +129,18 @@ test("it reports exceptions, and orders that lack a required field", () => {
   });
 });
 
+test("an exception that the past has too is not laid on the draft", async () => {
+  const rule = defineExtension(trading, {
+    ...named,
+    version: 2,
+    afterTrade: ({ tradeId }, { version }) =>
+      version >= 2 || Number(tradeId) <= 3 ? (JSON.parse("{") as undefined) : undefined,
+  });
+  const tested = { ...applicationWith(rule), activeVersions: { rule: 1 }, survivesExceptions: true };
+  const underFirst = await pastOf(tested);
+  expect(tried(rule, underFirst, 1).failures).toMatchObject([{ handler: "afterTrade of rule", count: 2 }]);
+});
+
 test("a new version is compared with the one that ran", async () => {
   const rule = defineExtension(trading, {
     ...named,

@@ -91,7 +91,8 @@ export function backtest(name: string, options: BacktestOptions): BacktestReport
 
 function compareReplays(name: string, options: BacktestOptions): BacktestReport {
   const { past, application, protocols, toPosition = Infinity } = options;
-  const [recorded, draft] = [new Run(name, options), new Run(name, options)];
+  const recorded = new Run(name, options);
+  const draft = new Run(name, options, recorded);
   const replayedFrom = draft.machine.appliedPosition + 1;
   const replaced = options.isFromStart
     ? 0
@@ -113,6 +114,7 @@ function compareReplays(name: string, options: BacktestOptions): BacktestReport 
       const is = draft.machine.apply(batch, toPosition);
       if (is === undefined) throw new HaltedError(draft.machine);
       if (is.checksum !== was.checksum) answers.add(batch, was, draft.machine);
+      recorded.failedInBatch.clear();
       trial?.shadow?.endBatch();
       beginIfDue();
       options.onBatch?.(batch.index);
@@ -191,11 +193,17 @@ class Run {
   readonly machine: StateMachine;
   readonly served: ServedService;
   readonly extension: RunningExtension | undefined;
+  /** Handlers that have thrown, with their positions. */
+  readonly failedInBatch = new Set<string>();
   private findings: Findings | undefined;
 
-  constructor(name: string, { application, begin, protocols }: BacktestOptions) {
-    const onHandlerError = ({ error, handler, position }: HandlerFailure): void =>
-      this.findings?.fail(error, handler, position);
+  /** @param recorded the replay that applies each batch before this one. What fails there too is no finding */
+  constructor(name: string, { application, begin, protocols }: BacktestOptions, recorded?: Run) {
+    const onHandlerError = ({ error, handler, position }: HandlerFailure): void => {
+      const failure = `${handler} ${position}`;
+      if (recorded === undefined) this.failedInBatch.add(failure);
+      if (recorded?.failedInBatch.has(failure) !== true) this.findings?.fail(error, handler, position);
+    };
     this.machine = begin({ ...application, onHandlerError });
     const { all } = this.machine.services;
     const served = all.find(({ service }) => service.name === name);
