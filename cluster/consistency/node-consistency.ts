@@ -300,6 +300,6 @@ function names(nodeIds: readonly number[]): string {
 function quarantined(what: string): string {
   return (
     `QUARANTINED: ${what}. This node stores, acknowledges and votes, and serves no clients. ` +
-    "Its files are kept for a post-mortem; when you have examined them, run lockstep node rebuild"
+    "Its files are kept for a post-mortem; when you have examined them, install the others' build and run lockstep node rebuild"
   );
 }

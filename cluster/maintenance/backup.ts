@@ -17,7 +17,7 @@ import { restore } from "../node/node-recovery.ts";
 import type { Skips } from "../state-machine/tables/skips.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
-import { indexOf, positionsOf } from "../time-travel/past.ts";
+import { HaltedError, indexOf, positionsOf } from "../time-travel/past.ts";
 import { copyKeyring } from "../personal/stored-keys.ts";
 
 const READ_BYTES = 1_048_576;
@@ -164,6 +164,7 @@ export async function readBack(
       onOutputs: () => onBatch?.(machine),
       onDifference: (found) => void (difference ??= found),
     });
+    if (machine.halt !== undefined) throw new HaltedError(machine);
     onState?.(machine);
     return {
       clusterId,

@@ -146,11 +146,10 @@ async function restoreOne(
     },
     digested,
   );
-  if (state.halt !== undefined) faults.push(`the restored node will halt: ${state.halt.text}`);
   if (report.difference !== undefined) {
     throw new DifferenceError(
       report.difference,
-      `use the cluster's build, ${setup.commit}, or restore different results with --accept-answers`,
+      `use the code that the cluster ran (commit ${setup.commit}, with any uncommitted changes), or restore different results with --accept-answers`,
     );
   }
   // This build's answers are checked or accepted, so its first start does not count as that of another build.

@@ -8,6 +8,7 @@ import {
   VERIFIED,
 } from "@lockstep/cluster/backup/backup-records";
 import { listBases } from "@lockstep/cluster/backup/bases";
+import { DifferenceError } from "@lockstep/cluster/consistency/replay-comparison";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { print } from "../output/terminal.ts";
 import { notice, stateLines } from "./restored-cluster.ts";
@@ -41,7 +42,8 @@ export async function verifyBackups(places: readonly StorePlace[], readsPast: bo
     await note(place, { verifiedAt: now });
   }
   if (error === undefined) return;
-  print("A running cluster now sends again what is missing or damaged: verify again in a minute.");
+  if (!(error instanceof DifferenceError))
+    print("A running cluster now sends again what is missing or damaged: verify again in a minute.");
   throw error;
 }
 
