@@ -3,7 +3,7 @@ import type { RequestDetails } from "@lockstep/gateway/documentation/api-groups"
 /** Edge cases of the ticket office's requests, for `/docs` and `lockstep contract NAME`. */
 export const theatreDetails: RequestDetails = {
   "ticketing.build-chart": [
-    "Lockstep centres the rows, and treats the seats nearest the stage as the best. To give your own coordinates, use" +
+    "The ticket office centres the rows, and treats the seats nearest the stage as the best. To give your own coordinates, use" +
       " `create-chart`, `add-section` and `add-seats`, and finish with `seal-chart`.",
     "A number of places may be written `1,200`, `1.200`, `1'200` or `1 200`.",
   ],
@@ -92,7 +92,7 @@ export const theatreDetails: RequestDetails = {
       "sold.",
   ],
   "ticketing.hold-seats": [
-    "Name seats as on the ticket: `A 12`, `Balcony A 12`, `J 1-4`, `J 1, 2 and 5` or `row J seat 5`. Lockstep rejects" +
+    "Name seats as on the ticket: `A 12`, `Balcony A 12`, `J 1-4`, `J 1, 2 and 5` or `row J seat 5`. The ticket office rejects" +
       " an ambiguous name, and a choice that needlessly leaves a single free seat between taken ones.",
     "A hold takes all its seats or none, and locks their prices. You can extend it once. If the cluster has an outage" +
       " meanwhile, the deadline moves by its length. Once a hold is bought, released or expired, buying it is rejected " +
@@ -291,7 +291,7 @@ export const theatreDetails: RequestDetails = {
       "takes 1,000 credited lines. Later refunds have only their receipts.",
   ],
   "ticketing.document": [
-    "A reprint shows the details as they were on the day of issue, because Lockstep stores them in two steps:",
+    "A reprint shows the details as they were on the day of issue, because the ticket office stores them in two steps:",
     "1. The command that issues the document stores its number, date, recipient, amounts and tax, the shows' names " +
       "and dates, the amount due and its deadline, your bank account, and the name and address set in the back office.",
     "2. Right afterwards, the `ReadLetterhead` effect stores the currency, and reads the rest from the leader's venue" +
@@ -328,7 +328,7 @@ export const theatreDetails: RequestDetails = {
   ],
   "ticketing.report-reversal": [
     "A later refund of the tickets deducts what the guest already has. If a guest paid 45.00 for a ticket and you " +
-      "refunded 20.00 in the dashboard, refunding the ticket pays 25.00. Lockstep reads the charge's refunds from " +
+      "refunded 20.00 in the dashboard, refunding the ticket pays 25.00. The ticket office reads the charge's refunds from " +
       "Stripe just before it pays, so this holds even if the webhook is late.",
   ],
   "ticketing.receipts": [
@@ -353,7 +353,7 @@ export const theatreDetails: RequestDetails = {
   ],
   "ticketing.set-site-text": [
     "The browser shrinks an uploaded poster to 1,200 pixels, and a logo to 400. Texts and pictures saved in the back " +
-      "office share a fixed amount of space, of which organisers can fill three quarters. When it is full, Lockstep " +
+      "office share a fixed amount of space, of which organisers can fill three quarters. When it is full, the ticket office " +
       "drops the oldest texts and posters of productions whose shows are all over and have left the nodes' memory.",
   ],
   "ticketing.write-to-guests": ["The text has up to 8,000 bytes."],

@@ -100,10 +100,9 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
     /staff/money/bank/:id/assignment /staff/money/bank/:id/undo /staff/money/bank/:id/duplicate
     /staff/money/bank/:id/order /staff/money/bank/dismissals /staff/money/bank/gaps /staff/money/bank/balances`,
   ],
-  [
-    needs(OFFICE, "trade"),
-    "POST /staff/money/refunds/:id /staff/money/invoices /staff/money/invoices/:id /staff/money/forget",
-  ],
+  [needs(OFFICE, "trade"), "POST /staff/money/refunds/:id /staff/money/invoices /staff/money/invoices/:id"],
+  // It lists the orders before it erases them.
+  [(holder) => needs(OFFICE, "trade")(holder) && needs(OFFICE, "read")(holder), "POST /staff/money/forget"],
   [only("read"), "GET /v1/ticketing/ticket-code /v1/ticketing/payment-page"],
   [anyCredential, "GET /v1/ticketing/proof-challenge"],
   [anyCredential, "POST /v1/ticketing/scan"],

@@ -3,7 +3,7 @@ import { connectionOf } from "@lockstep/gateway/http/connection-of";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Guests } from "./guests.ts";
 
-/** At this rate, one network needs over twenty years for the 8,000,000 personal keys. */
+/** A contact takes two personal keys, so at this rate one network needs over ten years for all 8,000,000. */
 const ENTRIES_A_DAY = 1_000;
 const ADDRESSES_IN_TEN_MINUTES = 60;
 /** A box office may sell to a queue of people from one browser. */

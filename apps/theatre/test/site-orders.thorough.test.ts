@@ -287,7 +287,8 @@ test("a visitor who never pays gets few personal keys, over all forms and with a
     await browser.submit(`/shows/${THIRD}/join-list`, { count: "1", ...contactOf(`list${nth}`) });
   }
   expect(await browser.submit("/cart/pay", await cartOf(browser, "eve"))).toBe("429");
-  expect(owners.size - before).toBe(50);
+  // A contact takes its own key, and one by which its address is found.
+  expect(owners.size - before).toBe(2 * 50);
   for (const [form, path] of [
     "/tickets/send",
     `/shows/${THIRD}/join-list`,
@@ -300,7 +301,7 @@ test("a visitor who never pays gets few personal keys, over all forms and with a
       });
     }
   }
-  expect(owners.size - before).toBe(60);
+  expect(owners.size - before).toBe(2 * 50 + 10);
   expect(await checkOut(newVisitor(), "honest", [THIRD], 1)).toMatch(/^\/payments/);
 });
 

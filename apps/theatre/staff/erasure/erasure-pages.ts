@@ -56,7 +56,13 @@ export class ErasurePages {
           ${this.kept(review)}
           <form method="post" action="${ERASURE_PATH}">
             ${chosen} ${this.table("Kept", sharers, true)}
-            ${countOf(sharers) > 0 && html`<button name="step" value="review">Add the ticked ones</button>`}
+            ${
+              countOf(sharers) > 0 &&
+              html`<p>
+                  To erase some of these too, tick them and add them first. Ticking alone does not erase them.
+                </p>
+                <button name="step" value="review">Add the ticked ones</button>`
+            }
           </form>
         </section>`
       }
@@ -87,7 +93,7 @@ export class ErasurePages {
     return html`<section>
         <h2>${review.isAnyKept ? "Erased in part" : "Erased"}</h2>
         <p role="status">
-          ${review.isAnyKept ? `Removed the buyer of ${what}.` : `The personal data has been erased: ${what}.`}
+          ${review.isAnyKept ? `The name and address are no longer shown: ${what}.` : `The personal data has been erased: ${what}.`}
         </p>
         ${hasRest(review) && [this.kept(review), this.table("Kept", review.sharers, false)]}
         <p>An unassigned bank transfer keeps its payer's name until you assign or dismiss it.</p>

@@ -36,11 +36,11 @@ export const customersDetails: RequestDetails = {
       "| `credited` | The account has the money |",
       "| `reversed` | The bank or provider has recalled it |",
     ].join("\n"),
-    "A reversal takes the money from the customer's free balance. If that is not enough, Lockstep cancels their " +
+    "A reversal takes the money from the customer's free balance. If that is not enough, the exchange cancels their " +
       "orders, and then their withdrawals that await approval or export. It does not sell other assets. What is still " +
       "missing becomes a debt, and the account is blocked until deposits have paid it or staff write it off.",
     "For example, a deposit of 1,000.00 is reversed when the customer has 300.00 free and 200.00 in an open order. " +
-      "Lockstep cancels the order and takes 500.00, and the customer owes the other 500.00.",
+      "The exchange cancels the order and takes 500.00, and the customer owes the other 500.00.",
   ],
   "customers.withdraw": [
     "In a browser it needs a fresh sign-in, and with an API key the right `move-money`. A repeated `clientId` returns" +
@@ -48,7 +48,7 @@ export const customersDetails: RequestDetails = {
     "The fee is deducted from the amount: with a fee of 1.00, a withdrawal of 50.00 pays out 49.00. The fee is " +
       "refunded if the withdrawal fails or is cancelled, but not if it *bounces*, that is, comes back after it was " +
       "paid. Account statements show the fee as a transfer.",
-    "Lockstep checks a withdrawal when it is requested, and again when it is approved and when it is exported to a " +
+    "The exchange checks a withdrawal when it is requested, and again when it is approved and when it is exported to a " +
       "payment file. Each check covers blocks on the account, a disabled user, the level, limits, the minimum, the " +
       "destination, the funding method and the rules of other extensions. A withdrawal that fails a later check waits " +
       "until it passes or staff stop it.",
@@ -65,7 +65,7 @@ export const customersDetails: RequestDetails = {
   ],
   "customers.enrol-customer": [
     "Emails go to the address that staff gave here, or else to the oldest one with which the customer signs in. " +
-      "Lockstep looks it up for each attempt to send, so an address that has been unlinked gets nothing more.",
+      "The exchange looks it up for each attempt to send, so an address that has been unlinked gets nothing more.",
   ],
   "customers.erase-customer": [
     "The erasure destroys the customer's keys. From then on, these read as empty in every query, the history, the " +
