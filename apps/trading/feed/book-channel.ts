@@ -176,8 +176,9 @@ class BookView implements MarketView, BookListener {
             : (sent[old].priceTicks - levels[now].priceTicks) * direction;
       if (order < 0) changes.push([this.#decimalsOf(sent[old++])[0], "0"]);
       else if (order > 0) changes.push(this.#decimalsOf(levels[now++]));
-      else if (sent[old++].quantityLots !== levels[now++].quantityLots)
+      else if (sent[old++].quantityLots !== levels[now++].quantityLots) {
         changes.push(this.#decimalsOf(levels[now - 1]));
+      }
     }
     return changes;
   }

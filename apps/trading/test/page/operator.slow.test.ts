@@ -83,8 +83,9 @@ describe.skipIf(!hasBrowser)("the operator's screen", () => {
       type: "market",
       selfTradePrevention: "none",
     } as const;
-    for (const quantityLots of [3, 4])
+    for (const quantityLots of [3, 4]) {
       await client.command("exchange.place-order", { ...order, quantityLots });
+    }
     const sizes = (): Promise<string[]> => tape.locator("td:nth-child(2)").allInnerTexts();
     await expect.poll(sizes).toEqual(["0.04", "0.03"]);
     await client.command("exchange.bust-trade", { marketId: 2, tradeId: "2" });
