@@ -33,6 +33,7 @@ const COUNTED = {
 const NOT_COUNTED =
   "clientId clientOrderId  connectionId groupId keyId sessionId principalId ownerPrincipalId clerkPrincipalId chartId " +
   "letterheadId entryId twinId sumId contentId bankId " +
+  "keyNumber " + // It names a personal key only within one erasure.
   "targetId bookingId nextNumber nextBeforeId " + // Any of the counted ids, and cursors.
   "sectionNumber showId showSectionId seriesId marketId assetId baseAssetId quoteAssetId transferId layoutId";
 
