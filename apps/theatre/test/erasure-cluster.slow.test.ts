@@ -66,6 +66,7 @@ test("keys outlive a killed leader and reach an empty node, and a node that miss
     join(backup, `node-${first}`),
     ...cluster.nodeIds.map((nodeId) => cluster.directoryOf(nodeId)),
   ];
-  const states = copies.map((directory) => [keyIn(directory, 1), keyIn(directory, 2)?.length]);
-  expect(states).toEqual(copies.map(() => [undefined, key.length]));
+  // Each contact has a key, and another by which its address is found.
+  const states = copies.map((directory) => [1, 2, 3, 4].map((number) => keyIn(directory, number)?.length));
+  expect(states).toEqual(copies.map(() => [undefined, undefined, key.length, key.length]));
 });

@@ -168,9 +168,10 @@ describe.skipIf(!hasBrowser)("an evening at the box office, in production on thr
     await press(ann, "Change the reservation…");
     for (const name of ["B 3", "B 4", "B 1"]) await seat(ann, name).click();
     await shows(ben, "B 1", "free");
-    await shows(ben, "B 4", "held");
+    for (const name of ["B 3", "B 4"]) await shows(ben, name, "held");
     await ann.getByLabel("Waive the booking fee").click();
     await expect.poll(() => ann.getByLabel("Waive the booking fee").isChecked(), POLLING).toBe(true);
+    await ann.getByText("89.70").first().waitFor(); // The total follows the tick.
     await press(ann, "Record cash payment");
     await press(ann, "Received 89.70 EUR?");
     await reads(ann, "The tickets are issued.");
