@@ -42,8 +42,9 @@ export async function verifyBackups(places: readonly StorePlace[], readsPast: bo
     await note(place, { verifiedAt: now });
   }
   if (error === undefined) return;
-  if (!(error instanceof DifferenceError))
+  if (!(error instanceof DifferenceError)) {
     print("A running cluster now sends again what is missing or damaged: verify again in a minute.");
+  }
   throw error;
 }
 
