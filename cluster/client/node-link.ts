@@ -238,7 +238,9 @@ export class NodeLink {
       case FrameType.Error: {
         const error = frames.Error.decode(view, offset, length);
         const name = Object.entries(ErrorCode).find(([, code]) => code === error?.code)?.[0] ?? "error";
-        return this.drop(`${name}: ${error?.text ?? "no reason given"}`);
+        // A node in quarantine greets, and refuses the first request: a client that knows no other would spin.
+        const waitMs = error?.code === ErrorCode.Quarantined ? BACKOFF_MS_MIN : 0;
+        return this.drop(`${name}: ${error?.text ?? "no reason given"}`, waitMs);
       }
     }
     if (!this.isGreeted) return;
