@@ -112,7 +112,7 @@ export class Egress {
   /** Fills the clients' sockets with the events that they have room for, and writes each client once. */
   flush(clients: Iterable<ServedClient>): void {
     for (const client of clients) {
-      if (client.subscribers.size > 0) {
+      if (client.subscribers.size > 0 && !this.events.isWithheld) {
         for (const subscriber of client.subscribers.values()) this.feed(client, subscriber);
       }
       client.outbox.flush();

@@ -44,6 +44,8 @@ const STEP_MAX = 65_535;
  * resync.
  */
 export class EventRing {
+  /** True while readers must wait: the newest events may not be those of the other members. */
+  isWithheld = false;
   private readonly chunksMax: number;
   private readonly chunks: Chunk[] = [];
   /** Number of chunks[0]. */
@@ -73,7 +75,16 @@ export class EventRing {
     this.notify();
   }
 
-  /** Calls back once, within the next `append` or `startAfter`. @returns a function that cancels the call */
+  withhold(): void {
+    this.isWithheld = true;
+  }
+
+  release(): void {
+    this.isWithheld = false;
+    this.notify();
+  }
+
+  /** Calls back once, within the next `append`, `startAfter` or `release`. @returns a function that cancels the call */
   onceChanged(listener: () => void): () => void {
     this.waiting.add(listener);
     return () => void this.waiting.delete(listener);

@@ -38,6 +38,8 @@ export interface QueryHost {
   runQuery(view: DataView, length: number, principalId: number, roles: number): QueryProgress;
   /** True while a new log has not yet raised a service beyond the versions that the build has retired. */
   awaitsActivation?(): boolean;
+  /** True while the leader has not confirmed what the node has made of the batches that it missed. */
+  awaitsComparison?(): boolean;
   /** Undefined if no service has personal fields. */
   readonly personal?: Pick<PersonalData, "lacksKeysFor" | "keeper"> | undefined;
 }
@@ -157,7 +159,7 @@ export class PendingQueries {
     if (this.waitingForPresent.length > 0) this.tellPresent();
     if (this.waiting.length === 0) return;
     const { appliedIndex, appliedPosition, nowMs, haltedReason } = this.nodeState;
-    const isEarly = this.host.awaitsActivation?.() === true;
+    const isEarly = this.host.awaitsActivation?.() === true || this.host.awaitsComparison?.() === true;
     const served = new Set<number>();
     let bytes = 0;
     let sliced: PendingQuery | undefined;
@@ -229,6 +231,9 @@ export class PendingQueries {
     const { minPosition } = header;
     if (index === Infinity) {
       this.finish(client, header, Outcome.NoLeader, "no leader confirmed the read in time");
+    } else if (this.host.awaitsComparison?.() === true) {
+      const reason = "this node is catching up, and has not yet compared its state with the leader's";
+      this.finish(client, header, Outcome.Overloaded, reason);
     } else if (minPosition > appliedPosition) {
       const reason = `position ${appliedPosition} is applied here, ${minPosition} is not yet`;
       this.finish(client, header, Outcome.Overloaded, reason);

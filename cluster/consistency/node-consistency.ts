@@ -2,6 +2,7 @@ import type { NodeCore } from "../node/node-parts.ts";
 import { Batch } from "../log/batches/batch.ts";
 import { CommandCursor } from "../log/batches/command-cursor.ts";
 import { BatchOutputs } from "./batch-outputs.ts";
+import { CatchUpCheck, type CatchUpCheckParts } from "./catch-up-check.ts";
 import { ConsistencyCheck, type Difference, type Dissent, Subject } from "./consistency-check.ts";
 import { DifferenceSearch, type FirstDifference, type Question } from "./difference-search.ts";
 import type { Digest } from "./digest-window.ts";
@@ -29,7 +30,7 @@ const LEADER_SILENT_MS = 1_000;
 /** Longest time for which a node that should hand over the leadership waits for the heir. */
 const DEFER_MS = 2_000;
 
-interface NodeConsistencyParts extends NodeCore {
+interface NodeConsistencyParts extends NodeCore, Pick<CatchUpCheckParts, "queries" | "events"> {
   readonly wallUs: () => number;
   readonly snapshots: SnapshotStore | undefined;
   /**
@@ -52,6 +53,7 @@ interface NodeConsistencyParts extends NodeCore {
  * votes, and does nothing else any more. While nodes differ without a majority, none applies.
  */
 export class NodeConsistency {
+  readonly catchUp: CatchUpCheck;
   private readonly check: ConsistencyCheck;
   private search: DifferenceSearch | undefined;
   private difference: Difference | undefined;
@@ -66,6 +68,9 @@ export class NodeConsistency {
 
   constructor(private readonly parts: NodeConsistencyParts) {
     const { nodeId, raft, mark } = parts;
+    this.catchUp = new CatchUpCheck(parts, (index) =>
+      this.send(askMessage(raft.id, memberOf(raft.leader), { index, position: 0 })),
+    );
     this.check = new ConsistencyCheck({
       nodeId,
       voters: () => raft.configuration.voters.map(memberOf),
@@ -102,7 +107,8 @@ export class NodeConsistency {
       this.parts.seniority.onAnnounced(memberOf(message.from), runningCodeOf(message));
       this.check.onClaim(memberOf(message.from), claimOf(message), nowMs);
     } else if (message.type === MessageType.DigestAnswer) {
-      this.search?.onQuestion(questionOf(message), answerOf(message));
+      if (this.quarantine === undefined) this.catchUp.onAnswer(message.index, answerOf(message));
+      else this.search?.onQuestion(questionOf(message), answerOf(message));
     } else if (message.type === MessageType.DigestAsk) {
       const answer = this.answer(questionOf(message));
       if (answer !== "not yet") this.send(answerMessage(raft.id, message, answer));
@@ -118,6 +124,7 @@ export class NodeConsistency {
   work(nowMs: number): void {
     const { raft, applier, mark } = this.parts;
     if (mark.stored === undefined) {
+      this.catchUp.work(nowMs);
       const intervalMs = raft.isLeader ? COMPARE_MS : LEADER_SILENT_MS;
       if (nowMs - this.comparedMs >= intervalMs && this.others.length > 0) {
         this.comparedMs = nowMs;
@@ -222,8 +229,9 @@ export class NodeConsistency {
   }
 
   private obey({ text }: Quarantine): void {
-    const { applier, onQuarantine } = this.parts;
+    const { applier, events, onQuarantine } = this.parts;
     applier.hold(text);
+    events.withhold(); // The history must not store them, nor a webhook send them.
     onQuarantine();
   }
 

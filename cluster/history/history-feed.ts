@@ -50,6 +50,7 @@ export class HistoryFeed {
    */
   next(memory?: ArrayBuffer): EventStretch | "nothing" | "gone" {
     const { ring, cursor } = this;
+    if (ring.isWithheld) return "nothing"; // Not "gone": the taker would replay the same batches from the log.
     if (cursor === undefined || ring.isGone(cursor)) return "gone";
     if (ring.end.position === this.end?.position) return "nothing";
     const records = copyOf(ring.read(cursor, STRETCH_BYTES), memory);

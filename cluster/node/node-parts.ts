@@ -244,6 +244,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
       readIndex: (request) => raft.readIndex(request),
       runQuery: stateQueries(applier, personal, slowTurns),
       awaitsActivation: () => applier.machine.services.retired !== undefined,
+      awaitsComparison: () => consistency.catchUp.isPending,
       personal,
     },
     clock.wallUs(),
@@ -272,8 +273,10 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
   };
   const voters = (): readonly number[] => raft.configuration.voters.map(memberOf);
   const seniority = new Seniority({ nodeId, own: running, voters, isConnected });
-  const consistency = new NodeConsistency({
+  const consistency: NodeConsistency = new NodeConsistency({
     ...core,
+    queries,
+    events,
     wallUs: () => clock.wallUs(),
     snapshots: store,
     machineBefore: (index) => past.before(index, raft.appliedIndex),

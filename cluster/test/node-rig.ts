@@ -116,7 +116,7 @@ export class TestNode {
     this.facts.push(facts);
   };
   readonly space: DiskSpace = new DiskSpace({ bytes: 1_000 });
-  readonly events: EventRing = new EventRing(4 * 1024 * 1024);
+  events!: EventRing;
 }
 
 interface RigOptions {
@@ -213,7 +213,7 @@ export class Rig {
         clusterId,
         ...(skips === undefined ? {} : { skips }),
       });
-    const events = new EventRing(options.eventRingBytes ?? 4 * 1024 * 1024);
+    const events = (test.events = new EventRing(options.eventRingBytes ?? 4 * 1024 * 1024));
     const snapshotCompletions = new SnapshotCompletions();
     const { say } = test;
     const notice = (message: string): void => say({}, message);

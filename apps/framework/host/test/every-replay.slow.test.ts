@@ -74,7 +74,7 @@ class Venue {
     return cliOf(this.changed, this.copy(), ...words);
   }
 
-  /** Starts the changed build on a directory. @param made what the tool that has made it has printed */
+  /** Starts the changed build on a directory. @param made output of the command that wrote the directory */
   async start(data: string, made: string = "", members: number[] = [1]): Promise<string> {
     const cluster = /--cluster (\d+)/.exec(made)?.[1] ?? "1";
     const program = nodeProgram(() => join(this.changed, "main.js"), "--cluster", cluster);
@@ -82,7 +82,7 @@ class Venue {
     return (await nodes.startAndFail(1)).stderr;
   }
 
-  /** Makes a cluster with the right build, and starts the changed one on it. */
+  /** Runs a command of the right build that writes a data directory, and starts the changed build on that. */
   async startAfter(...words: string[]): Promise<string> {
     const into = newPath();
     return this.start(into, await cliOf(this.right, this.copy(), ...words, "--into", into));
@@ -112,7 +112,8 @@ describe("a build that differs only in what it stores", () => {
   let venue: Venue;
   let backup: string[];
   let quarantine: string | undefined;
-  let served: unknown;
+  /** Bodies of all that the member with the new disk has answered, from its start on. */
+  const served = new Set<string>();
 
   beforeAll(async () => {
     const [store, key] = [makeDirectory(), newPath()];
@@ -126,10 +127,11 @@ describe("a build that differs only in what it stores", () => {
     venue.running = venue.changed;
     await cluster.rawStartNodes(3);
     await until(async () => {
+      const { status, body } = await cluster.rawQuery(3, "referral/owed");
+      if (status === 200) served.add(JSON.stringify(body));
       quarantine = (await cluster.status(3))?.quarantine?.text;
-      return quarantine?.includes("somewhere after") === true;
+      return quarantine?.includes("somewhere after") === true && served.size > 0;
     }, "node 3 has located its difference");
-    served = (await cluster.rawQuery(3, "referral/owed?consistency=local")).body;
     await until(
       async () => ((await cluster.status(1))?.backup?.position ?? 0) > venue.position,
       "the backup has both charges",
@@ -141,7 +143,7 @@ describe("a build that differs only in what it stores", () => {
 
   test("is quarantined as a member with a new disk", () => {
     expect(quarantine).toContain("the replies and events agree, but its state, timers or effects do not");
-    expect(served).toEqual({ owed: 40 }); // Its gateway asks the other members.
+    expect([...served]).toEqual(['{"owed":40}']); // Its gateway asks the other members.
   });
 
   test("is the only one that fails to verify the backup", async () => {
