@@ -40,9 +40,10 @@ export function withHistory(
   const schemaIds = new Set(projections.map(({ protocol }) => protocol.contract.schemaId));
   const guardOf = historyGuards(application);
   const remembered = rememberedBy(application);
-  /** Asks the history, unless it is so far behind that it cannot answer in time. */
+  /** Asks the history, unless its last rows may be wrong, or it is so far behind that it cannot answer in time. */
   const askHistory: NodeHistory["ask"] = (question, onAnswer) => {
-    if (isFarBehind(history.figures, question)) onAnswer(undefined, 0);
+    if (port.status().isQuarantined) onAnswer(undefined, 0, "this node is in quarantine: use another");
+    else if (isFarBehind(history.figures, question)) onAnswer(undefined, 0);
     else history.ask(question, onAnswer);
   };
   /** @param obstacle reason why the history was not asked at all */

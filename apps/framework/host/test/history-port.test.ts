@@ -10,10 +10,14 @@ const SECOND_US = 1_000_000;
 const APPLIED = 5_000_000;
 
 /** Asks for a statement in front of a history with rows up to a position, which is reached ten seconds later. */
-function askStatement(position: number, ask: NodeHistory["ask"]): { outcome: Outcome; text: string } {
+function askStatement(
+  position: number,
+  ask: NodeHistory["ask"],
+  isQuarantined: boolean = false,
+): { outcome: Outcome; text: string } {
   const time = position === 0 ? {} : { timeUs: 50 * SECOND_US };
   const figures = { position, ...time, lag: APPLIED - position, completeSince: 0, bytes: 0 };
-  const status = (): object => ({ appliedPosition: APPLIED, clusterTimeUs: 60 * SECOND_US });
+  const status = (): object => ({ appliedPosition: APPLIED, clusterTimeUs: 60 * SECOND_US, isQuarantined });
   const query: ClusterClient["query"] = (_caller, _message, _options, listener, tag) =>
     listener.onAnswer(tag, Outcome.Replied, new Uint8Array(8), APPLIED);
   const port = withHistory(
@@ -63,6 +67,11 @@ test("a query without an answer from a history that has all rows is only late", 
 test("the delay of a history without rows has no seconds", () => {
   const { text } = askStatement(0, (_question, onTimeout) => onTimeout(undefined, 0));
   expect(JSON.parse(text)).toEqual({ position: 0, behindCommands: APPLIED });
+});
+
+test("a quarantined node answers nothing from its history", () => {
+  const answer = askStatement(APPLIED, () => expect.unreachable("the history is asked"), true);
+  expect(answer).toEqual({ outcome: Outcome.Overloaded, text: "this node is in quarantine: use another" });
 });
 
 test("a query that the history cannot take, as without the keyring, is refused with the cause", () => {
