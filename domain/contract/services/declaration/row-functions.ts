@@ -63,7 +63,7 @@ function objectOf(names: readonly string[], valueOf: (key: string, name: string)
 }
 
 /** @param body expression or block, made of the names of fields */
-function compiled<Compiled>(parameters: string, body: string): Compiled {
+export function compiled<Compiled>(parameters: string, body: string): Compiled {
   // oxlint-disable-next-line typescript/no-implied-eval -- The text has only names that the service's developer has written.
   return new Function(`return (${parameters}) => ${body}`)() as Compiled;
 }

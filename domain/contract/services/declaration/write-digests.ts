@@ -4,9 +4,11 @@ import type { AnyTable } from "./any-declaration.ts";
 import { defaultOf, type Enums } from "./field-values.ts";
 import type { PartNumbers } from "./numbers.ts";
 import { firstName } from "./renames.ts";
+import { compiled } from "./row-functions.ts";
 
 type Values = Readonly<Record<string, unknown>>;
 type Writes = Pick<WriteDigests, "add">;
+type AddRow = (writes: Writes, key: number, before: Values | undefined, row: Values | undefined) => void;
 
 /** The state, a table, a list, a timer or an effect. */
 export interface DigestedRecord {
@@ -36,6 +38,7 @@ export class RowDigest {
   /** Has the digest of which rows exist. */
   readonly part: WrittenPart;
   private readonly columns: readonly Column[];
+  private readonly addFields: AddRow;
 
   constructor({ path, place, fields, places }: DigestedRecord, enums: Enums) {
     this.part = writtenPart(path, place);
@@ -45,6 +48,7 @@ export class RowDigest {
       const entries = field.kind === "group" ? new RowDigest(own, enums) : undefined;
       return [{ name, initial: defaultOf(field, enums), part: writtenPart(own.path, own.place), entries }];
     });
+    this.addFields = fieldsAdder(this.columns);
   }
 
   get parts(): WrittenPart[] {
@@ -54,20 +58,32 @@ export class RowDigest {
   /** @param key hash of the row's key @param before undefined for a new row @param row undefined for a deleted one */
   add(writes: Writes, key: number, before: Values | undefined, row: Values | undefined): void {
     if ((before === undefined) !== (row === undefined)) writes.add(this.part, row === undefined ? -key : key);
-    for (const { name, initial, part, entries } of this.columns) {
-      const was = before?.[name] ?? initial;
-      const is = row?.[name] ?? initial;
-      if (was === is) continue;
-      if (entries === undefined) writes.add(part, hashOf(is, key) - hashOf(was, key));
-      else entries.addList(writes, key, was as readonly Values[], is as readonly Values[]);
-    }
+    this.addFields(writes, key, before, row);
   }
 
-  private addList(writes: Writes, key: number, before: readonly Values[], list: readonly Values[]): void {
+  addList(writes: Writes, key: number, before: readonly Values[], list: readonly Values[]): void {
     for (let at = 0; at < Math.max(before.length, list.length); at++) {
       if (before[at] !== list[at]) this.add(writes, mixed(key, at), before[at], list[at]);
     }
   }
+}
+
+/** Compiles the loop over a row's fields: reading them by a name in a variable costs the wallet example a tenth of its throughput. */
+function fieldsAdder(columns: readonly Column[]): AddRow {
+  const constants = columns.map(
+    (_, at) => `{ initial: initial${at}, part: part${at}, entries: entries${at} }`,
+  );
+  const steps = columns.map(({ name, entries }, at) => {
+    const [was, is] = ["before", "row"].map((from) => `${from}?.[${JSON.stringify(name)}] ?? initial${at}`);
+    const add = entries
+      ? `entries${at}.addList(writes, key, was, is)`
+      : `writes.add(part${at}, (hashOf(is, key) - hashOf(was, key)) | 0)`;
+    return `{ const was = ${was}, is = ${is}; if (was !== is) ${add}; }`;
+  });
+  return compiled<(of: readonly Column[], hash: typeof hashOf) => AddRow>(
+    `[${constants.join(", ")}], hashOf`,
+    `(writes, key, before, row) => { ${steps.join(" ")} }`,
+  )(columns, hashOf);
 }
 
 /** Returns a table, list or field of a record. */
@@ -84,6 +100,10 @@ export function recordIn({ path, place, fields, places }: DigestedRecord, name: 
 /** Hashes the value of a field to 32 bits. */
 export function hashOf(value: unknown, seed: number = 0): number {
   if (typeof value === "number") return mixed(mixed(seed, value), Math.floor(value / 4_294_967_296));
+  return hashOfOther(value, seed);
+}
+
+function hashOfOther(value: unknown, seed: number): number {
   if (typeof value === "boolean" || value === undefined) {
     return mixed(seed, value === undefined ? -1 : +value);
   }
