@@ -17,6 +17,7 @@ import { buildOf, LAST_RELEASE } from "./released-build.ts";
 import { socketRound } from "./socket-turns.ts";
 import { helpRound, startRound } from "./start-turns.ts";
 import { type Builds, inBothOrders, type Round } from "./turns.ts";
+import { walletRound } from "./wallet-turns.ts";
 import { type Costs, wholeRuns } from "./whole-runs.ts";
 
 /** Cost above which this build counts as slower: 5 % more. */
@@ -57,6 +58,7 @@ const loads: Readonly<Record<string, (builds: Builds, options: AgainstOptions) =
     nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "partition" }),
   "custom-field": (builds, options) =>
     nodeRound(builds, { ...options, mix: PLAIN_SHARES, nodes: 1, cost: "clock", variant: "custom-field" }),
+  wallet: walletRound,
 };
 export const againstLoads: readonly string[] = [...Object.keys(loads), "idle", ...Object.keys(wholeRuns)];
 const DEFAULT_LOADS = ["matching", "binary"];
@@ -182,7 +184,7 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           start, help: time until a node is ready, and until the CLI ends. fix: CPU time of a node.",
     `           http, ws: CPU time of a node, for orders with ${FORM_TEXTS[options.form]}.`,
     "           idle: CPU time in each second, and resident memory, of a node from half a minute after its start.",
-    "           partitions, custom-field: wall time for a command, on one node.",
+    "           partitions, custom-field, wallet: wall time for a command, on one node.",
     "           large-book, disk, sustained, rows, failover: whole benchmarks, one build after the other.",
     `           http, fix, custom-field, large-book and rows always send plain orders. The others send ${mixName(options.mix)}.`,
     "           Times are in nanoseconds, memory and disk in bytes.",

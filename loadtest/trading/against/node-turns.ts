@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { pause } from "@lockstep/test-kit/until";
 import { exchangeNode, extendedNode, keepExtension, startCluster } from "../../bench/cluster-processes.ts";
 import { usageDuring } from "../../bench/process-usage.ts";
@@ -9,8 +10,8 @@ import { type FlowLoad, openStandardFlow, STANDARD_LOOP } from "../orders/standa
 import { Workplace } from "../../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
-const TURN_SECONDS = 0.4;
-const WARMUP_TURNS = 6;
+export const TURN_SECONDS = 0.4;
+export const WARMUP_TURNS = 6;
 /** At 1,000 commands a second, the latency of new nodes falls for about fifteen turns. */
 const PACED_WARMUP_TURNS = 24;
 
@@ -55,6 +56,16 @@ async function clusterOf(build: string, load: NodeLoad, workplace: Workplace): P
   const flow = await openStandardFlow(client, load, isTagged ? TaggedFlow : undefined);
   if (load.rate !== undefined) await measureHistoryLag(cluster); // The rows of the opening are no cost of a low rate.
   const generator = new RunGenerator({ client, flow, ...STANDARD_LOOP, rate: load.rate });
+  return takingTurns(build, cluster, generator, load.cost);
+}
+
+/** Pauses the cluster, which then runs only during its turns. */
+export function takingTurns(
+  build: string,
+  cluster: ClusterProcesses,
+  generator: RunGenerator,
+  cost: NodeLoad["cost"],
+): Contestant {
   const pids = cluster.nodeIds.map((nodeId) => cluster.programOf(nodeId).pid);
   const signal = (name: NodeJS.Signals): void =>
     cluster.nodeIds.forEach((nodeId) => cluster.signal(nodeId, name));
@@ -75,7 +86,7 @@ async function clusterOf(build: string, load: NodeLoad, workplace: Workplace): P
         usages.reduce((sum, usage) => sum + (usage?.cpuSeconds ?? wallSeconds), 0) / pids.length;
       const commands = generator.answered;
       const latencySeconds = (generator.latency.taken().summary().p50 / 1e6) * commands;
-      const seconds = { processor: cpuSeconds, clock: wallSeconds, latency: latencySeconds }[load.cost];
+      const seconds = { processor: cpuSeconds, clock: wallSeconds, latency: latencySeconds }[cost];
       return { commands, costNs: 1e9 * seconds };
     },
   };
