@@ -288,7 +288,9 @@ test("a draft that only sets another timer is not said to change nothing", () =>
     timers: { Remind: { handle: () => undefined } },
     afterTrade: ({ taker }, { now, schedule }) => schedule("Remind", now + 1e9, taker.accountId),
   });
-  expect(backtestLines(tried(rule, past))[1]).toBe("  other writes to rule.Remind");
+  expect(backtestLines(tried(rule, past))[1]).toBe(
+    "  these timers, effects or fields would have differed: rule.Remind",
+  );
 });
 
 test("a draft that changes nothing is said to", () => {

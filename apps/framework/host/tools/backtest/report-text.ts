@@ -70,7 +70,9 @@ function outcomeLines(outcome: Outcome, commands: readonly CommandChange[], verb
         `${handler} ${verb} ${counted(count, "time")}; the first is at position ${number(firstPosition)}: ${error}`,
     ),
     ...changeTable(commands, outcome),
-    ...(otherWrites.length === 0 ? [] : [`other writes to ${otherWrites.join(", ")}`]),
+    ...(otherWrites.length === 0
+      ? []
+      : [`these timers, effects or fields would have differed: ${otherWrites.join(", ")}`]),
   ];
 }
 
