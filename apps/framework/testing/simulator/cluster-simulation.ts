@@ -244,10 +244,12 @@ class ClusterSimulation {
   private agree(invariant: Invariant): void {
     const { cluster } = this;
     const { history, running } = cluster;
-    const hasAll = (nodeId: number): boolean =>
-      running.get(nodeId)?.node.nodeState.appliedIndex === history.committedIndex;
+    const hasAll = (nodeId: number): boolean => {
+      const node = running.get(nodeId)?.node;
+      return node?.nodeState.appliedIndex === history.committedIndex && !node.consistency.catchUp.isPending;
+    };
     const isEven = (): boolean => cluster.memberIds.map(memberOf).every(hasAll);
-    this.runUntil(isEven, HEALED_US, "all nodes apply what is committed");
+    this.runUntil(isEven, HEALED_US, "all nodes apply what is committed, and serve it");
     history.compareStates(running.values(), invariant);
     history.checkServices();
     cluster.compareRows();

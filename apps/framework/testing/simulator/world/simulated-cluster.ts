@@ -248,6 +248,7 @@ export class SimulatedCluster implements TroubledCluster {
     if (history === undefined) return;
     const expected = new SimulatedRows(history, this.published, this.stream(300), undefined).finish();
     for (const [nodeId, { node }] of this.running) {
+      if (node.consistency.catchUp.isPending) continue; // It was removed before the leader confirmed it.
       const rows = this.rows.get(nodeId)!.finish();
       if (node.nodeState.appliedIndex !== this.committedIndex || rows.digest === expected.digest) continue;
       throw new InvariantViolation(
