@@ -115,6 +115,7 @@ export function withHistory(
     port.query(caller, guard ?? READ_BARRIER, options, listenToGuard, 0);
   };
   const readPast: PastEvents["readPast"] = (channel, key, after, listener) => {
+    if (port.status().isQuarantined) return queueMicrotask(() => listener.onGap());
     const question = { channel: channel.path, key: Number(key) };
     readPages(ownPages(history, question, port.status().appliedPosition), after, listener);
   };
