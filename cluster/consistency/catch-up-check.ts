@@ -13,10 +13,12 @@ import type { Applier } from "../state-machine/applier.ts";
 import { type Digest, isSameDigest } from "./digest-window.ts";
 
 export interface CatchUpCheckParts {
-  readonly raft: Pick<Raft, "leader" | "isLeader">;
+  readonly raft: Pick<Raft, "leader" | "isLeader" | "lastIndex">;
   readonly applier: Pick<Applier, "machine" | "digests">;
   readonly queries: Pick<PendingQueries, "whenPresent">;
   readonly events: Pick<EventRing, "withhold" | "release">;
+  /** Called with the end of the log, when the check has passed. */
+  readonly onJoined: (index: number) => void;
 }
 
 /** Interval between requests: one may be lost, or name an index that the leader has not applied or no longer knows. */
@@ -73,5 +75,6 @@ export class CatchUpCheck {
   private pass(): void {
     this.stage = "passed";
     this.parts.events.release();
+    this.parts.onJoined(this.parts.raft.lastIndex);
   }
 }

@@ -30,7 +30,7 @@ const LEADER_SILENT_MS = 1_000;
 /** Longest time for which a node that should hand over the leadership waits for the heir. */
 const DEFER_MS = 2_000;
 
-interface NodeConsistencyParts extends NodeCore, Pick<CatchUpCheckParts, "queries" | "events"> {
+interface NodeConsistencyParts extends NodeCore, Pick<CatchUpCheckParts, "queries" | "events" | "onJoined"> {
   readonly wallUs: () => number;
   readonly snapshots: SnapshotStore | undefined;
   /**
@@ -210,7 +210,7 @@ export class NodeConsistency {
     this.difference = difference;
     const results = isInStored ? "what its services have stored" : "what it has put out";
     const what = subject === Subject.Outputs ? results : "its state in the snapshot";
-    const text = `${what} up to index ${index} is not what ${names(majority)} have`;
+    const text = `${what} up to index ${index} is not what ${names(majority)} ${majority.length === 1 ? "has" : "have"}`;
     mark.save({ index, position: undefined, text: quarantined(text) });
     logger.error({ index, majority, position: applier.machine.appliedPosition }, mark.stored!.text);
     this.obey(mark.stored!);

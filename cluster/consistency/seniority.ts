@@ -2,11 +2,20 @@
 export interface RunningCode {
   /** Number that identifies the services; 0 if the member sends none. */
   readonly code: number;
-  /** Index of the log since which the member runs them. */
+  /** Index at which the member first caught up with the cluster while it ran them; `NOT_JOINED` before. */
   readonly sinceIndex: number;
   /** True if the member has handed over the leadership and is about to stop. */
   readonly isLeaving: boolean;
 }
+
+/** The code of this node. */
+export interface OwnCode extends Omit<RunningCode, "isLeaving"> {
+  /** Called when this process has caught up. It sets `sinceIndex`, unless an earlier process has. */
+  onJoined?(index: number): void;
+}
+
+/** Batches that a build has only replayed give it no seniority: one on a new disk would be the oldest of all. */
+export const NOT_JOINED: number = Number.MAX_SAFE_INTEGER;
 
 export const UNKNOWN_CODE: RunningCode = { code: 0, sinceIndex: 0, isLeaving: false };
 
@@ -32,7 +41,7 @@ export class Seniority {
     this.announced.set(nodeId, running);
   }
 
-  /** Voters that are connected and run the senior build. All voters when there is one build, or a member sends none. */
+  /** Voters that are connected and run the senior build. All voters if no build is older than the others, or a member sends none. */
   get seniors(): readonly number[] {
     const { nodeId, own, voters, isConnected } = this.parts;
     const all = voters();
@@ -40,9 +49,10 @@ export class Seniority {
     const running = present.map((id) => (id === nodeId ? own() : this.announced.get(id)!));
     const isMixed = new Set(running.map(({ code }) => code)).size > 1;
     if (!isMixed || running.some(({ code }) => code === 0)) return all;
-    const { code: senior } = running.reduce((first, each) =>
-      each.sinceIndex < first.sinceIndex ? each : first,
-    );
+    const earliest = Math.min(...running.map(({ sinceIndex }) => sinceIndex));
+    const oldest = running.filter(({ sinceIndex }) => sinceIndex === earliest);
+    const senior = oldest[0].code;
+    if (oldest.some(({ code }) => code !== senior)) return all;
     return present.filter((_, at) => running[at].code === senior);
   }
 

@@ -29,16 +29,40 @@ export interface BuildNote extends Build {
   readonly startedAt: string;
 }
 
-/** File in a node's directory: a line of JSON for each start with another build than before. */
+/**
+ * File in a node's directory: a line of JSON for each start with another build than before, and after it one with `joinedIndex`,
+ * which readers of the notes skip.
+ */
 const FILE = "builds.jsonl";
 
 /** Notes that a node starts with a build, unless the last start had the same one. @throws the system's errors */
 export function noteBuild(directory: string, note: BuildNote): void {
   const last = readBuildNotes(directory).at(-1);
   if (last !== undefined && isSameBuild(last, note)) return;
+  append(directory, note);
+}
+
+/**
+ * Notes the index at which the last build has caught up with the cluster.
+ *
+ * @param joinedIndex `null` voids it
+ * @throws the system's errors
+ */
+export function noteJoined(directory: string, joinedIndex: number | null): void {
+  append(directory, { joinedIndex });
+}
+
+/** @returns `undefined` if the last build has not caught up yet, or the line is damaged */
+export function readJoinedIndex(directory: string): number | undefined {
+  const last = textIfPresent(join(directory, FILE))?.trimEnd().split("\n").at(-1) ?? "";
+  const digits = /^\{"joinedIndex":(\d{1,15})\}$/.exec(last)?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
+
+function append(directory: string, line: object): void {
   const path = join(directory, FILE);
   const isCutOff = textIfPresent(path)?.endsWith("\n") === false;
-  appendFileSync(path, `${isCutOff ? "\n" : ""}${JSON.stringify(note)}\n`);
+  appendFileSync(path, `${isCutOff ? "\n" : ""}${JSON.stringify(line)}\n`);
 }
 
 /** Reads the notes, oldest first. A line that a crash cut off is left out: the notes are for display. */

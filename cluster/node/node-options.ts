@@ -1,7 +1,7 @@
 import type { ConfirmedSettings, SharedSetting } from "../consistency/shared-settings.ts";
 import type { Build } from "../maintenance/build-notes.ts";
 import type { AnswerKeeper } from "../consistency/answer-notes.ts";
-import type { RunningCode } from "../consistency/seniority.ts";
+import type { OwnCode } from "../consistency/seniority.ts";
 import type { QuarantineMark } from "../consistency/quarantine.ts";
 import type { ActivationPolicy } from "../members/activation.ts";
 import type { DiskSpace } from "../log/disk/disk-space.ts";
@@ -38,7 +38,7 @@ export interface NodeOptions {
   /** Notes answers, for later builds to compare theirs with. Default: no notes. */
   answers?: AnswerKeeper | undefined;
   /** Compiled services that the node runs. Default: unknown. */
-  running?: Omit<RunningCode, "isLeaving"> | undefined;
+  running?: OwnCode | undefined;
   /** Free space on the disk. Default: always enough. */
   space?: DiskSpace | undefined;
   /** Number of batches that the log had lost, and others supplied, when it was opened. */

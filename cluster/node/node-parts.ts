@@ -277,6 +277,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     ...core,
     queries,
     events,
+    onJoined: (index) => options.running?.onJoined?.(index),
     wallUs: () => clock.wallUs(),
     snapshots: store,
     machineBefore: (index) => past.before(index, raft.appliedIndex),

@@ -1,10 +1,16 @@
 import { QUERY_ROWS_MAX, tooManyRows } from "@lockstep/domain/contract/services/declaration/row-reads";
 import { EventRing } from "../client-protocol/event-ring.ts";
 import { NodeAnswers } from "../consistency/node-answers.ts";
-import { type RunningCode, UNKNOWN_CODE } from "../consistency/seniority.ts";
+import { NOT_JOINED, type OwnCode, UNKNOWN_CODE } from "../consistency/seniority.ts";
 import { limits } from "../limits.ts";
 import type { LogStore } from "../log/log-store.ts";
-import { isSameBuild, noteBuild, readBuildNotes } from "../maintenance/build-notes.ts";
+import {
+  isSameBuild,
+  noteBuild,
+  noteJoined,
+  readBuildNotes,
+  readJoinedIndex,
+} from "../maintenance/build-notes.ts";
 import { fetchSnapshotFromMembers } from "../maintenance/member-repair.ts";
 import { OtherBuildError } from "../maintenance/other-build-error.ts";
 import { rewriteSnapshot } from "../maintenance/snapshot-rewrite.ts";
@@ -30,7 +36,7 @@ interface OpenedState {
   readonly events: EventRing;
   readonly answers: NodeAnswers;
   readonly failures: HandlerFailures;
-  readonly running: Omit<RunningCode, "isLeaving">;
+  readonly running: OwnCode;
   /** `undefined` if the node takes no snapshots. */
   readonly snapshots: NodeSnapshots | undefined;
 }
@@ -191,18 +197,34 @@ function mayAnswerOtherwise({ build, dataDirectory, hasOwnRules = false }: Start
   return last === undefined || !isSameBuild(last, build) || (hasOwnRules && last.isAccepted !== true);
 }
 
-/** Notes the build. If that fails, the node starts all the same. */
-function noteOwnBuild(
-  { build, dataDirectory }: StartNodeOptions,
-  log: LogStore,
-  logger: Logger,
-): Omit<RunningCode, "isLeaving"> {
+/** Notes the build, and later where it has joined the cluster. If that fails, the node runs all the same. */
+function noteOwnBuild({ build, dataDirectory }: StartNodeOptions, log: LogStore, logger: Logger): OwnCode {
   if (build === undefined) return UNKNOWN_CODE;
-  try {
+  const attempt = (write: () => void): void => {
+    try {
+      write();
+    } catch (error) {
+      logger.warn({ error: String(error) }, "could not record which build is starting");
+    }
+  };
+  let sinceIndex = NOT_JOINED;
+  attempt(() => {
     noteBuild(dataDirectory, { ...build, afterIndex: log.lastIndex, startedAt: new Date().toISOString() });
-  } catch (error) {
-    logger.warn({ error: String(error) }, "could not record which build is starting");
-  }
-  const sinceIndex = readBuildNotes(dataDirectory).at(-1)?.afterIndex ?? log.lastIndex;
-  return { code: parseInt(build.code?.slice(0, CODE_DIGITS) ?? "0", 16), sinceIndex };
+    const joinedIndex = readJoinedIndex(dataDirectory);
+    if (joinedIndex === undefined) return;
+    // A rebuilt node has kept its notes.
+    if (log.lastIndex === 0) noteJoined(dataDirectory, null);
+    else sinceIndex = joinedIndex;
+  });
+  return {
+    code: parseInt(build.code?.slice(0, CODE_DIGITS) ?? "0", 16),
+    get sinceIndex() {
+      return sinceIndex;
+    },
+    onJoined(index) {
+      if (sinceIndex !== NOT_JOINED) return;
+      sinceIndex = index;
+      attempt(() => noteJoined(dataDirectory, index));
+    },
+  };
 }

@@ -9,7 +9,9 @@ import {
   type BuildNote,
   buildDifferences,
   noteBuild,
+  noteJoined,
   readBuildNotes,
+  readJoinedIndex,
 } from "../maintenance/build-notes.ts";
 import { readBatches } from "../log/stored-log.ts";
 import { capture } from "../time-travel/capture.ts";
@@ -284,6 +286,21 @@ test("a node notes a build when it is another than before, and a line that was c
   ]);
   const other = { ...BUILD, version: 2, contracts: [{ schemaId: 3, fingerprint: "1" }] };
   expect(buildDifferences(other, BUILD)).toEqual(["version 2, not 1", "the additional service 3"]);
+});
+
+test("the index at which a build has joined holds until another build starts, or it is voided", () => {
+  const directory = newDirectory();
+  const start = (commit: string): number | undefined => {
+    noteBuild(directory, { ...BUILD, commit, afterIndex: 0, startedAt: "today" });
+    return readJoinedIndex(directory);
+  };
+  expect(start("abc")).toBeUndefined();
+  noteJoined(directory, 7);
+  expect([start("abc"), start("def"), start("abc")]).toEqual([7, undefined, undefined]);
+  noteJoined(directory, 9);
+  noteJoined(directory, null);
+  expect(start("abc")).toBeUndefined();
+  expect(readBuildNotes(directory).map(({ commit }) => commit)).toEqual(["abc", "def", "abc"]);
 });
 
 describe("a build that refuses the command at position 4", () => {

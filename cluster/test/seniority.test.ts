@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ConsistencyCheck, Subject } from "../consistency/consistency-check.ts";
-import { type RunningCode, Seniority, UNKNOWN_CODE } from "../consistency/seniority.ts";
+import { NOT_JOINED, type RunningCode, Seniority, UNKNOWN_CODE } from "../consistency/seniority.ts";
 
 const running = (code: number, sinceIndex: number): RunningCode => ({ code, sinceIndex, isLeaving: false });
 const OLD = running(7, 0);
@@ -16,6 +16,16 @@ function seniorityOf(own: RunningCode, others: Record<number, RunningCode>): Sen
 test("the build that was there first counts, though two of three run another one", () => {
   const seniority = seniorityOf(running(8, 500), { 2: OLD, 3: running(8, 600) });
   expect([seniority.seniors, seniority.heir]).toEqual([[2], 2]);
+});
+
+test("a build that has not caught up yet is the youngest", () => {
+  const seniority = seniorityOf(running(8, NOT_JOINED), { 2: running(7, 500), 3: running(7, NOT_JOINED) });
+  expect([seniority.seniors, seniority.heir]).toEqual([[2, 3], 2]);
+});
+
+test("of two builds that are equally old, neither counts more", () => {
+  const seniority = seniorityOf(running(8, 0), { 2: OLD, 3: OLD });
+  expect([seniority.seniors, seniority.heir]).toEqual([[1, 2, 3], undefined]);
 });
 
 test("no member defers to one that stops or is down", () => {
