@@ -34,8 +34,9 @@ async function expectOnlyFirstInQuarantine(cluster: ClusterProcesses): Promise<v
     return cluster.nodeIds.filter((_, at) => statuses[at]?.quarantine !== undefined);
   };
   await until(async () => (await quarantined()).length > 0, "a quarantine");
-  for (const nodeId of [2, 3])
+  for (const nodeId of [2, 3]) {
     expect((await cluster.query(nodeId, "referral/owed")).body).toEqual({ owed: 20 });
+  }
   expect(await quarantined()).toEqual([1]);
 }
 
