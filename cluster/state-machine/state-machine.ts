@@ -108,6 +108,7 @@ export class StateMachine {
   private readonly sharing: ServedService | undefined;
   /** Services that keep a digest of their state. It is 0 before one is added, and after it is removed. */
   private readonly digesting: readonly Service[];
+  private storedBeforeBatch = 0;
   private readonly skips: Skips;
   private readonly systemCommands: SystemCommands;
   readonly queries: QueryRunner;
@@ -201,9 +202,10 @@ export class StateMachine {
 
   /**
    * Hash of what the services have stored: the state of those that keep a digest, the timers and the pending effects. Unlike
-   * `stateHash`, it is cheap enough for every batch.
+   * `stateHash`, it is cheap enough for every batch. It is that of `appliedIndex`, also after a halt within the next batch.
    */
   get storedDigest(): number {
+    if (this.halt !== undefined) return this.storedBeforeBatch;
     let sum = (this.timers.digest + this.effects.digest) | 0;
     for (const service of this.digesting) sum = (sum + service.stateDigest!()) | 0;
     return sum >>> 0;
@@ -271,6 +273,7 @@ export class StateMachine {
     this.clusterTimeUs = Math.max(this.clusterTimeUs, batch.clusterTimeUs);
     if (batch.kind === BatchKind.Commands && batch.count > 0) {
       assert(batch.firstPosition === this.appliedPosition + 1);
+      this.storedBeforeBatch = this.storedDigest;
       try {
         if (this.clusterTimeUs < this.replaysBeforeUs) this.applySilently(batch, toPosition);
         else this.applyCommands(batch, toPosition);

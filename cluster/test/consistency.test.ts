@@ -223,6 +223,26 @@ test("a leader whose handler alone fails hands over to a node that applied the c
   rig.runUntil(() => rig.leader?.nodeId === third, "a leader by its vote");
 });
 
+test("a node that restarts into a halt has the digest of the last whole batch, as the others do", () => {
+  const rig = rigWith({});
+  lead(rig, 2);
+  const ear = new Ear();
+  const client = rig.client();
+  client.submit(caller, note(Note.Remind, 1, 1e9), patient, ear, 1);
+  rig.runUntil(() => ear.answers.length === 1, "the timer");
+  client.submit(caller, note(Note.CancelReminder, 1), patient, ear, 2);
+  client.submit(caller, note(Note.Fail, 66, 0), patient, ear, 3);
+  rig.run(500);
+  rig.crash(1);
+  rig.start(1);
+  rig.run(3_000);
+  const [restarted, other] = [rig.node(1).applier, rig.node(2).applier];
+  expect(restarted.machine.halt).toBeDefined();
+  const { appliedIndex } = other.machine;
+  expect(restarted.digests.at(appliedIndex)).toEqual(other.digests.at(appliedIndex));
+  expect(quarantineOf(rig, 1)).toBeUndefined();
+});
+
 describe("without a majority", () => {
   test("two nodes of two that differ both halt their apply", () => {
     const rig = rigWith({ 1: () => 1 }, 2);
