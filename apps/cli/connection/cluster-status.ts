@@ -329,7 +329,7 @@ function buildLines(nodes: readonly Node[]): string[] {
   });
   if (groups.length < 2) return nodes[0]?.build === undefined ? [] : [`build ${nodes[0].build.commit}`];
   const list = groups.map(([build, names]) => `${build} on ${names}`).join("; ");
-  return [`WARNING: the nodes run different builds: ${list}. Finish the upgrade`];
+  return [`WARNING: the nodes run different builds: ${list}. Finish the upgrade, or roll it back`];
 }
 
 /** Warns of each option that should be equal on all nodes, and is not. */
