@@ -38,7 +38,7 @@ export interface QueryHost {
   runQuery(view: DataView, length: number, principalId: number, roles: number): QueryProgress;
   /** True while a new log has not yet raised a service beyond the versions that the build has retired. */
   awaitsActivation?(): boolean;
-  /** True while the leader has not confirmed what the node has made of the batches that it missed. */
+  /** True while the others have not confirmed what the node has made of the batches that it missed. */
   awaitsComparison?(): boolean;
   /** Undefined if no service has personal fields. */
   readonly personal?: Pick<PersonalData, "lacksKeysFor" | "keeper"> | undefined;
@@ -232,7 +232,7 @@ export class PendingQueries {
     if (index === Infinity) {
       this.finish(client, header, Outcome.NoLeader, "no leader confirmed the read in time");
     } else if (this.host.awaitsComparison?.() === true) {
-      const reason = "this node is catching up, and has not yet compared its state with the leader's";
+      const reason = "this node is catching up, and has not yet compared its state with the others'";
       this.finish(client, header, Outcome.Overloaded, reason);
     } else if (minPosition > appliedPosition) {
       const reason = `position ${appliedPosition} is applied here, ${minPosition} is not yet`;

@@ -68,8 +68,8 @@ export class NodeConsistency {
 
   constructor(private readonly parts: NodeConsistencyParts) {
     const { nodeId, raft, mark } = parts;
-    this.catchUp = new CatchUpCheck(parts, (index) =>
-      this.send(askMessage(raft.id, memberOf(raft.leader), { index, position: 0 })),
+    this.catchUp = new CatchUpCheck(parts, (raftId, index) =>
+      this.send(askMessage(raft.id, memberOf(raftId), { index, position: 0 })),
     );
     this.check = new ConsistencyCheck({
       nodeId,
@@ -102,13 +102,16 @@ export class NodeConsistency {
   /** Handles a message that is not for the Raft core. */
   onMessage(message: Message, nowMs: number): void {
     const { raft } = this.parts;
-    if (message.type === MessageType.Digest) {
+    if (this.quarantine !== undefined) {
+      // Its digests are void: after a restart of the others, one of them would halt a leader that has no other witness.
+      if (message.type === MessageType.DigestAnswer)
+        this.search?.onQuestion(questionOf(message), answerOf(message));
+    } else if (message.type === MessageType.Digest) {
       if (!raft.isLeader) this.comparedMs = nowMs;
       this.parts.seniority.onAnnounced(memberOf(message.from), runningCodeOf(message));
       this.check.onClaim(memberOf(message.from), claimOf(message), nowMs);
     } else if (message.type === MessageType.DigestAnswer) {
-      if (this.quarantine === undefined) this.catchUp.onAnswer(message.index, answerOf(message));
-      else this.search?.onQuestion(questionOf(message), answerOf(message));
+      this.catchUp.onAnswer(message.from, message.index, answerOf(message), nowMs);
     } else if (message.type === MessageType.DigestAsk) {
       const answer = this.answer(questionOf(message));
       if (answer !== "not yet") this.send(answerMessage(raft.id, message, answer));

@@ -289,6 +289,7 @@ export class Node {
     builder.shed(this.nodeState.nowMs);
     this.members.lead(this.nodeState.nowMs);
     this.agree();
+    if (!this.consistency.catchUp.mayLead) return;
     const timeUs = time.advance(this.options.clock.monotonicUs());
     if (this.nodeState.haltedReason === undefined) {
       this.leaderTasks.work(this.applier.machine, this.nodeState.nowMs, timeUs);

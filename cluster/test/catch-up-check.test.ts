@@ -130,7 +130,7 @@ test("a query that times out before the comparison says why, and a lost request 
   cluster.watchReturn(false, () => cluster.reads.answers.length > 600, 1_000);
   expect(cluster.reads.answers.at(-1)).toMatchObject({
     outcome: "Overloaded",
-    value: "this node is catching up, and has not yet compared its state with the leader's",
+    value: "this node is catching up, and has not yet compared its state with the others'",
   });
   cluster.rig.onSend = () => {};
   cluster.rig.runUntil(() => cluster.served.includes(TRAP), "an answer", 100);
@@ -157,6 +157,63 @@ test("a node that was killed before its comparison answers no linearizable query
   rig.onSend = () => {};
   rig.runUntil(() => ear.answers.length === 1, "an answer of another node");
   expect(ear.values).toEqual([TRAP]);
+});
+
+/** Starts the node, loses every comparison, and hands it the leadership as soon as it has the log. */
+function electBeforeComparison(cluster: Cluster, isWrong: boolean): void {
+  const { rig } = cluster;
+  rig.onSend = (message) => {
+    losing(MessageType.Digest)(message);
+    losing(MessageType.DigestAnswer)(message);
+  };
+  cluster.watchReturn(isWrong, () => rig.node(LATE).report.status().role === "follower", 2_000);
+  void rig.leader!.leadershipTransfer.handOver(LATE);
+  rig.runUntil(() => rig.leader?.nodeId === LATE, "the election");
+}
+
+describe.for(ABSENCES)("a node that is elected after $way, of $nodes, busy: $isBusy", (absence) => {
+  test("answers no command or query with what differs from the others'", () => {
+    const cluster = new Cluster(absence);
+    const { rig } = cluster;
+    electBeforeComparison(cluster, true);
+    const { lastPosition } = rig.node(LATE).sequencer;
+    const ear = new Ear();
+    const client = rig.client({ endpoints: [`node-${LATE}`, "node-1", "node-2"] });
+    client.query(caller, note(Note.Read, TRAP), { consistency: "linearizable", ...patient }, ear, 0);
+    client.submit(caller, note(Note.Write, 2, 2), patient, new Ear(), 0);
+    rig.onSend = losing(MessageType.Digest);
+    rig.run(5_000);
+    expect(rig.node(LATE).sequencer.lastPosition).toBe(lastPosition);
+    rig.onSend = () => {};
+    rig.runUntil(() => ear.answers.length === 1, "an answer of another node");
+    expect(ear.values).toEqual([TRAP]);
+    expect(cluster.events.firstNumbers).not.toContain(TRAP + 1);
+  });
+
+  test("takes commands within 200 ms if nothing differs", () => {
+    const cluster = new Cluster(absence);
+    const { rig } = cluster;
+    electBeforeComparison(cluster, false);
+    rig.onSend = () => {};
+    const ear = new Ear();
+    rig.client({ endpoints: [`node-${LATE}`] }).submit(caller, note(Note.Write, 2, 2), patient, ear, 0);
+    rig.runUntil(() => ear.answers.length === 1, "an answer", 200);
+    expect(ear.outcomes).toEqual(["Replied"]);
+  });
+});
+
+test("a new leader goes on without a comparison if its only follower is in quarantine", () => {
+  const cluster = new Cluster(IDLE);
+  const { rig } = cluster;
+  cluster.watchReturn(true, () => rig.node(LATE).nodeState.quarantine !== undefined, 3_000);
+  for (const nodeId of [1, 2, LATE]) rig.crash(nodeId);
+  for (const nodeId of [1, LATE]) rig.start(nodeId);
+  rig.run(4_000);
+  const ear = new Ear();
+  rig.client({ endpoints: ["node-1"] }).submit(caller, note(Note.Write, 2, 2), patient, ear, 0);
+  rig.runUntil(() => ear.answers.length === 1, "an answer", 200);
+  expect(ear.outcomes).toEqual(["Replied"]);
+  expect(rig.node(1).nodeState.haltedReason).toBeUndefined();
 });
 
 test("a quarantined node gives its history no events after a restart", () => {
