@@ -9,9 +9,12 @@ import { build } from "./referral-project.ts";
 
 afterEach(stopProcesses);
 
+/** The build with which a node starts next. */
+let running: string;
+
 /** Starts three nodes that charge 20, and lets node 1, which has led, lose its disk. It starts next with a build that charges 10. */
 async function afterLossOfLeader(): Promise<ClusterProcesses> {
-  let running = build("", "20");
+  running = build("", "20");
   const cluster = await ClusterProcesses.start(3, { program: nodeProgram(() => join(running, "main.js")) });
   await until(
     async () => (await cluster.rawQuery(1, "referral/owed")).status === 200,
@@ -57,4 +60,16 @@ test("nor on a later command, although it has agreed on the whole log and has re
   await cluster.query(1, "referral/owed");
   await charge(cluster);
   await expectOnlyFirstInQuarantine(cluster);
+}, 120_000);
+
+test("the right build on the disk of a quarantined node advises a rebuild, and not to accept its answers", async () => {
+  const cluster = await afterLossOfLeader();
+  await charge(cluster);
+  await cluster.rawStartNodes(1);
+  await expectOnlyFirstInQuarantine(cluster);
+  await cluster.terminate(1);
+  running = build("", "20", running);
+  const { stderr } = await cluster.startAndFail(1);
+  expect(stderr).toMatch(/ANSWERS_DIFFER[^]*in quarantine[^]*node rebuild 1/);
+  expect(stderr).not.toContain("accept-answers");
 }, 120_000);

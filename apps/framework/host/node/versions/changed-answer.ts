@@ -1,4 +1,5 @@
 import { type AnswerDifference, AnswersDifferError } from "@lockstep/cluster/consistency/answer-comparison";
+import { FileQuarantineMark } from "@lockstep/cluster/consistency/quarantine";
 import type { AnswerKind } from "@lockstep/cluster/consistency/answer-notes";
 import type { StateDiffersError } from "@lockstep/cluster/consistency/node-answers";
 import { readBuildNotes } from "@lockstep/cluster/maintenance/build-notes";
@@ -86,14 +87,22 @@ export class ChangedAnswersError extends Error {
     const found = isAnswer
       ? changedAnswerLines(refusal.difference, application.protocols)
       : [refusal.message];
+    const advice =
+      new FileQuarantineMark(directory).stored !== undefined
+        ? [
+            `The node is in quarantine, so its own answers are the wrong ones. Run ${tool} node rebuild ${nodeId}.`,
+          ]
+        : [
+            "Choose one:",
+            `- start the build that answered${commit === undefined ? "" : `, commit ${commit}`}`,
+            "- put the new behaviour under a version above the active one, which is activated when all nodes have it (docs/building/change-a-live-service.md)",
+            `- accept the new answers, with all nodes stopped, on each: ${tool} node accept-answers ${nodeId} --from ${position}`,
+          ];
     super(
       [
         `this build answers stored commands differently; node ${nodeId} does not start with it, and nothing was changed.`,
         ...found,
-        "Choose one:",
-        `- start the build that answered${commit === undefined ? "" : `, commit ${commit}`}`,
-        "- put the new behaviour under a version above the active one, which is activated when all nodes have it (docs/building/change-a-live-service.md)",
-        `- accept the new answers, with all nodes stopped, on each: ${tool} node accept-answers ${nodeId} --from ${position}`,
+        ...advice,
         `${tool} replay --data ${shellWord(directory)} shows more.`,
       ].join("\n"),
       { cause: refusal },
