@@ -441,8 +441,9 @@ export class AdminRequests {
       return caller.refuse("NO_MEMBER", `node ${nodeId} is not one of the members: ${ids.join(", ")}`);
     }
     if (await leadershipTransfer.handOver(nodeId)) return caller.reply({ done: true });
-    const successor = nodeId === undefined ? "no other node" : `node ${nodeId}`;
-    caller.refuse("NOT_TRANSFERRED", `${successor} has taken over leadership; is it up and caught up?`);
+    const successor = nodeId === undefined ? "no other node has" : `node ${nodeId} has not`;
+    const advice = "a successor must be up, caught up and not in quarantine";
+    caller.refuse("NOT_TRANSFERRED", `${successor} taken over leadership: ${advice}`);
   }
 }
 
