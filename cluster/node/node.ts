@@ -229,8 +229,8 @@ export class Node {
   }
 
   private get isDrained(): boolean {
-    const { machine } = this.applier;
-    const isApplied = machine.halt !== undefined || machine.appliedIndex >= this.raft.commitIndex;
+    const { machine, isHeld } = this.applier;
+    const isApplied = machine.halt !== undefined || isHeld || machine.appliedIndex >= this.raft.commitIndex;
     return this.builder.isEmpty && this.writer.isIdle && isApplied;
   }
 

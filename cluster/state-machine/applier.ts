@@ -71,6 +71,10 @@ export class Applier {
     return this.isRebuilding && this.holdReason === undefined;
   }
 
+  get isHeld(): boolean {
+    return this.holdReason !== undefined;
+  }
+
   /** Keeps the state as it is, whatever is committed. @param reason `undefined` lets the apply continue */
   hold(reason: string | undefined): void {
     this.holdReason = reason;

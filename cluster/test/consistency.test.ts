@@ -206,6 +206,21 @@ test("a quarantine survives a restart and ends with a new disk, under a new inca
   expect(rig.node(1).applier.machine.stateHash()).toBe(rig.node(2).applier.machine.stateHash());
 });
 
+test("a quarantined node stops without waiting for the batches that it will never apply", () => {
+  const rig = rigWith({ 1: () => 1 });
+  lead(rig, 2);
+  const ear = new Ear();
+  const client = rig.client();
+  write(rig, ear, client, [TRAP]);
+  rig.runUntil(() => quarantineOf(rig, 1) !== undefined, "the quarantine");
+  write(rig, ear, client, [1]);
+  rig.run(100);
+  let isStopped = false;
+  rig.node(1).beginStop(5_000, () => (isStopped = true));
+  rig.run(100);
+  expect(isStopped).toBe(true);
+});
+
 test("a leader whose handler alone fails hands over to a node that applied the command", () => {
   const rig = new Rig({ nodes: 3, services: (nodeId) => [nodeId === 2 ? new Notes() : new RepairedNotes()] });
   lead(rig, 2);
