@@ -28,7 +28,7 @@ const ASK_MS = 50;
 /** Time after which a leader goes on if nobody contradicts it. Members that are quarantined or halted vote, and confirm nothing. */
 const UNOPPOSED_MS = 2_000;
 
-/** Compares what a node has made of the batches that it missed with the others' result, once in the life of a process. */
+/** Compares what a node has made of the batches that it missed with the others' result. */
 export class CatchUpCheck {
   /** While it is alone, a node serves local queries from what it had. */
   private stage: "alone" | "pending" | "passed" = "alone";
@@ -57,6 +57,13 @@ export class CatchUpCheck {
   /** True if this node, as leader, may take commands and start effects. */
   get mayLead(): boolean {
     return this.stage === "passed" || this.isConfirmed;
+  }
+
+  /** Requires another confirmation, after a disagreement that may have ended without a verdict on this node. */
+  repeat(nowMs: number): void {
+    this.witnesses.clear();
+    this.presentIndex = Infinity;
+    this.begin(nowMs);
   }
 
   /** Called once per turn, between the apply and the answers. */

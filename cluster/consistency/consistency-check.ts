@@ -52,6 +52,8 @@ interface Check {
   differsSinceMs: number;
   /** True if the node has waited for judges, and not all have sent their digest. */
   isOverdue: boolean;
+  /** True once it needs no verdict any more. That is final: a judge that connects later may not know the index. */
+  isClosed: boolean;
 }
 
 /** Most checks at a time, for members that are behind. */
@@ -76,7 +78,7 @@ export class ConsistencyCheck {
   private readonly checks = new Map<string, Check>();
   /** Checks at an index that this node has not applied yet. */
   private readonly awaiting = new Set<Check>();
-  /** Checks in which voters differ. */
+  /** Open checks in which voters differ. */
   private readonly disputed = new Set<Check>();
   /** Checks that wait for judges. */
   private readonly undecided = new Set<Check>();
@@ -96,6 +98,13 @@ export class ConsistencyCheck {
     else this.sendOwn(this.lastBegun, nowMs);
   }
 
+  /** Sends this node's digest at `index`, for a member that asks about an index before the oldest that it has. */
+  offer(index: number, nowMs: number): void {
+    const check = this.checkAt(Subject.Outputs, index, nowMs);
+    if (check.claims.has(this.parts.nodeId)) this.sendAgain(check, nowMs);
+    else this.sendOwn(check, nowMs);
+  }
+
   /** Starts a check of the state at a verified snapshot of this node. */
   beginState(index: number, nowMs: number): void {
     this.sendOwn(this.checkAt(Subject.State, index, nowMs), nowMs);
@@ -103,11 +112,12 @@ export class ConsistencyCheck {
 
   onClaim(nodeId: number, { subject, index, ...digest }: Claim, nowMs: number): void {
     const check = this.checkAt(subject, index, nowMs);
+    const isRepeated = check.claims.has(nodeId);
     check.claims.set(nodeId, digest);
     const own = check.claims.get(this.parts.nodeId);
     if (own === undefined) this.sendOwn(check, nowMs);
     // The member may have restarted since this node spoke, and an idle cluster begins no other check.
-    else if (!isSameIn(check, own, digest)) this.sendAgain(check, nowMs);
+    else if (isRepeated || !isSameIn(check, own, digest)) this.sendAgain(check, nowMs);
     this.judge(check, nowMs);
   }
 
@@ -121,16 +131,34 @@ export class ConsistencyCheck {
     }
   }
 
-  /** Returns the disagreement of the voters; `undefined` while they agree, or a majority is still possible. */
+  /**
+   * Returns a disagreement to which this node is a party; `undefined` while the voters agree, or a majority is still possible. A node
+   * that has not applied the index must go on: it may be the one that decides.
+   */
   dissent(nowMs: number): Dissent | undefined {
     for (const check of this.disputed) {
       const isWaiting = !this.isComplete(check) && nowMs - check.differsSinceMs < DIGEST_TIMEOUT_MS;
-      if (isWaiting || this.majorityOf(check) !== undefined) continue;
+      if (isWaiting) continue;
+      this.judge(check, nowMs); // The judges may have changed.
+      if (this.isSuperseded(check)) this.close(check);
+      if (check.isClosed || !check.claims.has(this.parts.nodeId)) continue;
       this.sendAgain(check, nowMs); // A member that reconnects may decide the check.
       const { subject, index } = check;
       return { subject, index, parties: this.partiesOf(check).map(({ nodeIds }) => nodeIds) };
     }
     return undefined;
+  }
+
+  /**
+   * True if a later check can decide instead, because a digest covers all earlier batches. A member that has restarted has no digests
+   * from before its start, so the parties would otherwise wait for ever.
+   */
+  private isSuperseded({ subject, index, claims }: Check): boolean {
+    if (subject !== Subject.Outputs) return false;
+    const absent = this.parts.voters().filter((id) => !claims.has(id));
+    const hasWitness = (later: Check): boolean =>
+      later.subject === subject && later.index > index && absent.some((id) => later.claims.has(id));
+    return this.settled.index > index || [...this.checks.values()].some(hasWitness);
   }
 
   private sendAgain({ subject, index, claims }: Check, nowMs: number): void {
@@ -144,7 +172,15 @@ export class ConsistencyCheck {
     const key = `${subject} ${index}`;
     let check = this.checks.get(key);
     if (check === undefined) {
-      check = { subject, index, claims: new Map(), beganMs: nowMs, differsSinceMs: 0, isOverdue: false };
+      check = {
+        subject,
+        index,
+        claims: new Map(),
+        beganMs: nowMs,
+        differsSinceMs: 0,
+        isOverdue: false,
+        isClosed: false,
+      };
       this.checks.set(key, check);
       this.awaiting.add(check);
       this.forgetOld();
@@ -156,10 +192,9 @@ export class ConsistencyCheck {
   private forgetOld(): void {
     if (this.checks.size <= CHECKS_MAX) return;
     for (const [key, check] of this.checks) {
-      if (this.disputed.has(check) && this.majorityOf(check) === undefined) continue;
+      if (this.disputed.has(check)) continue;
       this.checks.delete(key);
       this.awaiting.delete(check);
-      this.disputed.delete(check);
       this.undecided.delete(check);
       return;
     }
@@ -181,7 +216,7 @@ export class ConsistencyCheck {
   private judge(check: Check, nowMs: number): void {
     const { subject, index, claims } = check;
     const parties = this.partiesOf(check);
-    if (parties.length > 1 && !this.disputed.has(check)) {
+    if (parties.length > 1 && !check.isClosed && !this.disputed.has(check)) {
       check.differsSinceMs = nowMs;
       this.disputed.add(check);
     }
@@ -189,6 +224,7 @@ export class ConsistencyCheck {
     if (majority === undefined && !check.isOverdue) this.undecided.add(check);
     else this.undecided.delete(check);
     if (majority === undefined) return;
+    this.close(check);
     if (subject === Subject.Outputs && index >= this.settled.index) {
       this.settled = { index, nodeIds: majority.nodeIds };
     }
@@ -204,6 +240,11 @@ export class ConsistencyCheck {
     } else if (subject === Subject.Outputs) {
       this.agreedIndex = Math.max(this.agreedIndex, index);
     }
+  }
+
+  private close(check: Check): void {
+    check.isClosed = true;
+    this.disputed.delete(check);
   }
 
   /** True if every voter has sent its digest, except those that are known to differ anyway. */

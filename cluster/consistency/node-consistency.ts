@@ -101,15 +101,18 @@ export class NodeConsistency {
 
   /** Handles a message that is not for the Raft core. */
   onMessage(message: Message, nowMs: number): void {
-    const { raft } = this.parts;
+    const { raft, applier } = this.parts;
     if (this.quarantine !== undefined) {
       // Its digests are void: after a restart of the others, one of them would halt a leader that has no other witness.
-      if (message.type === MessageType.DigestAnswer)
-        this.search?.onQuestion(questionOf(message), answerOf(message));
+      if (message.type !== MessageType.DigestAnswer) return;
+      this.search?.onQuestion(questionOf(message), answerOf(message));
     } else if (message.type === MessageType.Digest) {
       if (!raft.isLeader) this.comparedMs = nowMs;
       this.parts.seniority.onAnnounced(memberOf(message.from), runningCodeOf(message));
-      this.check.onClaim(memberOf(message.from), claimOf(message), nowMs);
+      const claim = claimOf(message);
+      this.check.onClaim(memberOf(message.from), claim, nowMs);
+      const isTooOld = claim.subject === Subject.Outputs && claim.index < applier.digests.first;
+      if (isTooOld) this.check.offer(applier.machine.appliedIndex, nowMs);
     } else if (message.type === MessageType.DigestAnswer) {
       this.catchUp.onAnswer(message.from, message.index, answerOf(message), nowMs);
     } else if (message.type === MessageType.DigestAsk) {
@@ -135,7 +138,7 @@ export class NodeConsistency {
       }
       this.check.catchUp(nowMs);
       if (this.check.difference !== undefined) this.begin(this.check.difference);
-      else this.settleDissent(this.check.dissent(nowMs));
+      else this.settleDissent(this.check.dissent(nowMs), nowMs);
       this.compareHalt();
     }
     this.defer(nowMs);
@@ -284,12 +287,13 @@ export class NodeConsistency {
     );
   }
 
-  private settleDissent(dissent: Dissent | undefined): void {
+  private settleDissent(dissent: Dissent | undefined, nowMs: number): void {
     const { applier, logger } = this.parts;
     if ((dissent === undefined) === (this.dissent === undefined)) return;
     this.dissent = dissent;
     if (dissent === undefined) {
-      logger.info({}, "the nodes agree again, or the divergent node is known: applying resumes");
+      logger.info({}, "the divergent node is known, or another member can decide: applying resumes");
+      this.catchUp.repeat(nowMs);
       applier.hold(undefined);
       return;
     }

@@ -94,13 +94,50 @@ test("a difference without a majority is reported when all voters have answered,
   expect([...check.differing]).toEqual([2]);
 });
 
+/** Nodes 1 and 2 of three differ at index 20. */
+function inDispute(): ReturnType<typeof checkOf> {
+  const made = checkOf([1, 2, 3]);
+  made.check.begin(20, 0);
+  made.check.onClaim(2, claim(20, { a: 9, b: 9 }), 0);
+  return made;
+}
+
 test("an undecided comparison is kept while later ones are made", () => {
-  const { check, at } = checkOf([1, 2, 3]);
-  at.applied = 10_000;
-  check.begin(20, 0);
-  check.onClaim(2, claim(20, { a: 9, b: 9 }), 0);
-  for (let index = 21; index < 500; index++) check.onClaim(3, claim(index), 0);
+  const { check } = inDispute();
+  for (let index = 101; index < 500; index++) check.onClaim(2, claim(index), 0);
   expect(check.dissent(2_000)).toMatchObject({ index: 20 });
+});
+
+test.each([
+  { what: "this node has applied", index: 21 },
+  { what: "this node has yet to apply", index: 101 },
+])("a dispute ends when the absent voter sends a later digest, at an index that $what", ({ index }) => {
+  const { check } = inDispute();
+  check.onClaim(3, claim(19), 0);
+  expect(check.dissent(2_000)).toBeDefined();
+  check.onClaim(3, claim(index), 2_000);
+  expect(check.dissent(2_000)).toBeUndefined();
+});
+
+test("a dispute ends when the other party agrees at a later index, as after its rebuild", () => {
+  const { check } = inDispute();
+  check.onClaim(2, claim(21), 0);
+  expect(check.dissent(2_000)).toBeUndefined();
+});
+
+test("a dispute of two others does not stop a node that has yet to apply the index", () => {
+  const { check } = checkOf([1, 2, 3]);
+  check.onClaim(2, claim(101), 0);
+  check.onClaim(3, claim(101, { a: 9, b: 9 }), 0);
+  expect(check.dissent(2_000)).toBeUndefined();
+});
+
+test("a member that repeats its digest, or asks about too old an index, is answered at most once a second", () => {
+  const { check, said } = checkOf([1, 2, 3]);
+  for (const nowMs of [0, 10, 1_000, 1_010]) check.onClaim(2, claim(10), nowMs);
+  expect(said.splice(0)).toEqual([claim(10), claim(10)]);
+  for (const nowMs of [1_020, 1_030, 2_020]) check.offer(100, nowMs);
+  expect(said).toEqual([claim(100), claim(100)]);
 });
 
 const storing = (stored: number): Digest => ({ ...right(10), stored });

@@ -135,6 +135,8 @@ interface RigOptions {
   versions?: readonly SupportedVersion[];
   activate?: NodeOptions["activate"];
   observe?: (nodeId: number) => NodeOptions["observe"];
+  /** The code of a node's build, asked when it starts. Default: unknown. */
+  running?: (nodeId: number) => NodeOptions["running"];
   /** Writes complete only when a test says so. */
   manualLog?: boolean;
   eventRingBytes?: number;
@@ -283,6 +285,7 @@ export class Rig {
         fingerprint: "",
       })),
       space: test.space,
+      running: options.running?.(nodeId),
       snapshots: {
         store: snapshots,
         completions: snapshotCompletions,

@@ -70,6 +70,14 @@ test("the node of the old build is right against two", () => {
   expect([...check.differing]).toEqual([2, 3]);
 });
 
+test("a verdict stands when another node of the old build connects, which does not know the index", () => {
+  const judges = [1];
+  const check = checkOf(1, judges);
+  check.onClaim(2, says(5), 0);
+  judges.push(3);
+  expect(check.dissent(5_000)).toBeUndefined();
+});
+
 test("an old node that is silent, as when its handler failed, is not waited for for ever", () => {
   const check = checkOf(1, [3]);
   check.onClaim(2, says(1), 0);
