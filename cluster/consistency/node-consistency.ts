@@ -137,8 +137,9 @@ export class NodeConsistency {
         if (applier.isUpToDate) this.check.begin(applier.machine.appliedIndex, nowMs);
       }
       this.check.catchUp(nowMs);
+      const dissent = this.check.dissent(nowMs); // It may reach a verdict, so it comes first.
       if (this.check.difference !== undefined) this.begin(this.check.difference);
-      else this.settleDissent(this.check.dissent(nowMs), nowMs);
+      else this.settleDissent(dissent, nowMs);
       this.compareHalt();
     }
     this.defer(nowMs);
