@@ -62,7 +62,7 @@ await build({
     minify: false,
     sourcemap: true,
     lib: { entry: join(compiled, "../index.ts"), formats: ["es"], fileName: "index" },
-    rolldownOptions: { external: ["ws"], output: { codeSplitting: false } },
+    rolldownOptions: { output: { codeSplitting: false } },
   },
 });
 rmSync(join(compiled, "tsconfig.tsbuildinfo"), { force: true }); // The next build of the clone replaces the bundle.

@@ -1,4 +1,3 @@
-/// <reference lib="es2024.sharedmemory" />
 import type { ArrayCopier, CopiedArray } from "@lockstep/domain/contract/context";
 
 /** Size up to which the memory grows. A larger state gets further memory for each copy. */

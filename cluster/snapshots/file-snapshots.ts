@@ -130,7 +130,7 @@ export class FileSnapshots implements SnapshotStore {
     });
     worker.unref();
     this.memoryWorker = worker;
-    worker.on("error", (error) => this.options.notice?.(`no memory for snapshots: ${error.message}`));
+    worker.on("error", (error: Error) => this.options.notice?.(`no memory for snapshots: ${error.message}`));
     worker.on("exit", () => (this.memoryWorker = undefined));
   }
 

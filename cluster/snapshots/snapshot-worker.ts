@@ -104,5 +104,5 @@ function writeFrom(
 function free(buffers: readonly ArrayBuffer[]): void {
   const { port1 } = new MessageChannel();
   port1.close();
-  port1.postMessage(undefined, buffers);
+  port1.postMessage(undefined, [...buffers]);
 }

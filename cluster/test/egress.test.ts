@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { FakeConnection } from "@lockstep/test-kit/fuzz/fake-connection";
 import { Egress } from "../client-protocol/egress.ts";
@@ -128,13 +128,13 @@ test("a subscriber to one contract's events gets those, and its position while t
   expect(wire.places().slice(6)).toEqual(["up to 8"]); // 1.2 MB of others' events went by.
 });
 
-test("a subscriber to one contract misses and repeats no event, whatever other contracts publish", () => {
+test("a subscriber to one contract misses and repeats no event, whatever other contracts publish", async () => {
   const batch = fc.record({
     events: fc.integer({ min: 0, max: 9_000 }),
     schemaIds: fc.array(fc.constantFrom(1, 2, 34), { minLength: 1, maxLength: 3 }), // 34 is 2 modulo 32.
     isFlushed: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(batch, { minLength: 1, maxLength: 20 }), (batches) => {
       const egress = new Egress(new EventRing(64 * 1024 * 1024));
       const wire = new Wire();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventRing } from "../client-protocol/event-ring.ts";
 import {
@@ -35,7 +35,7 @@ function readAll(ring: EventRing, cursor: { chunk: number; offset: number }, byt
   }
 }
 
-test("a reader gets every event after its place, once and in order, whatever it reads at a time", () => {
+test("a reader gets every event after its place, once and in order, whatever it reads at a time", async () => {
   const batches = fc.array(
     fc.array(fc.array(fc.integer({ min: 8, max: 60_000 }), { maxLength: 4 }), {
       minLength: 1,
@@ -43,7 +43,7 @@ test("a reader gets every event after its place, once and in order, whatever it 
     }),
     { minLength: 1, maxLength: 12 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(batches, fc.nat(), fc.integer({ min: 1, max: 200_000 }), (shape, from, bytesMax) => {
       const ring = new EventRing(64 * MIB);
       const all: string[] = [];

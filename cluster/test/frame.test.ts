@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   decodeQuery,
@@ -77,9 +77,9 @@ test("what is encoded is decoded, at the ends of the ranges and behind other byt
   }
 });
 
-test("a frame cut short, or whose text runs over it, is undefined and never throws", () => {
+test("a frame cut short, or whose text runs over it, is undefined and never throws", async () => {
   const decoders = [decodeQuery, ...Object.values(frames).map(({ decode }) => decode)];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...decoders),
       fc.uint8Array({ minLength: 8, maxLength: 80 }),
@@ -133,8 +133,8 @@ function frameOf(length: number): Uint8Array {
   return frame;
 }
 
-test("frames come out whole and in order, wherever the stream is cut", () => {
-  fc.assert(
+test("frames come out whole and in order, wherever the stream is cut", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 1, max: 3_000 }), { maxLength: 30 }),
       fc.array(fc.integer({ min: 1, max: 20_000 }), { minLength: 1, maxLength: 50 }),

@@ -1,5 +1,5 @@
 // oxlint-disable vitest/no-conditional-expect -- random sequences: what is expected depends on the step
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { IdempotencyTable } from "../state-machine/tables/idempotency.ts";
 import {
@@ -47,7 +47,7 @@ interface Entry {
 }
 
 describe("the idempotency table", () => {
-  test("does what a list of entries does, and can be restored from its entries at any time", () => {
+  test("does what a list of entries does, and can be restored from its entries at any time", async () => {
     const met = { hit: 0, conflict: 0, full: 0, expired: 0 };
     const request = fc.record({
       key: fc.nat(60),
@@ -55,7 +55,7 @@ describe("the idempotency table", () => {
       length: fc.integer({ min: 8, max: 180 }),
       afterUs: fc.oneof({ weight: 4, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.nat(60) }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(request, { minLength: 100, maxLength: 200 }),
         fc.nat(200),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { writeU53 } from "@lockstep/domain/contract/values/integers";
 import { RUN_HEADER_BYTES } from "../log/batches/batch.ts";
@@ -268,7 +268,7 @@ test("a run larger than a batch is split, and every command is answered", () => 
   expect(replies.reduce((sum, { view }) => sum + view.getUint32(24, true), 0)).toBe(9_000);
 });
 
-test("no bytes make ingress throw", () => {
+test("no bytes make ingress throw", async () => {
   const client = trusted();
   const seeds = [
     openFrame(),
@@ -281,7 +281,7 @@ test("no bytes make ingress throw", () => {
     frames.Request.encode({ requestId: 1, text: '{"ask":"skip","position":"x"}' }),
     frames.Request.encode({ requestId: 1, text: "not json" }),
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...seeds),
       fc.array(fc.tuple(fc.nat(2_000), fc.nat(255)), { maxLength: 6 }),

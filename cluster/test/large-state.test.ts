@@ -1,5 +1,5 @@
 import type { StateWriter } from "@lockstep/domain/contract/context";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
 import { readSections } from "../snapshots/snapshot-format.ts";
@@ -17,8 +17,8 @@ const anyNumber = fc.oneof(
 );
 const anyRows = fc.array(fc.tuple(anyNumber, anyNumber, anyNumber));
 
-test("numbers in bulk have the bytes and the hash of single ones, also with labels of two bytes", () => {
-  fc.assert(
+test("numbers in bulk have the bytes and the hash of single ones, also with labels of two bytes", async () => {
+  await fc.assert(
     fc.property(anyRows, fc.constantFrom(0, 126, 300), (rows, earlierCount) => {
       const earlier = Array.from({ length: earlierCount }, (_, nth) => `earlier${nth}`);
       const write = <Writer extends StateWriter>(writer: Writer, isBulk: boolean): Writer => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Batch } from "../log/batches/batch.ts";
 import type { LogStore } from "../log/log-store.ts";
@@ -380,7 +380,7 @@ describe.each(Object.entries(implementations))("%s", (name, makePlace) => {
       { maxLength: 30 },
     );
     await fc.assert(
-      fc.asyncProperty(steps, async (sequence) => {
+      fc.property(steps, async (sequence) => {
         const place = makePlace();
         let log = await place.open();
         const expected = new Map<number, Buffer>();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { BatchKind, sealBatch } from "../log/batches/batch.ts";
 import type { ClusterClient } from "../client/cluster-client.ts";
@@ -455,7 +455,7 @@ test("while the apply is halted, members can be changed all the same", async () 
   }
 });
 
-test("members are added, removed, wiped and killed in any order, and no answer is lost or given twice", () => {
+test("members are added, removed, wiped and killed in any order, and no answer is lost or given twice", async () => {
   const step = fc.record({
     kind: fc.constantFrom("crash", "wipe", "start", "add", "remove", "promote", "write", "wait"),
     /** One of the nodes that it can be done to. */
@@ -463,7 +463,7 @@ test("members are added, removed, wiped and killed in any order, and no answer i
     pauseMs: fc.constantFrom(0, 3, 20, 300, 1_500),
   });
   const done = { crash: 0, wipe: 0, add: 0, promote: 0, remove: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 10, maxLength: 60 }), (steps) => {
       const { rig, ear, client } = begin(3);
       rig.addNode(4);
@@ -521,7 +521,7 @@ test("members are added, removed, wiped and killed in any order, and no answer i
   for (const times of Object.values(done)) expect(times).toBeGreaterThan(8);
 });
 
-test("a configuration entry is read as it was written", () => {
+test("a configuration entry is read as it was written", async () => {
   const ids = fc.array(
     fc.integer({ min: 1, max: 65_535 }).map((nodeId) => raftIdOf(nodeId, 3)),
     {
@@ -557,7 +557,7 @@ test("a configuration entry is read as it was written", () => {
       { maxLength: 6 },
     ),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(entry, (given) => {
       const bytes = encodeConfigurationEntry(given);
       sealBatch(bytes, {

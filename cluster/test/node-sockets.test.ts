@@ -159,7 +159,7 @@ test("half a frame disturbs no other client, and a flood of frames is answered i
 
   const rude = await open(running);
   const received: Buffer[] = [];
-  rude.on("data", (bytes) => received.push(bytes));
+  rude.on("data", (bytes: Buffer) => received.push(bytes));
   rude.write(frames.KeepAlive.encode({ sessionId: 1 })); // Not a Hello.
   await until(() => rude.closed, "the node hangs up");
   expect(Buffer.concat(received)[56 + 4]).toBe(FrameType.Error);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { PagedMap } from "../personal/paged-map.ts";
 
@@ -11,8 +11,8 @@ const steps = fc.array(fc.tuple(fc.constantFrom("set", "delete", "copy"), key, f
   size: "medium",
 });
 
-test("a paged map behaves like a map, and each copy keeps the entries of its moment", () => {
-  fc.assert(
+test("a paged map behaves like a map, and each copy keeps the entries of its moment", async () => {
+  await fc.assert(
     fc.property(steps, (all) => {
       const [paged, model] = [new PagedMap(-1), new Map<number, number>()];
       const expected = (): unknown[] => [model.size, ...[...model].sort(([one], [other]) => one - other)];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BATCH_HEADER_BYTES, BatchKind, sealBatch } from "../log/batches/batch.ts";
 import { raftIdOf } from "../members/member-id.ts";
@@ -162,8 +162,8 @@ const pieces = fc.array(fc.oneof(fc.integer({ min: 1, max: 40 }), fc.integer({ m
 });
 
 describe("frames between members", () => {
-  test("bring what was sent, in whatever pieces they come", () => {
-    fc.assert(
+  test("bring what was sent, in whatever pieces they come", async () => {
+    await fc.assert(
       fc.property(conversations, pieces, (said, sizes) => {
         const heard = read(framesOf(said), sizes);
         expect(heard.error).toBeUndefined();
@@ -173,9 +173,9 @@ describe("frames between members", () => {
     );
   });
 
-  test("bring what was sent or an error, whichever bits flip", () => {
+  test("bring what was sent or an error, whichever bits flip", async () => {
     let errors = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         conversations,
         pieces,
@@ -195,8 +195,8 @@ describe("frames between members", () => {
     expect(errors).toBeGreaterThan(100);
   });
 
-  test("bring nothing of a frame that is cut off", () => {
-    fc.assert(
+  test("bring nothing of a frame that is cut off", async () => {
+    await fc.assert(
       fc.property(conversations, fc.nat(), (said, cut) => {
         const bytes = framesOf(said);
         const heard = read(bytes.subarray(0, cut % bytes.byteLength), [4_096]);
@@ -208,8 +208,8 @@ describe("frames between members", () => {
     );
   });
 
-  test("are not made of noise", () => {
-    fc.assert(
+  test("are not made of noise", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 16, maxLength: 400 }), (noise) => {
         expect(read(noise, [64]).messages).toEqual([]);
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Message } from "../raft/message.ts";
 import { PeerChunks, PeerOutbox, type WritableSocket } from "../transport/peers/peer-outbox.ts";
@@ -109,13 +109,13 @@ describe("an outbox", () => {
     expect(outbox.pendingBytes).toBeLessThanOrEqual(500_000 + 1_048_576);
   });
 
-  test("sends what it was given, in order, and never changes memory that the system still reads", () => {
+  test("sends what it was given, in order, and never changes memory that the system still reads", async () => {
     const step = fc.oneof(
       fc.integer({ min: 0, max: 400_000 }).map((payload) => ({ payload: payload % 262_000 })),
       fc.constant({ payload: -1 }),
       fc.constantFrom("flush" as const, "take" as const, "slow" as const, "fast" as const),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 10, maxLength: 60 }), (steps) => {
         const socket = new FakeSocket();
         const outbox = outboxOn(socket);

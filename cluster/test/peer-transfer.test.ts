@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
 import { until } from "@lockstep/test-kit/until";
 import { PIECE_BYTES_MAX, type TransferMessage } from "../snapshots/transfer/transfer-messages.ts";
@@ -56,8 +56,8 @@ function read(bytes: Uint8Array, size: number): { words: TransferMessage[]; erro
 }
 
 describe("messages about a snapshot", () => {
-  test("arrive as they were sent, however the stream is cut", () => {
-    fc.assert(
+  test("arrive as they were sent, however the stream is cut", async () => {
+    await fc.assert(
       fc.property(
         fc.array(words, { minLength: 1, maxLength: 6 }),
         fc.integer({ min: 1, max: 400 }),
@@ -70,9 +70,9 @@ describe("messages about a snapshot", () => {
     );
   });
 
-  test("with a flipped bit anywhere are refused by name, or were padding", () => {
+  test("with a flipped bit anywhere are refused by name, or were padding", async () => {
     const bytes = fc.uint8Array({ minLength: 20, maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, u32, (piece, draw) => {
         const said: TransferMessage = { kind: "piece", index: 7, checksum: 8, offset: 9, bytes: piece };
         const frame = encodeTransfer(said);

@@ -1,5 +1,5 @@
 // oxlint-disable vitest/no-conditional-expect -- random sequences: what is expected depends on the step
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { CopyMemory } from "../snapshots/copy-memory.ts";
 import { ByteRing } from "../state-machine/tables/byte-ring.ts";
@@ -9,7 +9,7 @@ import { recordsIn } from "./state-machine-batches.ts";
 
 const LIMIT = 3_000;
 
-test("a reply ring keeps the newest replies that fit, and gives back any of them", () => {
+test("a reply ring keeps the newest replies that fit, and gives back any of them", async () => {
   const action = fc.record({
     lengths: fc.array(fc.integer({ min: 8, max: 700 }), { minLength: 1, maxLength: 9 }),
     freed: fc.oneof({ weight: 2, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.nat(12) }),
@@ -18,7 +18,7 @@ test("a reply ring keeps the newest replies that fit, and gives back any of them
   const run = new OutputBuffer(stamp);
   const output = new OutputBuffer(stamp);
   let dropped = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { minLength: 20, maxLength: 60 }), fc.nat(1_000), (actions, pick) => {
       let ring = new ReplyRing(LIMIT);
       let kept: { id: number; bytes: number }[] = [];

@@ -1,5 +1,5 @@
 // oxlint-disable vitest/no-conditional-expect -- random sequences: what is expected depends on the step
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Batch } from "../log/batches/batch.ts";
 import { CopyMemory } from "../snapshots/copy-memory.ts";
@@ -160,10 +160,10 @@ function batchesOf(plan: { afterUs: number; steps: Step[] }[]): Batch[] {
   });
 }
 
-test("machines that apply the same batches have the same state and outputs, also when one is saved and loaded on the way", () => {
+test("machines that apply the same batches have the same state and outputs, also when one is saved and loaded on the way", async () => {
   const answers = new Map<string, number>();
   const count = (name: string): void => void answers.set(name, (answers.get(name) ?? 0) + 1);
-  fc.assert(
+  await fc.assert(
     fc.property(history, fc.nat(), (plan, savedAt) => {
       const batches = batchesOf(plan);
       const one = newMachine({ limits, versionMax: 5 });
@@ -214,7 +214,7 @@ test("machines that apply the same batches have the same state and outputs, also
   for (const name of seen) expect([name, (answers.get(name) ?? 0) >= 10]).toEqual([name, true]);
 }, 30_000);
 
-test("every request of a session is applied exactly once, in order, however often it is sent", () => {
+test("every request of a session is applied exactly once, in order, however often it is sent", async () => {
   const sends = fc.array(
     fc.record({
       back: fc.integer({ min: -2, max: 10 }),
@@ -223,7 +223,7 @@ test("every request of a session is applied exactly once, in order, however ofte
     }),
     { minLength: 1, maxLength: 40 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(sends, (plan) => {
       const machine = newMachine();
       const maker = new BatchMaker();

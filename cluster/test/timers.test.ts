@@ -1,5 +1,5 @@
 // oxlint-disable vitest/no-conditional-expect -- random sequences: what is expected depends on the step
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Timer, Timers } from "../state-machine/tables/timers.ts";
 
@@ -77,9 +77,9 @@ function copiesOf(timers: Timers): Timers[] {
 }
 
 describe("timers", () => {
-  test("do what a sorted list does", () => {
+  test("do what a sorted list does", async () => {
     let fired = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 40, maxLength: 120 }), (steps) => {
         const timers = new Timers(1_000);
         const naive = new NaiveTimers();

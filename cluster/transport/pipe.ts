@@ -13,6 +13,7 @@ class PipeEnd implements Connection {
   private readonly written: Uint8Array[] = [];
   private flushed = 0;
   private delivering = false;
+  // oxlint-disable-next-line no-unused-private-class-members -- The other end reads it.
   private paused = false;
   private ending = false;
   closed = false;

@@ -1,12 +1,12 @@
 # From the root of the repository: docker build -f docs/deploy/Dockerfile --build-arg BUILD=$(git describe --always --dirty) -t lockstep .
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /lockstep
 # Only the sources that Dockerfile.dockerignore lists.
 COPY . .
 RUN npm ci && npm run build
 RUN node apps/framework/tools/dist/image/write-image.js /image
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 ARG BUILD=unknown
 ENV LOCKSTEP_BUILD=$BUILD LOCKSTEP_DATA=/data NODE_COMPILE_CACHE=/tmp/compile-cache PATH=/lockstep/node_modules/.bin:$PATH
 WORKDIR /lockstep

@@ -1,5 +1,6 @@
 import {
   type Expression,
+  type ObjectMethodProperty,
   type ObjectProperty,
   parseSync,
   type Program,
@@ -175,13 +176,15 @@ export function violations(path: string, source: string): string[] {
   return found;
 }
 
+type Member = ObjectProperty | ObjectMethodProperty;
+
 /** Finds each `run` in the `effects` of a declaration: it is no handler. */
 function effectFunctionsIn(program: Program): Span[] {
-  const members = (node: Expression): ObjectProperty[] =>
+  const members = (node: Expression): Member[] =>
     node.type === "ObjectExpression" ? node.properties.filter((each) => each.type === "Property") : [];
   const named =
     (name: string) =>
-    ({ key }: ObjectProperty): boolean =>
+    ({ key }: Member): boolean =>
       key.type === "Identifier" && key.name === name;
   const found: Span[] = [];
   new Visitor({

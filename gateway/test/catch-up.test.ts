@@ -1,5 +1,5 @@
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Catalog } from "../catalog.ts";
 import type { ClusterPort, EventCursor, EventListener } from "../cluster-port.ts";
@@ -148,7 +148,7 @@ test("a cursor whose events are gone costs those who wait with it nothing", () =
   expect([old, recent]).toMatchObject([{ end: "gap" }, { heard: [4], end: "caught up" }]);
 });
 
-test("however catch-ups overlap, each ends once, with exactly its events or with a true gap", () => {
+test("however catch-ups overlap, each ends once, with exactly its events or with a true gap", async () => {
   const limit = fc.constantFrom("stream", "stream", "now", "position");
   const action = fc.oneof(
     { arbitrary: fc.record({ publish: fc.nat(3) }), weight: 5 },
@@ -157,7 +157,7 @@ test("however catch-ups overlap, each ends once, with exactly its events or with
     { arbitrary: fc.record({ forget: fc.nat(8) }), weight: 1 },
     { arbitrary: fc.record({ leave: fc.nat(20) }), weight: 1 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.boolean(), fc.array(action, { maxLength: 80, size: "max" }), (hasHistory, actions) => {
       const node = new Node(hasHistory);
       const { hub } = node;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { Catalog, type ChannelEntry } from "../catalog.ts";
@@ -109,7 +109,7 @@ test("a subscriber that was cut off while it caught up leaves nothing behind", (
   ]);
 });
 
-test("a subscriber that begins at any moment, with any place, gets each later event once and in order", () => {
+test("a subscriber that begins at any moment, with any place, gets each later event once and in order", async () => {
   const action = fc.oneof(
     { arbitrary: fc.constant("publish" as const), weight: 3 },
     { arbitrary: fc.record({ feed: fc.nat(20) }), weight: 6 },
@@ -117,7 +117,7 @@ test("a subscriber that begins at any moment, with any place, gets each later ev
     { arbitrary: fc.constant("subscribe" as const), weight: 1 },
     { arbitrary: fc.record({ leave: fc.nat(20) }), weight: 1 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 60 }), (actions) => {
       const node = new SteppedNode();
       const hub = new EventHub(node.port, catalog, 10);
@@ -181,7 +181,7 @@ class IntervalListener {
   }
 }
 
-test("a subscriber with an interval, or a slow one, gets all events in order", () => {
+test("a subscriber with an interval, or a slow one, gets all events in order", async () => {
   const action = fc.oneof(
     { arbitrary: fc.constant("publish" as const), weight: 6 },
     { arbitrary: fc.record({ feed: fc.nat(20) }), weight: 8 },
@@ -191,7 +191,7 @@ test("a subscriber with an interval, or a slow one, gets all events in order", (
     { arbitrary: fc.constant("subscribe" as const), weight: 1 },
     { arbitrary: fc.record({ leave: fc.nat(20) }), weight: 1 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 200, size: "max" }), (actions) => {
       const node = new SteppedNode();
       const hub = new EventHub(node.port, catalog, 10);

@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { IdWindow } from "../client/requests/id-window.ts";
 
-test("a window does what a Map does, for ids with gaps and beyond 32 bits", () => {
+test("a window does what a Map does, for ids with gaps and beyond 32 bits", async () => {
   const step = fc.record({ gap: fc.nat(40), deletedAge: fc.nat(60) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(0, 2 ** 32 - 100), fc.array(step, { size: "large" }), (first, steps) => {
       const [window, map] = [new IdWindow<{ id: number }>(), new Map<number, object>()];
       let id = first;

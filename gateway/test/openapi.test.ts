@@ -1,5 +1,5 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Catalog } from "../catalog.ts";
 import { DEVELOPMENT_KEY, kioskProtocol, startTestGateway, type TestGateway } from "./test-gateway.ts";
@@ -145,7 +145,7 @@ describe("the schema that is shown and the check that is done agree", () => {
     }
   };
 
-  test("on values of every kind in every field", () => {
+  test("on values of every kind in every field", async () => {
     const anything = fc.oneof(
       fc.integer({ min: -2, max: 5 }),
       fc.constantFrom<unknown>(
@@ -184,7 +184,7 @@ describe("the schema that is shown and the check that is done agree", () => {
     ];
     const good = { shelfId: 1, quantity: 1, size: "small" };
     const counts = { accepted: 0, refused: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.dictionary(fc.constantFrom(...names), anything, { maxKeys: 2, noNullPrototype: true }),
         (changes) => {

@@ -45,9 +45,9 @@ class Past {
   request(fields: Fields): SpreadRequest {
     const partitions = this.#times.map((_, at) => at + 1);
     const query = (partition: number, _path: string, { cursor, toUs = Infinity, pageSize }: Fields) => {
-      const behind = this.#times
-        [partition - 1]!.map((time, at) => ({ time, at }))
-        .filter(({ time, at }) => at >= Number(cursor ?? 0) && time < Number(toUs));
+      const behind = this.#times[partition - 1]!.map((time, at) => ({ time, at })).filter(
+        ({ time, at }) => at >= Number(cursor ?? 0) && time < Number(toUs),
+      );
       const page = behind.slice(0, Number(pageSize));
       const own = { rows: page.map(({ time }) => ({ time, from: partition })) };
       const isLast = page.length === behind.length;

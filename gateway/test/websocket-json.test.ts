@@ -437,7 +437,7 @@ async function rawUpgrade({ gateway }: TestGateway): Promise<{ socket: Socket; e
   socket.on("error", () => {}); // `close` follows.
   const ended = new Promise<Buffer>((resolve) => socket.on("close", () => resolve(Buffer.concat(chunks))));
   await Promise.race([new Promise((resolve) => socket.once("data", resolve)), ended]);
-  socket.on("data", (chunk) => chunks.push(chunk));
+  socket.on("data", (chunk: Buffer) => chunks.push(chunk));
   socket.on("end", () => socket.end());
   return { socket, ended };
 }

@@ -1,4 +1,4 @@
-import { Temporal } from "temporal-polyfill";
+/// <reference lib="esnext.temporal" />
 import { TimeZone } from "@lockstep/host/node/time-zone";
 import { cellsOf } from "../output/table-cells.ts";
 

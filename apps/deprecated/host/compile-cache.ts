@@ -1,6 +1,6 @@
 import { join } from "node:path";
 
-/** Environment that lets a process of Node 22 or later keep its compiled code in a data directory, for a faster next start. */
+/** Environment that lets a process keep its compiled code in a data directory, for a faster next start. */
 export function compileCacheIn(data: string): { readonly NODE_COMPILE_CACHE: string } {
   return { NODE_COMPILE_CACHE: join(data, "compiled") };
 }

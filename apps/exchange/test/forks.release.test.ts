@@ -52,11 +52,9 @@ describe("the trading fork", () => {
       );
     }
     for (const name of ["commander", "lockstep"]) rmSync(path(`node_modules/${name}`), { recursive: true });
-    const useUsualNode = folder.useOldestNode();
     await reader.follow(trying.replace("npx autocannon", "$& --duration 1"));
     await expectWebUi();
     await reader.stop();
-    useUsualNode();
     copyCompiled(path("")); // The start has compiled only the application.
     rmSync(path("apps/trading/dist"), { recursive: true }); // It must compile without the deleted layers.
     await reader.follow(changing);

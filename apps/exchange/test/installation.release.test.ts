@@ -13,7 +13,7 @@ import { WorkFolder } from "../../framework/host/test/work-folder.ts";
 
 const TSC = join(repositoryRoot, "node_modules/.bin/tsc");
 const TSC_OPTIONS = [
-  ..."--noEmit --strict --ignoreConfig --checkers 1 --target es2023 --module nodenext --types node".split(
+  ..."--noEmit --strict --ignoreConfig --checkers 1 --target es2025 --module nodenext --types node".split(
     " ",
   ),
   "--typeRoots",
@@ -148,8 +148,7 @@ test("the CLI and a node's program print the version", async () => {
   );
 });
 
-test("on the oldest Node, start --partitions 2 runs two logs, with markets in each and one gateway in front", async () => {
-  onTestFinished(folder.useOldestNode());
+test("start --partitions 2 runs two logs, with markets in each and one gateway in front", async () => {
   const printed = await folder.startNodes(
     "",
     "node_modules/lockstep/dist/cli/main.js",

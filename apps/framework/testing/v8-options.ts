@@ -1,7 +1,6 @@
 /** V8 refuses options that it does not know, and renames them between versions. */
 const BY_NODE_VERSION: Readonly<Record<string, readonly string[]>> = {
-  20: ["--interrupt-budget=1000000", "--max-old-space-size=16384"],
-  24: [
+  26: [
     "--invocation-count-for-turbofan=20000",
     "--external-memory-accounted-in-global-limit",
     // That limit derives from this one. A worker's nodes reserve tens of GiB, and above it V8 collects without pause.

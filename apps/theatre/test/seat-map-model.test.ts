@@ -5,7 +5,7 @@ import { draws } from "../../framework/testing/test/checkers/drawn-histories.ts"
 import { BoxOfficeHost, customer, payee } from "../../../domain/ticketing/test/ticketing-host.ts";
 import { chartCommands } from "@lockstep/domain/ticketing/halls/hall-plan";
 import { SeatState as SeatStateCode } from "@lockstep/domain/ticketing/ticketing-messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type SeatInput, seatMapModel, type SeatOutput } from "../testing/models/seat-map-model.ts";
 import { type Drawn, record, type Step } from "../../framework/testing/test/checkers/recorded-draws.ts";
@@ -27,19 +27,22 @@ type SeatChoice = typeof seatChoice extends fc.Arbitrary<infer Choice> ? Choice 
 test.each([
   { holdsTimeOut: false, name: "while no hold times out" },
   { holdsTimeOut: true, name: "when holds time out" },
-])("what the box office answers is linearizable in the model of the seat map $name", ({ holdsTimeOut }) => {
-  const kinds = new Set<string>();
-  const model = seatMapModel(SEATS, { holdsTimeOut });
-  fc.assert(
-    fc.property(draws(seatChoice, { lengthMax: 50, spread: 2 }), (drawn) => {
-      const operations = recordSeats(drawn, holdsTimeOut);
-      for (const { reply } of operations) kinds.add(reply?.output.kind ?? "unknown");
-      expect(checkLinearizability(model, operations, bounds).verdict).toBe("linearizable");
-    }),
-    { numRuns: 25, seed: 4 },
-  );
-  expect([...kinds].sort()).toEqual(["done", "held", "map", "taken", "unknown"]);
-});
+])(
+  "what the box office answers is linearizable in the model of the seat map $name",
+  async ({ holdsTimeOut }) => {
+    const kinds = new Set<string>();
+    const model = seatMapModel(SEATS, { holdsTimeOut });
+    await fc.assert(
+      fc.property(draws(seatChoice, { lengthMax: 50, spread: 2 }), (drawn) => {
+        const operations = recordSeats(drawn, holdsTimeOut);
+        for (const { reply } of operations) kinds.add(reply?.output.kind ?? "unknown");
+        expect(checkLinearizability(model, operations, bounds).verdict).toBe("linearizable");
+      }),
+      { numRuns: 25, seed: 4 },
+    );
+    expect([...kinds].sort()).toEqual(["done", "held", "map", "taken", "unknown"]);
+  },
+);
 
 test("a hold that timed out is not explained where no hold may", () => {
   const hold = (seats: number[]): SeatInput => ({ kind: "hold", section: "1", seats });

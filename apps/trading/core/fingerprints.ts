@@ -127,7 +127,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/exchange/commands/trade-corrections.ts": "9a1761cc5887 e0bd651974a8",
   "domain/exchange/commands/trigger-amendment.ts": "cef1fe093c97 3856a6be7d6c",
   "domain/exchange/core/core-calls.ts": "a7e6ff0fc05e 997b4483ca68",
-  "domain/exchange/core/core-code.ts": "90f6e19b5653 f6ff3d4e10d2",
+  "domain/exchange/core/core-code.ts": "0b027c43db3c f6ff3d4e10d2",
   "domain/exchange/core/core-memory.ts": "57dd83ac4ac7 72892b9522cc",
   "domain/exchange/core/core.ts": "cfaea3731ec8 f2cefa47d8b4",
   "domain/exchange/core/web-assembly.ts": "52c7e5f05545 6155be1dcaa8",

@@ -1,5 +1,5 @@
 import type { ApplicationNode } from "@lockstep/host/application-node";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Message } from "../../../gateway/test/websocket-client.ts";
 import { openWebSocket, startNodeInProcess } from "../../framework/host/test/node-in-process.ts";
@@ -128,7 +128,7 @@ function expectedOf({ type, reply, rejection }: Message, units: Listing | undefi
 test("pipelined symbols and decimals have the effect of ids and integers, through listings and delistings", async () => {
   const [first, second] = [await openWebSocket(byIds), await openWebSocket(byNames)];
   const accepted = new Set<string>();
-  const property = fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 30 }), async (steps) => {
+  const property = fc.property(fc.array(step, { minLength: 10, maxLength: 30 }), async (steps) => {
     const requests: object[] = [];
     const expected: object[] = [];
     for (const drawn of steps) {

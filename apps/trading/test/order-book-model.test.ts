@@ -17,7 +17,7 @@ import {
   bob,
   plainMarket,
 } from "../../../domain/exchange/test/exchange-scenario.ts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type BookInput, type BookOutput, orderBookModel } from "../testing/models/order-book-model.ts";
 import { type Drawn, record } from "../../framework/testing/test/checkers/recorded-draws.ts";
@@ -49,9 +49,9 @@ const bookChoice = fc.record({
 });
 type BookChoice = typeof bookChoice extends fc.Arbitrary<infer Choice> ? Choice : never;
 
-test("what the exchange answers is linearizable in the model of the order book", () => {
+test("what the exchange answers is linearizable in the model of the order book", async () => {
   const kinds = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(draws(bookChoice, { lengthMax: 60, spread: 2 }), (drawn) => {
       const operations = recordBook(drawn);
       for (const { reply } of operations) kinds.add(reply?.output.kind ?? "unknown");
@@ -74,8 +74,8 @@ test("what the exchange answers is linearizable in the model of the order book",
   ]);
 });
 
-test("one lot too many in one reply of the exchange is found when everything is known", () => {
-  fc.assert(
+test("one lot too many in one reply of the exchange is found when everything is known", async () => {
+  await fc.assert(
     fc.property(draws(bookChoice, { lengthMax: 40, spread: 0 }), fc.nat(), (drawn, at) => {
       const operations = recordBook(drawn.map((one) => ({ ...one, fate: "known" as const })));
       const placed = operations.flatMap(({ reply }, i) => (reply?.output.kind === "placed" ? [i] : []));
@@ -93,8 +93,8 @@ test("one lot too many in one reply of the exchange is found when everything is 
   );
 });
 
-test("the order book's model replays a log of the exchange to the same replies", () => {
-  fc.assert(
+test("the order book's model replays a log of the exchange to the same replies", async () => {
+  await fc.assert(
     fc.property(draws(bookChoice, { lengthMax: 60, spread: 2 }), (drawn) => {
       let position = 0;
       const operations = recordBook(drawn).map(({ reply, ...one }, i): RecordedOperation => {

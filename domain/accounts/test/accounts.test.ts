@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AMOUNT_MAX, AccountsRejection, EXTERNAL_ACCOUNT } from "../accounts.ts";
 import { hasRoom } from "../accounts-limits.ts";
@@ -105,7 +105,7 @@ describe("the ledger in its use by other services", () => {
     expect([hasRoom(2 ** 26, 4, second), hasRoom(2 ** 26 + 1, 4, second)]).toEqual([true, false]);
   });
 
-  test("every sequence of operations conserves money, and no balance falls below zero", () => {
+  test("every sequence of operations conserves money, and no balance falls below zero", async () => {
     const step = fc.tuple(
       fc.constantFrom("hold", "release", "settle", "transfer", "deposit", "withdraw"),
       fc.integer({ min: 0, max: 4 }),
@@ -113,7 +113,7 @@ describe("the ledger in its use by other services", () => {
       fc.integer({ min: 0, max: 3 }),
       fc.oneof(fc.integer({ min: 0, max: 200 }), fc.constant(AMOUNT_MAX)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 100 }), (steps) => {
         const { ledger } = opened();
         for (const [name, from, to, asset, amount] of steps) {

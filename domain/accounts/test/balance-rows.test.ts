@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { History, Table } from "../../contract/projection.ts";
 import { BalanceRows } from "../statement/balance-rows.ts";
@@ -22,8 +22,8 @@ const change = fc.record({
   isReopened: fc.boolean(),
 });
 
-test("balances add up for any accounts and assets, also when they are read from their rows again", () => {
-  fc.assert(
+test("balances add up for any accounts and assets, also when they are read from their rows again", async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 200 }), (changes) => {
       const stored: Stored = new Map();
       const sums = new Map<string, number>();

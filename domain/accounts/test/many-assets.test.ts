@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Role } from "../../contract/context.ts";
 import { Scenario } from "../../contract/test/scenario.ts";
@@ -143,11 +143,11 @@ test("a page of holders covers a bounded range of accounts, and may be empty", (
   expect(scenario.ask("ListHolders", { assetId: 1, cursor: 2 ** 18 }).reply!["holders"]).toHaveLength(1);
 });
 
-test("the table of balances and its indexes agree with a map while it grows and drops zeros", () => {
+test("the table of balances and its indexes agree with a map while it grows and drops zeros", async () => {
   const table = new BalanceTable();
   const amounts = new Map<number, number>();
   const change = fc.tuple(fc.nat(99), fc.integer({ min: 240, max: 270 }), fc.nat(1));
-  for (const [accountId, assetId, amount] of fc.sample(change, { numRuns: 8_000, seed: 1 })) {
+  for (const [accountId, assetId, amount] of await fc.sample(change, { numRuns: 8_000, seed: 1 })) {
     const at = table.open(accountId, assetId);
     table.amounts[at] = amount;
     amounts.set(balanceKey(accountId, assetId), amount);
@@ -164,12 +164,12 @@ test("the table of balances and its indexes agree with a map while it grows and 
 
 test.each([1, 10])(
   "a gradual copy has the balances of its first moment, although the table is rebuilt: %i cells a transfer",
-  (cells) => {
+  async (cells) => {
     const { ledger } = opened(30, 100);
     const transfers = fc.tuple(fc.integer({ min: 1, max: 100 }), fc.integer({ min: 1, max: 30 }));
     for (let seed = 1; seed <= 10; seed++) {
       const copy = new SteppedCopy(ledger);
-      for (const [accountId, assetId] of fc.sample(transfers, { numRuns: 200, seed, unbiased: true })) {
+      for (const [accountId, assetId] of await fc.sample(fc.noBias(transfers), { numRuns: 200, seed })) {
         ledger.transfer(0, accountId, assetId, 2);
         ledger.hold(accountId, assetId, 1);
         copy.step(24 * cells);

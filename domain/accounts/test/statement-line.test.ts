@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MessageBuffer } from "../../contract/message-buffer.ts";
 import { StatementLineWriter } from "../statement/statement-line.ts";
@@ -12,9 +12,9 @@ const line = fc.record({
   balance: fc.option(fc.maxSafeNat(), { nil: undefined }),
 });
 
-test("a statement's line has the bytes that the contract's encoder writes", () => {
+test("a statement's line has the bytes that the contract's encoder writes", async () => {
   const writer = new StatementLineWriter();
-  fc.assert(
+  await fc.assert(
     fc.property(line, (values) => {
       const { assetId, reason, change, feeAmount, balance } = values;
       const encoded = new MessageBuffer();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ContractError } from "../errors/contract-error.ts";
 import { integerRange } from "../values/integer-kinds.ts";
@@ -29,8 +29,8 @@ function refusal(action: () => unknown): ContractError {
 }
 
 describe("encode then decode", () => {
-  test("returns every value that the contract allows", () => {
-    fc.assert(
+  test("returns every value that the contract allows", async () => {
+    await fc.assert(
       fc.property(arbitraryPallet, (pallet) => {
         const view = encoded(pallet);
         expect(decoders.ReceivePallet.validate(view, 0, view.byteLength)).toBeUndefined();

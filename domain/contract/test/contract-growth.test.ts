@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Output } from "../context.ts";
 import { ContractError } from "../errors/contract-error.ts";
@@ -40,8 +40,8 @@ const old = (pallet: Message<"ReceivePallet">): Message<"ReceivePallet"> => ({
 });
 
 describe("a newer build, while version 1 is active,", () => {
-  test("writes the bytes of the older build, whatever fields it sets", () => {
-    fc.assert(
+  test("writes the bytes of the older build, whatever fields it sets", async () => {
+    await fc.assert(
       fc.property(arbitraryPallet, (pallet) => {
         const newer = written((output) => void new encoders.ReceivePallet().claim(output, 1).set(pallet));
         expect(newer).toEqual(
@@ -100,8 +100,8 @@ test("a message that never grew has the same bytes in every version", () => {
   );
 });
 
-test("with version 2 active, all fields are written, and an older reader finds those that it knows", () => {
-  fc.assert(
+test("with version 2 active, all fields are written, and an older reader finds those that it knows", async () => {
+  await fc.assert(
     fc.property(arbitraryPallet, (pallet) => {
       const bytes = written((output) => void new encoders.ReceivePallet().claim(output, 5).set(pallet));
       const view = new DataView(Uint8Array.from(bytes).buffer);
@@ -119,8 +119,8 @@ test("with version 2 active, all fields are written, and an older reader finds t
 });
 
 describe("a client that uses only fields of version 1", () => {
-  test("is understood by builds of version 1, whatever build it is from", () => {
-    fc.assert(
+  test("is understood by builds of version 1, whatever build it is from", async () => {
+    await fc.assert(
       fc.property(arbitraryPallet.map(old), (pallet) => {
         const bytes = written((output) => codec("ReceivePallet").encode(pallet, output));
         expect(bytes).toEqual(
@@ -139,8 +139,8 @@ describe("a client that uses only fields of version 1", () => {
     ["a field whose value differs from the fallback", { express: false }],
     ["a field of a group's entry", { boxes: [{ quantity: 1, sku: "A", gap: 8, serials: [], comment: "" }] }],
     ["data", { trace: Uint8Array.of(1) }],
-  ])("is refused by them if it uses %s of version 2", (_what, later) => {
-    const [pallet] = fc.sample(arbitraryPallet, { numRuns: 1, seed: 3 });
+  ])("is refused by them if it uses %s of version 2", async (_what, later) => {
+    const [pallet] = await fc.sample(arbitraryPallet, { numRuns: 1, seed: 3 });
     const bytes = written((output) => codec("ReceivePallet").encode({ ...old(pallet!), ...later }, output));
     expect(versionIn(bytes)).toBe(2);
     const view = new DataView(Uint8Array.from(bytes).buffer);

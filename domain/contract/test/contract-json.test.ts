@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ContractError } from "../errors/contract-error.ts";
 import { MessageBuffer } from "../message-buffer.ts";
@@ -62,7 +62,7 @@ describe("JSON", () => {
     }
   });
 
-  test("has the same form as text and from compiled code, also for a message of an older writer", () => {
+  test("has the same form as text and from compiled code, also for a message of an older writer", async () => {
     const older = new MessageBuffer();
     oldWarehouse.named("ReceivePallet")!.encode(sparsePallet, older);
     const newer = new MessageBuffer();
@@ -73,7 +73,7 @@ describe("JSON", () => {
       expect(Object.entries(message.toJsonCompiled(view, 0))).toEqual(Object.entries(json));
     };
     check(older.view);
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryPallet, (pallet) => {
         message.encode(pallet, newer);
         check(newer.view);

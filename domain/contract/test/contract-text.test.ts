@@ -1,5 +1,5 @@
 import { TextDecoder, TextEncoder } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { base64Decode, base64Encode } from "../values/base64.ts";
 import {
@@ -40,8 +40,8 @@ const edgyBytes = fc
   );
 
 describe("UTF-8", () => {
-  test("is valid exactly if the platform accepts it", () => {
-    fc.assert(
+  test("is valid exactly if the platform accepts it", async () => {
+    await fc.assert(
       fc.property(edgyBytes, (bytes) => {
         const expected = platformReads(bytes);
         expect(isUtf8(viewOf(bytes), 0, bytes.length)).toBe(expected !== undefined);
@@ -65,8 +65,8 @@ describe("UTF-8", () => {
     expect(isUtf8(viewOf(bytes), 0, bytes.length)).toBe(false);
   });
 
-  test("is written like the platform writes it", () => {
-    fc.assert(
+  test("is written like the platform writes it", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: arbitraryCharacter }), (text) => {
         const expected = Array.from(new TextEncoder().encode(text));
         const view = viewOf(new Uint8Array(utf8Length(text)));
@@ -78,8 +78,8 @@ describe("UTF-8", () => {
     );
   });
 
-  test("has no lone surrogates", () => {
-    fc.assert(
+  test("has no lone surrogates", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(0x41, 0xd800, 0xdbff, 0xdc00, 0xdfff, 0xe000)), (codes) => {
         const text = String.fromCharCode(...codes);
         expect(isUtf8Text(text, 1_000)).toBe(!/\p{Surrogate}/u.test(text));
@@ -110,8 +110,8 @@ test.each([
 });
 
 describe("base64", () => {
-  test("is what the platform writes", () => {
-    fc.assert(
+  test("is what the platform writes", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         const text = Buffer.from(bytes).toString("base64");
         expect(base64Encode(bytes)).toBe(text);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MessageBuffer } from "../message-buffer.ts";
 import { arbitraryPallet } from "./fixtures/arbitrary-pallet.ts";
@@ -65,9 +65,9 @@ describe("validation of bytes from outside", () => {
     expect(counts.decoded).toBeGreaterThan(1_000);
   });
 
-  test("refuses a message with several changed bytes, or lets it decode", () => {
+  test("refuses a message with several changed bytes, or lets it decode", async () => {
     const change = fc.record({ at: fc.nat(), to: fc.integer({ min: 0, max: 255 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryPallet, fc.array(change, { minLength: 1, maxLength: 8 }), (pallet, changes) => {
         const bytes = encoded(pallet);
         for (const { at, to } of changes) bytes[at % bytes.length] = to;
@@ -77,8 +77,8 @@ describe("validation of bytes from outside", () => {
     );
   });
 
-  test("never throws, whatever the bytes are", () => {
-    fc.assert(
+  test("never throws, whatever the bytes are", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), fc.constantFrom(1, 2, 3, 10), (bytes, templateId) => {
         bytes.set(
           [0, 0, templateId, 0, 60, 0, 2, 0]

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { GroupedRecords } from "../values/grouped-records.ts";
 
@@ -10,8 +10,8 @@ const record = fc.record({
 const wordsOf = ({ buffer, byteOffset, length }: Uint8Array): string =>
   new Int32Array(buffer, byteOffset, length / 4).join();
 
-test("records leave by key and in the order of their claims, also when the memory grows and is used again", () => {
-  fc.assert(
+test("records leave by key and in the order of their claims, also when the memory grows and is used again", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.array(record), { maxLength: 3 }), (rounds) => {
       const records = new GroupedRecords();
       let word = -1_000; // Negative words are the bits of NaN, which a copy of doubles might change.

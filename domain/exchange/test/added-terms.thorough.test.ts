@@ -78,9 +78,9 @@ describe.each([
     const placed = place(value).publishes("OrderAccepted", { [name]: value });
     const orderId = orderIdOf(placed);
     exchange.by(alice, "AmendOrder", { orderId, priceTicks: 101, quantityLots: 8 }).replies("AmendConfirmed");
-    const empty = new (exchange.exchange.constructor as new (
-      accounts: unknown,
-    ) => ExchangeScenario["exchange"])(new fork.ExchangeScenario().ledger);
+    const empty = new (
+      exchange.exchange.constructor as new (accounts: unknown) => ExchangeScenario["exchange"]
+    )(new fork.ExchangeScenario().ledger);
     expect(recordCopy(exchange.exchange, empty)).toEqual(recordState(exchange.exchange));
     exchange.restart();
     exchange.ask(alice, "Order", { orderId }).replies("OrderState", { [name]: value, quantityLots: 8 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Context } from "../../contract/context.ts";
 import { heap, type Memory } from "../../contract/memory.ts";
@@ -17,8 +17,8 @@ const order = fc.record({
   clientOrderId: fc.oneof(fc.integer({ min: 1, max: 500 }), fc.constantFrom(2 ** 32 + 1, 2 ** 53 - 1)),
 });
 
-test("client order ids are found as in a map, while orders come and go", () => {
-  fc.assert(
+test("client order ids are found as in a map, while orders come and go", async () => {
+  await fc.assert(
     fc.property(fc.array(order, { minLength: 1, maxLength: 3_000, size: "max" }), (orders) => {
       const pool = new OrderPool();
       const ids = new ClientOrderIds(pool);
@@ -90,12 +90,12 @@ test("the exchange remembers the last closed orders of each account", () => {
   expect([closed.count, closed.all().length]).toEqual([50, 50]);
 });
 
-test("an order is found by its client order id no matter when the first look-up in its account happens", () => {
+test("an order is found by its client order id no matter when the first look-up in its account happens", async () => {
   const step = fc.record({
     account: fc.integer({ min: 1, max: 70 }),
     does: fc.constantFrom("open", "close", "ask"),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 1_000, size: "max" }), (steps) => {
       const orders = new Orders(exchangeLimits);
       const { pool } = orders;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MarketPhase, SelfTradePrevention, Side, TimeInForce, Trigger } from "../exchange-messages.ts";
 import type { Bracket } from "../orders/brackets.ts";
@@ -152,9 +152,9 @@ class CoverRun extends ExchangeScenario {
   }
 }
 
-test("a bracket always protects the quantity that its entry has bought, less the quantity sold", () => {
+test("a bracket always protects the quantity that its entry has bought, less the quantity sold", async () => {
   const coverage = new CoverageCount();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(), { minLength: 1, maxLength: 80, size: "max" }), (seeds) => {
       const run = new CoverRun(coverage);
       for (const seed of seeds) run.step(seed);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { OrderType, SelfTradePrevention, TimeInForce } from "../exchange-messages.ts";
 import { CoverageCount } from "./coverage-count.ts";
@@ -15,7 +15,7 @@ test.each([
 ])(
   "check-order tells the reply that the order then gets, $where",
   { timeout: 60_000 },
-  ({ draw, matchesMax }) => {
+  async ({ draw, matchesMax }) => {
     const commands = fc.array(fc.nat(), { minLength: 1, maxLength: 400, size: "max" });
     const property = fc.property(commands, (seeds) => {
       const run = new OracleRun(coverage, 4, seeds.length % 2 === 0, {
@@ -23,7 +23,7 @@ test.each([
       });
       for (const seed of seeds) run.step(seed, draw);
     });
-    fc.assert(property, { numRuns: 13, seed: 20_261_226 });
+    await fc.assert(property, { numRuns: 13, seed: 20_261_226 });
   },
 );
 

@@ -1,5 +1,5 @@
 // oxlint-disable vitest/no-conditional-expect -- random sequences: what is expected depends on the step
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MarketPhase } from "../exchange-messages.ts";
 import { ExchangeScenario, MARKET, alice, bob, carol, orderIdOf } from "./exchange-scenario.ts";
@@ -135,7 +135,7 @@ describe("trading hours", () => {
     expect(reply?.["hours"]).toHaveLength(1_000);
   });
 
-  test("open and close a market exactly when a list of them says so", () => {
+  test("open and close a market exactly when a list of them says so", async () => {
     const step = fc.record({
       from: fc.nat(40),
       length: fc.integer({ min: 1, max: 5 }),
@@ -143,7 +143,7 @@ describe("trading hours", () => {
       pass: fc.nat(4),
     });
     let [opened, closed] = [0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 10, maxLength: 30 }), (steps) => {
         const exchange = funded();
         let planned: [from: number, until: number][] = [];

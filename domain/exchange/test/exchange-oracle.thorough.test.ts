@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { exchangeContract } from "../exchange-contract.ts";
 import { builtInRejections } from "../../contract/contract.ts";
@@ -27,8 +27,8 @@ test.each([
 ])(
   "version $version of the exchange does what the naive one does $where, command by command",
   { timeout: 600_000 },
-  ({ draw, numRuns, version }) => {
-    fc.assert(
+  async ({ draw, numRuns, version }) => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(), { minLength: 1, maxLength: 450, size: "max" }), (seeds) => {
         // A fork's fields and rejections change what the commands reach, so its runs do not count towards the quotas.
         const isForked = fork.contract.version > 0 && version === exchangeContract.version;
@@ -45,7 +45,11 @@ test.each([
           run.finish();
         }
       }),
-      { numRuns, seed: 20_120_621, interruptAfterTimeLimit: 500_000, markInterruptAsFailure: true },
+      {
+        numRuns,
+        seed: 20_120_621,
+        plugins: [fc.interruptAfterTimeLimit(500_000, { failOnInterrupt: true })],
+      },
     );
   },
 );

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LevelPages } from "../markets/level-pages.ts";
 import { BUY, OrderBook, SELL } from "../markets/order-book.ts";
@@ -15,8 +15,8 @@ const price = fc.oneof(
 );
 
 describe("the ladder of price levels", () => {
-  test("finds the next level in use in both directions, as a sorted list does", () => {
-    fc.assert(
+  test("finds the next level in use in both directions, as a sorted list does", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(price, fc.boolean()), { maxLength: 120 }), price, (steps, probe) => {
         const ladder = new PriceLadder(10_000);
         const used = new Set<number>();

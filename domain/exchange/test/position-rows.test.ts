@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { History, Table } from "../../contract/projection.ts";
 import { addTrade, noPosition, type Position } from "../positions/position.ts";
@@ -27,8 +27,8 @@ const trade = fc.record({
   isReopened: fc.boolean(),
 });
 
-test("each market has its own position, also after the rows are read again", () => {
-  fc.assert(
+test("each market has its own position, also after the rows are read again", async () => {
+  await fc.assert(
     fc.property(fc.array(trade, { maxLength: 100 }), (trades) => {
       const stored: Stored = new Map();
       const expected = new Map<string, Position>();

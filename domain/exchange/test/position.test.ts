@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   addTrade,
@@ -42,8 +42,8 @@ const trade: fc.Arbitrary<PositionTrade> = fc
   })
   .map(({ size, isSale, ...amounts }) => ({ quantity: isSale ? -size : size, ...amounts }));
 
-test("no money is lost to rounding: profit and entry amount are what the trades paid and received", () => {
-  fc.assert(
+test("no money is lost to rounding: profit and entry amount are what the trades paid and received", async () => {
+  await fc.assert(
     fc.property(fc.array(trade, { maxLength: 60 }), (trades) => {
       const position = { ...noPosition };
       for (const each of trades) addTrade(position, each);

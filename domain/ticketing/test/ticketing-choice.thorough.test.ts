@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { BestAvailable } from "../holds/best-available.ts";
 import { Chart } from "../halls/chart.ts";
@@ -187,7 +187,7 @@ function build(sections: RandomSeat[][][]): { show: Show; naive: NaiveHall } {
   return { show, naive };
 }
 
-test("the best seats are those that an exhaustive search finds", { timeout: 60_000 }, () => {
+test("the best seats are those that an exhaustive search finds", { timeout: 60_000 }, async () => {
   const counts = { oneRow: 0, singleLeft: 0, divided: 0, none: 0 };
   const wishArbitrary = fc.record({
     count: fc.integer({ min: 1, max: 12 }),
@@ -196,7 +196,7 @@ test("the best seats are those that an exhaustive search finds", { timeout: 60_0
     attributesAllowed: fc.constantFrom(0, 0, 5),
     together: fc.constantFrom(Together.Row, Together.Section),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       hallArbitrary,
       fc.array(wishArbitrary, { minLength: 4, maxLength: 4 }),
@@ -220,9 +220,9 @@ test("the best seats are those that an exhaustive search finds", { timeout: 60_0
   expect(Math.min(...Object.values(counts))).toBeGreaterThan(20);
 });
 
-test("a pick is rejected exactly if it leaves an avoidable single seat", { timeout: 60_000 }, () => {
+test("a pick is rejected exactly if it leaves an avoidable single seat", { timeout: 60_000 }, async () => {
   const counts = { rejected: 0, allowed: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(hallArbitrary, fc.array(fc.nat(200), { minLength: 1, maxLength: 6 }), (sections, wanted) => {
       const { show, naive } = build(sections);
       const free = naive.seats.filter((seat) => seat.state === SeatState.Free).map((seat) => seat.index);

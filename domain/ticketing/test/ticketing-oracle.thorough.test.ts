@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { Role } from "../../contract/context.ts";
@@ -258,11 +258,11 @@ function statesOf(host: BoxOfficeHost, showId: number): number[] {
   });
 }
 
-test("random commands follow the rules, and every rejection occurs", { timeout: 300_000 }, () => {
+test("random commands follow the rules, and every rejection occurs", { timeout: 300_000 }, async () => {
   const counts = new Map<string, number>();
   const count = (name: string): void => void counts.set(name, (counts.get(name) ?? 0) + 1);
   let steps = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(stepArbitrary, { minLength: 100, maxLength: 300, size: "max" }), (sequence) => {
       const { host, naive } = opened();
       for (const step of sequence) {

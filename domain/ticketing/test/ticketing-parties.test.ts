@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { DividedParty } from "../seating/divided-party.ts";
 import { Together } from "../ticketing-messages.ts";
@@ -53,7 +53,7 @@ test("a school class of fifty gets seats together, or none", () => {
   expect(seatsOf(holdBest(drawn(rows, { accountSeatsMax: 100 }), 50))).toHaveLength(50);
 });
 
-test("a divided party has the best division of an exhaustive search", { timeout: 60_000 }, () => {
+test("a divided party has the best division of an exhaustive search", { timeout: 60_000 }, async () => {
   const counts = { alone: 0, divided: 0, none: 0 };
   const hall = fc.array(
     fc.string({ unit: fc.constantFrom(".", ".", "x", "|"), minLength: 1, maxLength: 5 }),
@@ -62,7 +62,7 @@ test("a divided party has the best division of an exhaustive search", { timeout:
       maxLength: 4,
     },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(hall, fc.integer({ min: 2, max: 5 }), (rows, count) => {
       const guests: Guests = { rows, count };
       const { show, best } = smallestDivision(guests);

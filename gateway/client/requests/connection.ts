@@ -247,14 +247,11 @@ export class Connection {
 }
 
 async function openSocket(url: string, forwardedFor: string | undefined): Promise<WebSocket> {
-  // Node.js has its own WebSocket from version 22 on.
-  const WebSocketClass =
-    globalThis.WebSocket ?? ((await import("ws")).WebSocket as unknown as typeof WebSocket);
   let socket: WebSocket;
   try {
-    // Node's WebSocket and that of `ws` take headers where the standard has only protocols.
+    // Node's WebSocket takes headers where the standard has only protocols.
     const options = { headers: { "x-forwarded-for": forwardedFor } } as unknown as string[];
-    socket = forwardedFor === undefined ? new WebSocketClass(url) : new WebSocketClass(url, options);
+    socket = forwardedFor === undefined ? new WebSocket(url) : new WebSocket(url, options);
   } catch (error) {
     throw unreachable(url, (error as Error).message); // A page from https must not open a connection to plain http.
   }

@@ -33,7 +33,7 @@ const followers = process.argv.slice(2).map((port) => {
 });
 
 const server = createServer({ noDelay: true }, (socket) => {
-  client = socket.on("error", onError).on("data", (bytes) => {
+  client = socket.on("error", onError).on("data", (bytes: Buffer) => {
     for (const follower of followers) follower.write(bytes);
     if (offset + bytes.length > FILE_BYTES) offset = 0;
     offset += writeSync(file, bytes, 0, bytes.length, offset);

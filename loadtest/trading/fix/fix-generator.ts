@@ -52,7 +52,7 @@ export class FixGenerator {
     this.#session = session;
     this.#socket = socket;
     socket.setNoDelay(true);
-    socket.on("data", (bytes) => this.#receive(bytes));
+    socket.on("data", (bytes: Buffer) => this.#receive(bytes));
     socket.on("close", () => this.#onClose());
   }
 

@@ -1,4 +1,3 @@
-/// <reference lib="es2024.sharedmemory" />
 import { writeSync } from "node:fs";
 import type { Worker } from "node:worker_threads";
 

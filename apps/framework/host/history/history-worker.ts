@@ -11,7 +11,7 @@ const { application } = (await import(data.application)) as { application: Appli
 const keeper = await HistoryKeeper.open({
   ...data,
   application,
-  tell: (word, memory) => port.postMessage(word, memory),
+  tell: (word, memory = []) => port.postMessage(word, memory),
   exit: () => process.exit(), // Ends this thread only, and with it waits for members and disks.
 });
 port.on("message", (word: ToHistory) => void keeper.hear(word));

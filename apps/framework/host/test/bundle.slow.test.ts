@@ -62,8 +62,7 @@ test("import.meta and a stack trace name the same file and source line as withou
   expect(await outputOf(statements, "--enable-source-maps")).toBe(fromFiles);
 });
 
-test("a node has written its compile cache by the time it is ready, so that a restart after kill -9 has it", async (context) => {
-  context.skip(process.versions.node.startsWith("20."), "Node 20 has no compile cache");
+test("a node has written its compile cache by the time it is ready, so that a restart after kill -9 has it", async () => {
   const cache = makeDirectory();
   const args = ["--node", "1", "--data", makeDirectory(), "--port", "0", "--client-port", "0"];
   const node = new Program("apps/framework/testing/dist/main.js", args, {

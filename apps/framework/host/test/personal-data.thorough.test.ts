@@ -292,7 +292,7 @@ it("a node that has lost its keyring says so, and takes an older copy without it
     refusal,
   ]);
   cpSync(copy, join(directory, "keyring"), { recursive: true });
-  await expect.poll(members).toMatchObject([{ name: "" }, { name: ben.name }]);
+  await expect.poll(() => members()).toMatchObject([{ name: "" }, { name: ben.name }]);
   expect(keyIn(directory, 1)).toBeUndefined();
 }, 20_000);
 

@@ -7,7 +7,6 @@ import {
   mkdtempSync,
   readdirSync,
   rmSync,
-  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -33,26 +32,7 @@ export class WorkFolder {
   };
   /** URL of node 1's gateway. */
   url = "";
-  /** The executable that starts nodes. */
-  node: string = process.execPath;
   private launcher: ChildProcess | undefined;
-
-  /**
-   * Runs all further commands and nodes on the oldest Node that the README allows, if OLDEST_NODE has its path.
-   * @returns a function that undoes it
-   */
-  useOldestNode(): () => void {
-    const oldest = process.env["OLDEST_NODE"];
-    if (!oldest) return () => {};
-    const bin = mkdtempSync(join(tmpdir(), "lockstep-node-"));
-    symlinkSync(oldest, join(bin, "node"));
-    this.env["PATH"] = `${bin}:${this.env["PATH"]}`;
-    this.node = oldest;
-    return () => {
-      rmSync(bin, { recursive: true, force: true }); // PATH may have grown meanwhile, so it keeps the entry.
-      this.node = process.execPath;
-    };
-  }
 
   /**
    * Runs a command in the folder.
@@ -117,8 +97,7 @@ export class WorkFolder {
     this.url = `http://127.0.0.1:${port}`;
     this.env["LOCKSTEP_URL"] = each(port!, "http://");
     this.env["LOCKSTEP_CLIENT"] = each(clientPort!, "");
-    const flags = this.node === process.execPath ? NODE_FLAGS : []; // They depend on V8's version.
-    const [command, ...args] = program[0] === "npm" ? program : [this.node, ...flags, ...program];
+    const [command, ...args] = program[0] === "npm" ? program : [process.execPath, ...NODE_FLAGS, ...program];
     this.launcher = spawn(command!, [...args, ...ports], {
       cwd: join(this.directory, folder),
       env: this.env,

@@ -29,7 +29,7 @@ async function keepHistory(data: StartData<HistoryThreadData>, port: MessagePort
   const keeper = await HistoryKeeper.open({
     ...data,
     application,
-    tell: (word, memory) => port.postMessage(word, memory),
+    tell: (word, memory = []) => port.postMessage(word, memory),
     exit: () => port.close(),
   });
   port.on("message", (word: ToHistory) => void keeper.hear(word));

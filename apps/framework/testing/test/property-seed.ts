@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { TEST_SEED } from "../seed.ts";
 
 // Vitest loads this file before each test file. A fixed seed gives every run the same cases; a test's own seed wins.

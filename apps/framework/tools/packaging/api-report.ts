@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ModuleExportName, parseSync, type Program, type Span } from "oxc-parser";
+import { type BindingPattern, type ModuleExportName, parseSync, type Program, type Span } from "oxc-parser";
 import { partsOf } from "../parts.ts";
 import { importedModule, readSurface, type Surface } from "./surface.ts";
 
@@ -10,7 +10,7 @@ interface Declarations {
   readonly body: Program["body"];
 }
 
-type Declared = Span & { readonly id?: { readonly type: string; readonly name?: string } | null };
+type Declared = Span & { readonly id?: BindingPattern | null };
 
 /** Lists what modules export, with the declarations that the compiler wrote, so that a change to the API shows in a diff. */
 export class ApiReporter {
@@ -32,8 +32,8 @@ export class ApiReporter {
   /** Follows re-exports to the module that declares a name. */
   #declarationOf(module: string, name: string): string {
     const { text, body } = this.#declarationsOf(module);
-    const own = body.flatMap(declaredBy).filter(({ id }) => id?.type === "Identifier" && id.name === name);
-    if (own.length > 0) return tidy(own.map(({ start, end }) => text.slice(start, end)).join("\n"));
+    const own = body.flatMap(declaredBy).flatMap((declared) => textsOf(name, declared, text));
+    if (own.length > 0) return tidy(own.join("\n"));
     for (const statement of body) {
       if (!("source" in statement) || statement.source === null) continue;
       const from = importedModule(module, statement.source.value);
@@ -83,6 +83,18 @@ function declaredBy(statement: Program["body"][number]): Declared[] {
   return (
     declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration]
   ) as Declared[];
+}
+
+/** Returns a declaration if it declares the name. Of `const { a, b }: T`, it returns only that name's part. */
+function textsOf(name: string, { id, start, end }: Declared, text: string): string[] {
+  if (id?.type === "Identifier") return id.name === name ? [text.slice(start, end)] : [];
+  if (id?.type !== "ObjectPattern") return [];
+  const [, type] = /^[^}]*\}: ([^]*)$/.exec(text.slice(start, end))!;
+  return id.properties.flatMap((property) =>
+    property.type === "Property" && property.value.type === "Identifier" && property.value.name === name
+      ? [`${name}: ${type}["${text.slice(property.key.start, property.key.end)}"]`]
+      : [],
+  );
 }
 
 function nameOf(name: ModuleExportName): string {

@@ -32,7 +32,7 @@ export function confirmPage({ language }: Visit, exchange: Exchange): Page {
           difference < 0 ? language.say("exchangeBack", { amount }) : language.say("exchangeSame"),
           language.say("exchange"),
         ];
-  const query = new URLSearchParams(fields);
+  const query = new URLSearchParams([...fields]);
   return {
     title: language.say("exchange"),
     body: html`${said}

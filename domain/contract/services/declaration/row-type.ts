@@ -171,6 +171,7 @@ export class RowType {
   }
 
   /** @param before list that the field had, whose entries are checked already */
+  // oxlint-disable-next-line no-unused-private-class-members -- The type of the enclosing row calls it.
   private checkedList(list: readonly unknown[], before: unknown, version: number): readonly Row[] {
     const known = (before ?? []) as readonly Row[];
     const entries: Row[] = [];

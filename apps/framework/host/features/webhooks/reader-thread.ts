@@ -5,7 +5,7 @@ import { type ReaderThreadData, readWebhook, type ToReader } from "./webhook-rea
 /* Main module of the leader's thread for one webhook. */
 
 const port = parentPort!;
-const hear = await readWebhook(workerData as ReaderThreadData, (word, memory) =>
+const hear = await readWebhook(workerData as ReaderThreadData, (word, memory = []) =>
   port.postMessage(word, memory),
 );
 port.on("message", (word: ToTaker | ToReader) => {

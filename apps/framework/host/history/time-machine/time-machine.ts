@@ -80,7 +80,7 @@ export class TimeMachine {
       asked?.resolve(answer);
       this.next();
     });
-    thread.on("error", (error) => {
+    thread.on("error", (error: Error) => {
       this.thread = undefined;
       this.fail(new Problem("INTERNAL", `The time machine failed: ${error.message}`));
     });

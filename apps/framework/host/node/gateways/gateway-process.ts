@@ -101,7 +101,7 @@ process.on("message", (message: ToGateways | GuardAnswers) => {
       port = new NodePort(application, message.settings, () => nodeStatus);
       open(message.settings).catch((error: NodeJS.ErrnoException) => {
         send({ kind: "failed", failure: { code: error.code, message: error.message } });
-        process.disconnect();
+        process.disconnect?.();
       });
       return;
     case "status":

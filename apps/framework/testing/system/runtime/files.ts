@@ -46,7 +46,7 @@ export function replaceFiles(): void {
       fd,
       appendFile: async (bytes: Uint8Array) => fs.appendFileSync(fd, bytes),
       writeFile: async (bytes: Uint8Array) => fs.writeFileSync(fd, bytes),
-      readFile: async (encoding?: BufferEncoding) => fs.readFileSync(fd, encoding),
+      readFile: async (encoding?: BufferEncoding) => fs.readFileSync(fd, { encoding }),
       write: async (...given: [Uint8Array]) => ({ bytesWritten: fs.writeSync(fd, ...given) }),
       read: async (...given: [Uint8Array]) => ({ bytesRead: fs.readSync(fd, ...given), buffer: given[0] }),
       stat: async () => fs.fstatSync(fd),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkHistory } from "../../checkers/history-check.ts";
 import { checkLinearizability } from "../../checkers/linearizability/linearizability.ts";
@@ -45,8 +45,8 @@ const rulesBroken = (operations: readonly RecordedOperation[], isLogKnown = true
 test.each([
   { name: "with its log", isLogKnown: true },
   { name: "without", isLogKnown: false },
-])("an execution is linearizable $name", ({ isLogKnown }) => {
-  fc.assert(
+])("an execution is linearizable $name", async ({ isLogKnown }) => {
+  await fc.assert(
     fc.property(executions(40), (operations) => {
       const seen = isLogKnown ? operations : operations.map(withoutLog);
       const { violations, verdict, objects } = check(seen, isLogKnown);
@@ -56,9 +56,9 @@ test.each([
   );
 });
 
-test("a reply that is not that of a replay is found, always, and told with what it should be", () => {
+test("a reply that is not that of a replay is found, always, and told with what it should be", async () => {
   let altered = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(executions(40), fc.nat(), fc.oneof(value, fc.boolean()), (operations, at, output) => {
       const answered = operations.filter((one) => one.output !== undefined);
       fc.pre(answered.length > 0);
@@ -82,10 +82,10 @@ test("a reply that is not that of a replay is found, always, and told with what 
   expect(altered).toBeGreaterThan(50);
 });
 
-test("what passes is linearizable by the definition, and what does not pass says why", () => {
+test("what passes is linearizable by the definition, and what does not pass says why", async () => {
   const counts = { passed: 0, failed: 0 };
   const shifted = fc.array(fc.tuple(fc.nat(), fc.integer({ min: -4, max: 4 })), { maxLength: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(executions(6), shifted, fc.boolean(), (operations, shifts, isLogKnown) => {
       const moved = isLogKnown ? [...operations] : operations.map(withoutLog);
       for (const [at, by] of shifts) {
@@ -113,8 +113,8 @@ test("what passes is linearizable by the definition, and what does not pass says
   expect(counts.failed).toBeGreaterThan(50);
 });
 
-test("the search says the same as the definition when no position is known", () => {
-  fc.assert(
+test("the search says the same as the definition when no position is known", async () => {
+  await fc.assert(
     fc.property(executions(6), fc.nat(), fc.oneof(value, fc.boolean()), (operations, at, output) => {
       const unplaced = operations.map((one, i) => {
         const isAltered = i === at % operations.length && one.output !== undefined;

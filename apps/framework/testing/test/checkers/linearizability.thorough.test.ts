@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { describeCounterexample } from "../../checkers/linearizability/counterexample.ts";
 import type { Counterexample } from "../../checkers/linearizability/counterexample.ts";
@@ -36,15 +36,15 @@ const keyValueInput: fc.Arbitrary<KeyValueInput> = fc.oneof(
   }),
 );
 
-test("whatever a sequential execution shows its clients is linearizable", () => {
-  fc.assert(
+test("whatever a sequential execution shows its clients is linearizable", async () => {
+  await fc.assert(
     fc.property(draws(registerInput, { lengthMax: 60, spread: 3 }), (drawn) => {
       const operations = runSequentially(registerModel, drawn);
       expect(checkLinearizability(register, operations, bounds).verdict).toBe("linearizable");
     }),
     { numRuns: 200, seed: 4 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(draws(keyValueInput, { lengthMax: 60, spread: 3 }), (drawn) => {
       const operations = runSequentially(keyValueModel, drawn);
       expect(checkLinearizability(keyValue, operations, bounds).verdict).toBe("linearizable");
@@ -68,9 +68,9 @@ const altered = fc
     return operations;
   });
 
-test("on small histories, right and wrong, the verdict is that of trying every order", () => {
+test("on small histories, right and wrong, the verdict is that of trying every order", async () => {
   const counts = { right: 0, wrong: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(altered, (operations) => {
       const expected = isLinearizableByForce(register, operations);
       counts[expected ? "right" : "wrong"]++;
@@ -93,14 +93,14 @@ const coin: SequentialModel<number, "flip" | "read", number> = {
   identify: (state) => `${state}`,
 };
 
-test("a model may leave open what follows, and the search tries all of it", () => {
+test("a model may leave open what follows, and the search tries all of it", async () => {
   const operation = fc.record({
     client: fc.constant(1),
     input: fc.constantFrom("flip" as const, "read" as const),
     calledAt: fc.nat(12),
     reply: fc.option(fc.record({ output: fc.nat(2), after: fc.nat(5) }), { nil: undefined, freq: 5 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 6 }), (drawn) => {
       const operations = drawn.map(({ reply, ...one }) => ({
         ...one,
@@ -114,8 +114,8 @@ test("a model may leave open what follows, and the search tries all of it", () =
   );
 });
 
-test("the order found explains every reply and agrees with real time", () => {
-  fc.assert(
+test("the order found explains every reply and agrees with real time", async () => {
+  await fc.assert(
     fc.property(draws(registerInput, { lengthMax: 30, spread: 4 }), (drawn) => {
       const operations = runSequentially(registerModel, drawn);
       const { order, verdict } = new LinearizationSearch(
@@ -141,8 +141,8 @@ test("the order found explains every reply and agrees with real time", () => {
   );
 });
 
-test("the counterexample is the shortest: without its last reply the history makes sense", () => {
-  fc.assert(
+test("the counterexample is the shortest: without its last reply the history makes sense", async () => {
+  await fc.assert(
     fc.property(altered, (operations) => {
       const returns = operations.flatMap(({ reply }) => reply?.returnedAt ?? []);
       fc.pre(new Set(returns).size === returns.length); // Otherwise either of two returns could be the last.

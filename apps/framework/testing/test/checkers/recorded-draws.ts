@@ -1,4 +1,4 @@
-import type fc from "fast-check";
+import type * as fc from "fast-check";
 import { History } from "../../checkers/history.ts";
 import type { Operation, Reply } from "../../checkers/operation.ts";
 import type { draws } from "./drawn-histories.ts";

@@ -59,7 +59,7 @@ export class Connection {
       LOGON_MS_MAX,
     );
     socket.setNoDelay(true);
-    socket.on("data", (bytes) => this.#receive(bytes));
+    socket.on("data", (bytes: Buffer) => this.#receive(bytes));
     socket.on("error", () => undefined); // `close` follows.
     this.#closed = new Promise((resolve) => socket.once("close", () => void this.#close().then(resolve)));
   }

@@ -1,5 +1,5 @@
 import { writeDecimal } from "@lockstep/gateway/client/units/decimals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import { FrameReader } from "../codec/frame-reader.ts";
@@ -97,13 +97,13 @@ test("free text is written in printable ASCII, with at most 200 characters", () 
   }
 });
 
-test("any other fields are read as they were written", () => {
+test("any other fields are read as they were written", async () => {
   const value = fc.string({
     minLength: 1,
     unit: fc.integer({ min: 2, max: 255 }).map((code) => String.fromCharCode(code)),
   });
   const tag = fc.integer({ min: 200, max: 9_999 }).filter((number) => number !== Tag.ListStatusText);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(tag, value), { maxLength: 20 }), (fields) => {
       const all: Field[] = [[Tag.MsgType, "D"], ...fields];
       const [text] = read(writeMessage(all), 11).messages;
@@ -112,8 +112,8 @@ test("any other fields are read as they were written", () => {
   );
 });
 
-test("any bytes are read without an exception", () => {
-  fc.assert(
+test("any bytes are read without an exception", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       const reader = new FrameReader();
       for (const text of reader.push(Buffer.from(bytes))) FixMessage.parse(text);
@@ -139,9 +139,9 @@ test("times are of a day that exists", () => {
   expect(wrong.map(readTime)).toEqual(wrong.map(() => undefined));
 });
 
-test("a time is written and read as a Date does it, with any fraction", () => {
+test("a time is written and read as a Date does it, with any fraction", async () => {
   const writer = new MessageWriter();
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 2 ** 42 }),
       fc.nat(1_500),
@@ -158,10 +158,10 @@ test("a time is written and read as a Date does it, with any fraction", () => {
   );
 });
 
-test("the writer's decimals are those of the client library", () => {
+test("the writer's decimals are those of the client library", async () => {
   const writer = new MessageWriter();
   const units = fc.oneof(fc.integer({ min: -200, max: 200 }), fc.integer(), fc.maxSafeInteger());
-  fc.assert(
+  await fc.assert(
     fc.property(units, fc.nat(30), (count, places) => {
       expect(writer.clear().decimal(44, count, places).text()).toBe(`44=${writeDecimal(count, places)}\x01`);
     }),
@@ -169,7 +169,7 @@ test("the writer's decimals are those of the client library", () => {
   );
 });
 
-test("the writer's messages have their lengths and checksums, whatever their tags, lengths and number", () => {
+test("the writer's messages have their lengths and checksums, whatever their tags, lengths and number", async () => {
   const tag = fc.oneof(fc.integer({ min: 1, max: 120 }), fc.integer({ min: 990, max: 20_000 }));
   const character = fc.integer({ min: 2, max: 255 }).map((code) => String.fromCharCode(code));
   const value = fc.oneof(
@@ -179,7 +179,7 @@ test("the writer's messages have their lengths and checksums, whatever their tag
   );
   const messages = fc.array(fc.array(fc.tuple(tag, value), { minLength: 1 }));
   const writer = new MessageWriter();
-  fc.assert(
+  await fc.assert(
     fc.property(messages, (all) => {
       writer.clear();
       for (const fields of all) {

@@ -24,7 +24,7 @@ export class FixClient {
   constructor(port: number, compId: string, socket: Socket = connect(port, "127.0.0.1")) {
     this.#compId = compId;
     this.#socket = socket;
-    this.#socket.on("data", (bytes) => {
+    this.#socket.on("data", (bytes: Buffer) => {
       for (const text of this.#reader.push(bytes)) {
         const message = FixMessage.parse(text);
         const fault = faultIn(message);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Field, FixMessage, frame } from "../codec/message.ts";
 import { faultIn } from "../dictionary/dictionary.ts";
@@ -51,10 +51,10 @@ test("any value in any field gives the same fields and the same fault as without
   }
 });
 
-test("so do fields that are missing, repeated or moved", () => {
+test("so do fields that are missing, repeated or moved", async () => {
   const layouts = taught();
   const change = fc.tuple(fc.nat(25), fc.nat(25), fc.boolean(), fc.boolean());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...MESSAGES), fc.array(change, { maxLength: 2 }), (original, changes) => {
       const fields = [...original];
       for (const [from, to, isRemoved, isAdded] of changes) {

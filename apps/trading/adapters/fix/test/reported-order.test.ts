@@ -1,5 +1,5 @@
 import { Market, type MarketTerms } from "@lockstep/trading/client";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { FixMessage } from "../codec/message.ts";
 import { MessageWriter } from "../codec/message-writer.ts";
@@ -42,10 +42,10 @@ test.each([
   expect(averagePrice(order("1", lots, cents))).toBe(text);
 });
 
-test("an order's price is read back from its report in any market, also if no decimal is its tick", () => {
+test("an order's price is read back from its report in any market, also if no decimal is its tick", async () => {
   const size = fc.oneof(fc.integer({ min: 1, max: 30 }), fc.constantFrom(100, 1_000, 100_000));
   const ticks = fc.integer({ min: 0, max: 2 ** 31 - 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(size, size, fc.nat(12), fc.nat(12), ticks, (lotSize, tickSize, base, quote, priceTicks) => {
       const odd = new Market({ ...terms, lotSize, tickSize }, asset("A", base), asset("B", quote));
       const writer = new MessageWriter();

@@ -35,7 +35,7 @@ export class FixSession {
   ) {
     const reader = new FrameReader();
     this.#socket = connect(address)
-      .on("data", (bytes) => {
+      .on("data", (bytes: Buffer) => {
         for (const text of reader.push(bytes)) this.#receive(FixMessage.parse(text));
       })
       .on("error", () => this.close()) // Nodes are killed on purpose, and `onClose` follows.

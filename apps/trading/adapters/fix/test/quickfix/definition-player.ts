@@ -35,7 +35,7 @@ class Line {
 
   constructor(port: number) {
     this.#socket = connect(port, "127.0.0.1");
-    this.#socket.on("data", (bytes) => {
+    this.#socket.on("data", (bytes: Buffer) => {
       this.received.push(...this.#reader.push(bytes).map((text) => FixMessage.parse(text)));
       this.#onChange();
     });
