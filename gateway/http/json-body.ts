@@ -3,7 +3,6 @@ import { gunzipSync } from "node:zlib";
 import { parseJson } from "@lockstep/domain/contract/wire/json/parse-json";
 import type { FastifyInstance, FastifyRequest, preValidationHookHandler } from "fastify";
 import { Problem } from "../problem.ts";
-import { decodeText } from "./decode-text.ts";
 
 /**
  * Lets the server take JSON bodies. It keeps the received bytes for the signature, and parses them when `request.body` is
@@ -63,7 +62,7 @@ export function readJson(
 ): unknown {
   let text: string;
   try {
-    text = decodeText(decoder, bytes);
+    text = decoder.decode(bytes);
   } catch {
     throw malformed(what, `${looksOf(bytes)}, not ${decoder.encoding.toUpperCase()}`);
   }

@@ -18,7 +18,6 @@ export function terminal(): Terminal {
 
 /** Gives a terminal to `run` and to all that it awaits. */
 export function withTerminal(own: Terminal, run: () => Promise<void>): Promise<void> {
-  // Tracking the context slows every promise on Node 20, and `lockstep start` runs a node.
   return own === process ? run() : redirected.run(own, run);
 }
 

@@ -4,7 +4,6 @@ import { BankFileError, isIncoming, type StatementLine } from "@lockstep/host/fe
 import { readStatement, type Statement, type Upload } from "@lockstep/host/features/bank/bank-file";
 import type { JournalPort } from "@lockstep/host/features/bank/journal/journal-port";
 import {
-  groupBy,
   listsOf,
   marksOf,
   mayBeOf,
@@ -99,7 +98,7 @@ class OfficeUpload {
     const resultOf = (line: StatementLine): Result =>
       this.matched.get(line) ?? { result: this.reasonFor(line, undefined), status: "skipped" };
     const described = (line: StatementLine): MatchedTransfer => this.describe(line, resultOf(line));
-    const byStatus = groupBy(lines, (line) => resultOf(line).status);
+    const byStatus = Map.groupBy(lines, (line) => resultOf(line).status);
     return {
       transfers: lines.filter(isIncoming).map(described),
       others: lines
@@ -123,7 +122,7 @@ class OfficeUpload {
       table?.corrections.dateOrder,
       lastBookingDay(nowUs),
     );
-    const byAsset = groupBy(this.lines, assetOf);
+    const byAsset = Map.groupBy(this.lines, assetOf);
     const named = new Set([...byAsset.keys(), ...stated.map(({ closing }) => closing && assetOf(closing))]);
     return assets
       .filter((asset) => named.has(asset))

@@ -6,7 +6,6 @@ const LINGER_MS = 600_000;
 
 type OnStray = (error: unknown) => void;
 
-/** One for the process, because each instance that is enabled adds to the cost of every promise. */
 const contexts = new AsyncLocalStorage<{ readonly owner: StrayErrors; readonly onStray: OnStray }>();
 
 /**
@@ -15,8 +14,6 @@ const contexts = new AsyncLocalStorage<{ readonly owner: StrayErrors; readonly o
  *
  * All other errors still end the process: the node's turns run outside of their callers' contexts (`turn-end.ts`), and a failed
  * assertion is never contained.
- *
- * Before Node 24, tracking contexts slows every promise of the process. So it is on only while effects have run recently.
  */
 export class StrayErrors {
   #untilMs = 0;
@@ -41,7 +38,6 @@ export class StrayErrors {
     clearInterval(this.#lingering);
     this.#lingering = undefined;
     process.off("uncaughtExceptionMonitor", this.#onUncaught);
-    contexts.disable();
   }
 
   /** Node ends the process unless it finds a listener afterwards, so errors of others take their usual course. */

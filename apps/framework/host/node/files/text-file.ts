@@ -2,7 +2,6 @@ import { readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { TextDecoder } from "node:util";
 import { gunzipSync } from "node:zlib";
-import { decodeText } from "@lockstep/gateway/http/decode-text";
 import type admZip from "adm-zip";
 
 /** The file is not text, or has an undeclared encoding. The message names the cause and the remedy. */
@@ -50,9 +49,9 @@ export function textIn(path: string, packed: Buffer, options: TextFileOptions = 
     throw new TextFileError(`${path} declares the unknown encoding ${charset}; save it as UTF-8`);
   }
   try {
-    return decodeText(decoder, bytes);
+    return decoder.decode(bytes);
   } catch {
-    if (charset === "utf-8" && otherwise !== undefined) return decodeText(new TextDecoder(otherwise), bytes);
+    if (charset === "utf-8" && otherwise !== undefined) return new TextDecoder(otherwise).decode(bytes);
     throw new TextFileError(`${path} is not ${charset.toUpperCase()} text; save it as UTF-8`);
   }
 }

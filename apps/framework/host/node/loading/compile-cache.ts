@@ -1,12 +1,6 @@
-import module from "node:module";
+import { enableCompileCache, flushCompileCache } from "node:module";
 import { join } from "node:path";
 import { isInstalled, repositoryRoot } from "../application-folder.ts";
-
-/** Node 20 has neither. */
-const { enableCompileCache, flushCompileCache } = module as {
-  enableCompileCache?: (directory: string) => { directory?: string };
-  flushCompileCache?: () => void;
-};
 
 /** Not Node's default, under /tmp: only those who may change the program may change its cached code. */
 const BESIDE_PACKAGES = join(repositoryRoot, isInstalled ? ".." : "node_modules", ".cache/lockstep");
@@ -17,10 +11,10 @@ const BESIDE_PACKAGES = join(repositoryRoot, isInstalled ? ".." : "node_modules"
  */
 export function useCompileCache(directory: string = BESIDE_PACKAGES): void {
   if (process.env["NODE_COMPILE_CACHE"]) return;
-  if (enableCompileCache?.(directory).directory !== undefined) process.env["NODE_COMPILE_CACHE"] = directory;
+  if (enableCompileCache(directory).directory !== undefined) process.env["NODE_COMPILE_CACHE"] = directory;
 }
 
 /** Node otherwise writes the cache at exit, so a node that was killed would restart without it. */
 export function saveCompileCache(): void {
-  flushCompileCache?.();
+  flushCompileCache();
 }

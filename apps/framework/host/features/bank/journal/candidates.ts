@@ -1,7 +1,7 @@
 // Finds the counted entries that a row could be, by the rule in originals.ts. Thousands may have one amount, so they are indexed.
 import { Detail, type Details, intersect } from "./details.ts";
 import { daysOf, type DraftEntry, NO_ID } from "./draft.ts";
-import { addTo, daysBetween, groupBy, withDayAndMonthSwapped } from "./rows.ts";
+import { addTo, daysBetween, withDayAndMonthSwapped } from "./rows.ts";
 
 /** No two layouts date a transfer further apart, so a monthly standing order needs no proof. */
 export const REPEAT_DAYS = 14;
@@ -63,18 +63,18 @@ export class Candidates {
       }
     }
     const unseen = unlisted.filter(({ details, contentId }) => details.isEmpty && contentId !== 0);
-    this.byContent = groupBy(unseen, ({ contentId }) => contentId);
+    this.byContent = Map.groupBy(unseen, ({ contentId }) => contentId);
     const named = unlisted.filter(({ details }) => details.has(Detail.Reference));
     this.byReference = new Map(
       Array.from(
-        groupBy(named, ({ details }) => details.reference),
+        Map.groupBy(named, ({ details }) => details.reference),
         ([reference, entries]) => [reference, entries.length > 1 ? firstOfEachSource(entries) : entries],
       ),
     );
     const sums = unlisted.filter((each) => mayBeSum(each) && (each.isPosted || each.openAmount !== 0));
     this.sums = firstOfEachSource(sums.sort((one, other) => bySize(other, one)));
     const shared = listed.filter(({ details }) => details.layouts.length > 1);
-    for (const [series, entries] of groupBy(shared, seriesKeyOf)) {
+    for (const [series, entries] of Map.groupBy(shared, seriesKeyOf)) {
       this.sharedDays.set(series, [...new Set(entries.map(({ day }) => day))].sort());
     }
   }
@@ -138,7 +138,7 @@ export class Candidates {
     const kindOf = (entry: DraftEntry): string =>
       `${this.daysOf(entry).join()} ${sourceOf(entry)} ${entry.details.has(Detail.Account)} ${entry.details.has(Detail.Name)}`;
     return remembered(this.groups, key, () =>
-      Array.from(groupBy(this.byKey.get(key)!, kindOf).values(), (entries) => ({
+      Array.from(Map.groupBy(this.byKey.get(key)!, kindOf).values(), (entries) => ({
         entries,
         days: this.daysOf(entries[0]!),
         details: entries[0]!.details,
@@ -213,4 +213,4 @@ function remembered<Value>(values: Map<string, Value>, key: string, make: () => 
 }
 
 const firstOfEachSource = (entries: readonly DraftEntry[]): DraftEntry[] =>
-  Array.from(groupBy(entries, sourceOf).values(), ([first]) => first!);
+  Array.from(Map.groupBy(entries, sourceOf).values(), ([first]) => first!);

@@ -2,7 +2,6 @@
 import { type Coverage, REPEAT_DAYS } from "./candidates.ts";
 import { type Draft, type DraftEntry, including, isCounted } from "./draft.ts";
 import { originalsOf } from "./originals.ts";
-import { groupBy } from "./rows.ts";
 import { entriesOf, overlaps, periodAround, type Runs, type Segment, type Span } from "./runs.ts";
 import type { Split } from "./sums.ts";
 import { Detail } from "./details.ts";
@@ -39,7 +38,7 @@ export class FileCheck {
     const lentParts = new Set(lent.flatMap(({ sum, parts }) => [sum, ...parts]));
     const own = [...this.entries].filter((each) => !lentParts.has(each));
     this.judge(own, own, this.entries);
-    for (const ofDay of groupBy(lent, ({ sum }) => sum.day).values()) {
+    for (const ofDay of Map.groupBy(lent, ({ sum }) => sum.day).values()) {
       const parts = ofDay.flatMap((split) => [split.sum, ...split.parts]);
       const ofRun = new Set([...this.withSplits(entriesOf(runs.through(ofDay[0]!.sum))), ...parts]);
       // The notice and the run may have a transfer in common, so each is judged by itself.

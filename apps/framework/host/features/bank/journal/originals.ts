@@ -12,7 +12,7 @@
 import { Candidates, type Coverage, REPEAT_DAYS } from "./candidates.ts";
 import { Detail } from "./details.ts";
 import { type Draft, type DraftEntry, isCounted } from "./draft.ts";
-import { addDays, groupBy, withDayAndMonthSwapped } from "./rows.ts";
+import { addDays, withDayAndMonthSwapped } from "./rows.ts";
 
 /** All that the rule reads of a row, beside its day and amount. */
 const CONTENT = [Detail.Reference, Detail.Words, Detail.Account, Detail.Layout, Detail.OtherDay];
@@ -30,7 +30,7 @@ export function originalsOf(
   waiting: readonly DraftEntry[],
   isListed: (entry: DraftEntry) => boolean,
 ): Map<DraftEntry, DraftEntry> {
-  const counted = groupBy(entriesNear(draft, file, waiting).filter(isCounted), isListed);
+  const counted = Map.groupBy(entriesNear(draft, file, waiting).filter(isCounted), isListed);
   const [unlisted = [], listed = []] = [counted.get(false), counted.get(true)];
   if (unlisted.length === 0) return new Map();
   let candidates = new Candidates(file, unlisted, listed);
@@ -42,7 +42,7 @@ export function originalsOf(
 
   const undecided = waiting.filter((row) => !originals.has(row));
   // Rows that nothing tells apart are interchangeable, so each entry keeps only one of them waiting. A sum may contain them all.
-  for (const rows of groupBy(undecided, contentOf).values()) {
+  for (const rows of Map.groupBy(undecided, contentOf).values()) {
     const possible = candidates.ofAmount(rows[0]!, rows.length);
     const ofOtherAmount = candidates.ofOtherAmount(rows[0]!);
     for (const [at, row] of rows.entries()) {
@@ -74,7 +74,7 @@ function decidedAmong(
 ): { originals: Map<DraftEntry, DraftEntry>; explained: Set<DraftEntry> } {
   const [originals, explained] = [new Map<DraftEntry, DraftEntry>(), new Set<DraftEntry>()];
   const duplicates = waiting.filter(({ state }) => state === "duplicate");
-  for (const rows of groupBy(duplicates, ({ amount }) => amount).values()) {
+  for (const rows of Map.groupBy(duplicates, ({ amount }) => amount).values()) {
     const decided = rows.flatMap((row) => {
       const possible = candidates.ofAmount(row, rows.length + 1);
       const original = possible.find(({ entryId }) => entryId === row.originalId);

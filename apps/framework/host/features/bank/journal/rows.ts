@@ -56,7 +56,7 @@ export function listsOf(
   rows: readonly Row[],
   read: (balance: StatedBalance, account: StatedAccount) => Omit<Balance, "isInterim"> | undefined,
 ): RowList[] {
-  const byStatement = groupBy(rows, ({ line }) => line.statement);
+  const byStatement = Map.groupBy(rows, ({ line }) => line.statement);
   const lists: RowList[] = [];
   for (const [at, account] of accounts.entries()) {
     const [opening, closing] = [account.opening, account.closing].map((stated) => {
@@ -135,13 +135,6 @@ export function daysBetween(one: string, other: string): number {
 /** The result may be no date. */
 export const withDayAndMonthSwapped = (day: string): string =>
   `${day.slice(0, 4)}-${day.slice(8)}-${day.slice(5, 7)}`;
-
-/** `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) addTo(groups, keyOf(item), item);
-  return groups;
-}
 
 export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
   const group = groups.get(key);

@@ -2,7 +2,7 @@
 import { sumOf } from "@lockstep/domain/bank/journal-state";
 import { MOVED_DAYS } from "./candidates.ts";
 import { type Draft, type DraftEntry, isCounted, NO_ID } from "./draft.ts";
-import { addTo, daysBetween, groupBy } from "./rows.ts";
+import { addTo, daysBetween } from "./rows.ts";
 import { overlaps, type Runs, spansOf } from "./runs.ts";
 import { intersect, Detail } from "./details.ts";
 
@@ -24,7 +24,7 @@ export function splitsOf(draft: Draft, runs: Runs, listed: ReadonlySet<DraftEntr
   const entries = draft.days
     .filter((day) => own.some((each) => daysBetween(day, each) <= MOVED_DAYS))
     .flatMap((day) => draft.on(day));
-  const sums = groupBy(
+  const sums = Map.groupBy(
     entries.filter(
       ({ state, details, isPosted, openAmount, amount }) =>
         state !== "duplicate" && !details.isEmpty && (isPosted || openAmount === amount),
@@ -149,13 +149,13 @@ function mayRepeatBatch(
         daysBetween(day, first.day) <= MOVED_DAYS && [0, total].includes(details.batchTotal),
     )
     .filter((each) => !(listed.has(each) && listed.has(first)));
-  const groups = groupBy(others, ({ day, details }) => `${day} ${details.batchTotal}`);
+  const groups = Map.groupBy(others, ({ day, details }) => `${day} ${details.batchTotal}`);
   return [...groups.values()].some((group) => mayInclude(group, parts));
 }
 
 function mayInclude(entries: readonly DraftEntry[], parts: readonly DraftEntry[]): boolean {
-  const byAmount = groupBy(entries, ({ amount }) => amount);
-  const byReference = groupBy(entries, ({ amount, details }) => `${amount} ${details.reference}`);
+  const byAmount = Map.groupBy(entries, ({ amount }) => amount);
+  const byReference = Map.groupBy(entries, ({ amount, details }) => `${amount} ${details.reference}`);
   const take = (amount: number, reference: string): boolean =>
     byReference.get(`${amount} ${reference}`)?.pop() !== undefined;
   return parts.every(

@@ -12,7 +12,7 @@ import type { Coverage } from "./candidates.ts";
 import { byDay, type Described, Draft, type DraftEntry, including, isCounted, NO_ID } from "./draft.ts";
 import type { KnownEntries, RecordedBalance } from "./journal-port.ts";
 import { knownRows } from "./known-rows.ts";
-import { addDays, groupBy, type Row, type RowList } from "./rows.ts";
+import { addDays, type Row, type RowList } from "./rows.ts";
 import { entriesOf, Runs, type Span } from "./runs.ts";
 import { type Split, splitsOf } from "./sums.ts";
 import { fingerprint, type Place, shortHash, Detail, Details } from "./details.ts";
@@ -199,7 +199,7 @@ const dayIn = ({ closing }: RowList, { day }: Row): string =>
 /** Lists the balances around each day's rows, the oldest first. */
 function spansIn(list: RowList): Span[] {
   if (list.closing === undefined) return [];
-  const ofDay = groupBy(list.rows, (row) => dayIn(list, row));
+  const ofDay = Map.groupBy(list.rows, (row) => dayIn(list, row));
   let balance = list.closing.amount - sumOf(list.rows);
   return [...ofDay.keys()]
     .sort()
@@ -207,7 +207,7 @@ function spansIn(list: RowList): Span[] {
 }
 
 function describe(list: RowList, spans: readonly Span[]): DescribedRow[] {
-  const ofDay = groupBy(spans.length === 0 ? [] : list.rows, (row) => dayIn(list, row));
+  const ofDay = Map.groupBy(spans.length === 0 ? [] : list.rows, (row) => dayIn(list, row));
   const tagOf = (day: string): string =>
     shortHash(
       ofDay
@@ -236,7 +236,7 @@ function describe(list: RowList, spans: readonly Span[]): DescribedRow[] {
 function batchesOf(rows: readonly Row[]): Map<number | undefined, Place> {
   const batches = new Map<number | undefined, Place>();
   const counts = new Map<number, number>();
-  for (const [booking, parts] of groupBy(rows, ({ line }) => line.batch?.booking)) {
+  for (const [booking, parts] of Map.groupBy(rows, ({ line }) => line.batch?.booking)) {
     if (booking === undefined || parts.length === 1) continue;
     const content = fingerprint(parts.map(({ amount, line }) => `${amount} ${line.text}`).sort());
     const id = fingerprint(content, parts[0]!.day, parts[0]!.line.references);
