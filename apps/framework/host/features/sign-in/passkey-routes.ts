@@ -21,6 +21,8 @@ import { findIdentity } from "./stored-identity.ts";
 
 /** Time in which a person answers the browser's question. */
 const CHALLENGE_S = 600;
+/** EdDSA, ES256 and RS256, as COSE numbers them. The library would prefer ML-DSA, whose keys do not fit into an identity's 1,024 bytes. */
+const ALGORITHMS = [-8, -7, -257];
 
 /**
  * Sign-in by passkey: `POST /v1/session/passkey-challenge`, then `POST /v1/session/passkey` with the browser's answer.
@@ -128,6 +130,7 @@ export function passkeyRoutes(
       ...user,
       rpName: await title(),
       rpID: siteOf(request).rpID,
+      supportedAlgorithmIDs: ALGORITHMS,
       authenticatorSelection: { residentKey: "required", userVerification: "preferred" },
     });
   }
