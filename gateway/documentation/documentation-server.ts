@@ -13,7 +13,6 @@ import type { Feed } from "../feed/feed.ts";
 import type { FieldForm, FieldForms } from "../http/field-forms.ts";
 import { embeddedRejectionsOf } from "../requests/embedded-rejections.ts";
 import { DEFAULT_NAME } from "../brand.ts";
-import { escapeHtml } from "../http/html-text.ts";
 import { type Chapter, chaptersOf, type Operation, type TitledRequest } from "./api-groups.ts";
 import { asyncApiDocument, type RequestSchemas } from "./asyncapi.ts";
 import {
@@ -104,8 +103,11 @@ export async function documentationServer(
       withDefaultFonts: false,
       telemetry: false,
       hideClientButton: true,
-      showDeveloperTools: "never", // The tools would send the document to Scalar's own site.
-      pageTitle: `API · ${escapeHtml(title)}`, // Scalar writes it into the page as it is.
+      // These three would send the document to Scalar's own site.
+      showDeveloperTools: "never",
+      agent: { disabled: true },
+      mcp: { disabled: true },
+      pageTitle: `API · ${title}`,
       ...(brand?.logo && {
         favicon: `data:${brand.logo.type};base64,${brand.logo.content.toString("base64")}`,
       }),
