@@ -45,7 +45,6 @@ export class S3Store implements ObjectStore {
     private readonly onWait?: (reason: string) => void,
   ) {
     const { env } = process;
-    env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true"; // It is about later versions than the pinned one.
     const endpoint = address.endpoint ?? (env["AWS_ENDPOINT_URL_S3"] || env["AWS_ENDPOINT_URL"] || undefined);
     // Few other stores have a DNS name for each bucket, and few care about the region.
     const other =

@@ -1,3 +1,4 @@
+import { isMarkedAsUntransferable } from "node:worker_threads";
 import { BackupDamagedError } from "@lockstep/cluster/backup/backup-records";
 import type { ObjectStore } from "@lockstep/cluster/backup/object-store";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
@@ -37,12 +38,12 @@ export function errorOf(error: NonNullable<StoreAnswer["error"]>): CodedError {
     : new CodedError(error.code, error.message);
 }
 
-/** Lists the memory that is moved to the other thread. Small buffers may share Node's pool, and are copied. Shared memory needs neither. */
+/** Lists the memory that is moved to the other thread. Buffers in Node's pool cannot move, and are copied. Shared memory needs neither. */
 export function movable(values: readonly unknown[]): ArrayBuffer[] {
   return values.flatMap((value) =>
     value instanceof Uint8Array &&
     !(value.buffer instanceof SharedArrayBuffer) &&
-    value.buffer.byteLength > Buffer.poolSize
+    !isMarkedAsUntransferable(value.buffer)
       ? (value.buffer as ArrayBuffer)
       : [],
   );
