@@ -59,7 +59,14 @@ function replaceRandomness(): void {
     fill(new Uint8Array(view.buffer, view.byteOffset, view.byteLength), current!.random.crypto);
     return view;
   });
-  // WebCrypto signs in another thread, at a time that no seed decides.
+  // WebCrypto signs in another thread, at a time that no seed decides. Signing here needs the key's bytes.
+  const importKey = globalThis.crypto.subtle.importKey.bind(globalThis.crypto.subtle);
+  replace(
+    globalThis.crypto.subtle,
+    "importKey",
+    (format: "raw", bytes: Uint8Array<ArrayBuffer>, algorithm: crypto.webcrypto.HmacImportParams) =>
+      importKey(format, bytes, algorithm, true, ["sign"]),
+  );
   replace(
     globalThis.crypto.subtle,
     "sign",
