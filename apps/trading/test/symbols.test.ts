@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { TestGateway } from "../../../gateway/test/test-gateway.ts";
 import { connect, type Message, type TestClient } from "../../../gateway/test/websocket-client.ts";
 import { Outcome } from "@lockstep/gateway/cluster-port";
+import type {} from "@lockstep/gateway/metrics/metrics"; // app.metrics
 import { Problem } from "@lockstep/gateway/problem";
 import { MARKET_RULES } from "../testing/busy-market.ts";
 import { type ExchangeInMemory, OPERATOR, startExchangeInMemory } from "./exchange-in-memory.ts";
