@@ -4,8 +4,8 @@ import { repositoryRoot } from "../../node/application-folder.ts";
 import { allSamples, sampleFiles } from "./samples.ts";
 import { checkSpelling, NameError } from "./template.ts";
 
-/** Tools whose versions the project takes over: this package is compiled and tested with them. */
-const TOOLS = ["@types/node", "typescript", "vitest"];
+/** Tools whose versions the project takes over: this package is compiled and tested with them. Vite is a peer of Vitest. */
+const TOOLS = ["@types/node", "typescript", "vite", "vitest"];
 const SCHEMA_ID = 100;
 const WITHOUT_PEERS = {
   path: ".npmrc",
