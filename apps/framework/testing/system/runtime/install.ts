@@ -61,11 +61,8 @@ function replaceRandomness(): void {
   });
   // WebCrypto signs in another thread, at a time that no seed decides. Signing here needs the key's bytes.
   const importKey = globalThis.crypto.subtle.importKey.bind(globalThis.crypto.subtle);
-  replace(
-    globalThis.crypto.subtle,
-    "importKey",
-    (format: "raw", bytes: Uint8Array<ArrayBuffer>, algorithm: crypto.webcrypto.HmacImportParams) =>
-      importKey(format, bytes, algorithm, true, ["sign"]),
+  replace(globalThis.crypto.subtle, "importKey", (...given: unknown[]) =>
+    Reflect.apply(importKey, undefined, given.with(3, true)),
   );
   replace(
     globalThis.crypto.subtle,
