@@ -38,11 +38,12 @@ export function errorOf(error: NonNullable<StoreAnswer["error"]>): CodedError {
     : new CodedError(error.code, error.message);
 }
 
-/** Lists the memory that is moved to the other thread. Buffers in Node's pool cannot move, and are copied. Shared memory needs neither. */
+/** Lists the memory that is moved to the other thread. Small buffers and Node's pool are copied. Shared memory needs neither. */
 export function movable(values: readonly unknown[]): ArrayBuffer[] {
   return values.flatMap((value) =>
     value instanceof Uint8Array &&
     !(value.buffer instanceof SharedArrayBuffer) &&
+    value.buffer.byteLength > Buffer.poolSize &&
     !isMarkedAsUntransferable(value.buffer)
       ? (value.buffer as ArrayBuffer)
       : [],
