@@ -72,7 +72,7 @@ test("a message has the fields of its contract, as a program writes them", () =>
   expectTypeOf<codec.MessageOf<Ferry, "Booked">>().toEqualTypeOf<{ ticket: bigint }>();
   expectTypeOf<codec.MessageOf<Ferry, "CrossingState">>().toEqualTypeOf<{ log: Uint8Array }>();
   // @ts-expect-error No message has the name.
-  expectTypeOf<codec.MessageOf<Ferry, "Bok">>().toBeNever();
+  expectTypeOf<codec.MessageOf<Ferry, "Bok">>(); // oxlint-disable-line vitest/valid-expect -- A matcher could be the error.
 });
 
 test("decoders and encoders carry the types of what they read and write", () => {
