@@ -59,6 +59,18 @@ export const theatreApiGroups: readonly ApiGroup[] = withDetails(theatreDetails,
     },
   },
   {
+    title: "Products, quotas and attendees",
+    requests: {
+      "ticketing.products": "List an event's products",
+      "ticketing.hold-products": "Hold products",
+      "ticketing.change-products": "Change a hold's products",
+      "ticketing.set-answers": "Answer a ticket's questions",
+      "ticketing.set-quota": "Add or change a quota",
+      "ticketing.set-product": "Add or change a product",
+      "ticketing.attendees": "List attendees",
+    },
+  },
+  {
     title: "Waiting rooms and lists",
     requests: {
       "ticketing.join-queue": "Join a waiting room",

@@ -28,6 +28,8 @@ import { ordersPart } from "./orders/orders-part.ts";
 import { settingsPart } from "./site/settings-part.ts";
 import { ledgerPart } from "./ledger/ledger-part.ts";
 import { documentsPart } from "./documents/documents-part.ts";
+import { productsPart } from "./products/products-part.ts";
+import { attendeesPart } from "./attendees/attendees-part.ts";
 
 /** Contract of the box office: charts, shows, holds, payments and tickets. */
 export const ticketingContract = defineContract({
@@ -63,6 +65,8 @@ export const ticketingContract = defineContract({
     counterPart,
     correctionsPart,
     erasurePart,
+    productsPart,
+    attendeesPart,
   ),
   rejections: { ...accountsRejections, ...ticketingRejections },
 });

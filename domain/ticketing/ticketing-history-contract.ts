@@ -12,7 +12,7 @@ import {
 } from "../contract/history-page.ts";
 import { receiptsPart } from "./books/receipts-part.ts";
 import { ticketingContract } from "./ticketing-contract.ts";
-import { accountId, seatText, showId } from "./messages/ticketing-fields.ts";
+import { accountId, productName, seatText, showId } from "./messages/ticketing-fields.ts";
 import { Role } from "../contract/context.ts";
 import { office } from "./ticketing-roles.ts";
 import { customFields } from "../contract/services/extensions/custom-field-messages.ts";
@@ -30,7 +30,7 @@ export const ticketingHistoryContract = defineContract({
   name: "ticketing-history",
   partOf: "ticketing",
   schemaId: 13,
-  version: 8,
+  version: 9,
   doc: "Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts.",
   enums: {
     TicketStatus: ticketingContract.enums.TicketStatus,
@@ -100,6 +100,7 @@ export const ticketingHistoryContract = defineContract({
           refundedAtUs: optional(u53("time of the refund", "microseconds since 1970")),
           guestName: since(2, guestName("name of the guest; empty if unknown")),
           customFields: personal(customFields(4, "custom fields that the holder entered with the purchase")),
+          productName,
         }),
       },
     },

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Written by npm run generate from ticketing-history-contract.ts. Do not edit. -->
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="8" description="Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="9" description="Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -44,6 +44,10 @@
       <type name="length" primitiveType="uint32" maxValue="4096"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
+    <composite name="utf8Max210">
+      <type name="length" primitiveType="uint32" maxValue="210"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <type name="u8" primitiveType="uint8" maxValue="255"/>
     <composite name="utf8Max643">
@@ -69,10 +73,6 @@
     </composite>
     <type name="ascii16Optional" primitiveType="char" length="16" presence="optional" characterEncoding="US-ASCII"/>
     <type name="ascii20" primitiveType="char" length="20" characterEncoding="US-ASCII"/>
-    <composite name="groupSizeMax50">
-      <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="50"/>
-    </composite>
     <composite name="utf8Max800">
       <type name="length" primitiveType="uint32" maxValue="800"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
@@ -257,6 +257,7 @@
       <field name="refundedAtUs" id="12" description="time of the refund (microseconds since 1970)" type="u53Optional" presence="optional"/>
       <data name="guestName" id="13" description="name of the guest; empty if unknown" type="utf8Max188" sinceVersion="2"/>
       <data name="customFields" id="14" description="custom fields that the holder entered with the purchase" type="utf8Max4096" sinceVersion="4"/>
+      <data name="productName" id="15" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
   </sbe:message>
   <sbe:message name="SalesReport" id="41" description="Sums over all days, and sums of each day." blockLength="32">
@@ -354,6 +355,7 @@
       <field name="rowName" id="4" description="name of the row; empty in a general-admission area" type="text8"/>
       <field name="label" id="5" description="name of the seat; empty in a general-admission area" type="text8"/>
       <data name="name" id="6" description="name of the buyer; may be empty" type="utf8Max188"/>
+      <data name="productName" id="7" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
   </sbe:message>
   <sbe:message name="OrderPage" id="48" description="Orders." sinceVersion="4" blockLength="40">
@@ -392,6 +394,7 @@
       <field name="sectionNumber" id="6" description="number of the section in the chart" type="u16"/>
       <field name="rowName" id="7" description="name of the row; empty in a general-admission area" type="text8"/>
       <field name="label" id="8" description="name of the seat; empty in a general-admission area" type="text8"/>
+      <data name="productName" id="9" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
     <group name="receipts" id="11" description="the receipts, oldest first" dimensionType="groupSizeMax500" blockLength="63">
       <field name="payeeAccountId" id="1" description="the account that took the money" type="u32"/>
@@ -447,7 +450,7 @@
     <field name="payBy" id="10" description="time until which it holds the seats; 0 for none (microseconds since 1970)" type="u53"/>
     <field name="isAddressSet" id="11" description="true if `venueAddress` replaces that of the letterhead" type="bool"/>
     <field name="language" id="12" description="language of the buyer; empty for the venue's" type="ascii20"/>
-    <group name="lines" id="13" description="its lines" dimensionType="groupSizeMax50" blockLength="45">
+    <group name="lines" id="13" description="its lines" dimensionType="groupSizeMax100" blockLength="45">
       <field name="showId" id="1" description="the show" type="u32"/>
       <field name="amount" id="2" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
       <field name="placeCount" id="3" description="number of tickets" type="u32"/>
@@ -458,6 +461,7 @@
       <field name="startsAt" id="8" description="time at which the show begins (microseconds since 1970)" type="u53Optional" presence="optional"/>
       <data name="name" id="9" description="name of the show" type="utf8Max100"/>
       <data name="timeZone" id="10" description="time zone of the hall; empty for the venue's" type="utf8Max100"/>
+      <data name="productName" id="11" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
     <data name="recipient" id="14" description="name and address of the school or group" type="utf8Max643"/>
     <data name="venueName" id="15" description="name that staff have set; empty for that of the letterhead" type="utf8Max800"/>

@@ -1,7 +1,7 @@
 import type { BoxOffice } from "./office/box-office.ts";
 import { holdAmount } from "./prices/seat-price.ts";
 import { type Show, noSeat } from "./halls/show.ts";
-import { SeatState } from "./ticketing-messages.ts";
+import { SalePhase, SeatState } from "./ticketing-messages.ts";
 import { noSection } from "./holds/places.ts";
 import { ledgerViolations } from "./ledger/ledger-invariants.ts";
 
@@ -16,7 +16,7 @@ interface Claims {
 }
 
 /**
- * Calculates the state of all shows again from holds and tickets, and compares: nothing is oversold, each
+ * Calculates the state of all shows again from holds and tickets, and compares: no quota is exceeded, each
  * held seat has exactly one pending hold, each sold seat has exactly one valid ticket, and counts and
  * summaries are correct.
  * @returns descriptions of the differences
@@ -25,7 +25,7 @@ export function violations(office: BoxOffice): string[] {
   const found: string[] = [];
   const claims = new Map<number, Claims>();
   for (const [showId, show] of office.shows) {
-    const sections = show.plan.chart.sections.map(() => 0);
+    const sections = Array.from(show.capacity, () => 0);
     claims.set(showId, {
       holdOfSeat: new Map(),
       ticketOfSeat: new Map(),
@@ -50,13 +50,17 @@ function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: strin
     const { id: holdId, show, seatCount: count, area } = hold;
     if (holds.get(holdId) === undefined) found.push(`hold ${holdId} is where no search looks`);
     const claim = claims.get(hold.showId)!;
-    if (!hold.isByOffice) add(claim.customerSeats, show.customerOf(hold.accountId), count);
+    if (!hold.isByOffice) add(claim.customerSeats, show.customerOf(hold.accountId), hold.countedSeats);
     const amount = holdAmount(hold);
     if (amount !== hold.amount) found.push(`hold ${holdId} does not cost ${amount}`);
     const priceCount = hold.extras.prices.length;
     if (priceCount !== 0 && priceCount !== count) found.push(`hold ${holdId} has ${priceCount} prices`);
     if (area !== noSection) {
-      claim.generalAdmissionHeld[area] += count;
+      for (const [nth, productNumber] of hold.productNumbers.entries()) {
+        for (const each of quotasOf(show, productNumber, hold.note.lines.at(nth)?.area ?? area)) {
+          claim.generalAdmissionHeld[each]++;
+        }
+      }
       continue;
     }
     let seats = 0;
@@ -72,6 +76,9 @@ function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: strin
       found.push(`ended hold ${holdId} has extras`);
     }
   }
+  for (const holdId of office.answers.byHold.keys()) {
+    if (!holds.get(holdId)?.isPending) found.push(`ended hold ${holdId} has answers`);
+  }
   if (pending.length !== holds.pendingCount) {
     found.push(`${pending.length} holds, counted ${holds.pendingCount}`);
   }
@@ -79,16 +86,33 @@ function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: strin
 
 function claimTickets(office: BoxOffice, claims: Map<number, Claims>, found: string[]): void {
   const { tickets } = office;
+  for (const ticketId of office.answers.byTicket.keys()) {
+    if (!tickets.get(ticketId)?.isValid) found.push(`void ticket ${ticketId} has answers`);
+  }
   for (const ticket of tickets.all()) {
     if (!ticket.isValid) continue;
     const claim = claims.get(ticket.showId)!;
     const { seat } = ticket;
-    const customerId = office.shows.get(ticket.showId)!.customerOf(ticket.accountId);
-    if (!ticket.isByOffice) add(claim.customerSeats, customerId, 1);
-    if (seat === noSeat) claim.generalAdmissionSold[ticket.section]++;
-    else if (claim.ticketOfSeat.has(seat)) found.push(`seat ${seat} has two tickets`);
+    const show = office.shows.get(ticket.showId)!;
+    const parent =
+      ticket.parentId === 0 || show.phase === SalePhase.Cancelled ? ticket : tickets.get(ticket.parentId);
+    const isWithParent =
+      parent?.isValid &&
+      parent.showId === ticket.showId &&
+      parent.accountId === ticket.accountId &&
+      parent.orderId === ticket.orderId;
+    if (!isWithParent) found.push(`add-on ${ticket.id} is without its ticket`);
+    const customerId = show.customerOf(ticket.accountId);
+    if (ticket.isCounted) add(claim.customerSeats, customerId, 1);
+    if (seat === noSeat) {
+      for (const each of quotasOf(show, ticket.priceType, ticket.section)) claim.generalAdmissionSold[each]++;
+    } else if (claim.ticketOfSeat.has(seat)) found.push(`seat ${seat} has two tickets`);
     else claim.ticketOfSeat.set(seat, ticket.id);
   }
+}
+
+function quotasOf(show: Show, productNumber: number, area: number): Set<number> {
+  return new Set([area, ...show.productOf(productNumber).quotas]);
 }
 
 function compare(show: Show, claims: Claims): string[] {
@@ -118,12 +142,12 @@ function compare(show: Show, claims: Claims): string[] {
   }
   if (show.freeCount !== freeCount) found.push(`${freeCount} seats are free, counted ${show.freeCount}`);
   if (show.apartFreeCount !== apartFreeCount) found.push(`${apartFreeCount} places of wheelchairs are free`);
-  for (let section = 0; section < plan.sectionCount; section++) {
+  for (let section = 0; section < show.capacity.length; section++) {
     const capacity = show.capacity[section];
     const held = claims.generalAdmissionHeld[section];
     const sold = claims.generalAdmissionSold[section];
     const free = fresh[section] - held - sold;
-    if (capacity > 0 && held + sold > capacity) found.push(`section ${section + 1} is oversold`);
+    if (held + sold > capacity) found.push(`section ${section + 1} is oversold`);
     if (show.generalAdmissionHeld[section] !== held) {
       found.push(`section ${section + 1} has ${held} places held`);
     }

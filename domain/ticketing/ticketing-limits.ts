@@ -86,3 +86,15 @@ export const pictureBytesMax = 600_000;
 export const picturePartBytesMax = 40_000;
 /** Room for all stored texts and pictures. Every snapshot has them. */
 export const siteBytesMax = 32_000_000;
+
+/** Most products of a show, beside its price types. */
+export const productsMax = 100;
+
+/** Most quotas of a show, beside the areas of its hall: a slot every five minutes for sixteen hours. */
+export const quotasMax = 200;
+
+/** Most quotas from each of which one product takes a place: the matches of a season. */
+export const quotasPerProductMax = 50;
+
+/** Most questions of one product. */
+export const questionsMax = 12;

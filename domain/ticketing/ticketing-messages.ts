@@ -35,6 +35,8 @@ export const {
   TicketStatus,
   OrderStep,
   SiteTopic,
+  QuestionKind,
+  ProductStatus,
   SeatAttributes,
 }: codec.NumbersOf<Ticketing> = messages.numbers();
 export type SectionKind = codec.EnumOf<Ticketing, "SectionKind">;
@@ -43,6 +45,8 @@ export type SalePhase = codec.EnumOf<Ticketing, "SalePhase">;
 export type SaleSwitch = codec.EnumOf<Ticketing, "SaleSwitch">;
 export type SeatUse = codec.EnumOf<Ticketing, "SeatUse">;
 export type SiteTopic = codec.EnumOf<Ticketing, "SiteTopic">;
+export type QuestionKind = codec.EnumOf<Ticketing, "QuestionKind">;
+export type ProductStatus = codec.EnumOf<Ticketing, "ProductStatus">;
 export type RefundCause = codec.EnumOf<Ticketing, "RefundCause">;
 export type BankCause = codec.EnumOf<Ticketing, "BankCause">;
 export type LedgerState = codec.EnumOf<Ticketing, "LedgerState">;

@@ -19,6 +19,8 @@ import type { Office } from "./office/office.ts";
 import { noSection } from "./holds/places.ts";
 import type { Ticket } from "./tickets/ticket.ts";
 import { voucherCodeOf } from "./fairness/voucher-seats.ts";
+import { advertised, freeCountOf } from "./products/availability.ts";
+import { describeProduct, writeLines } from "./products/line-replies.ts";
 
 const ticketReaders: number = door | Role.Viewer;
 
@@ -30,7 +32,7 @@ export class TicketingQueries {
   constructor(
     private readonly office: Pick<
       Office,
-      "catalogue" | "shows" | "holds" | "tickets" | "payments" | "permissions"
+      "catalogue" | "shows" | "holds" | "tickets" | "payments" | "permissions" | "answers"
     >,
   ) {}
 
@@ -40,7 +42,7 @@ export class TicketingQueries {
     const ids = [...catalogue.shows.keys()].filter((id) => id > after).sort((a, b) => a - b);
     new encoders.ShowList().reply(context).set({
       isLast: ids.length <= listMax,
-      shows: ids.slice(0, listMax).map((showId) => listed(catalogue.shows.get(showId)!)),
+      shows: ids.slice(0, listMax).map((showId) => listed(catalogue.shows.get(showId)!, context.now)),
     });
   }
 
@@ -92,7 +94,7 @@ export class TicketingQueries {
   }
 
   onChart(query: Decoder<"Chart">, context: Context): void {
-    const chart = this.office.catalogue.charts.get(query.chartId);
+    const chart = this.office.catalogue.chartOf(query.chartId, context.version);
     if (chart === undefined) return context.reject(RejectionCode.UnknownChart, query.chartId);
     new encoders.ChartDetails().reply(context).set({
       chartId: chart.id,
@@ -141,13 +143,14 @@ export class TicketingQueries {
     }
     const section = (showSectionId % 1_000) - 1;
     const { plan, state } = show;
-    if (section < 0 || section >= plan.sectionCount) {
+    if (section < 0 || section >= show.capacity.length) {
       return context.reject(RejectionCode.UnknownSection, section + 1);
     }
     const map = new encoders.SeatMapImage().reply(context);
     map.showSectionId = showSectionId;
     map.sequence = show.sectionSequence[section];
     map.freeCount = show.sectionFree[section];
+    if (section >= plan.sectionCount) return;
     const { runs } = map;
     const sectionEnd = plan.rowFirstSeat[plan.sectionFirstRow[section + 1]];
     for (let seat = plan.rowFirstSeat[plan.sectionFirstRow[section]]; seat < sectionEnd;) {
@@ -204,6 +207,18 @@ export class TicketingQueries {
       guests.add();
       guests.priceType = priceType;
     }
+    if (hold.note.lines.length > 0) writeLines(hold, details.lines);
+    for (const { lineNumber, answers: own } of this.office.answers.ofHold(hold)) {
+      const line = details.lineAnswers;
+      line.add();
+      line.lineNumber = lineNumber;
+      const { answers } = line;
+      for (const { questionNumber, text } of own) {
+        answers.add();
+        answers.questionNumber = questionNumber;
+        answers.text = text;
+      }
+    }
   }
 
   onHolds(query: Decoder<"Holds">, context: Context): void {
@@ -233,9 +248,12 @@ export class TicketingQueries {
     const ticket = tickets.get(ticketId);
     if (ticket !== undefined && this.isOwn(ticket.accountId, context)) {
       const revision = context.version >= TRANSFER_REVISIONS ? ticket.revision : undefined;
-      new encoders.TicketDetails()
-        .reply(context)
-        .set({ ...this.ticketOf(ticket), ...this.priceParts(ticket), revision });
+      new encoders.TicketDetails().reply(context).set({
+        ...this.ticketOf(ticket),
+        ...this.priceParts(ticket),
+        ...this.office.answers.describe(ticket, this.office.shows.get(ticket.showId)!),
+        revision,
+      });
     } else if (
       ticket !== undefined &&
       context.version >= DOOR_READS_TICKETS &&
@@ -289,13 +307,17 @@ export class TicketingQueries {
   private priceParts(
     ticket: Ticket,
   ): Pick<Message<"TicketDetails">, "priceType" | "feeAmount" | "taxAmount"> {
-    const taxAmount = taxIn(ticket.priceWithoutFee, this.office.shows.get(ticket.showId)!.terms.taxPpm);
+    const taxAmount = taxIn(
+      ticket.priceWithoutFee,
+      this.office.shows.get(ticket.showId)!.taxOf(ticket.priceType),
+    );
     return { priceType: ticket.priceType, feeAmount: ticket.fee, taxAmount };
   }
 
   private ticketOf(ticket: Ticket): Message<"TicketDetails"> {
     const { shows } = this.office;
-    const { chart } = shows.get(ticket.showId)!.plan;
+    const show = shows.get(ticket.showId)!;
+    const { chart } = show.plan;
     const { seat } = ticket;
     const details = {
       ticketId: ticket.id,
@@ -309,6 +331,7 @@ export class TicketingQueries {
       orderId: ticket.orderId || undefined,
       enteredAt: ticket.enteredAt || undefined,
       isInside: ticket.isInside || undefined,
+      ...describeProduct(show, ticket),
     };
     if (seat === noSeat) return { ...details, rowName: "", label: "" };
     return { ...details, seat, ...seatNameOf(chart, seat) };
@@ -316,14 +339,30 @@ export class TicketingQueries {
 }
 
 /** Lists a show's terms as an entry of `ShowList`. */
-export function listed(show: Show): Message<"ShowList">["shows"][number] {
+export function listed(show: Show, now: number): Message<"ShowList">["shows"][number] {
   const { id, name, onSaleAt, startsAt } = show.terms;
-  const sale = { onSaleAt, phase: show.phase, freeCount: placesFree(show) };
-  return { showId: id, chartId: show.plan.chart.id, ...sale, startsAt: startsAt || undefined, name };
+  const sale = { onSaleAt, phase: show.phase, freeCount: placesFree(show, now) };
+  return {
+    showId: id,
+    chartId: show.plan.chart.id,
+    ...sale,
+    startsAt: startsAt || undefined,
+    endsAt: laterEndOf(show),
+    name,
+  };
 }
 
-function placesFree(show: Show): number {
-  return show.sectionFree.reduce((sum, free) => sum + Math.max(0, free), 0);
+function laterEndOf({ endsAt, terms }: Show): number | undefined {
+  return endsAt > terms.startsAt ? endsAt : undefined;
+}
+
+/** Products share their quotas, so the one with the most room stands for all. */
+function placesFree(show: Show, now: number): number {
+  const inHall = show.sectionFree
+    .subarray(0, show.plan.sectionCount)
+    .reduce((sum, free) => sum + Math.max(0, free), 0);
+  const inQuotas = advertised(show, now).map((product) => freeCountOf(show, product, now));
+  return Math.max(inHall, ...inQuotas);
 }
 
 function detailsOf(show: Show, now: number): Message<"ShowDetails"> {
@@ -342,12 +381,13 @@ function detailsOf(show: Show, now: number): Message<"ShowDetails"> {
     showId: id,
     chartId: plan.chart.id,
     payeeAccountId,
-    freeCount: placesFree(show),
-    heldCount: sumOf(show.generalAdmissionHeld) + seatsIn(SeatState.Held),
-    soldCount: sumOf(show.generalAdmissionSold) + seatsIn(SeatState.Sold),
+    freeCount: placesFree(show, now),
+    heldCount: sumOf(show.generalAdmissionHeld) - show.furtherHeld + seatsIn(SeatState.Held),
+    soldCount: sumOf(show.generalAdmissionSold) - show.furtherSold + seatsIn(SeatState.Sold),
     phase,
     startsAt: startsAt || undefined,
     saleEndsAt: saleEndsAt || undefined,
+    endsAt: laterEndOf(show),
     payLaterUs: payLaterUs || undefined,
     proofUs: proofUs || undefined,
     limitsByAccount: limitsByAccount || undefined,

@@ -33,6 +33,7 @@ import { settingsParts } from "./site/venue-settings.ts";
 import { ledgerParts } from "./ledger/ledger-book.ts";
 import { refundFilesPart } from "./ledger/refund-files.ts";
 import { letterheadsPart } from "./documents/document-issuer.ts";
+import { answerParts, keyOfAttendee } from "./attendees/answer-book.ts";
 
 const wholeState = new StoredState<TicketingState>([
   ticketingState,
@@ -54,6 +55,7 @@ const wholeState = new StoredState<TicketingState>([
   pastChargesPart,
   arrearsPart,
   retainedInvoicesPart,
+  ...answerParts,
 ]);
 
 /** The ticketing service: the lifecycle of the `Office`, and the commands that involve several of its handlers. */
@@ -128,7 +130,7 @@ export class Ticketing implements Lifecycle {
   }
 
   beforeEncryption(entered: EnteredText): TextHandling | undefined {
-    return keyOfBuyer(this.office.orders, entered);
+    return keyOfAttendee(entered) ?? keyOfBuyer(this.office.orders, entered);
   }
 
   onVersionActivated(context: Context): void {

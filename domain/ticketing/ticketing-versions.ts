@@ -220,3 +220,5 @@ export const LATE_REVERSALS = 9;
 export const VENUE_PAYEE = 9;
 /** Clerks undo a sale with its booking fee, and queries give the amounts of a refund and a settlement beforehand. */
 export const VOIDED_SALES = 9;
+/** Shows have quotas and products, holds have lines, tickets have answers, and a show needs no hall. */
+export const PRODUCTS = 9;

@@ -160,12 +160,24 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
     </composite>
+    <composite name="groupSizeMax12">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="12"/>
+    </composite>
+    <composite name="utf8Max722">
+      <type name="length" primitiveType="uint32" maxValue="722"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <composite name="groupSizeMax128">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="128"/>
     </composite>
     <type name="ascii10Optional" primitiveType="char" length="10" presence="optional" characterEncoding="US-ASCII"/>
     <type name="text8Optional" primitiveType="char" length="8" presence="optional" characterEncoding="UTF-8" sinceVersion="3"/>
+    <composite name="utf8Max210">
+      <type name="length" primitiveType="uint32" maxValue="210"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <composite name="groupSizeMax10000">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="10000"/>
@@ -173,6 +185,10 @@
     <composite name="groupSizeMax5">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="5"/>
+    </composite>
+    <composite name="groupSizeMax1024">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="1024"/>
     </composite>
     <type name="text16" primitiveType="char" length="16" characterEncoding="UTF-8" sinceVersion="3"/>
     <composite name="groupSizeMax999">
@@ -182,6 +198,10 @@
     <composite name="groupSizeMax500">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="500"/>
+    </composite>
+    <composite name="groupSizeMax25500">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="25500"/>
     </composite>
     <type name="ascii200Optional" primitiveType="char" length="200" presence="optional" characterEncoding="US-ASCII"/>
     <composite name="groupSizeMax1">
@@ -216,6 +236,14 @@
     <composite name="groupSizeMax30">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="30"/>
+    </composite>
+    <composite name="groupSizeMax108">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="108"/>
+    </composite>
+    <composite name="groupSizeMax51">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="51"/>
     </composite>
     <composite name="utf8Max800">
       <type name="length" primitiveType="uint32" maxValue="800"/>
@@ -375,6 +403,20 @@
       <validValue name="BankGap" description="part of the balance without entries: the opening balance, or a missing statement">5</validValue>
       <validValue name="LedgerGap" description="unconfirmed payments and refunds that have left memory">6</validValue>
     </enum>
+    <enum name="QuestionKind" encodingType="uint8">
+      <validValue name="Name" description="the attendee's name, which tickets, badges and the door show">1</validValue>
+      <validValue name="Text" description="free text">2</validValue>
+      <validValue name="Choice" description="one of the question's choices">3</validValue>
+      <validValue name="Date" description="a date, as 2027-03-14">4</validValue>
+    </enum>
+    <enum name="ProductStatus" encodingType="uint8">
+      <validValue name="OnSale" description="it can be held while the show is on sale">1</validValue>
+      <validValue name="Announced" description="its sale has not begun">2</validValue>
+      <validValue name="Waiting" description="its sale begins when another product has sold out">3</validValue>
+      <validValue name="SoldOut" description="one of its quotas, or all of its options, have too few free places">4</validValue>
+      <validValue name="Ended" description="its sale has ended, or it admits to nothing any more">5</validValue>
+      <validValue name="Withdrawn" description="the organiser has withdrawn it">6</validValue>
+    </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
       <validValue name="Forbidden" description="Your roles do not allow this request, and you do not own account {value}.">1</validValue>
       <validValue name="Skipped" description="The service failed on this command, and an operator skipped it.">2</validValue>
@@ -423,7 +465,7 @@
       <validValue name="HoldTimedOut" description="The hold expired at {value:time}. Choose seats again.">134</validValue>
       <validValue name="HoldAlreadyExtended" description="A hold can be extended only once; this one expires at {value:time}.">135</validValue>
       <validValue name="NotExtendable" description="Holds for {show} cannot be extended without the show's extensionUs, nor reserved or invoiced in your own account without its payLaterUs.">136</validValue>
-      <validValue name="NotExchangeable" description="General admission tickets cannot be swapped.">137</validValue>
+      <validValue name="NotExchangeable" description="These tickets cannot be swapped for those places.">137</validValue>
       <validValue name="UnknownTicket" description="Ticket {value} does not exist.">138</validValue>
       <validValue name="TicketRefunded" description="Ticket {value} was refunded.">139</validValue>
       <validValue name="NotOnePurchase" description="The tickets were not bought together: ticket {value} is from another purchase.">140</validValue>
@@ -498,6 +540,31 @@
       <validValue name="TransferEnded" description="Ticket {value} has changed since this transfer was offered, or the offer was withdrawn.">284</validValue>
       <validValue name="VoucherSpent" description="The voucher discounts only a customer's first seats ({value}), and this customer has had them.">285</validValue>
       <validValue name="NotVenuePayee" description="The show does not pay the theatre's account ({value}). To pay another account directly, name it as the organiser's too.">300</validValue>
+      <validValue name="UnknownProduct" description="Product {value} does not exist in this show.">310</validValue>
+      <validValue name="ProductWithoutQuota" description="A product needs a quota, or options to choose from.">311</validValue>
+      <validValue name="QuotaRepeated" description="The product names quota {value} twice.">312</validValue>
+      <validValue name="NestedAddOn" description="An add-on cannot belong to itself, to another add-on or to a place in the hall: see product {value}.">313</validValue>
+      <validValue name="ProductsWaitInCircle" description="The product would wait for itself to sell out, by way of product {value}.">314</validValue>
+      <validValue name="ProductInUse" description="Product {value} has holds or tickets, so its quotas, its tax and whether it is an add-on stay. Withdraw it and add another, or use correct-tax.">315</validValue>
+      <validValue name="NotForPriceType" description="A price type takes its places, name and prices from the hall, and the full price is always on sale. Give it only a description, a tax rate, questions and, unless it is the full price, a sale period, bounds or an allocation.">316</validValue>
+      <validValue name="ProductIncomplete" description="A product needs a name and a price, and only an add-on can be required.">317</validValue>
+      <validValue name="QuestionUnclear" description="Question {value} needs a label of its own, and a choice needs two or more possible answers. A product asks for one name at most.">318</validValue>
+      <validValue name="OpeningTimesUnclear" description="A quota that admits needs both opening times, and must close after it opens.">319</validValue>
+      <validValue name="ProductNotOnSale" description="Product {value} is not on sale now.">320</validValue>
+      <validValue name="ProductNeedsCode" description="Product {value} needs a voucher code.">321</validValue>
+      <validValue name="ProductSoldOut" description="Too few places are left for product {value}.">322</validValue>
+      <validValue name="OptionNeeded" description="Choose one of the options of product {value}, or none if it has none.">323</validValue>
+      <validValue name="AddOnAlone" description="Product {value} is sold only as an add-on to certain tickets, or is no add-on to this one.">324</validValue>
+      <validValue name="AddOnMissing" description="Each of these tickets needs add-on {value}.">325</validValue>
+      <validValue name="TooFewOfProduct" description="Product {value} is sold only in a larger number.">326</validValue>
+      <validValue name="TooManyOfProduct" description="One order may not have so many of product {value}.">327</validValue>
+      <validValue name="AddOnParted" description="An add-on stays with its ticket. Include ticket {value}.">328</validValue>
+      <validValue name="UnknownQuestion" description="The ticket's product has no question {value}, or it is answered twice.">329</validValue>
+      <validValue name="UnknownLine" description="Name a ticket, or a hold and one of its lines, not line {value}.">330</validValue>
+      <validValue name="AnswerMissing" description="A required question of line {value} has no answer.">331</validValue>
+      <validValue name="WrongEntrance" description="The ticket does not admit here.">332</validValue>
+      <validValue name="EntranceClosed" description="The ticket does not admit now, but from {value:time}.">333</validValue>
+      <validValue name="OtherKindOfHold" description="A hold has either products or places in the hall. Change products with change-products, and places with exchange-hold or choose-price-types.">334</validValue>
       <validValue name="BadIban" description="The IBAN is incomplete or mistyped.">195</validValue>
       <validValue name="TimesOutOfOrder" description="The sale must end after it begins, not at {value:time}.">146</validValue>
       <validValue name="OrderUnsettled" description="Nothing was erased: a refund, an invoice or a debt of order {value} is still to pay, and needs its buyer. Settle it first, or set erasesUnsettled.">280</validValue>
@@ -554,7 +621,7 @@
   </sbe:message>
   <sbe:message name="CreateShow" id="5" description="Announces a show in a hall. The sale opens by itself at the on-sale time. An organiser's shows pay its own account." blockLength="103">
     <field name="showId" id="1" description="chosen by the operator: 1 to 1,000,000" type="u32"/>
-    <field name="chartId" id="2" description="the chart of the hall, which must be sealed" type="u32"/>
+    <field name="chartId" id="2" description="the chart of the hall, which must be sealed; 0 for an event that sells only products" type="u32"/>
     <field name="assetId" id="3" description="asset of the prices" type="u32"/>
     <field name="payeeAccountId" id="4" description="the account that receives the money" type="u32"/>
     <field name="onSaleAt" id="5" description="cluster time at which the sale begins; 0 for immediately (microseconds since 1970)" type="u53"/>
@@ -578,6 +645,7 @@
       <field name="priceType" id="3" description="price type: 1 for full price, others for concessions; absent to number them in the order of the list" type="u8Optional" presence="optional" sinceVersion="2"/>
       <field name="priceName" id="4" description="name of the price type" type="text16Optional" presence="optional" sinceVersion="2"/>
       <field name="isStaffOnly" id="5" description="true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may" type="bool" presence="optional" sinceVersion="8"/>
+      <data name="name" id="6" description="name of the price type at full length; give it in place of `priceName`, which has room for 16 bytes" type="utf8Max100" sinceVersion="9"/>
     </group>
     <data name="name" id="21" description="name of the show" type="utf8Max100"/>
   </sbe:message>
@@ -667,13 +735,15 @@
       <field name="priceType" id="3" description="price type: 1 for full price, others for concessions; absent to number them in the order of the list" type="u8Optional" presence="optional" sinceVersion="2"/>
       <field name="priceName" id="4" description="name of the price type" type="text16Optional" presence="optional" sinceVersion="2"/>
       <field name="isStaffOnly" id="5" description="true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may" type="bool" presence="optional" sinceVersion="8"/>
+      <data name="name" id="6" description="name of the price type at full length; give it in place of `priceName`, which has room for 16 bytes" type="utf8Max100" sinceVersion="9"/>
     </group>
   </sbe:message>
-  <sbe:message name="CorrectTax" id="712" description="Corrects the tax rate of a show. Prices stay. Each sold ticket gets a receipt that cancels the old tax, and one with the new." sinceVersion="4" blockLength="8">
+  <sbe:message name="CorrectTax" id="712" description="Corrects the tax rate of a show, or of one of its products. Prices stay. Each sold ticket gets a receipt that cancels the old tax, and one with the new." sinceVersion="4" blockLength="9">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="taxPpm" id="2" description="tax contained in each price, relative to the net price (millionths)" type="u32"/>
+    <field name="productNumber" id="3" description="the product; absent for all that have the rate of the show" type="u8Optional" presence="optional" sinceVersion="9"/>
   </sbe:message>
-  <sbe:message name="ChangeCapacity" id="122" description="Changes the capacity of a general-admission area for one show." sinceVersion="2" blockLength="10">
+  <sbe:message name="ChangeCapacity" id="122" description="Changes the capacity of a general-admission area or a quota for one show." sinceVersion="2" blockLength="10">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="sectionNumber" id="2" description="number of the section in the chart, from 1" type="u16"/>
     <field name="capacity" id="3" description="new number of places; at least the held and sold ones" type="u32"/>
@@ -705,14 +775,16 @@
   <sbe:message name="CancelShow" id="124" description="Cancels a show permanently. Its holds end, and the box office refunds all tickets with their fees." sinceVersion="2" blockLength="4">
     <field name="showId" id="1" description="the show" type="u32"/>
   </sbe:message>
-  <sbe:message name="CheckIn" id="140" description="Checks a ticket in. A ticket can be checked in again only after it was checked out." sinceVersion="2" blockLength="24">
+  <sbe:message name="CheckIn" id="140" description="Checks a ticket in. A ticket can be checked in again only after it was checked out." sinceVersion="2" blockLength="26">
     <field name="ticketId" id="1" description="the ticket" type="id"/>
     <field name="showId" id="2" description="the show at this door; absent to accept any show" type="u32Optional" presence="optional"/>
     <field name="issue" id="3" description="number of the code, as the ticket's code contains it; absent without a code" type="u32Optional" presence="optional"/>
     <field name="scannedAt" id="4" description="time at which an offline device scanned the ticket; absent for now (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="sectionNumber" id="5" description="the quota that this door admits to, such as a workshop; absent at the main door, and for the hall" type="u16Optional" presence="optional" sinceVersion="9"/>
   </sbe:message>
-  <sbe:message name="CheckOut" id="141" description="Checks a ticket out, so that its holder may come back." sinceVersion="2" blockLength="8">
+  <sbe:message name="CheckOut" id="141" description="Checks a ticket out, so that its holder may come back." sinceVersion="2" blockLength="10">
     <field name="ticketId" id="1" description="the ticket" type="id"/>
+    <field name="sectionNumber" id="2" description="the quota that this door admits to, such as a workshop; absent at the main door, and for the hall" type="u16Optional" presence="optional" sinceVersion="9"/>
   </sbe:message>
   <sbe:message name="StoreContact" id="240" description="Stores a customer's name and email address, replacing the previous ones. If both are empty, the customer's data is erased, except in paid invoices, and in orders for which money is still to pay." sinceVersion="3" blockLength="4">
     <field name="accountId" id="1" description="the customer's account" type="u32"/>
@@ -771,19 +843,20 @@
       <field name="ticketId" id="1" description="the ticket" type="id"/>
     </group>
   </sbe:message>
-  <sbe:message name="ExchangeTickets" id="161" description="Exchanges tickets for other seats or another performance in one step. The customer pays the price difference, or is refunded to the original payment method. If the account cannot pay, the payment service takes the money." sinceVersion="2" blockLength="55">
+  <sbe:message name="ExchangeTickets" id="161" description="Exchanges tickets for other seats or another performance in one step. The customer pays the price difference, or is refunded to the original payment method. If the account cannot pay, the payment service takes the money." sinceVersion="2" blockLength="56">
     <field name="showId" id="1" description="the show that the new seats are for" type="u32"/>
-    <field name="sectionNumber" id="2" description="general-admission area of the new places; absent for seats" type="u16Optional" presence="optional"/>
+    <field name="sectionNumber" id="2" description="general-admission area of the new places, or the option of a product; absent for seats" type="u16Optional" presence="optional"/>
     <field name="cardToken" id="3" description="token of the customer's card at the payment service; absent without a card" type="ascii40Optional" presence="optional" sinceVersion="3"/>
     <field name="isByCard" id="4" description="true if the customer pays at the box office's card terminal; absent for cash" type="bool" presence="optional" sinceVersion="3"/>
     <field name="difference" id="5" description="price difference that the customer expects; negative for a refund (minor units)" type="i53Optional" presence="optional" sinceVersion="3"/>
-    <group name="tickets" id="6" description="tickets of one account and show, in any order" dimensionType="groupSizeMax200" blockLength="8">
+    <field name="productNumber" id="6" description="the product that tickets of a product become; absent to keep it" type="u8Optional" presence="optional" sinceVersion="9"/>
+    <group name="tickets" id="7" description="tickets of one account and show, in any order" dimensionType="groupSizeMax200" blockLength="8">
       <field name="ticketId" id="1" description="the ticket" type="id"/>
     </group>
-    <group name="seats" id="7" description="a seat for each ticket; none in a general-admission area" dimensionType="groupSizeMax200" blockLength="4">
+    <group name="seats" id="8" description="a seat for each ticket; none in a general-admission area" dimensionType="groupSizeMax200" blockLength="4">
       <field name="seat" id="1" description="index of the seat in the chart, from 0" type="u32"/>
     </group>
-    <data name="seatNames" id="8" description="or their names: A 12, A 13 or A 12-15; with the section before it where several sections have one: Balcony A 12" type="utf8Max4000" sinceVersion="2"/>
+    <data name="seatNames" id="9" description="or their names: A 12, A 13 or A 12-15; with the section before it where several sections have one: Balcony A 12" type="utf8Max4000" sinceVersion="2"/>
   </sbe:message>
   <sbe:message name="TransferTickets" id="162" description="Transfers tickets to another account. The old ticket codes are no longer valid." sinceVersion="2" blockLength="4">
     <field name="toAccountId" id="1" description="the account that receives the tickets" type="u32"/>
@@ -928,12 +1001,14 @@
     <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
     <field name="code" id="3" description="code that customers type, case-insensitive" type="text24"/>
   </sbe:message>
-  <sbe:message name="JoinWaitingList" id="204" description="Adds an account to the waiting list of a show. When enough seats are free together, the box office holds them for the account for at least an hour." sinceVersion="2" blockLength="12">
+  <sbe:message name="JoinWaitingList" id="204" description="Adds an account to the waiting list of a show. When enough seats are free together, the box office holds them for the account for at least an hour." sinceVersion="2" blockLength="15">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
     <field name="seatCount" id="3" description="seats of the party, which stays together" type="u16"/>
     <field name="category" id="4" description="price category of the seats; absent for any" type="u8Optional" presence="optional"/>
     <field name="wheelchairCount" id="5" description="number of wheelchair users in the party; absent for none" type="u8Optional" presence="optional"/>
+    <field name="productNumber" id="6" description="the product that the party waits for; absent for places in the hall" type="u8Optional" presence="optional" sinceVersion="9"/>
+    <field name="sectionNumber" id="7" description="the chosen quota, if the product has options" type="u16Optional" presence="optional" sinceVersion="9"/>
   </sbe:message>
   <sbe:message name="ConfirmCustomer" id="216" description="Records that an account has passed bot protection. The service that verifies the challenge, such as the gateway, sends the command." sinceVersion="2" blockLength="4">
     <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1139,6 +1214,82 @@
       <field name="keyNumber" id="1" description="number of a key that encrypts personal data" type="u32"/>
     </group>
   </sbe:message>
+  <sbe:message name="SetQuota" id="2100" description="Adds a quota to a show, or replaces its terms. A quota is a capacity from which products take places." sinceVersion="9" blockLength="26">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="sectionNumber" id="2" description="number of the quota; absent for a new one" type="u16Optional" presence="optional"/>
+    <field name="capacity" id="3" description="number of places; at least the held and sold ones" type="u32"/>
+    <field name="opensAt" id="4" description="time from which the quota admits; absent for one that only counts, such as a shirt size (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="closesAt" id="5" description="time until which it admits (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <data name="name" id="6" description="name of the quota, such as Saturday, 10:30 or XL" type="utf8Max100"/>
+  </sbe:message>
+  <sbe:message name="SetProduct" id="2101" description="Adds a product to a show, or replaces all its terms. Holds and tickets keep their prices." sinceVersion="9" blockLength="42">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="productNumber" id="2" description="the product, or a price type of the hall; absent for a new product" type="u8Optional" presence="optional"/>
+    <field name="price" id="3" description="price with tax; absent for a price type, whose prices are those of the hall (minor units)" type="u53Optional" presence="optional"/>
+    <field name="taxPpm" id="4" description="tax contained in the price, relative to the net price; absent for that of the show (millionths)" type="u32Optional" presence="optional"/>
+    <field name="onSaleAt" id="5" description="time at which its sale begins; absent for that of the show (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="saleEndsAt" id="6" description="time at which its sale ends; absent for that of the show (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="countMin" id="7" description="fewest in an order that has any; of an add-on, fewest for one ticket" type="u16Optional" presence="optional"/>
+    <field name="countMax" id="8" description="most in one order; of an add-on, most for one ticket" type="u16Optional" presence="optional"/>
+    <field name="allocation" id="9" description="only customers with a voucher of this allocation may buy it; absent if anyone may" type="u8Optional" presence="optional"/>
+    <field name="afterProductNumber" id="10" description="its sale begins when this product has sold out, or its sale has ended" type="u8Optional" presence="optional"/>
+    <field name="isStaffOnly" id="11" description="true if only the box office sells it" type="bool"/>
+    <field name="isRequired" id="12" description="true for an add-on that comes with each ticket that it can belong to" type="bool"/>
+    <field name="isWithdrawn" id="13" description="true if nobody sells it any more; its tickets stay valid" type="bool"/>
+    <group name="quotas" id="14" description="quotas from each of which it takes a place" dimensionType="groupSizeMax50" blockLength="2">
+      <field name="sectionNumber" id="1" description="number of the quota; quotas are numbered after the sections of the hall" type="u16"/>
+    </group>
+    <group name="options" id="15" description="quotas of which the buyer chooses one, such as sizes or time slots" dimensionType="groupSizeMax200" blockLength="2">
+      <field name="sectionNumber" id="1" description="number of the quota; quotas are numbered after the sections of the hall" type="u16"/>
+    </group>
+    <group name="needs" id="16" description="makes it an add-on, which belongs to a ticket of one of these products" dimensionType="groupSizeMax100" blockLength="1">
+      <field name="productNumber" id="1" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+    </group>
+    <group name="questions" id="17" description="questions for each of its tickets" dimensionType="groupSizeMax12" blockLength="4">
+      <field name="questionNumber" id="1" description="number by which answers name it; absent for a new question" type="u16Optional" presence="optional"/>
+      <field name="kind" id="2" description="kind of answer" type="QuestionKind"/>
+      <field name="isRequired" id="3" description="true if a customer must answer before the purchase" type="bool"/>
+      <data name="label" id="4" description="the question" type="utf8Max200"/>
+      <data name="choices" id="5" description="possible answers to a choice, one on each line" type="utf8Max1000"/>
+    </group>
+    <data name="name" id="18" description="name of the product; a price type has that of its prices" type="utf8Max100"/>
+    <data name="description" id="19" description="text below the name" type="utf8Max1000"/>
+  </sbe:message>
+  <sbe:message name="HoldProducts" id="2102" description="Holds products, all or none. Each takes a place from each of its quotas, and becomes a ticket." sinceVersion="9" blockLength="8">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
+    <group name="lines" id="3" description="the wanted products; with their add-ons, at most 200 tickets" dimensionType="groupSizeMax200" blockLength="5">
+      <field name="productNumber" id="1" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+      <field name="sectionNumber" id="2" description="the chosen quota, if the product has options" type="u16Optional" presence="optional"/>
+      <field name="ticketCount" id="3" description="number of tickets" type="u16"/>
+      <group name="addOns" id="4" description="add-ons for each of these tickets; required ones without options are added" dimensionType="groupSizeMax100" blockLength="3">
+        <field name="productNumber" id="1" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+        <field name="sectionNumber" id="2" description="the chosen quota, if the product has options" type="u16Optional" presence="optional"/>
+      </group>
+    </group>
+    <data name="customFields" id="4" description="values of the custom fields that extensions add; SetCustomFields may set them later" type="utf8Max4096" sinceVersion="4"/>
+  </sbe:message>
+  <sbe:message name="ChangeProducts" id="2103" description="Replaces the products of a hold, all or none. The deadline stays, and so do the prices of products that it has." sinceVersion="9" blockLength="8">
+    <field name="holdId" id="1" description="the hold" type="id"/>
+    <group name="lines" id="2" description="the wanted products; with their add-ons, at most 200 tickets" dimensionType="groupSizeMax200" blockLength="5">
+      <field name="productNumber" id="1" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+      <field name="sectionNumber" id="2" description="the chosen quota, if the product has options" type="u16Optional" presence="optional"/>
+      <field name="ticketCount" id="3" description="number of tickets" type="u16"/>
+      <group name="addOns" id="4" description="add-ons for each of these tickets; required ones without options are added" dimensionType="groupSizeMax100" blockLength="3">
+        <field name="productNumber" id="1" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+        <field name="sectionNumber" id="2" description="the chosen quota, if the product has options" type="u16Optional" presence="optional"/>
+      </group>
+    </group>
+  </sbe:message>
+  <sbe:message name="SetAnswers" id="2120" description="Replaces the answers for one ticket, or for one line of a hold. They are erased with the order, when the ticket is refunded or changes hands, and when the show leaves memory." sinceVersion="9" blockLength="18">
+    <field name="ticketId" id="1" description="the ticket; absent before the purchase" type="idOptional" presence="optional"/>
+    <field name="holdId" id="2" description="or a pending hold" type="idOptional" presence="optional"/>
+    <field name="lineNumber" id="3" description="position among the hold's lines, seats or places, from 1" type="u16Optional" presence="optional"/>
+    <group name="answers" id="4" description="answers to the questions of its product" dimensionType="groupSizeMax12" blockLength="2">
+      <field name="questionNumber" id="1" description="the question of the product" type="u16"/>
+      <data name="text" id="2" description="the answer; empty for none" type="utf8Max722"/>
+    </group>
+  </sbe:message>
   <sbe:message name="Chart" id="22" description="Returns the sections of a chart." blockLength="4">
     <field name="chartId" id="1" description="the chart" type="u32"/>
   </sbe:message>
@@ -1213,16 +1364,17 @@
   <sbe:message name="Offers" id="165" description="Lists the first hundred tickets of a show that their holders offer for resale." sinceVersion="2" blockLength="4">
     <field name="showId" id="1" description="the show" type="u32"/>
   </sbe:message>
-  <sbe:message name="ExchangePrice" id="333" description="Returns the difference in price if tickets were exchanged for these places now. The places may be taken." sinceVersion="3" blockLength="6">
+  <sbe:message name="ExchangePrice" id="333" description="Returns the difference in price if tickets were exchanged for these places now. The places may be taken." sinceVersion="3" blockLength="7">
     <field name="showId" id="1" description="the show that the new seats are for" type="u32"/>
-    <field name="sectionNumber" id="2" description="general-admission area of the new places; absent for seats" type="u16Optional" presence="optional"/>
-    <group name="tickets" id="3" description="tickets of one account and show, in any order" dimensionType="groupSizeMax200" blockLength="8">
+    <field name="sectionNumber" id="2" description="general-admission area of the new places, or the option of a product; absent for seats" type="u16Optional" presence="optional"/>
+    <field name="productNumber" id="3" description="the product that tickets of a product become; absent to keep it" type="u8Optional" presence="optional" sinceVersion="9"/>
+    <group name="tickets" id="4" description="tickets of one account and show, in any order" dimensionType="groupSizeMax200" blockLength="8">
       <field name="ticketId" id="1" description="the ticket" type="id"/>
     </group>
-    <group name="seats" id="4" description="a seat for each ticket; none in a general-admission area" dimensionType="groupSizeMax200" blockLength="4">
+    <group name="seats" id="5" description="a seat for each ticket; none in a general-admission area" dimensionType="groupSizeMax200" blockLength="4">
       <field name="seat" id="1" description="index of the seat in the chart, from 0" type="u32"/>
     </group>
-    <data name="seatNames" id="5" description="or their names: A 12, A 13 or A 12-15; with the section before it where several sections have one: Balcony A 12" type="utf8Max4000" sinceVersion="2"/>
+    <data name="seatNames" id="6" description="or their names: A 12, A 13 or A 12-15; with the section before it where several sections have one: Balcony A 12" type="utf8Max4000" sinceVersion="2"/>
   </sbe:message>
   <sbe:message name="Payment" id="193" description="Returns a payment of the caller." sinceVersion="2" blockLength="8">
     <field name="paymentId" id="1" description="the payment" type="id"/>
@@ -1367,6 +1519,14 @@
   <sbe:message name="GuestRecords" id="1982" description="Lists the orders and contacts that have or had exactly this email address, or this name from the box office or an invoice. For archived orders of earlier releases, pass the key to `KeyUses`." sinceVersion="8" blockLength="0">
     <data name="guest" id="1" description="email address or name; case and spacing do not matter" type="utf8Max394"/>
   </sbe:message>
+  <sbe:message name="Products" id="2104" description="Lists the quotas and products of a show, with their free places." sinceVersion="9" blockLength="8">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="accountId" id="2" description="an account of the caller, whose voucher may unlock products" type="u32Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="Attendees" id="2121" description="Lists the valid tickets of a show with their buyers and answers, in the order of their ids." sinceVersion="9" blockLength="12">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="afterTicketId" id="2" description="lists tickets after this one; absent for the first page" type="idOptional" presence="optional"/>
+  </sbe:message>
   <sbe:message name="ChartChanged" id="40" description="The size of the chart so far." blockLength="15">
     <field name="chartId" id="1" description="the chart" type="u32"/>
     <field name="seatCount" id="2" description="seats so far" type="u32"/>
@@ -1413,17 +1573,18 @@
   </sbe:message>
   <sbe:message name="ShowList" id="60" description="Shows in the order of their ids." blockLength="1">
     <field name="isLast" id="1" description="true if there are no shows after these" type="bool"/>
-    <group name="shows" id="2" description="the shows" dimensionType="groupSizeMax100" blockLength="29">
+    <group name="shows" id="2" description="the shows" dimensionType="groupSizeMax100" blockLength="37">
       <field name="showId" id="1" description="the show" type="u32"/>
       <field name="chartId" id="2" description="the chart" type="u32"/>
       <field name="onSaleAt" id="3" description="cluster time at which the sale begins (microseconds since 1970)" type="u53"/>
       <field name="phase" id="4" description="phase of the sale" type="SalePhase"/>
       <field name="freeCount" id="5" description="number of free seats or places" type="u32"/>
       <field name="startsAt" id="6" description="cluster time at which the show begins (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="2"/>
-      <data name="name" id="7" description="name of the show" type="utf8Max100"/>
+      <field name="endsAt" id="7" description="time at which the last quota closes, if that is after the beginning (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="9"/>
+      <data name="name" id="8" description="name of the show" type="utf8Max100"/>
     </group>
   </sbe:message>
-  <sbe:message name="ShowDetails" id="61" description="The terms of a show." blockLength="116">
+  <sbe:message name="ShowDetails" id="61" description="The terms of a show." blockLength="124">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="chartId" id="2" description="the chart" type="u32"/>
     <field name="assetId" id="3" description="asset of the prices" type="u32"/>
@@ -1447,14 +1608,16 @@
     <field name="limitsByAccount" id="21" description="true if each account counts as a customer with its own limits, such as for shops that have an account for each customer; absent if all accounts of a principal count as one customer" type="bool" presence="optional" sinceVersion="2"/>
     <field name="organiserAccountId" id="22" description="the account to which settle-show pays the earnings of the show; absent for the payee" type="u32Optional" presence="optional" sinceVersion="2"/>
     <field name="commissionPpm" id="23" description="commission that the payee keeps of the earnings (millionths)" type="u32Optional" presence="optional" sinceVersion="2"/>
-    <group name="prices" id="24" description="prices, by category" dimensionType="groupSizeMax256" blockLength="27">
+    <field name="endsAt" id="24" description="time at which the last quota closes, if that is after the beginning (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="9"/>
+    <group name="prices" id="25" description="prices, by category" dimensionType="groupSizeMax256" blockLength="27">
       <field name="category" id="1" description="price category, from 1" type="u8"/>
       <field name="price" id="2" description="price of one seat or place (minor units)" type="u53"/>
       <field name="priceType" id="3" description="price type: 1 for full price, others for concessions; absent to number them in the order of the list" type="u8Optional" presence="optional" sinceVersion="2"/>
       <field name="priceName" id="4" description="name of the price type" type="text16Optional" presence="optional" sinceVersion="2"/>
       <field name="isStaffOnly" id="5" description="true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may" type="bool" presence="optional" sinceVersion="8"/>
+      <data name="name" id="6" description="name of the price type at full length; give it in place of `priceName`, which has room for 16 bytes" type="utf8Max100" sinceVersion="9"/>
     </group>
-    <data name="name" id="25" description="name of the show" type="utf8Max100"/>
+    <data name="name" id="26" description="name of the show" type="utf8Max100"/>
   </sbe:message>
   <sbe:message name="HoldPlaced" id="42" description="The seats are held." blockLength="36">
     <field name="holdId" id="1" description="the hold" type="id"/>
@@ -1469,6 +1632,13 @@
       <field name="price" id="2" description="price of one seat or place (minor units)" type="u53"/>
       <field name="rowName" id="3" description="name of the seat's row" type="text8Optional" presence="optional" sinceVersion="2"/>
       <field name="label" id="4" description="name of the seat in its row" type="text8Optional" presence="optional" sinceVersion="2"/>
+    </group>
+    <group name="lines" id="9" description="the products in the order of their tickets, add-ons last; none for places in the hall" dimensionType="groupSizeMax200" blockLength="12" sinceVersion="9">
+      <field name="productNumber" id="1" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+      <field name="sectionNumber" id="2" description="the chosen option, or else the product's first quota" type="u16"/>
+      <field name="price" id="3" description="price of one seat or place (minor units)" type="u53"/>
+      <field name="parentLineNumber" id="4" description="for an add-on, the line that it belongs to, from 1" type="u8Optional" presence="optional"/>
+      <data name="productName" id="5" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
   </sbe:message>
   <sbe:message name="HoldExtended" id="43" description="The hold has a later deadline." blockLength="16">
@@ -1520,6 +1690,20 @@
     <group name="guests" id="17" description="a price type for each seat or place, in their order; the remaining ones are full price" dimensionType="groupSizeMax200" blockLength="1" sinceVersion="2">
       <field name="priceType" id="1" description="chosen price type" type="u8"/>
     </group>
+    <group name="lines" id="18" description="the products in the order of their tickets, add-ons last; none for places in the hall" dimensionType="groupSizeMax200" blockLength="12" sinceVersion="9">
+      <field name="productNumber" id="1" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+      <field name="sectionNumber" id="2" description="the chosen option, or else the product's first quota" type="u16"/>
+      <field name="price" id="3" description="price of one seat or place (minor units)" type="u53"/>
+      <field name="parentLineNumber" id="4" description="for an add-on, the line that it belongs to, from 1" type="u8Optional" presence="optional"/>
+      <data name="productName" id="5" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
+    </group>
+    <group name="lineAnswers" id="19" description="answers for the tickets that a pending hold will become" dimensionType="groupSizeMax200" blockLength="1" sinceVersion="9">
+      <field name="lineNumber" id="1" description="position among the hold's lines, seats or places, from 1" type="u8"/>
+      <group name="answers" id="2" description="answers to the questions of its product" dimensionType="groupSizeMax12" blockLength="2">
+        <field name="questionNumber" id="1" description="the question of the product" type="u16"/>
+        <data name="text" id="2" description="the answer; empty for none" type="utf8Max722"/>
+      </group>
+    </group>
   </sbe:message>
   <sbe:message name="HoldList" id="68" description="Pending holds of an account in the order of their ids, a hundred at most." blockLength="5">
     <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1543,7 +1727,7 @@
       <field name="amount" id="2" description="amount refunded (minor units)" type="u53"/>
     </group>
   </sbe:message>
-  <sbe:message name="TicketDetails" id="66" description="A ticket and its place." blockLength="101">
+  <sbe:message name="TicketDetails" id="66" description="A ticket and its place." blockLength="109">
     <field name="ticketId" id="1" description="the ticket" type="id"/>
     <field name="showId" id="2" description="the show" type="u32"/>
     <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1556,17 +1740,24 @@
     <field name="label" id="10" description="name of the seat; empty in a general-admission area" type="text8"/>
     <field name="issue" id="11" description="number of the ticket's code; it increases when the ticket changes hands" type="u32Optional" presence="optional" sinceVersion="2"/>
     <field name="enteredAt" id="12" description="cluster time of the first scan; absent before (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="2"/>
-    <field name="priceType" id="13" description="price type, from 1" type="u8Optional" presence="optional" sinceVersion="3"/>
+    <field name="priceType" id="13" description="price type or other product, from 1" type="u8Optional" presence="optional" sinceVersion="3"/>
     <field name="feeAmount" id="14" description="booking fee in the price, which has no tax (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
     <field name="taxAmount" id="15" description="tax contained in the price (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
     <field name="orderId" id="16" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
     <field name="isInside" id="17" description="true while the holder is in the venue; otherwise absent" type="bool" presence="optional" sinceVersion="5"/>
     <field name="revision" id="18" description="number that increases with each new code, and when transfers are withdrawn" type="u53Optional" presence="optional" sinceVersion="9"/>
+    <field name="parentTicketId" id="19" description="for an add-on, the ticket that it belongs to" type="idOptional" presence="optional" sinceVersion="9"/>
+    <group name="answers" id="20" description="answers to the questions of its product" dimensionType="groupSizeMax12" blockLength="2" sinceVersion="9">
+      <field name="questionNumber" id="1" description="the question of the product" type="u16"/>
+      <data name="text" id="2" description="the answer; empty for none" type="utf8Max722"/>
+    </group>
+    <data name="productName" id="21" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
+    <data name="attendeeName" id="22" description="answer to the product's question for a name; empty without one" type="utf8Max722" sinceVersion="9"/>
   </sbe:message>
   <sbe:message name="TicketList" id="67" description="Tickets of an account in the order of their ids." blockLength="5">
     <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
     <field name="isLast" id="2" description="true if there are no tickets after these" type="bool"/>
-    <group name="tickets" id="3" description="the tickets" dimensionType="groupSizeMax100" blockLength="51">
+    <group name="tickets" id="3" description="the tickets" dimensionType="groupSizeMax100" blockLength="59">
       <field name="ticketId" id="1" description="the ticket" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
       <field name="price" id="3" description="price of one seat or place (minor units)" type="u53"/>
@@ -1576,6 +1767,8 @@
       <field name="rowName" id="7" description="name of the row; empty in a general-admission area" type="text8"/>
       <field name="label" id="8" description="name of the seat; empty in a general-admission area" type="text8"/>
       <field name="orderId" id="9" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
+      <field name="parentTicketId" id="10" description="for an add-on, the ticket that it belongs to" type="idOptional" presence="optional" sinceVersion="9"/>
+      <data name="productName" id="11" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
   </sbe:message>
   <sbe:message name="TaxCorrected" id="713" description="The show has the new tax rate." sinceVersion="4" blockLength="12">
@@ -1648,12 +1841,13 @@
     <field name="unpaidAmount" id="13" description="part of revenue and fees whose payment was reversed (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
     <field name="cashDeficitAmount" id="14" description="amount by which the receipts in cash are below 0, after refunds of other payments (minor units)" type="u53Optional" presence="optional" sinceVersion="7"/>
     <field name="cardDeficitAmount" id="15" description="the same of the receipts by card or bank transfer (minor units)" type="u53Optional" presence="optional" sinceVersion="7"/>
-    <group name="sales" id="16" description="sales, by category and price type" dimensionType="groupSizeMax256" blockLength="30">
-      <field name="category" id="1" description="price category, from 1" type="u8"/>
-      <field name="priceType" id="2" description="price type" type="u8"/>
+    <group name="sales" id="16" description="sales, by category and price type" dimensionType="groupSizeMax1024" blockLength="30">
+      <field name="category" id="1" description="price category, from 1; 0 for a product that takes from quotas" type="u8"/>
+      <field name="priceType" id="2" description="price type or other product" type="u8"/>
       <field name="ticketCount" id="3" description="number of valid tickets" type="u32"/>
       <field name="paidAmount" id="4" description="revenue of these tickets, and what the payee kept of refunded ones (minor units)" type="u53"/>
       <field name="priceName" id="5" description="name of the price type" type="text16"/>
+      <data name="name" id="6" description="the same name at full length" type="utf8Max100" sinceVersion="9"/>
     </group>
   </sbe:message>
   <sbe:message name="FreeShowId" id="337" description="No show has this id or a higher one." sinceVersion="3" blockLength="4">
@@ -1686,9 +1880,10 @@
       <field name="priceType" id="3" description="price type: 1 for full price, others for concessions; absent to number them in the order of the list" type="u8Optional" presence="optional" sinceVersion="2"/>
       <field name="priceName" id="4" description="name of the price type" type="text16Optional" presence="optional" sinceVersion="2"/>
       <field name="isStaffOnly" id="5" description="true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may" type="bool" presence="optional" sinceVersion="8"/>
+      <data name="name" id="6" description="name of the price type at full length; give it in place of `priceName`, which has room for 16 bytes" type="utf8Max100" sinceVersion="9"/>
     </group>
   </sbe:message>
-  <sbe:message name="TicketScanned" id="143" description="The ticket is valid. Contains its seat." sinceVersion="2" blockLength="59">
+  <sbe:message name="TicketScanned" id="143" description="The ticket is valid. Contains its seat." sinceVersion="2" blockLength="61">
     <field name="ticketId" id="1" description="the ticket" type="id"/>
     <field name="showId" id="2" description="the show" type="u32"/>
     <field name="isInside" id="3" description="true if the holder is in the venue now" type="bool"/>
@@ -1698,11 +1893,18 @@
     <field name="rowName" id="7" description="name of the row; empty in a general-admission area" type="text8"/>
     <field name="label" id="8" description="name of the seat; empty in a general-admission area" type="text8"/>
     <field name="priceName" id="9" description="name of the ticket's price type, such as child; empty for full price" type="text16"/>
+    <field name="entranceNumber" id="10" description="the quota that has admitted the holder" type="u16Optional" presence="optional" sinceVersion="9"/>
+    <group name="addOns" id="11" description="its valid add-ons, such as a shirt to hand out" dimensionType="groupSizeMax200" blockLength="8" sinceVersion="9">
+      <field name="ticketId" id="1" description="the ticket" type="id"/>
+      <data name="productName" id="2" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
+    </group>
+    <data name="productName" id="12" description="the same name at full length, with the chosen option" type="utf8Max210" sinceVersion="9"/>
+    <data name="attendeeName" id="13" description="answer to the product's question for a name; empty without one" type="utf8Max722" sinceVersion="9"/>
   </sbe:message>
   <sbe:message name="ShowTicketList" id="144" description="Tickets of a show." sinceVersion="2" blockLength="5">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="isLast" id="2" description="true if there are no tickets after these" type="bool"/>
-    <group name="tickets" id="3" description="the tickets" dimensionType="groupSizeMax500" blockLength="57">
+    <group name="tickets" id="3" description="the tickets" dimensionType="groupSizeMax500" blockLength="65">
       <field name="ticketId" id="1" description="the ticket" type="id"/>
       <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="status" id="3" description="state of the ticket" type="TicketStatus"/>
@@ -1715,7 +1917,13 @@
       <field name="rowName" id="10" description="name of the row; empty in a general-admission area" type="text8"/>
       <field name="label" id="11" description="name of the seat; empty in a general-admission area" type="text8"/>
       <field name="orderId" id="12" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
-      <data name="guestName" id="13" description="name of the guest; empty if unknown" type="utf8Max188"/>
+      <field name="parentTicketId" id="13" description="for an add-on, the ticket that it belongs to" type="idOptional" presence="optional" sinceVersion="9"/>
+      <data name="guestName" id="14" description="name of the attendee, or else of the buyer; empty if unknown" type="utf8Max188"/>
+      <data name="productName" id="15" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
+    </group>
+    <group name="entrances" id="4" description="quotas into which these tickets are checked in" dimensionType="groupSizeMax25500" blockLength="10" sinceVersion="9">
+      <field name="ticketId" id="1" description="the ticket" type="id"/>
+      <field name="sectionNumber" id="2" description="number of the section in the chart, from 1" type="u16"/>
     </group>
   </sbe:message>
   <sbe:message name="PlainDataList" id="452" description="Personal data in plain text." sinceVersion="4" blockLength="0">
@@ -1962,7 +2170,7 @@
     <field name="orderId" id="10" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
     <field name="dueAmount" id="11" description="amount that is still to be paid (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
     <field name="debtAmount" id="12" description="part of it that reversed payments had paid (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
-    <group name="holds" id="13" description="the holds that it is for" dimensionType="groupSizeMax50" blockLength="44">
+    <group name="holds" id="13" description="the holds that it is for, each once for each of its products" dimensionType="groupSizeMax50" blockLength="44">
       <field name="holdId" id="1" description="the hold" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
       <field name="amount" id="3" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
@@ -1970,6 +2178,7 @@
       <field name="feeAmount" id="5" description="booking fees in the amount, which have no tax (minor units)" type="u53"/>
       <field name="taxPpm" id="6" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
       <field name="taxAmount" id="7" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
+      <data name="productName" id="8" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
     <data name="recipient" id="14" description="name and address of the school or group" type="utf8Max643"/>
   </sbe:message>
@@ -1984,6 +2193,7 @@
       <field name="feeAmount" id="7" description="booking fees in the amount, which have no tax (minor units)" type="u53"/>
       <field name="taxPpm" id="8" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
       <field name="taxAmount" id="9" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
+      <data name="productName" id="10" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
   </sbe:message>
   <sbe:message name="InvoiceList" id="327" description="Unpaid invoices." sinceVersion="3" blockLength="0">
@@ -2276,13 +2486,13 @@
       <field name="amount" id="4" description="price of the seats (minor units)" type="u53"/>
       <field name="seatCount" id="5" description="number of seats or places" type="u16"/>
     </group>
-    <group name="tickets" id="15" description="the tickets, refunded ones included, in the order of their ids" dimensionType="groupSizeMax500" blockLength="96">
+    <group name="tickets" id="15" description="the tickets, refunded ones included, in the order of their ids" dimensionType="groupSizeMax500" blockLength="104">
       <field name="ticketId" id="1" description="the ticket" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
       <field name="price" id="3" description="price of one seat or place (minor units)" type="u53"/>
       <field name="feeAmount" id="4" description="booking fee in the price (minor units)" type="u53"/>
       <field name="taxAmount" id="5" description="tax contained in the price (minor units)" type="u53"/>
-      <field name="priceType" id="6" description="price type, from 1" type="u8"/>
+      <field name="priceType" id="6" description="price type or other product, from 1" type="u8"/>
       <field name="status" id="7" description="state of the ticket" type="TicketStatus"/>
       <field name="issue" id="8" description="number of the ticket's code" type="u32"/>
       <field name="isInside" id="9" description="true if the holder is in the venue now" type="bool"/>
@@ -2295,6 +2505,13 @@
       <field name="label" id="16" description="name of the seat; empty in a general-admission area" type="text8"/>
       <field name="exchangeNoticeMinutes" id="17" description="shortest time before a show at which the ticket was exchanged for another show (minutes)" type="u32Optional" presence="optional" sinceVersion="9"/>
       <field name="voucherCode" id="18" description="code of the voucher that has discounted it" type="text24Optional" presence="optional" sinceVersion="9"/>
+      <field name="parentTicketId" id="19" description="for an add-on, the ticket that it belongs to" type="idOptional" presence="optional" sinceVersion="9"/>
+      <group name="answers" id="20" description="answers to the questions of its product" dimensionType="groupSizeMax12" blockLength="2" sinceVersion="9">
+        <field name="questionNumber" id="1" description="the question of the product" type="u16"/>
+        <data name="text" id="2" description="the answer; empty for none" type="utf8Max722"/>
+      </group>
+      <data name="productName" id="21" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
+      <data name="attendeeName" id="22" description="answer to the product's question for a name; empty without one" type="utf8Max722" sinceVersion="9"/>
     </group>
     <data name="name" id="16" description="name of the buyer; may be empty" type="utf8Max188"/>
     <data name="mail" id="17" description="email address of the buyer; may be empty" type="utf8Max394"/>
@@ -2503,6 +2720,87 @@
       <data name="mail" id="3" description="email address of the buyer; may be empty" type="utf8Max394"/>
     </group>
   </sbe:message>
+  <sbe:message name="QuotaStored" id="2105" description="The quota is stored." sinceVersion="9" blockLength="6">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="sectionNumber" id="2" description="number of the quota; quotas are numbered after the sections of the hall" type="u16"/>
+  </sbe:message>
+  <sbe:message name="ProductStored" id="2106" description="The product is stored." sinceVersion="9" blockLength="5">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="productNumber" id="2" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+  </sbe:message>
+  <sbe:message name="ProductList" id="2107" description="What a show sells." sinceVersion="9" blockLength="4">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <group name="quotas" id="2" description="the general-admission areas of the hall, then the show's own quotas" dimensionType="groupSizeMax999" blockLength="35">
+      <field name="sectionNumber" id="1" description="number of the quota; quotas are numbered after the sections of the hall" type="u16"/>
+      <field name="capacity" id="2" description="number of places; at least the held and sold ones" type="u32"/>
+      <field name="opensAt" id="3" description="time from which the quota admits; absent for one that only counts, such as a shirt size (microseconds since 1970)" type="u53Optional" presence="optional"/>
+      <field name="closesAt" id="4" description="time until which it admits (microseconds since 1970)" type="u53Optional" presence="optional"/>
+      <field name="freeCount" id="5" description="number of free seats or places" type="u32"/>
+      <field name="heldCount" id="6" description="held places" type="u32"/>
+      <field name="soldCount" id="7" description="sold places" type="u32"/>
+      <field name="isOfHall" id="8" description="true for an area of the hall" type="bool"/>
+      <data name="name" id="9" description="name of the quota, such as Saturday, 10:30 or XL" type="utf8Max100"/>
+    </group>
+    <group name="products" id="3" description="the price types of the hall, then the other products" dimensionType="groupSizeMax108" blockLength="52">
+      <field name="productNumber" id="1" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+      <field name="price" id="2" description="price with tax; absent for a price type, whose prices are those of the hall (minor units)" type="u53Optional" presence="optional"/>
+      <field name="taxPpm" id="3" description="tax contained in the price, relative to the net price; absent for that of the show (millionths)" type="u32Optional" presence="optional"/>
+      <field name="onSaleAt" id="4" description="time at which its sale begins; absent for that of the show (microseconds since 1970)" type="u53Optional" presence="optional"/>
+      <field name="saleEndsAt" id="5" description="time at which its sale ends; absent for that of the show (microseconds since 1970)" type="u53Optional" presence="optional"/>
+      <field name="countMin" id="6" description="fewest in an order that has any; of an add-on, fewest for one ticket" type="u16Optional" presence="optional"/>
+      <field name="countMax" id="7" description="most in one order; of an add-on, most for one ticket" type="u16Optional" presence="optional"/>
+      <field name="allocation" id="8" description="only customers with a voucher of this allocation may buy it; absent if anyone may" type="u8Optional" presence="optional"/>
+      <field name="afterProductNumber" id="9" description="its sale begins when this product has sold out, or its sale has ended" type="u8Optional" presence="optional"/>
+      <field name="isStaffOnly" id="10" description="true if only the box office sells it" type="bool"/>
+      <field name="isRequired" id="11" description="true for an add-on that comes with each ticket that it can belong to" type="bool"/>
+      <field name="isWithdrawn" id="12" description="true if nobody sells it any more; its tickets stay valid" type="bool"/>
+      <field name="status" id="13" description="state of its sale" type="ProductStatus"/>
+      <field name="isLocked" id="14" description="true if it needs a voucher that the account has not entered" type="bool"/>
+      <field name="freeCount" id="15" description="number of tickets that its quotas have room for; absent for a price type" type="u32Optional" presence="optional"/>
+      <field name="feeAmount" id="16" description="booking fee on top of the price; absent for a price type (minor units)" type="u53Optional" presence="optional"/>
+      <group name="quotas" id="17" description="quotas from each of which it takes a place" dimensionType="groupSizeMax50" blockLength="2">
+        <field name="sectionNumber" id="1" description="number of the quota; quotas are numbered after the sections of the hall" type="u16"/>
+      </group>
+      <group name="options" id="18" description="quotas of which the buyer chooses one, such as sizes or time slots" dimensionType="groupSizeMax200" blockLength="2">
+        <field name="sectionNumber" id="1" description="number of the quota; quotas are numbered after the sections of the hall" type="u16"/>
+      </group>
+      <group name="needs" id="19" description="makes it an add-on, which belongs to a ticket of one of these products" dimensionType="groupSizeMax100" blockLength="1">
+        <field name="productNumber" id="1" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+      </group>
+      <group name="questions" id="20" description="questions for each of its tickets" dimensionType="groupSizeMax12" blockLength="4">
+        <field name="questionNumber" id="1" description="number by which answers name it; absent for a new question" type="u16Optional" presence="optional"/>
+        <field name="kind" id="2" description="kind of answer" type="QuestionKind"/>
+        <field name="isRequired" id="3" description="true if a customer must answer before the purchase" type="bool"/>
+        <data name="label" id="4" description="the question" type="utf8Max200"/>
+        <data name="choices" id="5" description="possible answers to a choice, one on each line" type="utf8Max1000"/>
+      </group>
+      <data name="name" id="21" description="name of the product; a price type has that of its prices" type="utf8Max100"/>
+      <data name="description" id="22" description="text below the name" type="utf8Max1000"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="AnswersStored" id="2122" description="The answers are stored." sinceVersion="9" blockLength="1">
+    <field name="answerCount" id="1" description="number of answers" type="u8"/>
+  </sbe:message>
+  <sbe:message name="AttendeeList" id="2123" description="Tickets of a show with their attendees." sinceVersion="9" blockLength="5">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="isLast" id="2" description="true if there are no tickets after these" type="bool"/>
+    <group name="tickets" id="3" description="the tickets" dimensionType="groupSizeMax200" blockLength="35">
+      <field name="ticketId" id="1" description="the ticket" type="id"/>
+      <field name="productNumber" id="2" description="the product: 1 to 8 are the price types of the hall, and others take from quotas" type="u8"/>
+      <field name="sectionNumber" id="3" description="number of the section in the chart, from 1" type="u16"/>
+      <field name="enteredAt" id="4" description="time of the first scan; absent before (microseconds since 1970)" type="u53Optional" presence="optional"/>
+      <field name="orderId" id="5" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
+      <field name="parentTicketId" id="6" description="for an add-on, the ticket that it belongs to" type="idOptional" presence="optional" sinceVersion="9"/>
+      <group name="answers" id="7" description="answers to the questions of its product" dimensionType="groupSizeMax12" blockLength="2">
+        <field name="questionNumber" id="1" description="the question of the product" type="u16"/>
+        <data name="text" id="2" description="the answer; empty for none" type="utf8Max722"/>
+      </group>
+      <data name="buyerName" id="8" description="name on the order; may be empty" type="utf8Max188"/>
+      <data name="buyerMail" id="9" description="email address of the order; may be empty" type="utf8Max394"/>
+      <data name="productName" id="10" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
+      <data name="attendeeName" id="11" description="answer to the product's question for a name; empty without one" type="utf8Max722" sinceVersion="9"/>
+    </group>
+  </sbe:message>
   <sbe:message name="SaleChanged" id="80" description="A show was announced, or its sale has entered another phase." blockLength="13">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="onSaleAt" id="2" description="cluster time at which the sale begins (microseconds since 1970)" type="u53"/>
@@ -2565,6 +2863,7 @@
       <field name="rowName" id="5" description="name of the row; empty in a general-admission area" type="text8"/>
       <field name="label" id="6" description="name of the seat; empty in a general-admission area" type="text8"/>
       <field name="feeAmount" id="7" description="booking fee in the price (minor units)" type="u53Optional" presence="optional" sinceVersion="9"/>
+      <data name="productName" id="8" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
   </sbe:message>
   <sbe:message name="ShowPutAway" id="127" description="A past show has left memory. The history keeps its tickets." sinceVersion="2" blockLength="16">
@@ -2578,6 +2877,9 @@
     <field name="ticketId" id="2" description="the ticket" type="id"/>
     <field name="isInside" id="3" description="true if the holder is in the venue now" type="bool"/>
     <field name="enteredAt" id="4" description="cluster time of the first scan; absent before (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <group name="insideOf" id="5" description="quotas into which a product's ticket is checked in" dimensionType="groupSizeMax51" blockLength="2" sinceVersion="9">
+      <field name="sectionNumber" id="1" description="number of the section in the chart, from 1" type="u16"/>
+    </group>
   </sbe:message>
   <sbe:message name="GuestNamed" id="244" description="A customer gave a name, or the box office sold tickets to a named guest. An empty name deletes the previous one." sinceVersion="3" blockLength="12">
     <field name="accountId" id="1" description="the customer's account" type="u32"/>
@@ -2663,7 +2965,7 @@
     <field name="payBy" id="11" description="time until which it holds the seats; 0 for none (microseconds since 1970)" type="u53"/>
     <field name="isAddressSet" id="12" description="true if `venueAddress` replaces that of the letterhead" type="bool"/>
     <field name="language" id="13" description="language of the buyer; empty for the venue's" type="ascii20"/>
-    <group name="lines" id="14" description="its lines" dimensionType="groupSizeMax50" blockLength="45">
+    <group name="lines" id="14" description="its lines" dimensionType="groupSizeMax100" blockLength="45">
       <field name="showId" id="1" description="the show" type="u32"/>
       <field name="amount" id="2" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
       <field name="placeCount" id="3" description="number of tickets" type="u32"/>
@@ -2674,6 +2976,7 @@
       <field name="startsAt" id="8" description="time at which the show begins (microseconds since 1970)" type="u53Optional" presence="optional"/>
       <data name="name" id="9" description="name of the show" type="utf8Max100"/>
       <data name="timeZone" id="10" description="time zone of the hall; empty for the venue's" type="utf8Max100"/>
+      <data name="productName" id="11" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
     <data name="recipient" id="15" description="name and address of the school or group" type="utf8Max643"/>
     <data name="venueName" id="16" description="name that staff have set; empty for that of the letterhead" type="utf8Max800"/>

@@ -19,7 +19,10 @@ export async function archivedInvoices(
   for (const invoiceNumber of new Set(all.map((line) => line.invoiceNumber))) {
     const own = all.filter((line) => line.invoiceNumber === invoiceNumber);
     const { issuedAtUs: issuedAt, assetId, recipient } = own[0]!;
-    const lines = await withShows(office, own);
+    const lines = await withShows(
+      office,
+      own.map((line) => ({ ...line, productName: "" })),
+    );
     invoices.push({
       ...blankDocument,
       accountId: period.accountId,

@@ -21,6 +21,7 @@ import type { Office } from "../office/office.ts";
 import type { Buyer } from "../office/permissions.ts";
 import type { Ticket } from "../tickets/ticket.ts";
 import { TRANSFER_REVISIONS } from "../ticketing-versions.ts";
+import { checkMovedTogether } from "../products/add-ons.ts";
 
 const listMax = 100;
 
@@ -48,6 +49,7 @@ export class AfterSaleHandlers {
       | "records"
       | "hooks"
       | "placement"
+      | "answers"
     >,
   ) {}
 
@@ -85,11 +87,16 @@ export class AfterSaleHandlers {
     if (!accounts.hasAccount(toAccountId)) return context.reject(RejectionCode.UnknownAccount, toAccountId);
     const used = selected.ticketIds.find((ticketId) => this.office.tickets.known(ticketId).isUsed);
     if (used !== undefined) return context.reject(RejectionCode.TicketUsed, used);
+    const parted = checkMovedTogether(this.office.tickets, selected.ticketIds);
+    if (parted) return reject(parted, context);
+    const countedCount = selected.ticketIds.filter(
+      (id) => this.office.tickets.known(id).parentId === 0,
+    ).length;
     const ticketCount = selected.ticketIds.length;
     const { show, accountId } = selected;
     const isOther = show.customerOf(accountId) !== show.customerOf(toAccountId);
     const recipient = { accountId: toAccountId, isForVenue: isOffice(context) };
-    const rejection = isOther ? this.office.checks.limit(show, recipient, ticketCount) : undefined;
+    const rejection = isOther ? this.office.checks.limit(show, recipient, countedCount) : undefined;
     if (rejection) return reject(rejection, context);
     const orderId = this.office.placement.open(toAccountId, show.terms.id, context);
     const moved = { accountId: toAccountId, ticketCount, amount: 0, orderId: orderId || undefined };
@@ -116,6 +123,8 @@ export class AfterSaleHandlers {
     const paid = Math.max(0, ticket.price - ticket.resaleDiscount);
     if (ticket.isUsed) return context.reject(RejectionCode.TicketUsed, ticketId);
     if (price > 0 && awaitsRefund(selected.show, context)) return context.reject(RejectionCode.ShowCancelled);
+    const parted = price === 0 ? undefined : checkMovedTogether(tickets, [ticketId]);
+    if (parted) return reject(parted, context);
     if (price > paid) return context.reject(RejectionCode.PriceAboveCap, paid);
     if (price === 0) offers.delete(ticketId);
     else offers.set(ticketId, price);
@@ -246,8 +255,11 @@ export class AfterSaleHandlers {
     ticket.notePayment(charge.way, charge.paymentId);
     events.charged(charge, show, context);
     events.paidBack(show, repayment, context);
-    this.office.invoiceHandlers.credit(receipts.changed(show, [proceeds], true, context), context);
-    receipts.changed(show, [[charge]], false, context);
+    this.office.invoiceHandlers.credit(
+      receipts.changed(show, [proceeds], [ticket.priceType], true, context),
+      context,
+    );
+    receipts.changed(show, [[charge]], [ticket.priceType], false, context);
     this.transfer(ticketId, buyer, orderId, charge.amount, context);
     emailHandlers.newCodes([ticketId], context);
     return true;
@@ -285,14 +297,15 @@ export class AfterSaleHandlers {
     const ticket = tickets.known(ticketId);
     const show = shows.get(ticket.showId)!;
     const fromAccountId = ticket.accountId;
-    if (!ticket.isByOffice) show.countSeats(fromAccountId, -1);
+    if (ticket.isCounted) show.countSeats(fromAccountId, -1);
     // The office has exempted its own customer from the limit, not whoever gets the ticket from that customer.
     const isBetweenCustomers = !isForVenue && show.customerOf(fromAccountId) !== show.customerOf(toAccountId);
     if (isBetweenCustomers) ticket.isByOffice = false;
-    if (!ticket.isByOffice) show.countSeats(toAccountId, 1);
+    if (ticket.isCounted) show.countSeats(toAccountId, 1);
     this.keepCharges(ticket, price, context);
     this.office.placement.moveTicket(ticket, orderId, toAccountId, context);
     tickets.replaceCode(ticketId, context.now);
+    this.office.answers.eraseTicket(ticketId, context);
     show.vouchers.keep(show.customerOf(fromAccountId));
     const isOther = show.customerOf(fromAccountId) !== show.customerOf(toAccountId);
     if (isOther && tickets.voucherCodes.delete(ticketId)) {

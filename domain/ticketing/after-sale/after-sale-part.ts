@@ -1,4 +1,4 @@
-import { ascii, bool, group, i53, id, optional, since, u16, u32, u53 } from "../../contract/fields.ts";
+import { ascii, bool, group, i53, id, optional, since, u16, u32, u53, u8 } from "../../contract/fields.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import {
   accountId,
@@ -13,11 +13,17 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { buyers, organisers } from "../ticketing-roles.ts";
-import { REFUND_METHODS, TRANSFER_REVISIONS } from "../ticketing-versions.ts";
+import { PRODUCTS, REFUND_METHODS, TRANSFER_REVISIONS } from "../ticketing-versions.ts";
 
 const ticketId = id("the ticket");
 const newShowId = u32("the show that the new seats are for");
-const newSectionNumber = optional(u16("general-admission area of the new places; absent for seats"));
+const newSectionNumber = optional(
+  u16("general-admission area of the new places, or the option of a product; absent for seats"),
+);
+const newProductNumber = since(
+  PRODUCTS,
+  optional(u8("the product that tickets of a product become; absent to keep it")),
+);
 const newSeats = group(seatsPerHoldMax, "a seat for each ticket; none in a general-admission area", { seat });
 const paidAmount = u53("additional amount that the customer pays", "minor units");
 const refundedAmount = u53("amount refunded to the customer", "minor units");
@@ -62,6 +68,7 @@ export const afterSalePart = addedIn(2, {
           REFUND_METHODS,
           optional(i53("price difference that the customer expects; negative for a refund", "minor units")),
         ),
+        productNumber: newProductNumber,
         seats: newSeats,
         seatNames,
       },
@@ -124,7 +131,14 @@ export const afterSalePart = addedIn(2, {
       doc: "Returns the difference in price if tickets were exchanged for these places now. The places may be taken.",
       roles: buyers,
       reply: "ExchangePriceDetails",
-      fields: { showId: newShowId, sectionNumber: newSectionNumber, tickets, seats: newSeats, seatNames },
+      fields: {
+        showId: newShowId,
+        sectionNumber: newSectionNumber,
+        tickets,
+        productNumber: newProductNumber,
+        seats: newSeats,
+        seatNames,
+      },
     },
   },
   replies: {

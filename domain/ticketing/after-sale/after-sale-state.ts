@@ -1,9 +1,16 @@
-import { key, list, number, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
+import {
+  key,
+  list,
+  number,
+  numbers,
+  StoredEntity,
+  text,
+} from "../../contract/services/state/stored-entity.ts";
 import { mapPartOf, partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { PaymentsCopy } from "../payments/payment-book.ts";
 import { storedSeries } from "../series/series-handlers.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
-import { APPLIED_VOUCHERS, WIDER_STATE } from "../ticketing-versions.ts";
+import { APPLIED_VOUCHERS, PRODUCTS, WIDER_STATE } from "../ticketing-versions.ts";
 
 const versions = { since: WIDER_STATE };
 
@@ -43,6 +50,13 @@ export const afterSaleParts: readonly StatePart<TicketingState>[] = [
     (ticketId, code) => ({ ticketId, code }),
     ({ office }, { ticketId, code }) => office.tickets.voucherCodes.set(ticketId, code),
     { since: APPLIED_VOUCHERS },
+  ),
+  mapPartOf(
+    new StoredEntity("ticketEntrances", { ticketId: key, areas: numbers("area") }),
+    ({ office }) => office.tickets.entrances,
+    (ticketId, areas) => ({ ticketId, areas }),
+    ({ office }, { ticketId, areas }) => office.tickets.entrances.set(ticketId, areas),
+    { since: PRODUCTS },
   ),
   mapPartOf(
     new StoredEntity("ticketCost", {

@@ -20,7 +20,12 @@ export function quoteExchange(
   if (selected === undefined) return;
   const show = shows.get(showId);
   if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
-  const wanted = parsePlaces(show, places, context);
+  const wanted = parsePlaces(
+    show,
+    places,
+    selected.ticketIds.map((id) => office.tickets.known(id)),
+    context,
+  );
   if (wanted instanceof Rejection) return reject(wanted, context);
   const { area, seats } = wanted;
   if (area === noSection) {
@@ -28,7 +33,7 @@ export function quoteExchange(
     if (!isForAll) return context.reject(RejectionCode.CountOutOfRange, seats.length);
     const unknown = seats.find((seat) => seat < 0 || seat >= show.plan.seatCount);
     if (unknown !== undefined) return context.reject(RejectionCode.UnknownSeat, unknown >>> 0);
-  } else if (!(show.plan.sectionCapacity[area] > 0)) {
+  } else if (wanted.line === undefined && !(show.plan.sectionCapacity[area] > 0)) {
     return context.reject(RejectionCode.UnknownSection, area + 1);
   }
   const prices = quotedPrices(office, selected, wanted, context);

@@ -31,6 +31,8 @@ export function settleExchange(
   const { accounts, tickets, charges, money, events, receipts, invoiceHandlers } = office;
   const { ticketIds, show: from } = selected;
   const before = ticketIds.map((id) => charges.of(id));
+  const formerProducts = ticketIds.map((id) => tickets.known(id).priceType);
+  const products = formerProducts.map((former) => wanted.line?.productNumber ?? former);
   const { booked, paidBack } = rebook(before, differences, { ...source, orderId: 0 });
   const surcharge = { ...source, amount: Math.max(0, difference) };
   // The new show refunds the booking fees if it is cancelled, so they move to it.
@@ -60,9 +62,14 @@ export function settleExchange(
   const publish = (): void => {
     events.charged(surcharge, wanted.show, context);
     if (repayment !== undefined) events.paidBack(wanted.show, repayment, context);
-    if (from === wanted.show && differences.every((one) => one === 0)) return;
-    const credited = receipts.changed(from, withoutFees(before), true, context);
-    const charged = receipts.changed(wanted.show, withoutFees(after), false, context);
+    if (
+      from === wanted.show &&
+      differences.every((one, nth) => one === 0 && products[nth] === formerProducts[nth])
+    ) {
+      return;
+    }
+    const credited = receipts.changed(from, withoutFees(before), formerProducts, true, context);
+    const charged = receipts.changed(wanted.show, withoutFees(after), products, false, context);
     invoiceHandlers.credit([...credited, ...charged], context);
     if (!movesFees) return;
     events.paidBetween(fromId, toId, movedFee, wanted.show, context);

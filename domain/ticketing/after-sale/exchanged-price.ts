@@ -11,11 +11,14 @@ import type { Office } from "../office/office.ts";
 import { noSection } from "../holds/places.ts";
 import { parseSeatNames } from "../seating/seat-names.ts";
 import type { Ticket } from "../tickets/ticket.ts";
+import { isPriceType, type Line } from "../products/product.ts";
+import { readLine } from "../products/lines.ts";
 
 export interface NamedPlaces {
   readonly sectionNumber?: number | undefined;
   readonly seats: readonly { readonly seat: number }[];
   readonly seatNames?: string | undefined;
+  readonly productNumber?: number | undefined;
 }
 
 /** Destination of exchanged tickets: a seat for each, or places in a general-admission area. */
@@ -23,6 +26,8 @@ export interface WantedPlaces {
   readonly show: Show;
   readonly area: number;
   readonly seats: Int32Array;
+  /** What each ticket of a product becomes. Its area is `area`. */
+  readonly line?: Line | undefined;
   /** Price list of another show at the time of the request; the current one if absent. */
   readonly priceList?: number;
   /** Price of each ticket that extensions have set, without the fee; none if the office's own prices apply. */
@@ -42,9 +47,20 @@ export interface PricedExchange {
 /** Reads the places that a request names. */
 export function parsePlaces(
   show: Show,
-  { sectionNumber, seats, seatNames }: NamedPlaces,
+  { sectionNumber, seats, seatNames, productNumber }: NamedPlaces,
+  moving: readonly Ticket[],
   { version }: Context,
 ): WantedPlaces | Rejection {
+  if (productNumber !== undefined || moving.some(({ priceType }) => !isPriceType(priceType))) {
+    const wanted = productNumber ?? moving[0].priceType;
+    const areFit = moving.every(
+      ({ priceType }) => !isPriceType(priceType) && (productNumber ?? priceType) === wanted,
+    );
+    const line = areFit
+      ? readLine(show, { productNumber: wanted, sectionNumber })
+      : new Rejection(RejectionCode.NotExchangeable);
+    return line instanceof Rejection ? line : { show, area: line.area, seats: new Int32Array(0), line };
+  }
   const named = parseSeatNames(show.plan.chart, seatNames, version);
   if (named instanceof Rejection) return named;
   const area = sectionNumber === undefined ? noSection : sectionNumber - 1;
@@ -71,7 +87,7 @@ export function priceExchange(
 /**
  * Calculates the price of a ticket at another place, without the fee. Within the same show, the prices at the
  * time of purchase apply; in another show, the current ones. A discount stays, except outside of the
- * allocation that it was for.
+ * allocation that it was for. A product's ticket keeps its price for another option, and otherwise costs today's.
  *
  * @param nth index among the new places
  * @param paid price from which its discount follows
@@ -80,13 +96,17 @@ export function priceExchange(
 export function exchangedPrice(
   from: Show,
   ticket: Ticket,
-  { show, area, seats, priceList: listOfRequest }: WantedPlaces,
+  { show, area, seats, line, priceList: listOfRequest }: WantedPlaces,
   nth: number,
   { now, version }: Context,
   paid: number = ticket.priceWithoutFee,
 ): { readonly price: number; readonly priceList: number } {
   const priceList = show === from ? ticket.priceList : (listOfRequest ?? show.tariff.at(now));
   const { priceType } = ticket;
+  if (line !== undefined) {
+    const isSame = show === from && line.productNumber === priceType;
+    return { price: isSame ? paid : line.price, priceList };
+  }
   const seat = area === noSection ? seats[nth] : noSeat;
   const listed = net(show.tariff.lists[priceList], categoryOf(show, seat, area), priceType);
   const before = net(

@@ -25,12 +25,14 @@ import type { Charge } from "../payments/ticket-charges.ts";
 import { awaitsRefund, type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
 import type { Office } from "../office/office.ts";
-import { areaPlaces, noSection, seatPlaces } from "../holds/places.ts";
+import { areaPlaces, linePlaces, noSection, seatPlaces } from "../holds/places.ts";
 import type { Buyer } from "../office/permissions.ts";
 import { placesOfTickets } from "../tickets/ticket-places.ts";
 import { type ExchangeSettlement, settleExchange } from "./exchange-settlement.ts";
 import { EXCHANGE_NOTICES } from "../ticketing-versions.ts";
 import type { Ticket } from "../tickets/ticket.ts";
+import { checkRoom } from "../products/line-checks.ts";
+import { checkProductExchange, haveSameQuestions } from "../products/product-exchange.ts";
 
 /**
  * Exchanges tickets for other places in one step. The old places are given up only if the new ones are
@@ -62,6 +64,7 @@ export class TicketExchange {
       | "hooks"
       | "orders"
       | "timeline"
+      | "answers"
     >,
   ) {}
 
@@ -76,7 +79,8 @@ export class TicketExchange {
     if (show === undefined) return reject(new Rejection(RejectionCode.UnknownShow, request.showId), context);
     const used = ticketIds.find((id) => tickets.known(id).isUsed);
     if (used !== undefined) return reject(new Rejection(RejectionCode.TicketUsed, used), context);
-    const wanted = parsePlaces(show, request, context);
+    const moving = ticketIds.map((ticketId) => tickets.known(ticketId));
+    const wanted = parsePlaces(show, request, moving, context);
     if (wanted instanceof Rejection) return reject(wanted, context);
     const buyer = permissions.authorize(accountId, show, context);
     if (buyer instanceof Rejection) return reject(buyer, context);
@@ -86,7 +90,6 @@ export class TicketExchange {
     }
 
     this.release(selected);
-    const moving = ticketIds.map((ticketId) => tickets.known(ticketId));
     const priced =
       this.check(selected, wanted, buyer, context) ??
       checkExchangedPrices(moving, wanted, buyer, context) ??
@@ -170,7 +173,7 @@ export class TicketExchange {
   ): void {
     const { checks, holdLifecycle, payments, paymentRequests, events, hooks } = this.office;
     const { ticketIds, accountId, show: from } = selected;
-    const { show, area, seats, prices = [] } = wanted;
+    const { show, area, seats, line, prices = [] } = wanted;
     const underWay = payments.underWayForTicket(ticketIds[0], accountId);
     if (underWay !== undefined) {
       return this.abort(new Rejection(RejectionCode.PaymentUnderWay, underWay), context);
@@ -181,7 +184,15 @@ export class TicketExchange {
     // A ticket may keep a place that another one of them has now.
     const free = seats.filter((seat) => !ticketIds.includes(show.owner[seat]));
     const count = ticketIds.length;
-    const held = area === noSection ? seatPlaces(free) : areaPlaces(area, count);
+    const lines = line === undefined ? [] : ticketIds.map(() => line);
+    // The old tickets still have their places, and may share a quota with the new ones. If that is full, nothing is held.
+    const inQuotas =
+      lines.length === 0
+        ? areaPlaces(area, count)
+        : checkRoom(show, lines)
+          ? seatPlaces(free)
+          : linePlaces(lines);
+    const held = area === noSection ? seatPlaces(free) : inQuotas;
     // The venue holds them, because the old places still count against the customer's limit.
     const venue = { accountId, isForVenue: true };
     const placed = held.count === 0 ? undefined : holdLifecycle.place(show, venue, held, context);
@@ -194,6 +205,7 @@ export class TicketExchange {
       placeCount: count,
       priceList: show === from ? 0 : show.tariff.at(context.now),
       seats: [...seats],
+      lines,
     };
     const orderId = this.office.tickets.known(ticketIds[0]).orderId;
     const asked = {
@@ -229,7 +241,7 @@ export class TicketExchange {
     context: Context,
   ): boolean {
     const { shows, tickets, records, waitingListHandlers } = this.office;
-    const [{ showId, area, seats, priceList }] = places;
+    const [{ showId, area, seats, priceList, lines }] = places;
     const show = shows.get(showId);
     const from = shows.get(tickets.showOf(exchangedIds[0]));
     const areThere = exchangedIds.every((id) => {
@@ -240,7 +252,7 @@ export class TicketExchange {
     if (show === undefined || from === undefined || !areThere) return false;
     const selected = { ticketIds: exchangedIds, accountId, show: from };
     const prices = records.payments.get(paymentId)?.[0].prices ?? [];
-    const wanted = { show, area, seats: Int32Array.from(seats), priceList, prices };
+    const wanted = { show, area, seats: Int32Array.from(seats), line: lines.at(0), priceList, prices };
     this.release(selected);
     const rejection = this.exchangePaid(selected, wanted, charge, context);
     if (rejection) this.occupy(selected);
@@ -279,10 +291,9 @@ export class TicketExchange {
       const ticket = tickets.known(ticketId);
       if (ticket.seat !== noSeat) show.freeSeats(Int32Array.of(ticket.seat), 1);
       else {
-        show.generalAdmissionSold[ticket.section]--;
-        show.sectionFree[ticket.section]++;
+        show.countPlaces(ticket.priceType, ticket.section, 0, -1);
       }
-      if (!ticket.isByOffice) show.countSeats(accountId, -1);
+      if (ticket.isCounted) show.countSeats(accountId, -1);
     }
   }
 
@@ -294,30 +305,33 @@ export class TicketExchange {
       const show = shows.get(ticket.showId)!;
       if (ticket.seat !== noSeat) show.restoreSold(ticket.seat, ticketId);
       else {
-        show.generalAdmissionSold[ticket.section]++;
-        show.sectionFree[ticket.section]--;
+        show.countPlaces(ticket.priceType, ticket.section, 0, 1);
       }
-      if (!ticket.isByOffice) show.countSeats(accountId, 1);
+      if (ticket.isCounted) show.countSeats(accountId, 1);
     }
   }
 
   private check(
-    { ticketIds, show: from }: SelectedTickets,
+    selected: SelectedTickets,
     wanted: WantedPlaces,
     buyer: Buyer,
     context: Context,
   ): Rejection | undefined {
     const { checks, tickets } = this.office;
-    const { show, area, seats } = wanted;
+    const { ticketIds, show: from } = selected;
+    const { show, area, seats, line } = wanted;
     const count = ticketIds.length;
     const isSamePayee = show.terms.payeeAccountId === from.terms.payeeAccountId;
     if (!isSamePayee || show.terms.assetId !== from.terms.assetId) {
       return new Rejection(RejectionCode.OtherShow, show.terms.id);
     }
     const rejection =
-      checks.sale(show, buyer, count, context) ??
+      (line !== undefined && show === from
+        ? checks.change(show, buyer, context)
+        : checks.sale(show, buyer, count, context)) ??
       (show === from ? undefined : checks.admission(show, buyer, context));
     if (rejection) return rejection;
+    if (line !== undefined) return checkProductExchange(tickets, selected, show, line, buyer, context);
     if (area !== noSection) return checks.area(show, area, count);
     if (seats.length !== count) return new Rejection(RejectionCode.CountOutOfRange, seats.length);
     const wheelchairs = wheelchairsAmong(from, placesOfTickets(tickets, ticketIds).seats);
@@ -381,6 +395,11 @@ export class TicketExchange {
       records.notePrice(ticketId, officePrice, price);
       offers.delete(ticketId); // The offer was for the old place.
       ticketCosts.exchange(ticketId, price + ticket.fee - ticket.price);
+      const productNumber = wanted.line?.productNumber ?? ticket.priceType;
+      if (!haveSameQuestions(selected.show.productOf(ticket.priceType), show.productOf(productNumber))) {
+        this.office.answers.eraseTicket(ticketId, context);
+      }
+      ticket.priceType = productNumber;
       ticket.showId = show.terms.id;
       ticket.seat = area === noSection ? seats[nth] : noSeat;
       ticket.section = area === noSection ? show.sectionOf(seats[nth]) : area;

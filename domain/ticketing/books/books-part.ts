@@ -14,7 +14,7 @@ import {
 } from "../../contract/fields.ts";
 import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
-import { accountId, holdId, ofOrder, showId } from "../messages/ticketing-fields.ts";
+import { accountId, holdId, ofOrder, productName, showId } from "../messages/ticketing-fields.ts";
 import { office } from "../ticketing-roles.ts";
 import { BOOKS, ORDER_LEDGER, PAYMENT_LEDGER, REFUND_EFFECTS } from "../ticketing-versions.ts";
 import { guestName, holder, iban, recipient } from "../messages/personal-fields.ts";
@@ -51,7 +51,9 @@ export const isDeposit = since(
   ),
 );
 
-/** Line of an invoice: the seats of one hold. */
+export const invoiceLinesMax = 50;
+
+/** Line of an invoice: the seats of one hold, or its tickets of one product. `productName` follows. */
 export const invoiceLine = {
   showId,
   amount: u53("price of the seats, with tax and booking fees", "minor units"),
@@ -184,7 +186,11 @@ export const booksPart = addedIn(BOOKS, {
         orderId: ofOrder,
         dueAmount,
         debtAmount,
-        holds: group(50, "the holds that it is for", { holdId, ...invoiceLine }),
+        holds: group(invoiceLinesMax, "the holds that it is for, each once for each of its products", {
+          holdId,
+          ...invoiceLine,
+          productName,
+        }),
 
         recipient,
       },
@@ -201,6 +207,7 @@ export const booksPart = addedIn(BOOKS, {
             "the line is charged in place of the credited ones, after an exchange or a tax correction",
           ),
           ...invoiceLine,
+          productName,
         }),
       },
     },

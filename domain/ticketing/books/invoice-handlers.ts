@@ -2,18 +2,23 @@ import type { Context } from "../../contract/context.ts";
 import { reject, Rejection } from "../../contract/rejection.ts";
 import {
   type CreditLine,
+  invoiceLinesOf,
   isOpen,
   type OrderCredit,
   type PaidPlaces,
   type Payment,
 } from "../payments/payment-book.ts";
-import { holdFee, holdTax } from "../prices/seat-price.ts";
+import { holdFee, holdTax, seatFee, seatPrice } from "../prices/seat-price.ts";
 import { type Decoder, encoders, type Message, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { pairsIn } from "../customers/order-keys.ts";
 import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
 import { GUARDED_ERASURES, ORDER_LEDGER, ORDER_KEYS, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
-import { creditLinesMax } from "./books-part.ts";
+import { creditLinesMax, invoiceLinesMax } from "./books-part.ts";
+import { bookedAs, groupByBooking } from "../products/product-names.ts";
+import { taxIn } from "../prices/share.ts";
+import { noSeat } from "../halls/show.ts";
+import type { Hold } from "../holds/hold.ts";
 
 const listMax = 500;
 
@@ -55,6 +60,10 @@ export class InvoiceHandlers {
     const payees = holdIds.map((id) => holds.known(id).show.terms.payeeAccountId);
     const other = payees.findIndex((payee) => payee !== payees[0]);
     if (other > 0) return context.reject(RejectionCode.NotPaidTogether, holdIds[other]);
+    const places = asked.places.map((each) => this.withTax(each));
+    if (invoiceLinesOf({ places }).length > invoiceLinesMax) {
+      return context.reject(RejectionCode.LimitReached, invoiceLinesMax);
+    }
     const split = checkouts.splitInvoice(holdIds, context);
     if (split instanceof Rejection) return reject(split, context);
     for (const id of holdIds) {
@@ -70,7 +79,7 @@ export class InvoiceHandlers {
     const invoiceNumber = payments.invoiceNumbers.next(payees[0]);
     const invoice = paymentRequests.add({
       ...asked,
-      places: asked.places.map((places) => this.withTax(places)),
+      places,
       cardToken: "",
       invoiceNumber,
       payeeAccountId: payees[0],
@@ -149,7 +158,7 @@ export class InvoiceHandlers {
   }
 
   private cancelled(invoice: Payment, status: PaymentStatus, context: Context): Payment {
-    return { ...invoice, status, credits: this.withCreditNote(invoice, invoice.places, context) };
+    return { ...invoice, status, credits: this.withCreditNote(invoice, invoiceLinesOf(invoice), context) };
   }
 
   onInvoice({ paymentId }: Decoder<"Invoice">, context: Context): void {
@@ -182,7 +191,13 @@ export class InvoiceHandlers {
 
   private withTax(places: PaidPlaces): PaidPlaces {
     const hold = this.office.holds.known(places.holdId);
-    return { ...places, feeAmount: holdFee(hold), taxPpm: hold.show.terms.taxPpm, taxAmount: holdTax(hold) };
+    return {
+      ...places,
+      feeAmount: holdFee(hold),
+      taxPpm: hold.show.terms.taxPpm,
+      taxAmount: holdTax(hold),
+      parts: partsOf(hold),
+    };
   }
 
   private publish(invoice: Payment, context: Context): void {
@@ -206,7 +221,7 @@ export class InvoiceHandlers {
       debtAmount,
       dueAmount,
       payBy,
-      holds: places,
+      holds: invoiceLinesOf(invoice),
       orderId: terms.orderId || undefined,
     };
   }
@@ -230,9 +245,55 @@ export class InvoiceHandlers {
     const noteNumber = Math.max(credits.at(-1)?.noteNumber ?? 0, skipped) + 1;
     const note = { noteNumber, issuedAt: now };
     const added = lines.map((line) => {
-      const { isReplacement = false, showId, placeCount, amount, feeAmount, taxPpm, taxAmount } = line;
-      return { ...note, isReplacement, showId, placeCount, amount, feeAmount, taxPpm, taxAmount };
+      const {
+        isReplacement = false,
+        showId,
+        placeCount,
+        amount,
+        feeAmount,
+        taxPpm,
+        taxAmount,
+        productName,
+      } = line;
+      return {
+        ...note,
+        isReplacement,
+        showId,
+        placeCount,
+        amount,
+        feeAmount,
+        taxPpm,
+        taxAmount,
+        productName,
+      };
     });
     return [...credits, ...added];
   }
+}
+
+/** Sums a hold by product. @returns none in a show without products */
+function partsOf(hold: Hold): PaidPlaces["parts"] {
+  const { show, productNumbers } = hold;
+  const { seats } = hold.places;
+  const tickets = (show.products.size === 0 ? [] : productNumbers).map((productNumber, nth) => {
+    const seat = seats.at(nth) ?? noSeat;
+    return {
+      ...bookedAs(show, productNumber),
+      amount: seatPrice(hold, nth, seat),
+      fee: seatFee(hold, nth, seat),
+    };
+  });
+  return groupByBooking(tickets).map((own) => {
+    const [{ productName, taxPpm }] = own;
+    const sumOf = (part: (ticket: (typeof own)[number]) => number): number =>
+      own.reduce((sum, ticket) => sum + part(ticket), 0);
+    return {
+      productName,
+      taxPpm,
+      placeCount: own.length,
+      amount: sumOf(({ amount }) => amount),
+      feeAmount: sumOf(({ fee }) => fee),
+      taxAmount: sumOf(({ amount, fee }) => taxIn(amount - fee, taxPpm)),
+    };
+  });
 }

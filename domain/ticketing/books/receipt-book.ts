@@ -14,14 +14,16 @@ import { type Deposit, methodOf } from "../ledger/deposits.ts";
 import type { Purchase } from "../tickets/till.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
 import type { Repayment } from "../payments/ticket-money.ts";
+import { bookedAs, type Booking, groupByBooking } from "../products/product-names.ts";
 
 type Payer = Pick<Charge, "accountId" | "orderId">;
 
-/** What one payer pays, or gets back, by one method: an amount for tickets with its tax, and booking fees. */
+/** What one payer pays, or gets back, by one method and at one tax rate: an amount for tickets with its tax, and booking fees. */
 export interface Share {
   readonly payer: Charge;
   readonly amount: number;
   readonly tax: number;
+  readonly taxPpm: number;
   readonly fee: number;
 }
 
@@ -30,6 +32,7 @@ export interface TicketLine {
   readonly charges: readonly Charge[];
   readonly fee: number;
   readonly tax: number;
+  readonly taxPpm: number;
 }
 
 /** Issues a numbered receipt for each amount that an account takes or gives back for tickets. Hot path. */
@@ -44,40 +47,60 @@ export class ReceiptBook {
   purchase(purchase: Purchase, context: Context): void {
     const { tickets, charges } = this.office;
     const { show, firstTicketId: first, ticketCount, amount, fee } = purchase;
-    if (charges.enteredOf(first) !== undefined) return this.mixedPurchase(first, ticketCount, show, context);
+    if (charges.enteredOf(first) !== undefined || show.products.size > 0) {
+      return this.mixedPurchase(first, ticketCount, show, context);
+    }
     const { refundMethod, paymentId } = tickets.known(first);
     const way = this.paymentMethodOf(refundMethod, paymentId);
     const tax = this.taxOfTickets(first, ticketCount, show);
-    this.issue(show, purchase, way, amount - fee, tax, false, 0, context);
+    this.issue(show, show.terms.taxPpm, purchase, way, amount - fee, tax, false, 0, context);
     this.issueForFee(show, purchase, way, fee, false, context);
   }
 
   /** Issues the receipts of returned tickets, also if the venue keeps the whole price. */
   returned({ show, tickets: refunded, repayment, method }: RefundResult, context: Context): void {
     const { tickets } = this.office;
-    const { taxPpm } = show.terms;
-    let kept = 0;
+
     const lines = refunded.map(({ ticketId, charges = [] }) => {
       const ticket = tickets.known(ticketId);
-      kept += ticket.keptAmount;
+      const { taxPpm, productName } = bookedAs(show, ticket.priceType);
       const tax = taxIn(ticket.priceWithoutFee, taxPpm) - taxIn(earnedWith(ticket), taxPpm);
-      return { charges, tax, fee: repayment.fee === 0 ? 0 : ticket.fee };
-    });
-    const shares = this.divideRefund(lines, repayment, context);
-    this.issueShares(show, shares, true, kept, context);
-    for (const orderId of new Set(shares.map(({ payer }) => payer.orderId))) {
-      const own = shares.filter(({ payer }) => payer.orderId === orderId);
-      const [feeAmount, taxAmount] = [totalOf(own, "fee"), totalOf(own, "tax")];
-      const line = {
-        showId: show.terms.id,
-        placeCount: lines.length,
-        amount: totalOf(own, "amount") + feeAmount,
+      return {
+        charges,
+        tax,
+        taxPpm,
+        productName,
+        kept: ticket.keptAmount,
+        fee: repayment.fee === 0 ? 0 : ticket.fee,
       };
-      this.office.invoiceHandlers.credit([{ ...line, orderId, feeAmount, taxPpm, taxAmount }], context);
+    });
+    const receipts = Array.from(
+      Map.groupBy(lines, ({ taxPpm }) => taxPpm),
+      ([taxPpm, own]) => {
+        return { taxPpm, kept: totalOf(own, "kept"), shares: this.divideRefund(own, repayment, context) };
+      },
+    );
+    for (const { shares, kept } of receipts) this.issueShares(show, shares, true, kept, context);
+
+    const credits = groupByBooking(lines).flatMap((own) => {
+      const [{ taxPpm, productName }] = own;
+      const byOrder = Map.groupBy(this.divideRefund(own, repayment, context), ({ payer }) => payer.orderId);
+      return Array.from(byOrder, ([orderId, shares]) => {
+        const [feeAmount, taxAmount] = [totalOf(shares, "fee"), totalOf(shares, "tax")];
+        const line = {
+          showId: show.terms.id,
+          placeCount: own.length,
+          amount: totalOf(shares, "amount") + feeAmount,
+        };
+        return { ...line, orderId, feeAmount, taxPpm, taxAmount, productName };
+      });
+    });
+    this.office.invoiceHandlers.credit(credits, context);
+
+    const payer = tickets.known(refunded[0].ticketId);
+    for (const { taxPpm, kept } of receipts.filter(({ shares }) => shares.length === 0)) {
+      this.issue(show, taxPpm, payer, this.paymentMethodOf(method, 0), 0, 0, true, kept, context);
     }
-    if (shares.length > 0) return;
-    const [{ ticketId }] = refunded;
-    this.issue(show, tickets.known(ticketId), this.paymentMethodOf(method, 0), 0, 0, true, kept, context);
   }
 
   /** Sums a refund by payment method, as its receipts do. The clerk pays by these. */
@@ -120,7 +143,7 @@ export class ReceiptBook {
     const isFee = kind === "fee";
     const payeeAccountId = isFee ? show.feeAccountId : show.payeeAccountId;
     const terms = { id: show.showId, assetId: show.assetId };
-    const taxPpm = kind === "tickets" ? show.taxPpm : 0;
+    const taxPpm = kind === "tickets" ? charge.taxPpm : 0;
     const receipt = this.publish(
       payeeAccountId,
       terms,
@@ -148,15 +171,35 @@ export class ReceiptBook {
    * other has the new ones. So the receipts of each show and tax rate have the same sums as its tickets.
    *
    * @param charges charges of each ticket, without booking fees
+   * @param productNumbers product of each ticket
    * @returns the same amounts as lines of credit notes
    */
   changed(
     show: Show,
     charges: readonly (readonly Charge[])[],
+    productNumbers: readonly number[],
     isRefund: boolean,
     context: Context,
   ): OrderCredit[] {
-    const { taxPpm } = show.terms;
+    const lines = charges.map((ofTicket, nth) => ({ ofTicket, ...bookedAs(show, productNumbers[nth]) }));
+    return groupByBooking(lines).flatMap((own) =>
+      this.changedAlike(
+        show,
+        own.map(({ ofTicket }) => ofTicket),
+        own[0],
+        isRefund,
+        context,
+      ),
+    );
+  }
+
+  private changedAlike(
+    show: Show,
+    charges: readonly (readonly Charge[])[],
+    { taxPpm, productName }: Booking,
+    isRefund: boolean,
+    context: Context,
+  ): OrderCredit[] {
     const all = charges.flat();
     const tax = charges.reduce((sum, ofTicket) => sum + taxIn(sumOf(ofTicket), taxPpm), 0);
     const taxes = divideAmong(
@@ -164,9 +207,19 @@ export class ReceiptBook {
       all.map(({ amount }) => amount),
     );
     for (const [nth, payer] of all.entries()) {
-      this.issue(show, payer, this.methodOfCharge(payer), payer.amount, taxes[nth]!, isRefund, 0, context);
+      this.issue(
+        show,
+        taxPpm,
+        payer,
+        this.methodOfCharge(payer),
+        payer.amount,
+        taxes[nth]!,
+        isRefund,
+        0,
+        context,
+      );
     }
-    const line = { showId: show.terms.id, feeAmount: 0, taxPpm, isReplacement: !isRefund };
+    const line = { showId: show.terms.id, feeAmount: 0, taxPpm, productName, isReplacement: !isRefund };
     return Array.from(new Set(all.map(({ orderId }) => orderId)), (orderId) => {
       const isOwn = (charge: Charge): boolean => charge.orderId === orderId;
       return {
@@ -181,7 +234,7 @@ export class ReceiptBook {
 
   /** Issues the receipts of booking fees that leave a show with their tickets, or come to it. */
   feesMoved(show: Show, fees: readonly Charge[], isRefund: boolean, context: Context): void {
-    for (const { payer, amount } of sharesOf([{ charges: fees, fee: 0, tax: 0 }])) {
+    for (const { payer, amount } of sharesOf([{ charges: fees, fee: 0, tax: 0, taxPpm: 0 }])) {
       this.issueForFee(show, payer, this.methodOfCharge(payer), amount, isRefund, context);
     }
   }
@@ -198,9 +251,10 @@ export class ReceiptBook {
     to: PaymentWay,
     context: Context,
   ): void {
-    const tax = taxIn(amount, show.terms.taxPpm);
-    this.issue(show, payer, from, amount, tax, false, 0, context);
-    this.issue(show, payer, to, amount, tax, true, 0, context);
+    const { taxPpm } = show.terms;
+    const tax = taxIn(amount, taxPpm);
+    this.issue(show, taxPpm, payer, from, amount, tax, false, 0, context);
+    this.issue(show, taxPpm, payer, to, amount, tax, true, 0, context);
   }
 
   protected divideRefund(lines: readonly TicketLine[], _repayment: Repayment, _context: Context): Share[] {
@@ -210,11 +264,13 @@ export class ReceiptBook {
   private mixedPurchase(first: number, count: number, show: Show, context: Context): void {
     const { tickets, charges } = this.office;
     const lines = Array.from({ length: count }, (_, nth) => {
-      const { fee, priceWithoutFee } = tickets.known(first + nth);
+      const { fee, priceWithoutFee, priceType } = tickets.known(first + nth);
+      const taxPpm = show.taxOf(priceType);
       return {
         charges: charges.of(first + nth),
         fee,
-        tax: taxIn(priceWithoutFee, show.terms.taxPpm),
+        tax: taxIn(priceWithoutFee, taxPpm),
+        taxPpm,
       };
     });
     this.issueShares(show, sharesOf(lines), false, 0, context);
@@ -227,9 +283,9 @@ export class ReceiptBook {
     kept: number,
     context: Context,
   ): void {
-    for (const [nth, { payer, amount, tax, fee }] of shares.entries()) {
+    for (const [nth, { payer, amount, tax, taxPpm, fee }] of shares.entries()) {
       const way = this.methodOfCharge(payer);
-      this.issue(show, payer, way, amount, tax, isRefund, nth === 0 ? kept : 0, context);
+      this.issue(show, taxPpm, payer, way, amount, tax, isRefund, nth === 0 ? kept : 0, context);
       this.issueForFee(show, payer, way, fee, isRefund, context);
     }
   }
@@ -275,6 +331,7 @@ export class ReceiptBook {
 
   private issue(
     { terms }: Show,
+    taxPpm: number,
     payer: Payer,
     way: PaymentWay,
     amount: number,
@@ -283,7 +340,7 @@ export class ReceiptBook {
     kept: number,
     context: Context,
   ): void {
-    const { payeeAccountId, taxPpm } = terms;
+    const { payeeAccountId } = terms;
     if (amount === 0 && kept === 0) return;
     this.publish(payeeAccountId, terms, taxPpm, payer, way, amount, tax, isRefund, kept, context);
   }
@@ -323,19 +380,20 @@ export class ReceiptBook {
   }
 }
 
-/** Sums tickets by payer and method. A sale and its refund both use it, so their receipts mirror each other. */
+/** Sums tickets by payer, method and tax rate. A sale and its refund both use it, so their receipts mirror each other. */
 export function sharesOf(lines: readonly TicketLine[]): Share[] {
   const shares = new Map<string, Share>();
-  for (const { charges, fee, tax } of lines) {
+  for (const { charges, fee, tax, taxPpm } of lines) {
     // The earliest charges bear the fee, as they do when it is not refunded.
     const fees = divide(charges, fee).taken;
     const amounts = charges.map(({ amount }, nth) => amount - (fees[nth]?.amount ?? 0));
     const taxes = divideAmong(tax, amounts);
     for (const [nth, payer] of charges.entries()) {
-      const key = `${payer.orderId} ${payer.accountId} ${payer.way} ${payer.paymentId} ${isPrepaid(payer)}`;
+      const key = `${payer.orderId} ${payer.accountId} ${payer.way} ${payer.paymentId} ${isPrepaid(payer)} ${taxPpm}`;
       const sum = shares.get(key) ?? { amount: 0, tax: 0, fee: 0 };
       shares.set(key, {
         payer,
+        taxPpm,
         amount: sum.amount + amounts[nth]!,
         tax: sum.tax + taxes[nth]!,
         fee: sum.fee + payer.amount - amounts[nth]!,

@@ -6,10 +6,11 @@ import { correctedTicketsMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import type { Ticket } from "../tickets/ticket.ts";
+import { showsTax } from "../products/product.ts";
 
 const million = 1_000_000;
 
-/** Corrects the tax rate of a show. Cold path. */
+/** Corrects the tax rate of a show or a product. Cold path. */
 export class TaxCorrection {
   constructor(
     private readonly office: Pick<
@@ -22,21 +23,37 @@ export class TaxCorrection {
    * An issued receipt never changes. So each sold ticket gets one that cancels it at the old rate and one at the new
    * rate, and the receipts of the show still add up to its report.
    */
-  onCorrectTax({ showId, taxPpm }: Decoder<"CorrectTax">, context: Context): void {
+  onCorrectTax(command: Decoder<"CorrectTax">, context: Context): void {
+    const { showId, taxPpm, productNumber } = command.toObject();
     const { tickets, permissions, receipts, invoiceHandlers, events } = this.office;
     const show = permissions.findOwn(showId, context);
     if (show === undefined) return;
     if (show.phase === SalePhase.Cancelled) return context.reject(RejectionCode.ShowCancelled, showId);
     if (taxPpm > million) return context.reject(RejectionCode.PriceOutOfRange, taxPpm);
-    const sold = taxPpm === show.terms.taxPpm ? [] : [...tickets.of("showId", showId)];
+    const isKnown =
+      productNumber === undefined || show.products.has(productNumber) || show.tariff.has(productNumber);
+    if (!isKnown) return context.reject(RejectionCode.UnknownProduct, productNumber);
+    const isCorrected = ({ priceType }: Ticket): boolean =>
+      show.taxOf(priceType) !== taxPpm &&
+      (productNumber === undefined
+        ? show.productOf(priceType).taxPpm === showsTax
+        : priceType === productNumber);
+    const sold = tickets.of("showId", showId).filter(isCorrected).toArray();
     if (sold.length > correctedTicketsMax) {
       return context.reject(RejectionCode.LimitReached, correctedTicketsMax);
     }
-    const earned = sold.map((ticket) => this.earnedWith(ticket)).filter(({ length }) => length > 0);
+    const earned = sold
+      .map((ticket) => ({ charges: this.earnedWith(ticket), priceType: ticket.priceType }))
+      .filter(({ charges }) => charges.length > 0);
     new encoders.TaxCorrected().reply(context).set({ showId, taxPpm, ticketCount: earned.length });
-    const credited = earned.flatMap((charges) => receipts.changed(show, [charges], true, context));
-    show.terms = { ...show.terms, taxPpm };
-    const charged = earned.flatMap((charges) => receipts.changed(show, [charges], false, context));
+    const credited = earned.flatMap(({ charges, priceType }) =>
+      receipts.changed(show, [charges], [priceType], true, context),
+    );
+    if (productNumber === undefined) show.terms = { ...show.terms, taxPpm };
+    else show.setProduct({ ...show.productOf(productNumber), taxPpm });
+    const charged = earned.flatMap(({ charges, priceType }) =>
+      receipts.changed(show, [charges], [priceType], false, context),
+    );
     invoiceHandlers.credit([...sumByOrder(credited), ...sumByOrder(charged)], context);
     events.sale(show, context);
   }
@@ -50,10 +67,11 @@ export class TaxCorrection {
 }
 
 function sumByOrder(lines: readonly OrderCredit[]): OrderCredit[] {
-  const sums = new Map<number, OrderCredit>();
+  const sums = new Map<string, OrderCredit>();
   for (const line of lines) {
-    const { placeCount = 0, amount = 0, taxAmount = 0 } = sums.get(line.orderId) ?? {};
-    sums.set(line.orderId, {
+    const key = `${line.orderId} ${line.productName}`;
+    const { placeCount = 0, amount = 0, taxAmount = 0 } = sums.get(key) ?? {};
+    sums.set(key, {
       ...line,
       placeCount: placeCount + line.placeCount,
       amount: amount + line.amount,

@@ -57,6 +57,7 @@ export class ErasureHandlers {
   constructor(
     private readonly office: Pick<
       Office,
+      | "holds"
       | "tickets"
       | "contacts"
       | "orders"
@@ -72,6 +73,7 @@ export class ErasureHandlers {
       | "invoiceHandlers"
       | "ledger"
       | "ledgerBook"
+      | "answers"
     >,
   ) {}
 
@@ -337,20 +339,28 @@ export class ErasureHandlers {
   }
 
   eraseContact(accountId: number, context: Context): void {
-    const { contacts, emails, events, customFieldHandlers } = this.office;
+    const { contacts, emails, events, customFieldHandlers, holds, answers } = this.office;
     contacts.delete(accountId);
     emails.languages.delete(accountId);
     events.guest(accountId, undefined, "", context);
     customFieldHandlers.forgetAccount(accountId, context);
+    for (const holdId of [...answers.byHold.keys()]) {
+      const { accountId: holderId, note } = holds.known(holdId);
+      if (holderId === accountId && note.orderId === 0) answers.eraseHold(holdId, context);
+    }
   }
 
-  /** Erases the buyers of orders, and the custom fields of their purchases. */
+  /** Erases the buyers of orders, their attendees, and the custom fields of their purchases. */
   eraseBuyers(orders: readonly Order[], context: Context): void {
-    const { tickets, placement, customFieldHandlers } = this.office;
+    const { holds, tickets, placement, customFieldHandlers, answers } = this.office;
     placement.erase(orders, context);
     for (const { orderId } of orders) {
-      for (const { holdId } of tickets.of("orderId", orderId)) {
+      for (const { id, holdId } of tickets.of("orderId", orderId)) {
         customFieldHandlers.forgetPurchase(holdId, context);
+        answers.eraseTicket(id, context);
+      }
+      for (const holdId of [...answers.byHold.keys()]) {
+        if (holds.known(holdId).note.orderId === orderId) answers.eraseHold(holdId, context);
       }
     }
   }

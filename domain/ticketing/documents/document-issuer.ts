@@ -9,7 +9,7 @@ import {
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { Office } from "../office/office.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
-import type { CreditLine, Payment } from "../payments/payment-book.ts";
+import { type CreditLine, invoiceLinesOf, type Payment } from "../payments/payment-book.ts";
 import { keyOf } from "../site/site-content.ts";
 import {
   effects,
@@ -46,7 +46,7 @@ export class DocumentIssuer {
     context: Context,
   ): void {
     if (context.version < ISSUED_DOCUMENTS) return;
-    const lines = invoice.places.map((line) => this.lineOf(line, false));
+    const lines = invoiceLinesOf(invoice).map((line) => this.lineOf(line, false));
     this.publish(
       invoice,
       { noteNumber: 0, issuedAt: invoice.writtenAt, isCancellation: false, dueAmount, payBy, lines },

@@ -1,10 +1,11 @@
 import { ascii, bool, group, id, optional, u32, u53, utf8 } from "../../contract/fields.ts";
 import { completeSinceUs, cursor, PAGE_ROWS_MAX, pageFields } from "../../contract/history-page.ts";
-import { invoiceLine } from "../books/books-part.ts";
+import { invoiceLine, invoiceLinesMax } from "../books/books-part.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { recipient } from "../messages/personal-fields.ts";
 import { office } from "../ticketing-roles.ts";
 import { ISSUED_DOCUMENTS } from "../ticketing-versions.ts";
+import { productName } from "../messages/ticketing-fields.ts";
 
 export const letterheadBytesMax = 60_000;
 
@@ -34,12 +35,13 @@ const document = {
   payBy: u53("time until which it holds the seats; 0 for none", "microseconds since 1970"),
   isAddressSet: bool("true if `venueAddress` replaces that of the letterhead"),
   language,
-  lines: group(50, "its lines", {
+  lines: group(2 * invoiceLinesMax, "its lines", {
     ...invoiceLine,
     isCredit: bool("true if the amount is credited, not charged"),
     startsAt: optional(u53("time at which the show begins", "microseconds since 1970")),
     name: utf8(100, "name of the show"),
     timeZone: utf8(100, "time zone of the hall; empty for the venue's"),
+    productName,
   }),
   recipient,
   venueName: utf8(800, "name that staff have set; empty for that of the letterhead"),

@@ -1,13 +1,17 @@
 import type { Context } from "../../contract/context.ts";
-import { categoryOf } from "../prices/seat-price.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
-import { normalPriceType } from "../prices/tariff.ts";
+import { normalPriceType, shortName } from "../prices/tariff.ts";
 import { noSeat } from "../halls/show.ts";
 import { type Decoder, encoders, OrderStep, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { mayScan } from "../ticketing-roles.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 import type { Ticket } from "../tickets/ticket.ts";
+import { checkIn, checkOut, type Entry, entryOf, exitOf, isInsideOf } from "./entrances.ts";
+import { reject, Rejection } from "../../contract/rejection.ts";
+import { priceNameOf } from "../products/product-names.ts";
+import { addOnsOf } from "../products/add-ons.ts";
+import { describeProduct } from "../products/line-replies.ts";
 
 const listMax = 500;
 
@@ -16,14 +20,14 @@ export class DoorHandlers {
   constructor(
     private readonly office: Pick<
       Office,
-      "shows" | "tickets" | "guests" | "contacts" | "permissions" | "orders" | "timeline"
+      "shows" | "tickets" | "guests" | "contacts" | "permissions" | "orders" | "timeline" | "answers"
     >,
   ) {}
 
   /** Checks a ticket in. The earliest scan counts, even if an offline device reports it later. */
   onCheckIn(command: Decoder<"CheckIn">, context: Context): void {
     const { tickets } = this.office;
-    const { ticketId, showId, issue, scannedAt = context.now } = command.toObject();
+    const { ticketId, showId, issue, sectionNumber, scannedAt = context.now } = command.toObject();
     const isEarlier = wasBeforeVoid(tickets.get(ticketId), scannedAt, context);
     const ticket = this.find(ticketId, context, isEarlier);
     if (ticket === undefined) return;
@@ -35,24 +39,37 @@ export class DoorHandlers {
     if (!isValidCode) return context.reject(RejectionCode.CodeReplaced);
     // The clock of a device may be wrong.
     const time = Math.max(ticket.soldAt, Math.min(scannedAt, context.now));
-    const first = ticket.enteredAt;
-    if (ticket.isInside) {
-      if (time < first) ticket.enteredAt = time;
+    const entry = entryOf(
+      tickets,
+      this.office.shows.get(ticket.showId)!,
+      ticket,
+      areaOf(sectionNumber),
+      time,
+    );
+    if (entry instanceof Rejection) return reject(entry, context);
+    const used = entry.ticket;
+    const first = used.enteredAt;
+    if (isInsideOf(tickets, entry)) {
+      if (time < first) used.enteredAt = time;
       return context.reject(RejectionCode.TicketInside, Math.min(first, time));
     }
-    ticket.isInside = true;
-    if (first === 0) ticket.enteredAt = time;
-    this.answer(ticket, context);
+
+    checkIn(tickets, entry);
+    if (first === 0) used.enteredAt = time;
+    this.answer(entry, true, context);
   }
 
-  onCheckOut({ ticketId }: Decoder<"CheckOut">, context: Context): void {
+  onCheckOut(command: Decoder<"CheckOut">, context: Context): void {
+    const { tickets, shows } = this.office;
+    const { ticketId, sectionNumber } = command.toObject();
     const ticket = this.find(ticketId, context);
     if (ticket === undefined) return;
-    if (!ticket.isInside) {
-      return context.reject(RejectionCode.TicketNotInside, ticketId);
-    }
-    ticket.isInside = false;
-    this.answer(ticket, context);
+    const exit = exitOf(tickets, shows.get(ticket.showId)!, ticket, areaOf(sectionNumber));
+    if (exit instanceof Rejection) return reject(exit, context);
+    if (!isInsideOf(tickets, exit)) return context.reject(RejectionCode.TicketNotInside, ticketId);
+
+    checkOut(tickets, exit);
+    this.answer(exit, false, context);
   }
 
   onTicketsOfShow(query: Decoder<"TicketsOfShow">, context: Context): void {
@@ -62,7 +79,7 @@ export class DoorHandlers {
     const mayList = mayScan(context) || permissions.mayRun(show, context);
     if (!mayList) return context.reject(RejectionCode.Forbidden);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
-    // An usher sees whether a ticket is valid, not whose it is, unless the window has sold it.
+    // An usher sees whether a ticket is valid, not whose it is, unless the window has sold it or it names its attendee.
     const isSeller = permissions.maySell(show, context);
     const nameOf = ({ accountId, orderId, holdId }: Ticket): string => {
       if (orderId === 0) {
@@ -75,6 +92,9 @@ export class DoorHandlers {
     new encoders.ShowTicketList().reply(context).set({
       showId,
       isLast: found.length <= listMax,
+      entrances: found
+        .slice(0, listMax)
+        .flatMap((ticket) => this.insideOf(ticket).map((each) => ({ ticketId: ticket.id, ...each }))),
       tickets: found.slice(0, listMax).map((ticket) => ({
         ...this.placeOf(ticket),
         accountId: ticket.accountId,
@@ -82,7 +102,8 @@ export class DoorHandlers {
         issue: ticket.issue,
         priceType: ticket.priceType,
         orderId: ticket.orderId || undefined,
-        guestName: nameOf(ticket),
+        guestName: this.office.answers.nameOn(ticket, show) || nameOf(ticket),
+        ...describeProduct(show, ticket),
       })),
     });
   }
@@ -103,22 +124,30 @@ export class DoorHandlers {
     return undefined;
   }
 
-  private answer(ticket: Ticket, context: Context): void {
-    const { id: ticketId, showId, priceList, priceType, seat, section } = ticket;
-    const { shows } = this.office;
+  private answer({ ticket, areas }: Entry, isEntering: boolean, context: Context): void {
+    const { shows, tickets, answers, timeline } = this.office;
+    const { id: ticketId, showId, priceType, parentId } = ticket;
     const place = this.placeOf(ticket);
     const show = shows.get(showId)!;
-    const category = categoryOf(show, seat, section);
-    const isNormal = priceType === normalPriceType;
-    const priceName = isNormal ? "" : show.tariff.lists[priceList].nameOf(category, priceType);
-    new encoders.TicketScanned().reply(context).set({ ...place, showId, priceName });
-    new encoders.TicketEntered().publish(context).set({ ...place, showId });
-    this.office.timeline.ofTickets(
-      ticketId,
-      1,
-      place.isInside ? OrderStep.Admitted : OrderStep.CheckedOut,
-      context,
-    );
+    const productName = priceType === normalPriceType ? "" : priceNameOf(show, ticket);
+    new encoders.TicketScanned().reply(context).set({
+      ...place,
+      showId,
+      priceName: shortName(productName),
+      entranceNumber: isEntering && areas.length > 0 ? areas[0] + 1 : undefined,
+      addOns: addOnsOf(tickets, ticket).map((addOn) => ({
+        ticketId: addOn.id,
+        ...describeProduct(show, addOn),
+      })),
+      productName,
+      attendeeName: answers.nameOn(parentId === 0 ? ticket : tickets.known(parentId), show),
+    });
+    new encoders.TicketEntered().publish(context).set({ ...place, showId, insideOf: this.insideOf(ticket) });
+    timeline.ofTickets(ticketId, 1, isEntering ? OrderStep.Admitted : OrderStep.CheckedOut, context);
+  }
+
+  private insideOf({ id }: Ticket): { sectionNumber: number }[] {
+    return this.office.tickets.insideOf(id).map((area) => ({ sectionNumber: area + 1 }));
   }
 
   private placeOf({ id: ticketId, showId, section, seat, enteredAt, isInside }: Ticket) {
@@ -137,4 +166,8 @@ export class DoorHandlers {
 /** True if a scan happened after the sale of a ticket, and before its refund or its last change of hands. */
 function wasBeforeVoid(ticket: Ticket | undefined, scannedAt: number, { now }: Context): boolean {
   return ticket !== undefined && scannedAt >= ticket.soldAt && scannedAt < Math.min(ticket.voidedAt, now);
+}
+
+function areaOf(sectionNumber: number | undefined): number | undefined {
+  return sectionNumber === undefined ? undefined : sectionNumber - 1;
 }

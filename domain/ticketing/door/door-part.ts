@@ -1,15 +1,20 @@
-import { bool, enumOf, group, id, optional, u32, u53, u8 } from "../../contract/fields.ts";
+import { bool, enumOf, group, id, optional, since, u16, u32, u53, u8, utf8 } from "../../contract/fields.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import {
   accountId,
   kindText,
   ofOrder,
+  parentTicketId,
+  productName,
   seatText,
   sectionNumber,
   showId,
 } from "../messages/ticketing-fields.ts";
 import { door, organisers } from "../ticketing-roles.ts";
 import { guestName } from "../messages/personal-fields.ts";
+import { attendeeName } from "../attendees/attendees-part.ts";
+import { PRODUCTS } from "../ticketing-versions.ts";
+import { quotasPerProductMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 
 const ticketId = id("the ticket");
 const place = {
@@ -22,6 +27,17 @@ const issue = u32(
   "number of the ticket's code; it increases when the ticket changes hands, and codes with a lower number are invalid",
 );
 const enteredAt = optional(u53("cluster time of the first scan; absent before", "microseconds since 1970"));
+
+const entrance = since(
+  PRODUCTS,
+  optional(
+    u16("the quota that this door admits to, such as a workshop; absent at the main door, and for the hall"),
+  ),
+);
+const insideOf = since(
+  PRODUCTS,
+  group(quotasPerProductMax + 1, "quotas into which a product's ticket is checked in", { sectionNumber }),
+);
 
 /** Door part of the contract: entry checks of tickets. */
 export const doorPart = addedIn(2, {
@@ -44,6 +60,7 @@ export const doorPart = addedIn(2, {
             "microseconds since 1970",
           ),
         ),
+        sectionNumber: entrance,
       },
     },
     CheckOut: {
@@ -51,7 +68,7 @@ export const doorPart = addedIn(2, {
       doc: "Checks a ticket out, so that its holder may come back.",
       roles: door | organisers,
       reply: "TicketScanned",
-      fields: { ticketId },
+      fields: { ticketId, sectionNumber: entrance },
     },
   },
   queries: {
@@ -77,6 +94,13 @@ export const doorPart = addedIn(2, {
         enteredAt,
         ...place,
         priceName: kindText("name of the ticket's price type, such as child; empty for full price"),
+        entranceNumber: since(PRODUCTS, optional(u16("the quota that has admitted the holder"))),
+        addOns: since(
+          PRODUCTS,
+          group(seatsPerHoldMax, "its valid add-ons, such as a shirt to hand out", { ticketId, productName }),
+        ),
+        productName: since(PRODUCTS, utf8(210, "the same name at full length, with the chosen option")),
+        attendeeName,
       },
     },
     ShowTicketList: {
@@ -95,8 +119,17 @@ export const doorPart = addedIn(2, {
           priceType: u8("price type"),
           ...place,
           orderId: ofOrder,
-          guestName: guestName("name of the guest; empty if unknown"),
+          parentTicketId,
+          guestName: guestName("name of the attendee, or else of the buyer; empty if unknown"),
+          productName,
         }),
+        entrances: since(
+          PRODUCTS,
+          group(500 * (quotasPerProductMax + 1), "quotas into which these tickets are checked in", {
+            ticketId,
+            sectionNumber,
+          }),
+        ),
       },
     },
   },
@@ -105,7 +138,13 @@ export const doorPart = addedIn(2, {
       id: 145,
       doc: "A ticket was checked in or out.",
       channel: "door",
-      fields: { showId, ticketId, isInside: bool("true if the holder is in the venue now"), enteredAt },
+      fields: {
+        showId,
+        ticketId,
+        isInside: bool("true if the holder is in the venue now"),
+        enteredAt,
+        insideOf,
+      },
     },
   },
 });

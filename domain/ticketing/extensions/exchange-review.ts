@@ -26,7 +26,13 @@ export function exchangeDraft(
     // Without a hook that sets prices, the discount of a former one stays, like that of a voucher.
     const paid = hooks.setsPrices ? records.officePrices.get(ticketId) : undefined;
     const { price } = exchangedPrice(selected.show, ticket, wanted, nth, context, paid);
-    return placeOf(show, area === noSection ? seats[nth] : noSeat, area, ticket.priceType, price);
+    return placeOf(
+      show,
+      area === noSection ? seats[nth] : noSeat,
+      area,
+      wanted.line?.productNumber ?? ticket.priceType,
+      price,
+    );
   });
   const unpriced = places.find(({ price }) => price < 0);
   if (unpriced !== undefined) return new Rejection(RejectionCode.UnknownPriceType, unpriced.priceType);

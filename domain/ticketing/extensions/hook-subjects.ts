@@ -1,9 +1,9 @@
 import { noSeat, type Show } from "../halls/show.ts";
-import { categoryOf, officePrice, type PriceTerms } from "../prices/seat-price.ts";
-import { normalPriceType } from "../prices/tariff.ts";
+import { categoryOf, officePrice, type PriceTerms, productAt } from "../prices/seat-price.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import type { Place, ShowFacts } from "./theatre-hooks.ts";
 import { noSection } from "../holds/places.ts";
+import type { Line } from "../products/product.ts";
 
 /** Seats of a hold, or its number of places in a general-admission area. */
 export interface HeldPlaces {
@@ -11,6 +11,7 @@ export interface HeldPlaces {
   readonly area: number;
   readonly seats: ArrayLike<number>;
   readonly count: number;
+  readonly lines: readonly Line[];
 }
 
 export function factsOf({ terms: { id, name, startsAt, assetId } }: Show): ShowFacts {
@@ -27,14 +28,15 @@ export function placeOf(show: Show, seat: number, area: number, priceType: numbe
 /** Lists places with the office's own prices. */
 export function placesOf(
   show: Show,
-  { area, seats, count }: HeldPlaces,
+  { area, seats, count, lines }: HeldPlaces,
   priceList: number,
   terms: PriceTerms,
 ): Place[] {
+  const priced = { ...terms, lines };
   return Array.from({ length: count }, (_, nth) => {
     const seat = area === noSection ? seats[nth] : noSeat;
-    const price = officePrice(show.tariff.lists[priceList], categoryOf(show, seat, area), terms, nth, seat);
-    return placeOf(show, seat, area, terms.priceTypes[nth] ?? normalPriceType, price);
+    const price = officePrice(show.tariff.lists[priceList], categoryOf(show, seat, area), priced, nth, seat);
+    return placeOf(show, seat, lines.at(nth)?.area ?? area, productAt(priced, nth), price);
   });
 }
 

@@ -6,12 +6,13 @@ import { customValuesOf } from "../../contract/values/custom-values.ts";
 import type { Show } from "../halls/show.ts";
 import { isPrepaid } from "../payments/ticket-charges.ts";
 import { priceMax } from "../ticketing-limits.ts";
-import { RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import { HoldStatus, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import type { HoldExtras } from "./extension-records.ts";
-import { factsOf, placeOf, withPrices } from "./hook-subjects.ts";
+import { factsOf, placeOf, placesOf, withPrices } from "./hook-subjects.ts";
 import { ORDER_LEDGER } from "../ticketing-versions.ts";
 import type {
   Checkout,
+  CurrentHold,
   HoldReason,
   Place,
   PricedTicket,
@@ -44,6 +45,7 @@ export interface HoldDraft {
 export class OfficeHooks {
   readonly fields: CustomFields;
   private readonly beforeHold: Hook<WantedHold>;
+  private readonly afterHold: Hook<CurrentHold>;
   private readonly ticketPrice: Hook<PricedTicket>;
   private readonly prepaidAccount: Hook<Checkout>;
   private readonly afterSale: Hook<Sale>;
@@ -55,6 +57,7 @@ export class OfficeHooks {
     const { extensions } = office;
     this.fields = extensions.customFieldsOf("theatre");
     this.beforeHold = extensions.hook("beforeHold");
+    this.afterHold = extensions.hook("afterHold");
     this.ticketPrice = extensions.hook<PricedTicket>("ticketPrice", {
       member: "price",
       min: 0,
@@ -167,6 +170,20 @@ export class OfficeHooks {
     this.office.extensions.drop();
   }
 
+  /** Reports the present state of a hold. Hot path. */
+  held(hold: Hold, context: Context): void {
+    if (!this.afterHold.isUsed) return;
+    const { id: holdId, show, accountId, note, extras } = hold;
+    const tickets = hold.isPending
+      ? withPrices(placesOf(show, hold.places, hold.priceList, note), extras.prices)
+      : [];
+    const customFields = customValuesOf(extras.customFields);
+    this.afterHold.tell(
+      { ...factsOf(show), holdId, accountId, status: holdStatuses[hold.status], tickets, customFields },
+      context,
+    );
+  }
+
   /** Reports the purchase of a hold. Hot path. */
   purchased(show: Show, firstTicketId: number, count: number, amount: number, context: Context): void {
     if (!this.afterSale.isUsed) return;
@@ -217,6 +234,13 @@ export class OfficeHooks {
     };
   }
 }
+
+const holdStatuses: Readonly<Record<HoldStatus, CurrentHold["status"]>> = {
+  [HoldStatus.Pending]: "pending",
+  [HoldStatus.Posted]: "bought",
+  [HoldStatus.Voided]: "released",
+  [HoldStatus.TimedOut]: "expired",
+};
 
 function ask<Subject extends object>(
   hook: Hook<Subject>,

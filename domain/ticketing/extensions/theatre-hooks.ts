@@ -11,6 +11,8 @@ import { ticketingCodecs } from "../ticketing-messages.ts";
 export interface TheatreHooks {
   /** Runs before a customer or a clerk gets seats and before a hold changes, after the office's own checks and `ticketPrice`. */
   beforeHold(hold: WantedHold): Refusal;
+  /** Runs after a hold is placed or changed, and when it is bought, released or expires. With `afterSale` and `afterRefund`, it reports every place. */
+  afterHold(hold: CurrentHold): void;
   /** Returns the price of a ticket of a new or changed hold, or of an exchange, without the booking fee. The hold keeps it until the hold itself changes. */
   ticketPrice(ticket: PricedTicket): number | Refusal;
   /**
@@ -34,6 +36,7 @@ export const theatreHooks: Extensible<TheatreHooks, TheatreRequests> = {
   services: ["ticketing"],
   hooks: [
     "beforeHold",
+    "afterHold",
     "ticketPrice",
     "prepaidAccount",
     "afterSale",
@@ -71,7 +74,7 @@ export interface Place {
   readonly rowName: string;
   readonly label: string;
   readonly category: number;
-  /** 1 for the normal price. */
+  /** Number of the product: 1 for the normal price, and above 8 for one that takes from quotas. */
   readonly priceType: number;
   /** Price with tax, after the discounts of vouchers and subscriptions, without the booking fee. */
   readonly price: number;
@@ -95,6 +98,15 @@ export interface WantedHold extends HoldFacts {
   readonly previousCount: number;
   /** Show of the tickets that are exchanged. */
   readonly previousShowId?: number | undefined;
+}
+
+export interface CurrentHold extends ShowFacts {
+  readonly holdId: number;
+  readonly accountId: number;
+  readonly status: "pending" | "bought" | "released" | "expired";
+  /** All places that it has now; none unless it is pending. */
+  readonly tickets: readonly Place[];
+  readonly customFields: CustomValues;
 }
 
 export interface PricedTicket extends HoldFacts, Place {

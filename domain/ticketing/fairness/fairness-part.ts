@@ -1,8 +1,9 @@
-import { bool, id, optional, u16, u32, u53, u8, whenAbsent } from "../../contract/fields.ts";
+import { bool, id, laterFields, optional, u16, u32, u53, u8, whenAbsent } from "../../contract/fields.ts";
 import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, code, showId } from "../messages/ticketing-fields.ts";
 import { buyers, organisers } from "../ticketing-roles.ts";
+import { PRODUCTS } from "../ticketing-versions.ts";
 
 const discountPpm = optional(u32("discount on each price, rounded half up to the minor unit", "millionths"));
 const place = optional(u32("place in the queue, from 1; absent until the places are drawn"));
@@ -85,6 +86,10 @@ export const fairnessPart = addedIn(2, {
         seatCount: u16("seats of the party, which stays together"),
         category: optional(u8("price category of the seats; absent for any")),
         wheelchairCount: optional(u8("number of wheelchair users in the party; absent for none")),
+        ...laterFields(PRODUCTS, {
+          productNumber: u8("the product that the party waits for; absent for places in the hall"),
+          sectionNumber: u16("the chosen quota, if the product has options"),
+        }),
       },
     },
     ConfirmCustomer: {

@@ -138,12 +138,12 @@ export class VoucherHandlers {
   /** Prices holds as if they were placed now, one after the other. One that an extension rejects keeps its price. */
   private discount(cart: readonly Hold[], show: Show, context: Context): void {
     const { holdChanges, events } = this.office;
-    for (const { accountId, seatCount } of cart) show.countSeats(accountId, -seatCount);
+    for (const { accountId, countedSeats } of cart) show.countSeats(accountId, -countedSeats);
     for (const hold of cart) {
       show.vouchers.onHeld(show.customerOf(hold.accountId), false);
       const terms = changedDiscount(this.office, hold, hold.places, context.version);
       const changed = terms && holdChanges.changeTerms(hold, terms, context);
-      show.countSeats(hold.accountId, hold.seatCount);
+      show.countSeats(hold.accountId, hold.countedSeats);
       if (changed !== undefined && !(changed instanceof Rejection)) events.hold(hold, context);
     }
   }
@@ -152,7 +152,7 @@ export class VoucherHandlers {
 /** True if a voucher is only good for a discount, and the customer has had all the seats that it discounts. */
 function isSpent(voucher: Voucher, show: Show, accountId: number, cart: readonly Hold[]): boolean {
   const opensSeats = voucher.allocation !== 0 || (voucher.isPresale && show.phase === SalePhase.Announced);
-  const cartCount = cart.reduce((sum, { seatCount }) => sum + seatCount, 0);
+  const cartCount = cart.reduce((sum, { countedSeats }) => sum + countedSeats, 0);
   return !opensSeats && voucher.discountPpm > 0 && discountsLeft(show, accountId, voucher) + cartCount <= 0;
 }
 

@@ -5,10 +5,10 @@ import { SeatState } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
 import type { Voucher } from "./vouchers.ts";
 import type { Office } from "../office/office.ts";
-import { noSection } from "../holds/places.ts";
+import { countedOf, noSection } from "../holds/places.ts";
 import type { Hold } from "../holds/hold.ts";
 
-type Discount = Omit<PriceTerms, "priceTypes">;
+type Discount = Omit<PriceTerms, "priceTypes" | "lines">;
 
 const noDiscount: Discount = { discountPpm: 0, discountedCount: 0, discountedSeats: [] };
 
@@ -28,10 +28,17 @@ export function discountOf(
   if (voucher === undefined) return noDiscount;
   const { discountPpm, allocation } = voucher;
   const isForAllocation = allocation !== 0 && version >= ALLOCATION_DISCOUNTS;
-  const discountedSeats = isForAllocation ? seatsOfAllocation(office, show, accountId, places, voucher) : [];
+  const discountedSeats = !isForAllocation
+    ? []
+    : places.lines.length > 0
+      ? linesOfAllocation(show, places, allocation).slice(
+          0,
+          Math.max(0, discountsLeft(show, accountId, voucher)),
+        )
+      : seatsOfAllocation(office, show, accountId, places, voucher);
   const discountedCount = isForAllocation
     ? discountedSeats.length
-    : Math.max(0, Math.min(places.count, discountsLeft(show, accountId, voucher)));
+    : Math.max(0, Math.min(countedOf(places), discountsLeft(show, accountId, voucher)));
   return discountPpm * discountedCount > 0 ? { discountPpm, discountedCount, discountedSeats } : noDiscount;
 }
 
@@ -52,8 +59,11 @@ export function discountWith(voucher: Voucher | undefined, show: Show, places: H
   const { discountPpm, seatsMax, allocation } = voucher;
   const seats = places.area === noSection ? Array.from(places.seats).slice(0, places.count) : [];
   const ofAllocation = seats.filter((seat) => allocation !== 0 && show.allocations.get(seat) === allocation);
-  const discountedSeats = ofAllocation.slice(0, seatsMax);
-  const discountedCount = allocation === 0 ? Math.min(places.count, seatsMax) : discountedSeats.length;
+  const discountedSeats = [...ofAllocation, ...linesOfAllocation(show, places, allocation)].slice(
+    0,
+    seatsMax,
+  );
+  const discountedCount = allocation === 0 ? Math.min(countedOf(places), seatsMax) : discountedSeats.length;
   return discountPpm * discountedCount > 0 ? { discountPpm, discountedCount, discountedSeats } : noDiscount;
 }
 
@@ -103,4 +113,11 @@ function seatsOfAllocation(
     }
   }
   return seats.sort((a, b) => a - b).slice(0, Math.max(0, voucher.seatsMax - otherCount));
+}
+
+/** Lists the indexes of the lines whose products a voucher unlocks. */
+function linesOfAllocation(show: Show, { lines }: HeldPlaces, allocation: number): number[] {
+  return [...lines.keys()].filter(
+    (nth) => allocation !== 0 && show.productOf(lines[nth].productNumber).allocation === allocation,
+  );
 }

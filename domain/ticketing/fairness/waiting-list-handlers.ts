@@ -5,9 +5,10 @@ import { countAccessible } from "../seating/accessible-seats.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { UNPAID_SEATS_RETURN } from "../ticketing-versions.ts";
-import type { WaitingParty } from "./waiting-list.ts";
+import { readPartyLines, type WaitingParty } from "./waiting-list.ts";
 import type { Office } from "../office/office.ts";
 import type { HoldResult } from "../holds/hold-lifecycle.ts";
+import { checkLines } from "../products/line-checks.ts";
 
 /** Shortest time for which an offer lasts, whatever the show's hold duration is. */
 const offerUs = 3_600_000_000;
@@ -40,7 +41,15 @@ export class WaitingListHandlers {
    * hold seats for them at once.
    */
   onJoinWaitingList(command: Decoder<"JoinWaitingList">, context: Context): void {
-    const { showId, accountId, seatCount, category = 0, wheelchairCount = 0 } = command.toObject();
+    const {
+      showId,
+      accountId,
+      seatCount,
+      category = 0,
+      wheelchairCount = 0,
+      productNumber = 0,
+      sectionNumber = 0,
+    } = command.toObject();
     const { checks, shows, permissions } = this.office;
     const show = shows.get(showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
@@ -56,7 +65,11 @@ export class WaitingListHandlers {
     if (accessibleCount < wheelchairCount) {
       return context.reject(RejectionCode.TooFewForWheelchairs, accessibleCount);
     }
-    show.waiting.put({ accountId, seatCount, category, wheelchairCount });
+    const party = { accountId, seatCount, category, wheelchairCount, productNumber, sectionNumber };
+    const unfit =
+      productNumber === 0 && show.plan.sectionCount > 0 ? undefined : checkProductParty(show, party, context);
+    if (unfit) return reject(unfit, context);
+    show.waiting.put(party);
     const holds = this.offerSeats(show, context);
     this.answer(show, accountId, holds.get(accountId), context);
   }
@@ -86,7 +99,7 @@ export class WaitingListHandlers {
     for (const order of show.waiting.orders) {
       const unmet = new UnmetRequests();
       for (const party of order.values()) {
-        if (unmet.isAll) break;
+        if (unmet.isAll && show.products.size === 0) break;
         if (unmet.has(party) || !this.mayHold(show, party)) continue;
         if (holds.size === stepMax) {
           new encoders.OffersGoOn().schedule(context, context.now + stepUs, show.terms.id);
@@ -140,9 +153,18 @@ export class WaitingListHandlers {
   }
 }
 
-/** True if the show has begun. The window then sells all free seats. */
-function hasBegun({ terms: { startsAt } }: Show, { now, version }: Context): boolean {
-  return version >= UNPAID_SEATS_RETURN && startsAt !== 0 && startsAt <= now;
+/** Checks that a party could hold its product if enough places were free. */
+function checkProductParty(show: Show, party: WaitingParty, { now }: Context): Rejection | undefined {
+  const lines = readPartyLines(show, party);
+  const buyer = { accountId: party.accountId, isForVenue: false };
+  const rejection =
+    lines instanceof Rejection ? lines : checkLines(show, buyer, lines, lines, { now, roles: 0 });
+  return rejection?.code === RejectionCode.ProductSoldOut ? undefined : rejection;
+}
+
+/** True if the show has begun, and its quotas have closed. The window then sells all free seats. */
+function hasBegun({ endsAt }: Show, { now, version }: Context): boolean {
+  return version >= UNPAID_SEATS_RETURN && endsAt !== 0 && endsAt <= now;
 }
 
 /** Parties for which too few seats are free. Larger parties of the same kind need no search. */
@@ -150,10 +172,10 @@ class UnmetRequests {
   /** Size of the smallest party without seats, by category; category 0 stands for any. */
   private readonly seatCounts = new Uint16Array(categoriesMax + 1).fill(seatsPerHoldMax + 1);
   /**
-   * Parties with wheelchairs without seats. A smaller party can be harder to seat, so only equal parties are
+   * Parties with wheelchairs or products that got none. A smaller party can be harder to seat, so only equal parties are
    * skipped.
    */
-  private readonly withWheelchairs = new Set<string>();
+  private readonly special = new Set<string>();
 
   /** True if there are no free seats at all. */
   get isAll(): boolean {
@@ -161,17 +183,27 @@ class UnmetRequests {
   }
 
   has(party: WaitingParty): boolean {
-    const { seatCount, category, wheelchairCount } = party;
-    if (wheelchairCount > 0) return this.withWheelchairs.has(requestOf(party));
+    const { seatCount, category } = party;
+    if (isSpecial(party)) return this.special.has(requestOf(party));
     return seatCount >= this.seatCounts[0] || seatCount >= this.seatCounts[category];
   }
 
   add(party: WaitingParty): void {
-    if (party.wheelchairCount > 0) this.withWheelchairs.add(requestOf(party));
+    if (isSpecial(party)) this.special.add(requestOf(party));
     else this.seatCounts[party.category] = party.seatCount;
   }
 }
 
-function requestOf({ seatCount, category, wheelchairCount }: WaitingParty): string {
-  return `${seatCount} ${category} ${wheelchairCount}`;
+function isSpecial({ wheelchairCount, productNumber }: WaitingParty): boolean {
+  return wheelchairCount > 0 || productNumber !== 0;
+}
+
+function requestOf({
+  seatCount,
+  category,
+  wheelchairCount,
+  productNumber,
+  sectionNumber,
+}: WaitingParty): string {
+  return `${seatCount} ${category} ${wheelchairCount} ${productNumber} ${sectionNumber}`;
 }

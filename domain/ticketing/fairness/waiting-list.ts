@@ -1,4 +1,9 @@
-import { number, type StateOf } from "../../contract/services/state/stored-entity.ts";
+import { number, since, type StateOf } from "../../contract/services/state/stored-entity.ts";
+import { PRODUCTS } from "../ticketing-versions.ts";
+import type { Show } from "../halls/show.ts";
+import type { Line } from "../products/product.ts";
+import { readLines } from "../products/lines.ts";
+import type { Rejection } from "../../contract/rejection.ts";
 
 /** Party that waits for seats. */
 export const partyFields = {
@@ -8,8 +13,20 @@ export const partyFields = {
   category: number,
   /** Members of the party in a wheelchair. */
   wheelchairCount: number,
+  /** Product that it waits for, and the number of its chosen option; 0 for none. */
+  productNumber: since(PRODUCTS, number, 0),
+  sectionNumber: since(PRODUCTS, number, 0),
 };
 export type WaitingParty = Readonly<StateOf<typeof partyFields>>;
+
+export function readPartyLines(
+  show: Show,
+  { productNumber, sectionNumber, seatCount }: WaitingParty,
+): Line[] | Rejection {
+  return readLines(show, [
+    { productNumber, sectionNumber: sectionNumber || undefined, ticketCount: seatCount, addOns: [] },
+  ]);
+}
 
 /** Parties by account, in the order in which they joined. */
 type Order = Map<number, WaitingParty>;

@@ -2,9 +2,9 @@ import type { Accounts } from "../../accounts/accounts.ts";
 import { type Context, Role } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { mayAdd } from "../../contract/values/shares.ts";
-import type { Chart } from "./chart.ts";
+import { Chart } from "./chart.ts";
 import { proofUsMax } from "../fairness/proofs.ts";
-import type { SeatingPlan } from "./seating-plan.ts";
+import { SeatingPlan } from "./seating-plan.ts";
 import { checkFee, type GivenPrice, listPrices } from "../prices/listed-prices.ts";
 import { PriceList, type ServiceFee, Tariff } from "../prices/tariff.ts";
 import { Show, type ShowTerms } from "./show.ts";
@@ -18,7 +18,7 @@ import {
   showsMaxAtFirst,
 } from "../ticketing-limits.ts";
 import { RejectionCode, SalePhase, SaleSwitch } from "../ticketing-messages.ts";
-import { LARGER_VENUES, REOPENED_SALES, SHARES, TYPED_PRICES } from "../ticketing-versions.ts";
+import { LARGER_VENUES, PRODUCTS, REOPENED_SALES, SHARES, TYPED_PRICES } from "../ticketing-versions.ts";
 
 /**
  * Charts and shows, as operators set them up. `ChartBuilder` makes the charts. Methods return undefined on
@@ -31,6 +31,8 @@ export class Catalogue {
   readonly shows: Map<number, Show> = new Map();
   /** Ids of past shows that have left memory. They are never used again. */
   readonly pastShowIds: IdSet = new IdSet();
+  /** Plan of the events that sell only products. It has the id 0, and is not among the charts. */
+  readonly noHall: SeatingPlan = new SeatingPlan(Object.assign(new Chart(0, "", 0, 0), { sealed: true }));
   /** Result of `checksum`; undefined after a change of the season. */
   private knownChecksum: number | undefined;
 
@@ -47,7 +49,7 @@ export class Catalogue {
     fee: ServiceFee,
     { now, version, roles = Role.Operator }: Pick<Context, "now" | "version"> & { readonly roles?: number },
   ): Rejection | undefined {
-    const chart = this.charts.get(chartId);
+    const chart = this.chartOf(chartId, version);
     if (terms.id < 1 || terms.id > idMax) return new Rejection(RejectionCode.IdOutOfRange, terms.id);
     const isTaken = this.shows.has(terms.id) || this.pastShowIds.has(terms.id);
     if (isTaken) return new Rejection(RejectionCode.ShowExists, terms.id);
@@ -64,12 +66,21 @@ export class Catalogue {
     if (rejection !== undefined) return rejection;
     const listed = listPrices(chart, prices, version);
     if (listed instanceof Rejection) return listed;
-    const show = new Show(terms, this.plans.get(chartId)!, new Tariff(), this.accounts);
+    const show = new Show(terms, this.planOf(chartId), new Tariff(), this.accounts);
     show.tariff.lists.push(new PriceList(0, listed, fee));
     show.phase = now >= terms.onSaleAt ? SalePhase.OnSale : SalePhase.Announced;
     this.shows.set(terms.id, show);
     this.noteChange();
     return undefined;
+  }
+
+  chartOf(chartId: number, version: number): Chart | undefined {
+    return chartId === 0 && version >= PRODUCTS ? this.noHall.chart : this.charts.get(chartId);
+  }
+
+  /** @param chartId that of a show */
+  planOf(chartId: number): SeatingPlan {
+    return chartId === 0 ? this.noHall : this.plans.get(chartId)!;
   }
 
   /** Returns the owner of the account that a show pays: an organiser can name no other than its own. */
@@ -88,15 +99,19 @@ export class Catalogue {
     this.noteChange();
   }
 
-  /** Call it when a show comes, goes or changes its name, date or time zone. */
+  /** Call it when a show comes, goes or changes its name, dates or time zone. */
   noteChange(): void {
     this.knownChecksum = undefined;
   }
 
   /** Sums a hash of each show, so the result does not depend on their order. It is calculated once for each change. */
   checksum(): number {
-    this.knownChecksum ??= [...this.shows.values()].reduce((sum, { terms, plan }) => {
-      return sum + hashOf(`${terms.id} ${terms.startsAt} ${plan.chart.timeZone} ${terms.name}`);
+    this.knownChecksum ??= [...this.shows.values()].reduce((sum, { terms, plan, endsAt }) => {
+      return (
+        sum +
+        hashOf(`${terms.id} ${terms.startsAt} ${plan.chart.timeZone} ${terms.name}`) +
+        (endsAt > terms.startsAt ? hashOf(`${terms.id} ${endsAt}`) : 0)
+      );
     }, 0);
     return this.knownChecksum;
   }

@@ -16,6 +16,8 @@ import type { SeatingPlan } from "./seating-plan.ts";
 import { UnpaidSeats } from "../seating/unpaid-seats.ts";
 import { SalePhase, SeatState } from "../ticketing-messages.ts";
 import { RECEIPT_SUMS, WIDER_STATE } from "../ticketing-versions.ts";
+import { isPriceType, plainProduct, type Product, type Quota, showsTax } from "../products/product.ts";
+import type { Places } from "../holds/places.ts";
 
 const ofPayee = ({ payeeAccountId }: Readonly<Record<string, unknown>>): number => payeeAccountId as number;
 
@@ -67,6 +69,8 @@ export type ShowTerms = Readonly<
 /** Marks the end of a list of seats. */
 export const noSeat = -1;
 
+const noProducts: ReadonlyMap<number, Product> = new Map();
+
 /**
  * Seats of a chart with their states for one show. The class knows nothing about money or deadlines.
  *
@@ -85,11 +89,14 @@ export class Show {
   readonly rowLongestRun: Int32Array;
   /** Distance of the nearest free seat in each row; infinite if there is none. */
   readonly rowNearestFree: Float64Array;
-  /** Free seats of each section, or free places of a general-admission area. */
-  readonly sectionFree: Int32Array;
+  /** Free seats of each section, or free places of an area. The show's own quotas are areas after the sections of the hall. */
+  sectionFree: Int32Array;
   /** Held and sold places of each general-admission area. */
-  readonly generalAdmissionHeld: Int32Array;
-  readonly generalAdmissionSold: Int32Array;
+  generalAdmissionHeld: Int32Array;
+  generalAdmissionSold: Int32Array;
+  /** Places among those that held and sold products take beyond their first. */
+  furtherHeld = 0;
+  furtherSold = 0;
   /**
    * Places of each general-admission area; those of the plan, unless a command has changed them for this
    * show.
@@ -98,7 +105,7 @@ export class Show {
   /** State of each seat without a hold; that of the plan, unless a command has changed it for this show. */
   restingState: Uint8Array;
   /** Number of published changes of each section. */
-  readonly sectionSequence: Float64Array;
+  sectionSequence: Float64Array;
   /** Free seats in all seated sections. */
   freeCount = 0;
   /** Number of free wheelchair places and companion seats. */
@@ -117,6 +124,9 @@ export class Show {
   readonly waiting: WaitingList = new WaitingList();
   /** Allocation number of seats. Customers with a voucher of the same number may hold them. */
   readonly allocations: Map<number, number> = new Map();
+  readonly quotas: Quota[] = [];
+  /** In the order of their numbers. A price type has an entry only if it has terms of its own. */
+  products: ReadonlyMap<number, Product> = noProducts;
 
   constructor(
     public terms: ShowTerms,
@@ -228,7 +238,105 @@ export class Show {
     this.summarizeRow(this.plan.seatRow[seat]);
   }
 
-  /** Changes the capacity of a general-admission area for this show. */
+  /** Time at which the last quota closes, or else the beginning; 0 for a show without a date. */
+  get endsAt(): number {
+    const { startsAt } = this.terms;
+    return startsAt === 0
+      ? 0
+      : this.quotas.reduce((last, { closesAt }) => Math.max(last, closesAt), startsAt);
+  }
+
+  /** @returns undefined for a section of the hall */
+  quotaAt(area: number): Quota | undefined {
+    return area < this.plan.sectionCount ? undefined : this.quotas.at(area - this.plan.sectionCount);
+  }
+
+  /** True for a general-admission area of the hall, and for a quota of the show. */
+  isArea(area: number): boolean {
+    return this.plan.sectionCapacity[area] > 0 || this.quotaAt(area) !== undefined;
+  }
+
+  areaName(area: number): string {
+    return (this.quotaAt(area) ?? this.plan.chart.sections[area]).name;
+  }
+
+  /** True for a quota with opening times. */
+  admitsTo(area: number): boolean {
+    return (this.quotaAt(area)?.opensAt ?? 0) !== 0;
+  }
+
+  /** Replaces the terms of a quota, or adds one without places after the last area. */
+  setQuota(area: number, quota: Quota): void {
+    if (area === this.capacity.length) {
+      this.capacity = Int32Array.of(...this.capacity, 0);
+      this.sectionFree = Int32Array.of(...this.sectionFree, 0);
+      this.generalAdmissionHeld = Int32Array.of(...this.generalAdmissionHeld, 0);
+      this.generalAdmissionSold = Int32Array.of(...this.generalAdmissionSold, 0);
+      this.sectionSequence = Float64Array.of(...this.sectionSequence, 0);
+    }
+    this.quotas[area - this.plan.sectionCount] = quota;
+  }
+
+  productOf(productNumber: number): Product {
+    return this.products.get(productNumber) ?? plainProduct(productNumber);
+  }
+
+  setProduct(product: Product): void {
+    const all = [...new Map(this.products).set(product.productNumber, product)];
+    this.products = new Map(all.sort(([a], [b]) => a - b));
+  }
+
+  /** Returns the tax rate of a product, in millionths. */
+  taxOf(productNumber: number): number {
+    const taxPpm = this.products.get(productNumber)?.taxPpm ?? showsTax;
+    return taxPpm === showsTax ? this.terms.taxPpm : taxPpm;
+  }
+
+  /** Lists the areas from which a line or ticket takes a place. @param area the one that it names */
+  areasOf(productNumber: number, area: number): readonly number[] {
+    const quotas = this.products.get(productNumber)?.quotas ?? [];
+    return quotas.includes(area) ? quotas : [...quotas, area];
+  }
+
+  /** Moves places of a product between free, held and sold, in each of its areas. Nothing else changes these counts. */
+  countPlaces(productNumber: number, area: number, heldChange: number, soldChange: number): void {
+    this.countInArea(area, heldChange, soldChange);
+    if (isPriceType(productNumber)) return;
+    for (const further of this.products.get(productNumber)!.quotas) {
+      if (further === area) continue;
+      this.countInArea(further, heldChange, soldChange);
+      this.furtherHeld += heldChange;
+      this.furtherSold += soldChange;
+    }
+  }
+
+  /** Does that for all places of a hold without seats. The changes are for each place: -1, 0 or 1. */
+  countHold({ area, count, lines }: Places, heldChange: number, soldChange: number): void {
+    if (lines.length === 0) this.countInArea(area, heldChange * count, soldChange * count);
+    for (const line of lines) this.countPlaces(line.productNumber, line.area, heldChange, soldChange);
+  }
+
+  private countInArea(area: number, heldChange: number, soldChange: number): void {
+    this.generalAdmissionHeld[area] += heldChange;
+    this.generalAdmissionSold[area] += soldChange;
+    this.sectionFree[area] -= heldChange + soldChange;
+  }
+
+  /** Moves opening times and the sale periods of products along with the show. */
+  moveProducts(byUs: number): void {
+    const moved = (time: number): number => (time === 0 ? 0 : Math.max(1, time + byUs));
+    for (const [nth, { name, opensAt, closesAt }] of this.quotas.entries()) {
+      this.quotas[nth] = { name, opensAt: moved(opensAt), closesAt: moved(closesAt) };
+    }
+    this.products = new Map(
+      Array.from(this.products, ([productNumber, product]) => [
+        productNumber,
+        { ...product, onSaleAt: moved(product.onSaleAt), saleEndsAt: moved(product.saleEndsAt) },
+      ]),
+    );
+  }
+
+  /** Changes the capacity of an area for this show. */
   changeCapacity(area: number, capacity: number): void {
     if (this.capacity === this.plan.sectionCapacity) this.capacity = Int32Array.from(this.capacity);
     this.sectionFree[area] += capacity - this.capacity[area];

@@ -45,10 +45,11 @@ export const holdsPart: StatePart<TicketingState> = {
       holds.pendingCount++;
       const show = office.holds.showAt(slot);
       const count = holds.count[slot];
-      if (holds.byOffice[slot] === 0) show.countSeats(holds.accountId[slot], count);
+      if (holds.byOffice[slot] === 0) {
+        show.countSeats(holds.accountId[slot], holds.known(holdId).countedSeats);
+      }
       if (holds.area[slot] !== noSection) {
-        show.generalAdmissionHeld[holds.area[slot]] += count;
-        show.sectionFree[holds.area[slot]] -= count;
+        show.countHold(holds.placesOf(slot), 1, 0);
         continue;
       }
       const seats = Int32Array.from({ length: count }, () => reader.number("seat"));
@@ -84,15 +85,14 @@ export const ticketsPart: StatePart<TicketingState> = {
     const rows = new StoredRows(ticketFields, version);
     for (let id = reader.entity("ticket"); id !== undefined; id = reader.entity("ticket")) {
       rows.read(reader, tickets.makeRoom(id), tickets.rowOf(id));
-      const { isValid, isByOffice, showId, accountId, section, seat } = tickets.known(id);
+      const { isValid, isCounted, showId, accountId, section, seat, priceType } = tickets.known(id);
       if (!isValid) continue;
       tickets.validCount++;
       const show = office.shows.get(showId)!;
-      if (!isByOffice) show.countSeats(accountId, 1);
+      if (isCounted) show.countSeats(accountId, 1);
       if (seat !== noSeat) show.restoreSold(seat, id);
       else {
-        show.generalAdmissionSold[section]++;
-        show.sectionFree[section]--;
+        show.countPlaces(priceType, section, 0, 1);
       }
     }
   },

@@ -13,11 +13,22 @@ import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
 import { changedDiscount } from "../fairness/voucher-seats.ts";
 import { TOKEN_PREFIX } from "../../contract/values/personal.ts";
 import type { Office } from "../office/office.ts";
-import { areaPlaces, noChangedPlaces, noSection, type Places, seatPlaces } from "./places.ts";
+import {
+  areaPlaces,
+  countedOf,
+  linePlaces,
+  noChangedPlaces,
+  noSection,
+  type Places,
+  seatPlaces,
+} from "./places.ts";
 import type { HoldResult } from "./hold-lifecycle.ts";
 import type { Hold } from "./hold.ts";
 import type { HoldNote } from "./hold-table.ts";
 import type { PendingHold } from "./hold-checks.ts";
+import { checkLines } from "../products/line-checks.ts";
+import { readLines, type WantedLine, withHeldPrices } from "../products/lines.ts";
+import { normalPriceType } from "../prices/tariff.ts";
 
 /** Changes the seats, places and guests of pending holds. A method that returns a `Rejection` has changed nothing. */
 export class HoldChanges {
@@ -82,6 +93,7 @@ export class HoldChanges {
     const { hold, show, buyer } = pending;
     const { area } = hold;
     if (area === noSection) return new Rejection(RejectionCode.NoSeats);
+    if (hold.note.lines.length > 0) return new Rejection(RejectionCode.OtherKindOfHold);
     if (count < 1 || count > seatsPerHoldMax) return new Rejection(RejectionCode.CountOutOfRange, count);
     const more = count - hold.seatCount;
     const rejection =
@@ -95,13 +107,44 @@ export class HoldChanges {
       holdLifecycle.countSeats(hold, hold.seatCount);
       return extras;
     }
-    show.sectionFree[area] -= more;
-    show.generalAdmissionHeld[area] += more;
+    show.countPlaces(normalPriceType, area, more, 0);
     hold.seatCount = count;
     holdLifecycle.discount(hold, context);
     holdLifecycle.countSeats(hold, count);
     review.apply(hold, extras, context);
     return { hold, show, changed: places };
+  }
+
+  /** Replaces the lines of a hold of products. It keeps them if the others are not available. */
+  changeProducts(holdId: number, wanted: readonly WantedLine[], context: Context): HoldResult | Rejection {
+    const { checks, holdLifecycle, review } = this.office;
+    const pending = checks.changeable(holdId, context);
+    if (pending instanceof Rejection) return pending;
+    const { hold, show, buyer } = pending;
+    const old = hold.places;
+    const read =
+      old.lines.length === 0 ? new Rejection(RejectionCode.OtherKindOfHold) : readLines(show, wanted);
+    if (read instanceof Rejection) return read;
+    const { lines, added } = withHeldPrices(read, old.lines);
+    const places = linePlaces(lines);
+
+    show.countHold(old, -1, 0);
+    holdLifecycle.countSeats(hold, -countedOf(old));
+    const extras =
+      (added.length === 0 ? undefined : checks.sale(show, buyer, countedOf(places), context)) ??
+      checkLines(show, buyer, lines, added, context) ??
+      this.reviewPlaces(pending, old, places, context);
+    const held = extras instanceof Rejection ? old : places;
+    show.countHold(held, 1, 0);
+    if (!(extras instanceof Rejection)) {
+      hold.setLines(lines);
+      holdLifecycle.discount(hold, context);
+    }
+    holdLifecycle.countSeats(hold, countedOf(held));
+    if (extras instanceof Rejection) return extras;
+
+    review.apply(hold, extras, context);
+    return { hold, show, changed: { ...places, lines: [...old.lines, ...lines] } };
   }
 
   /** Sets the price type of each seat of a hold, in the order of the seats. */
@@ -110,6 +153,7 @@ export class HoldChanges {
     const pending = checks.changeable(holdId, context);
     if (pending instanceof Rejection) return pending;
     const { hold, show } = pending;
+    if (hold.note.lines.length > 0) return new Rejection(RejectionCode.OtherKindOfHold);
     if (priceTypes.length > hold.seatCount) {
       return new Rejection(RejectionCode.CountOutOfRange, priceTypes.length);
     }

@@ -27,7 +27,7 @@ export class HoldChecks {
   constructor(
     protected readonly office: Pick<
       Office,
-      "accounts" | "holds" | "payments" | "proofs" | "permissions" | "hooks"
+      "accounts" | "holds" | "payments" | "proofs" | "permissions" | "hooks" | "answers"
     > &
       Partial<Pick<Office, "fork">>,
   ) {}
@@ -41,6 +41,11 @@ export class HoldChecks {
       this.partySize(count, context) ??
       this.limit(show, buyer, count)
     );
+  }
+
+  /** Checks that the buyer may exchange tickets for as many other products of their show, which leaves the limit as it is. */
+  change(show: Show, buyer: Buyer, context: Context): Rejection | undefined {
+    return this.account(buyer) ?? this.phase(show, buyer, context) ?? this.proof(show, buyer, context);
   }
 
   /** Checks that the buyer may get a ticket from its holder. Resale continues after the sale has closed. */
@@ -210,7 +215,7 @@ export class HoldChecks {
     return buyer.isForVenue && hold.isReserved && isMerelyRequested && payment.exchangedIds.length === 0;
   }
 
-  /** Finds a pending hold that the caller may buy: it has all required custom fields. */
+  /** Finds a pending hold that the caller may buy: it has all required answers and custom fields. */
   buyable(holdId: number, context: Context): PendingHold | Rejection {
     const { payments, hooks } = this.office;
     const pending = this.pending(holdId, context);
@@ -220,6 +225,11 @@ export class HoldChecks {
     if (payment !== undefined && payment.exchangedIds.length > 0) {
       return new Rejection(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
+    const unanswered =
+      pending.show.products.size === 0 || pending.buyer.isForVenue
+        ? 0
+        : this.office.answers.findUnanswered(pending.hold);
+    if (unanswered !== 0) return new Rejection(RejectionCode.AnswerMissing, unanswered);
     if (!hooks.reviewsHolds) return pending;
     const missing = hooks.fields.missingIn(pending.hold.extras.customFields);
     return missing === undefined ? pending : new Rejection(missing.code);

@@ -19,6 +19,8 @@ import type { HoldRequest, HoldResult } from "./hold-lifecycle.ts";
 import { sortAscending } from "./seat-lists.ts";
 import { NO_LATE_RESERVATIONS } from "../ticketing-versions.ts";
 import { isOffice } from "../ticketing-roles.ts";
+import { readLines } from "../products/lines.ts";
+import { writeLines } from "../products/line-replies.ts";
 
 /**
  * Handles the commands that place, change and buy holds. `HoldLifecycle` and the till decide; this class reads the
@@ -97,6 +99,23 @@ export class HoldHandlers {
     this.answerHold(this.office.holdLifecycle.holdPlaces(request, places, context), context);
   }
 
+  onHoldProducts(command: Decoder<"HoldProducts">, context: Context): void {
+    const request = this.readRequest(command, context);
+    if (request instanceof Rejection) return reject(request, context);
+    const lines = readLines(request.show, command.toObject().lines);
+    this.answerHold(
+      lines instanceof Rejection ? lines : this.office.holdLifecycle.holdProducts(request, lines, context),
+      context,
+    );
+  }
+
+  onChangeProducts(command: Decoder<"ChangeProducts">, context: Context): void {
+    const { holdId, lines } = command.toObject();
+    const changed = this.office.holdChanges.changeProducts(holdId, lines, context);
+    this.answerHold(changed, context);
+    if (!(changed instanceof Rejection)) this.office.waitingListHandlers.offerFreed(changed.show, context);
+  }
+
   onExchangeHold(command: Decoder<"ExchangeHold">, context: Context): void {
     const changed = this.exchangeHold(command, context);
     this.answerHold(changed, context);
@@ -166,8 +185,8 @@ export class HoldHandlers {
   private checkNotBegun(holdId: number, context: Context): Rejection | undefined {
     const pending = this.office.checks.pending(holdId, context);
     if (pending instanceof Rejection || context.version < NO_LATE_RESERVATIONS) return undefined;
-    const { startsAt } = pending.show.terms;
-    const hasBegun = startsAt !== 0 && startsAt <= context.now;
+    const { endsAt } = pending.show;
+    const hasBegun = endsAt !== 0 && endsAt <= context.now;
     return hasBegun && !pending.hold.isByOffice ? new Rejection(RejectionCode.ShowBegun) : undefined;
   }
 
@@ -234,7 +253,11 @@ export class HoldHandlers {
 
   /** Reads the fields that all commands for a new hold share, and authorizes the caller. */
   private readRequest(
-    command: Decoder<"HoldSeats"> | Decoder<"HoldBestAvailable"> | Decoder<"HoldPlaces">,
+    command:
+      | Decoder<"HoldSeats">
+      | Decoder<"HoldBestAvailable">
+      | Decoder<"HoldPlaces">
+      | Decoder<"HoldProducts">,
     context: Context,
   ): HoldRequest | Rejection {
     const { hooks, shows, permissions } = this.office;
@@ -266,6 +289,7 @@ export class HoldHandlers {
       seats.price = seatPrice(hold, nth++, seat);
       this.nameSeat(show, seat, seats, context);
     }
+    if (hold.note.lines.length > 0) writeLines(hold, placed.lines);
     this.office.events.holdAndSeats(result, context);
     this.office.subscriptionDiscounts.afterChange(hold, context);
     if (hold.isReserved) this.office.reservationChanges.afterChange(result, context);

@@ -3,7 +3,7 @@ import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import type { SeatRequest } from "./best-available.ts";
 import { changedDiscount } from "../fairness/voucher-seats.ts";
-import type { WaitingParty } from "../fairness/waiting-list.ts";
+import { readPartyLines, type WaitingParty } from "../fairness/waiting-list.ts";
 import type { PaidPlaces, Payment } from "../payments/payment-book.ts";
 import { holdAmount } from "../prices/seat-price.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
@@ -21,12 +21,22 @@ import type { HoldExtras } from "../extensions/extension-records.ts";
 import type { HoldReason } from "../extensions/theatre-hooks.ts";
 import { priceTypesAt } from "../prices/price-types.ts";
 import type { Office } from "../office/office.ts";
-import { areaPlaces, type ChangedPlaces, noSection, type Places, seatPlaces } from "./places.ts";
+import {
+  areaPlaces,
+  type ChangedPlaces,
+  countedOf,
+  linePlaces,
+  noSection,
+  type Places,
+  seatPlaces,
+} from "./places.ts";
 import type { Buyer } from "../office/permissions.ts";
 import type { PendingHold } from "./hold-checks.ts";
 import { freeOwnSeats, givesUpSeats, repriceSources, restoreSources, type SourceHold } from "./own-seats.ts";
 import { type Hold, HoldExtension } from "./hold.ts";
 import { WHOLE_SUBSCRIPTIONS } from "../ticketing-versions.ts";
+import { checkLines, checkRoom } from "../products/line-checks.ts";
+import type { Line } from "../products/product.ts";
 
 /** What every request for a new hold has, beside its places. */
 export interface HoldRequest {
@@ -61,7 +71,16 @@ export class HoldLifecycle {
   constructor(
     protected readonly office: Pick<
       Office,
-      "shows" | "holds" | "tickets" | "payments" | "checks" | "deadlines" | "outageWatch" | "hooks" | "review"
+      | "shows"
+      | "holds"
+      | "tickets"
+      | "payments"
+      | "checks"
+      | "deadlines"
+      | "outageWatch"
+      | "hooks"
+      | "review"
+      | "answers"
     >,
   ) {}
 
@@ -140,6 +159,19 @@ export class HoldLifecycle {
     return this.checkPlaces(show, buyer, places, context) ?? this.placeReviewed(request, places, context);
   }
 
+  holdProducts(request: HoldRequest, lines: readonly Line[], context: Context): HoldResult | Rejection {
+    const { checks } = this.office;
+    const { show, buyer } = request;
+    const places = linePlaces(lines);
+    return (
+      checks.sale(show, buyer, countedOf(places), context) ??
+      checks.admission(show, buyer, context) ??
+      checks.holdQuota(buyer.accountId, context) ??
+      checkLines(show, buyer, lines, lines, context) ??
+      this.placeReviewed(request, places, context)
+    );
+  }
+
   /** Checks that the buyer may hold places of a general-admission area. */
   checkPlaces(show: Show, buyer: Buyer, { area, count }: Places, context: Context): Rejection | undefined {
     const { checks } = this.office;
@@ -196,13 +228,12 @@ export class HoldLifecycle {
     if (houseSeats.length > 0) hold.changeNote({ houseSeats });
     if (area === noSection) show.holdSeats(seats, count, hold.id);
     else {
-      show.sectionFree[area] -= count;
-      show.generalAdmissionHeld[area] += count;
+      show.countHold(places, 1, 0);
     }
     hold.deadline = deadlines.lastUntil(hold, context.now + show.terms.holdDurationUs, context);
     this.discount(hold, context);
     hold.amount = holdAmount(hold);
-    this.countSeats(hold, count);
+    this.countSeats(hold, countedOf(places));
     this.holdEnds.schedule(context, hold.deadline, hold.id);
     outageWatch.begin(context);
     return { hold, show, changed: places };
@@ -266,7 +297,7 @@ export class HoldLifecycle {
     context: Context,
   ): Hold | undefined {
     const { shows, holds, checks, review } = this.office;
-    const { area, placeCount: count, priceList, priceTypes } = place;
+    const { area, placeCount: count, priceList, priceTypes, lines } = place;
     const { discountPpm, discountedCount, discountedSeats, subscriptionId, isFeeWaived } = place;
     const show = shows.get(place.showId);
     const ended = holds.get(place.holdId);
@@ -275,12 +306,23 @@ export class HoldLifecycle {
     if (checks.holdQuota(accountId, context)) return undefined;
     // Only the office writes invoices, and their money may come when the table has forgotten the hold.
     const isForVenue = invoiceNumber > 0 || ended?.isByOffice === true;
-    if (checks.limitAtPayment(show, { accountId, isForVenue }, count, context)) return undefined;
+    if (checks.limitAtPayment(show, { accountId, isForVenue }, countedOf({ count, lines }), context)) {
+      return undefined;
+    }
     const seats = Int32Array.from(place.seats);
     const areFree = seats.every((seat) => show.state[seat] === SeatState.Free);
-    if (!areFree || (area !== noSection && show.sectionFree[area] < count)) return undefined;
+    const hasRoom =
+      lines.length > 0
+        ? checkRoom(show, lines) === undefined
+        : area === noSection || show.sectionFree[area] >= count;
+    if (!areFree || !hasRoom) return undefined;
     if (!review.allowsAgain(show, accountId, place, extras, context)) return undefined;
-    const { hold } = this.place(show, { accountId, isForVenue: false }, { area, seats, count }, context);
+    const { hold } = this.place(
+      show,
+      { accountId, isForVenue: false },
+      { area, seats, count, lines },
+      context,
+    );
     hold.priceList = priceList;
     hold.changeNote({
       priceTypes,
@@ -302,9 +344,11 @@ export class HoldLifecycle {
 
   /** Holds places for a party of the waiting list. The rejection is `SoldOut`, or that of an extension. */
   holdForParty(show: Show, party: WaitingParty, context: Context): HoldResult | Rejection {
-    const places = this.findForParty(show, party);
-    if (places === undefined) return new Rejection(RejectionCode.SoldOut);
     const buyer = { accountId: party.accountId, isForVenue: false };
+    const places =
+      party.productNumber === 0 ? this.findForParty(show, party) : linesForParty(show, party, context);
+    if (places instanceof Rejection) return places;
+    if (places === undefined) return new Rejection(RejectionCode.SoldOut);
     // Defaults that do not fit must not cost the party its turn. `buyable` asks for required answers later.
     const defaults = this.office.hooks.admit("");
     const customFields = defaults instanceof Rejection ? "" : defaults;
@@ -375,6 +419,7 @@ export class HoldLifecycle {
       if (source.seatCount > 0) continue;
       this.holdEnds.cancel(context, source.id);
       source.show.vouchers.countUse(source.note.voucherCode, -1);
+      this.office.answers.eraseHold(source.id, context);
       source.end(HoldStatus.Voided);
     }
   }
@@ -418,16 +463,27 @@ export class HoldLifecycle {
     const { area, seats, count } = places;
     if (area === noSection) show.freeSeats(seats, count);
     else {
-      show.generalAdmissionHeld[area] -= count;
-      show.sectionFree[area] += count;
+      show.countHold(places, -1, 0);
     }
-    this.countSeats(hold, -count);
+    this.countSeats(hold, -countedOf(places));
     if (hold.note.subscriptionId !== 0) this.leaveSubscription(hold, context);
     this.noteUnpaid(hold, seats, context);
     show.vouchers.countUse(hold.note.voucherCode, -1);
+    this.office.answers.eraseHold(hold.id, context);
     hold.end(status);
     return { hold, show, changed: places };
   }
+}
+
+/** The party gets what it could hold itself, whoever has freed the places. */
+function linesForParty(show: Show, party: WaitingParty, context: Context): Places | Rejection {
+  const lines = readPartyLines(show, party);
+  if (lines instanceof Rejection) return lines;
+  const buyer = { accountId: party.accountId, isForVenue: false };
+  const rejection = checkLines(show, buyer, lines, lines, { now: context.now, roles: 0 });
+  return rejection?.code === RejectionCode.ProductSoldOut
+    ? new Rejection(RejectionCode.SoldOut)
+    : (rejection ?? linePlaces(lines));
 }
 
 function findBest(

@@ -10,6 +10,7 @@ import {
 import {
   FieldList,
   flag,
+  list,
   number,
   numbers,
   since,
@@ -20,11 +21,12 @@ import {
 import { isWithinShare } from "../../contract/values/shares.ts";
 import { noSeat, type Show } from "../halls/show.ts";
 import { HoldStatus } from "../ticketing-messages.ts";
-import { ALLOCATION_DISCOUNTS, COUNTER_TERMS, ORDERS, WIDER_STATE } from "../ticketing-versions.ts";
+import { ALLOCATION_DISCOUNTS, COUNTER_TERMS, ORDERS, PRODUCTS, WIDER_STATE } from "../ticketing-versions.ts";
 import { type HoldExtras, isEmpty, noExtras } from "../extensions/extension-records.ts";
-import { areaPlaces, noSection, type Places, seatPlaces } from "./places.ts";
+import { areaPlaces, linePlaces, noSection, type Places, seatPlaces } from "./places.ts";
 import { Hold } from "./hold.ts";
 import { invariant } from "../../contract/values/invariant.ts";
+import { lineFields } from "../products/product.ts";
 
 /** Marks a missing slot: the hold is unknown, or was forgotten after its end. */
 export const noSlot = -1;
@@ -38,7 +40,7 @@ const noteFields = {
   /** Discount of a voucher on the first `discountedCount` seats, in millionths. */
   discountPpm: number,
   discountedCount: number,
-  /** Seats with the discount, if it is not for the first ones. */
+  /** Seats with the discount, or the indexes of such lines, if it is not for the first ones. */
   discountedSeats: since(ALLOCATION_DISCOUNTS, numbers("discountedSeat"), []),
   /** First hold of the subscription and number of its holds; 0 without a subscription. */
   subscriptionId: number,
@@ -48,6 +50,8 @@ const noteFields = {
   isFeeWaived: since(COUNTER_TERMS, flag, false),
   /** Voucher that a clerk has applied, and of which the hold has one use; empty for none. */
   voucherCode: since(COUNTER_TERMS, text, ""),
+  /** Products in the order of their tickets; none for places in the hall. */
+  lines: since(PRODUCTS, list("lineCount", lineFields), []),
 };
 export const storedNote = new FieldList(noteFields);
 export type HoldNote = Unchanged<StateOf<typeof noteFields>>;
@@ -63,6 +67,7 @@ export const emptyNote: HoldNote = {
   orderId: 0,
   isFeeWaived: false,
   voucherCode: "",
+  lines: [],
 };
 
 /** Fields of a hold, in the order of snapshots. The note follows. */
@@ -178,6 +183,7 @@ export class HoldTable extends tableOf(allFields) {
     this.firstSeat[slot] = places.area === noSection ? places.seats[0] : noSeat;
     this.placedAt[slot] = placedAt;
     this.priceList[slot] = priceList;
+    if (places.lines.length > 0) this.changeNote(slot, { lines: places.lines });
     return new Hold(this, slot);
   }
 
@@ -259,7 +265,10 @@ export class HoldTable extends tableOf(allFields) {
 
   /** Lists the places of a pending hold. */
   placesOf(slot: number): Places {
-    if (this.area[slot] !== noSection) return areaPlaces(this.area[slot], this.count[slot]);
+    if (this.area[slot] !== noSection) {
+      const { lines } = this.noteOf(slot);
+      return lines.length > 0 ? linePlaces(lines) : areaPlaces(this.area[slot], this.count[slot]);
+    }
     const seats = new Int32Array(this.count[slot]);
     this.showAt(slot).listSeats(this.firstSeat[slot], seats);
     return seatPlaces(seats);

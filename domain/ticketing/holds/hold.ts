@@ -5,7 +5,9 @@ import { nameOf, View } from "../office/view.ts";
 import type { PriceList } from "../prices/tariff.ts";
 import { HoldStatus } from "../ticketing-messages.ts";
 import type { HoldNote, HoldTable } from "./hold-table.ts";
-import { noSection, type Places } from "./places.ts";
+import { countedOf, noSection, type Places } from "./places.ts";
+import type { Line } from "../products/product.ts";
+import { productAt } from "../prices/seat-price.ts";
 
 /** Why a hold lasts longer than the show's hold duration. */
 export const HoldExtension = {
@@ -84,6 +86,24 @@ export class Hold extends View {
   /** Index of the general-admission area, or `noSection`. */
   get area(): number {
     return this.#table.area[this.slot];
+  }
+
+  /** Gives a pending hold of products other lines. The caller counts the places. */
+  setLines(lines: readonly Line[]): void {
+    this.changeNote({ lines });
+    this.#table.area[this.slot] = lines[0].area;
+    this.seatCount = lines.length;
+  }
+
+  /** The product of each seat, place or line of a pending hold. */
+  get productNumbers(): number[] {
+    const { note } = this;
+    return Array.from({ length: this.seatCount }, (_, nth) => productAt(note, nth));
+  }
+
+  /** Number of its places that count against the customer's limit. */
+  get countedSeats(): number {
+    return countedOf({ count: this.seatCount, lines: this.note.lines });
   }
 
   /** Cluster time from which the account has kept the seats; 0 for holds from before version 2. */

@@ -23,6 +23,8 @@ import {
   holdId,
   ofOrder,
   price,
+  productName,
+  productNumber,
   runs,
   seat,
   seatName,
@@ -34,7 +36,23 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax, seatsPerSectionMax } from "../ticketing-limits.ts";
 import { buyers } from "../ticketing-roles.ts";
-import { COUNTER_TERMS } from "../ticketing-versions.ts";
+import { COUNTER_TERMS, PRODUCTS } from "../ticketing-versions.ts";
+import { lineAnswers } from "../attendees/attendees-part.ts";
+
+const lines = since(
+  PRODUCTS,
+  group(
+    seatsPerHoldMax,
+    "the products in the order of their tickets, add-ons last; none for places in the hall",
+    {
+      productNumber,
+      sectionNumber: u16("the chosen option, or else the product's first quota"),
+      price,
+      parentLineNumber: optional(u8("for an add-on, the line that it belongs to, from 1")),
+      productName,
+    },
+  ),
+);
 
 /** Holds part of the contract: reservations of seats and places, and their purchase. */
 export const holdsPart = {
@@ -205,6 +223,7 @@ export const holdsPart = {
           price,
           ...seatName,
         }),
+        lines,
       },
     },
     HoldExtended: { id: 43, doc: "The hold has a later deadline.", fields: { holdId, deadline } },
@@ -276,6 +295,8 @@ export const holdsPart = {
             },
           ),
         ),
+        lines,
+        lineAnswers,
       },
     },
     HoldList: {

@@ -100,7 +100,7 @@ export class PromisedParts implements Assignments {
 }
 
 /** Divides a refund among its receipts with all fees on the first tickets, which therefore matched no sale. */
-export function sharesWithFeesFirst(repayment: Repayment, tax: number): Share[] {
+export function sharesWithFeesFirst(repayment: Repayment, tax: number): Omit<Share, "taxPpm">[] {
   let feeLeft = repayment.fee;
   const shares = repayment.charges.map((payer) => {
     const fee = Math.min(feeLeft, payer.amount);

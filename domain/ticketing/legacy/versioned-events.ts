@@ -50,10 +50,11 @@ export class VersionedReceiptBook extends ReceiptBook {
   override changed(
     show: Show,
     charges: readonly (readonly Charge[])[],
+    productNumbers: readonly number[],
     isRefund: boolean,
     context: Context,
   ): OrderCredit[] {
-    return context.version < BOOKS ? [] : super.changed(show, charges, isRefund, context);
+    return context.version < BOOKS ? [] : super.changed(show, charges, productNumbers, isRefund, context);
   }
 
   protected override divideRefund(
@@ -65,6 +66,6 @@ export class VersionedReceiptBook extends ReceiptBook {
     return sharesWithFeesFirst(
       repayment,
       lines.reduce((sum, { tax }) => sum + tax, 0),
-    );
+    ).map((share) => ({ ...share, taxPpm: lines[0].taxPpm }));
   }
 }

@@ -20,6 +20,7 @@ import {
   CUSTOM_FIELDS,
   ORDER_LEDGER,
   ORDERS,
+  PRODUCTS,
   SHARED_CHECKOUT,
   STAFF_PRICES,
 } from "../ticketing-versions.ts";
@@ -62,6 +63,25 @@ export const deadline = u53("cluster time at which the hold ends", "microseconds
 export const amount = u53("price of all seats of the hold together", "minor units");
 export const price = u53("price of one seat or place", "minor units");
 export const category = u8("price category, from 1");
+export const productNumber = u8(
+  "the product: 1 to 8 are the price types of the hall, and others take from quotas",
+);
+export const productName = since(
+  PRODUCTS,
+  utf8(
+    210,
+    "name of a product that takes from quotas, with the chosen option; empty for a place in the hall",
+  ),
+);
+/** Follows a `priceName`, which has room for 16 bytes. */
+export const fullPriceName = since(PRODUCTS, utf8(100, "the same name at full length"));
+export const parentTicketId = since(PRODUCTS, optional(id("for an add-on, the ticket that it belongs to")));
+export const endsAt = since(
+  PRODUCTS,
+  optional(
+    u53("time at which the last quota closes, if that is after the beginning", "microseconds since 1970"),
+  ),
+);
 export const sectionNumber = u16("number of the section in the chart, from 1");
 export const showSectionId = u32("id of the show times 1,000, plus the number of the section");
 export const freeCount = u32("number of free seats or places");
@@ -133,6 +153,13 @@ export const listedPrice = {
       bool(
         "true if only clerks and operators may choose it, as for complimentary tickets; absent if anyone may",
       ),
+    ),
+  ),
+  name: since(
+    PRODUCTS,
+    utf8(
+      100,
+      "name of the price type at full length; give it in place of `priceName`, which has room for 16 bytes",
     ),
   ),
 };

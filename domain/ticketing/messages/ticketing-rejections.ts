@@ -92,7 +92,7 @@ export const ticketingRejections = {
     code: 136,
     doc: "Holds for [{show}|this show] cannot be extended without the show's extensionUs, nor reserved or invoiced in your own account without its payLaterUs.",
   },
-  NotExchangeable: { code: 137, doc: "General admission tickets cannot be swapped." },
+  NotExchangeable: { code: 137, doc: "These tickets cannot be swapped for those places." },
   UnknownTicket: { code: 138, doc: "[Ticket {value}|The ticket] does not exist." },
   TicketRefunded: { code: 139, doc: "[Ticket {value}|The ticket] was refunded." },
   NotOnePurchase: {
@@ -287,6 +287,64 @@ export const ticketingRejections = {
   NotVenuePayee: {
     code: 300,
     doc: "The show does not pay the theatre's account[ ({value})]. To pay another account directly, name it as the organiser's too.",
+  },
+  UnknownProduct: { code: 310, doc: "[Product {value}|The product] does not exist in this show." },
+  ProductWithoutQuota: { code: 311, doc: "A product needs a quota, or options to choose from." },
+  QuotaRepeated: { code: 312, doc: "The product names [quota {value}|a quota] twice." },
+  NestedAddOn: {
+    code: 313,
+    doc: "An add-on cannot belong to itself, to another add-on or to a place in the hall[: see product {value}].",
+  },
+  ProductsWaitInCircle: {
+    code: 314,
+    doc: "The product would wait for itself to sell out[, by way of product {value}].",
+  },
+  ProductInUse: {
+    code: 315,
+    doc: "[Product {value}|The product] has holds or tickets, so its quotas, its tax and whether it is an add-on stay. Withdraw it and add another, or use correct-tax.",
+  },
+  NotForPriceType: {
+    code: 316,
+    doc: "A price type takes its places, name and prices from the hall, and the full price is always on sale. Give it only a description, a tax rate, questions and, unless it is the full price, a sale period, bounds or an allocation.",
+  },
+  ProductIncomplete: {
+    code: 317,
+    doc: "A product needs a name and a price, and only an add-on can be required.",
+  },
+  QuestionUnclear: {
+    code: 318,
+    doc: "[Question {value}|A question] needs a label of its own, and a choice needs two or more possible answers. A product asks for one name at most.",
+  },
+  OpeningTimesUnclear: {
+    code: 319,
+    doc: "A quota that admits needs both opening times, and must close after it opens.",
+  },
+  ProductNotOnSale: { code: 320, doc: "[Product {value}|The product] is not on sale now." },
+  ProductNeedsCode: { code: 321, doc: "[Product {value}|The product] needs a voucher code." },
+  ProductSoldOut: { code: 322, doc: "Too few places are left for [product {value}|the product]." },
+  OptionNeeded: {
+    code: 323,
+    doc: "Choose one of the options of [product {value}|the product], or none if it has none.",
+  },
+  AddOnAlone: {
+    code: 324,
+    doc: "[Product {value}|The product] is sold only as an add-on to certain tickets, or is no add-on to this one.",
+  },
+  AddOnMissing: { code: 325, doc: "Each of these tickets needs [add-on {value}|its add-on]." },
+  TooFewOfProduct: { code: 326, doc: "[Product {value}|The product] is sold only in a larger number." },
+  TooManyOfProduct: { code: 327, doc: "One order may not have so many of [product {value}|the product]." },
+  AddOnParted: { code: 328, doc: "An add-on stays with its ticket. Include [ticket {value}|both]." },
+  UnknownQuestion: {
+    code: 329,
+    doc: "The ticket's product has no [question {value}|such question], or it is answered twice.",
+  },
+  UnknownLine: { code: 330, doc: "Name a ticket, or a hold and one of its lines[, not line {value}]." },
+  AnswerMissing: { code: 331, doc: "A required question[ of line {value}] has no answer." },
+  WrongEntrance: { code: 332, doc: "The ticket does not admit here." },
+  EntranceClosed: { code: 333, doc: "The ticket does not admit now[, but from {value:time}]." },
+  OtherKindOfHold: {
+    code: 334,
+    doc: "A hold has either products or places in the hall. Change products with change-products, and places with exchange-hold or choose-price-types.",
   },
   BadIban: { code: 195, doc: "The IBAN is incomplete or mistyped." },
   TimesOutOfOrder: { code: 146, doc: "The sale must end after it begins[, not at {value:time}]." },

@@ -28,6 +28,7 @@ import type { RefundFile } from "../ledger/refund-files.ts";
 import { DueRefunds } from "../ledger/due-refunds.ts";
 import { StoredDeposits } from "../legacy/stored-deposits.ts";
 import type { LetterheadRequest } from "../documents/document-issuer.ts";
+import { AnswerBook } from "../attendees/answer-book.ts";
 
 /** State of shows, holds and tickets: the tables that snapshots store, without the handlers that work on them. */
 export class BoxOffice {
@@ -62,6 +63,7 @@ export class BoxOffice {
   readonly retainedInvoices: RetainedInvoices = new RetainedInvoices();
   readonly emails: EmailBook;
   readonly records: ExtensionRecords = new ExtensionRecords();
+  readonly answers: AnswerBook = new AnswerBook();
 
   constructor(
     readonly catalogue: Catalogue,

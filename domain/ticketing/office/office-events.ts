@@ -12,6 +12,8 @@ import type { Repayment } from "../payments/ticket-money.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
 import type { Hold } from "../holds/hold.ts";
 import { MATCHING_REPORTS } from "../ticketing-versions.ts";
+import { isPriceType } from "../products/product.ts";
+import { productNameOf } from "../products/product-names.ts";
 
 /** Calculates `showSectionId`, as the contract defines it. */
 function showSectionIdOf(showId: number, section: number): number {
@@ -54,9 +56,13 @@ export class OfficeEvents {
   /**
    * Publishes one event for each section with changed seats. Adjacent seats with the same state form one run.
    */
-  seats(show: Show, { area, seats }: ChangedPlaces, context: Context): void {
+  seats(show: Show, { area, seats, lines }: ChangedPlaces, context: Context): void {
     const count = seats.length;
-    if (area !== noSection) this.beginSeats(show, area, context);
+    if (lines.length > 0) {
+      for (const each of new Set(lines.flatMap((line) => show.areasOf(line.productNumber, line.area)))) {
+        this.beginSeats(show, each, context);
+      }
+    } else if (area !== noSection) this.beginSeats(show, area, context);
     let i = 0;
     while (i < count) {
       const section = show.sectionOf(seats[i]);
@@ -83,6 +89,7 @@ export class OfficeEvents {
     if (sources !== undefined) for (const source of sources) this.hold(source.hold, context);
   }
 
+  /** Publishes a hold, and reports it to extensions. */
   hold(hold: Hold, context: Context): void {
     const changed = this.holdChanged.publish(context);
     changed.accountId = hold.accountId;
@@ -93,6 +100,7 @@ export class OfficeEvents {
     changed.seatCount = hold.seatCount;
     changed.status = hold.status;
     changed.isExtended = hold.isExtended;
+    this.office.hooks.held(hold, context);
   }
 
   /** Publishes the name of a customer, or of a guest at the window. */
@@ -242,6 +250,9 @@ export class OfficeEvents {
       places.price = ticket.price;
       if (ticket.fee > 0 && context.version >= MATCHING_REPORTS) places.feeAmount = ticket.fee;
       places.category = categoryOf(show, seat, ticket.section);
+      if (!isPriceType(ticket.priceType)) {
+        places.productName = productNameOf(show, ticket.priceType, ticket.section);
+      }
       if (seat === noSeat) continue;
       places.seat = seat;
       nameSeat(plan.chart, seat, places);

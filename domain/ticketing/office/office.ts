@@ -110,6 +110,8 @@ import { VersionedContactHandlers } from "../legacy/shared-keys.ts";
 import { VersionedReceiptBook } from "../legacy/versioned-events.ts";
 import { SubscriptionDiscounts } from "../series/subscription-discounts.ts";
 import { ReservationChanges } from "../orders/reservation-changes.ts";
+import { ProductHandlers } from "../products/product-handlers.ts";
+import { AttendeeHandlers } from "../attendees/attendee-handlers.ts";
 
 /**
  * The ticket office: its state, and every object that works on it.
@@ -167,6 +169,8 @@ export class Office extends BoxOffice {
   readonly chartHandlers: ChartHandlers = new ChartHandlers(this);
   readonly showHandlers: ShowHandlers = new ShowHandlers(this);
   readonly holdHandlers: HoldHandlers = new VersionedHoldHandlers(this);
+  readonly productHandlers: ProductHandlers = new ProductHandlers(this);
+  readonly attendeeHandlers: AttendeeHandlers = new AttendeeHandlers(this);
   readonly counterHandlers: CounterHandlers = new CounterHandlers(this);
   readonly correctionHandlers: CorrectionHandlers = new CorrectionHandlers(this);
   readonly doorHandlers: DoorHandlers = new DoorHandlers(this);

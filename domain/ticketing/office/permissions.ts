@@ -76,3 +76,8 @@ export class Permissions {
     return this.accounts.ownerOf(accountId) === principalId;
   }
 }
+
+/** True if the buyer may have what only the box office sells. A clerk who buys with an account of their own is a guest. */
+export function isStaff({ isForVenue }: Buyer, { roles }: Pick<Context, "roles">): boolean {
+  return isForVenue || (roles & Role.Operator) !== 0;
+}

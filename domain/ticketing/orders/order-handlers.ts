@@ -23,6 +23,7 @@ import { BY_TRANSFER } from "../ledger/deposits.ts";
 import { paidAmong } from "../payments/ticket-charges.ts";
 import type { Hold } from "../holds/hold.ts";
 import type { Ticket } from "../tickets/ticket.ts";
+import { describeProduct } from "../products/line-replies.ts";
 
 /** Handles the office's commands for one order, and the queries of orders. Cold path. */
 export class OrderHandlers {
@@ -55,6 +56,7 @@ export class OrderHandlers {
       | "holdLifecycle"
       | "events"
       | "waitingListHandlers"
+      | "answers"
     >,
   ) {}
 
@@ -76,8 +78,8 @@ export class OrderHandlers {
     if (accountId === undefined) return;
     if (!orders.get(orderId)?.mail) return context.reject(RejectionCode.OrderWithoutAddress, orderId);
     const hasTickets = this.ticketsOf(orderId).some(({ showId, isValid }) => {
-      const { startsAt } = shows.get(showId)!.terms;
-      const isOver = startsAt !== 0 && startsAt + DAY_US <= context.now;
+      const { endsAt } = shows.get(showId)!;
+      const isOver = endsAt !== 0 && endsAt + DAY_US <= context.now;
       return isValid && !isOver;
     });
     const { holds } = this.office.ledger.unpaidOf(orderId, accountId);
@@ -286,14 +288,17 @@ export class OrderHandlers {
   private describe(ticket: Ticket): Message<"OrderDetails">["tickets"][number] {
     const { shows, charges } = this.office;
     const { id: ticketId, seat } = ticket;
-    const { terms, plan } = shows.get(ticket.showId)!;
+    const show = shows.get(ticket.showId)!;
+    const { terms, plan } = show;
     const paidBy = charges.of(ticketId);
     return {
       ticketId,
       showId: terms.id,
       price: ticket.price,
       feeAmount: ticket.fee,
-      taxAmount: taxIn(ticket.priceWithoutFee, terms.taxPpm),
+      taxAmount: taxIn(ticket.priceWithoutFee, show.taxOf(ticket.priceType)),
+      ...describeProduct(show, ticket),
+      ...this.office.answers.describe(ticket, show),
       priceType: ticket.priceType,
       status: ticket.status,
       issue: ticket.issue,

@@ -1,7 +1,7 @@
 import { bool, enumOf, group, i53, id, optional, u16, u32, u53, utf8 } from "../../contract/fields.ts";
 import { completeSinceUs, cursor, pageFields } from "../../contract/history-page.ts";
 import { addedIn } from "../messages/contract-part.ts";
-import { accountId, seatText, showId } from "../messages/ticketing-fields.ts";
+import { accountId, productName, seatText, showId } from "../messages/ticketing-fields.ts";
 import { door, office, organisers } from "../ticketing-roles.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import { buyer, failure, orderId, stepFields } from "./orders-part.ts";
@@ -74,6 +74,7 @@ export const orderHistoryPart = addedIn(ORDERS, {
           rowName: seatText("name of the row; empty in a general-admission area"),
           label: seatText("name of the seat; empty in a general-admission area"),
           name: buyer.name,
+          productName,
         }),
       },
     },
@@ -100,6 +101,7 @@ export const orderHistoryPart = addedIn(ORDERS, {
           sectionNumber: u16("number of the section in the chart"),
           rowName: seatText("name of the row; empty in a general-admission area"),
           label: seatText("name of the seat; empty in a general-admission area"),
+          productName,
         }),
         receipts: group(recordRowsMax, "the receipts, oldest first", {
           payeeAccountId: u32("the account that took the money"),

@@ -67,7 +67,7 @@ export class OrderSearch {
     const matches = matcherOf(text);
     const tickets: Message<"GuestTicketList">["tickets"][number][] = [];
     for (const { value: ticket } of this.sold.byPlace.range({ from: [showId], to: [showId + 1] })) {
-      const { ticketId, status, sectionNumber = 0, rowName, label } = ticket;
+      const { ticketId, status, sectionNumber = 0, rowName, label, productName = "" } = ticket;
       const orderId = this.rows.ofTicket.get([ticketId])?.orderId;
       if (orderId === undefined || status !== TicketStatus.Valid) continue;
       const { name = "", mail = "" } = this.rows.buyers.get([orderId]) ?? {};
@@ -75,7 +75,7 @@ export class OrderSearch {
       const hasAddress =
         text.includes("@") && searchable(this.history.reveal(mail)) === searchable(text).trim();
       if (numbered.includes(orderId) || hasAddress || matches(this.history.reveal(name))) {
-        tickets.push({ ticketId, orderId, sectionNumber, rowName, label, name });
+        tickets.push({ ticketId, orderId, sectionNumber, rowName, label, name, productName });
       }
       if (tickets.length > foundGuestsMax) break;
     }
@@ -135,9 +135,9 @@ export class OrderSearch {
     return rowsOf(this.rows.tickets, orderId).flatMap(({ ticketId }) => {
       const row = this.sold.find(ticketId);
       if (row === undefined) return []; // The ticket was bought before the history began.
-      const { showId, status, price = 0, sectionNumber = 0, rowName, label } = row;
+      const { showId, status, price = 0, sectionNumber = 0, rowName, label, productName = "" } = row;
       const isTransferred = this.rows.ofTicket.get([ticketId])?.orderId !== orderId;
-      return [{ ticketId, showId, status, isTransferred, price, sectionNumber, rowName, label }];
+      return [{ ticketId, showId, status, isTransferred, price, sectionNumber, rowName, label, productName }];
     });
   }
 }

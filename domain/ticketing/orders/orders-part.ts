@@ -21,7 +21,9 @@ import {
   deadline,
   holdId,
   minimumAmount,
+  parentTicketId,
   price,
+  productName,
   seatText,
   sectionNumber,
   showId,
@@ -37,6 +39,7 @@ import {
   UNPAID_ORDER_EMAILS,
 } from "../ticketing-versions.ts";
 import { emailAddress, guestName, holder, iban } from "../messages/personal-fields.ts";
+import { attendeeName, ticketAnswers } from "../attendees/attendees-part.ts";
 
 export const orderId = id("order id");
 /** The only personal data of an order. */
@@ -255,7 +258,7 @@ export const ordersPart = addedIn(ORDERS, {
           price,
           feeAmount: u53("booking fee in the price", "minor units"),
           taxAmount: u53("tax contained in the price", "minor units"),
-          priceType: u8("price type, from 1"),
+          priceType: u8("price type or other product, from 1"),
           status: enumOf("TicketStatus", "state of the ticket"),
           issue: u32("number of the ticket's code"),
           isInside: bool("true if the holder is in the venue now"),
@@ -281,6 +284,10 @@ export const ordersPart = addedIn(ORDERS, {
             APPLIED_VOUCHERS,
             optional({ ...code, doc: "code of the voucher that has discounted it" }),
           ),
+          parentTicketId,
+          answers: ticketAnswers,
+          productName,
+          attendeeName,
         }),
         ...buyer,
         iban: since(ORDER_LEDGER, iban),

@@ -51,16 +51,17 @@ export class LateReversals {
   ) {}
 
   /** Sums the tickets of a show by card charge. Call it before they leave memory. */
-  chargesOf({ terms }: Show, context: Context): PastCharge[] {
+  chargesOf(show: Show, context: Context): PastCharge[] {
     if (context.version < LATE_REVERSALS) return [];
     const { tickets, charges, payments } = this.office;
-    const lines = [...tickets.of("showId", terms.id)]
+    const lines = [...tickets.of("showId", show.terms.id)]
       .filter(({ id, paymentId }) => paymentId !== 0 || charges.enteredOf(id) !== undefined)
       .sort((one, other) => one.id - other.id)
       .map((ticket) => ({
         charges: charges.keptOf(ticket.id),
         fee: ticket.retainedAmount - earnedWith(ticket),
-        tax: taxIn(earnedWith(ticket), terms.taxPpm),
+        tax: taxIn(earnedWith(ticket), show.taxOf(ticket.priceType)),
+        taxPpm: show.taxOf(ticket.priceType),
       }));
     return sharesOf(lines).flatMap((share) => {
       const payment = payments.get(share.payer.paymentId);
@@ -95,12 +96,11 @@ export class LateReversals {
       );
     const nameOf = ({ paymentId, reference }: Charged): string => `${paymentId} ${reference}`;
     const paying = new Set(ofTickets.map(nameOf));
-    const { id: showId, assetId, taxPpm, payeeAccountId, feeAccountId, commissionPpm } = terms;
+    const { id: showId, assetId, payeeAccountId, feeAccountId, commissionPpm } = terms;
     const dropped = payments.past.add({
       showId,
       leftAt: context.now,
       assetId,
-      taxPpm,
       payeeAccountId,
       feeAccountId,
       // The organiser of a cancelled show has earned nothing.
@@ -159,9 +159,9 @@ export class LateReversals {
 function pastChargeOf(
   { paymentId, status, accountId, orderId }: Payment,
   reference: string,
-  { amount = 0, tax: taxAmount = 0, fee: feeAmount = 0 }: Partial<Share> = {},
+  { amount = 0, taxPpm = 0, tax: taxAmount = 0, fee: feeAmount = 0 }: Partial<Share> = {},
 ): PastCharge {
-  return { paymentId, reference, status, accountId, orderId, amount, taxAmount, feeAmount };
+  return { paymentId, reference, status, accountId, orderId, amount, taxPpm, taxAmount, feeAmount };
 }
 
 /** Takes a sum from the tickets of a charge first, then from its fees. No part shrinks when the sum grows. */

@@ -27,6 +27,7 @@ const chargeFields = {
   orderId: number,
   // What the receipts of the show have of the charge: tickets with their tax, and booking fees.
   amount: number,
+  taxPpm: number,
   taxAmount: number,
   feeAmount: number,
 };
@@ -36,7 +37,6 @@ const showFields = {
   showId: number,
   leftAt: number,
   assetId: number,
-  taxPpm: number,
   payeeAccountId: number,
   feeAccountId: number,
   organiserAccountId: number,
@@ -69,7 +69,7 @@ export class PastCharges {
     return dropped;
   }
 
-  /** Lists a charge once for each show that it has paid. */
+  /** Lists a charge once for each show and tax rate that it has paid. */
   of({ paymentId, reference }: Pick<PastCharge, "paymentId" | "reference">): PastEntry[] {
     return this.where((charge) => charge.paymentId === paymentId && charge.reference === reference);
   }

@@ -26,9 +26,21 @@ import {
   COUNTER_TERMS,
   ORDER_LEDGER,
   ORDERS,
+  PRODUCTS,
   REFUND_EFFECTS,
   REFUND_METHODS,
 } from "../ticketing-versions.ts";
+import { lineFields } from "../products/product.ts";
+
+/** Tickets of one product on an invoice. */
+const partFields = {
+  productName: text,
+  placeCount: number,
+  amount: number,
+  feeAmount: number,
+  taxPpm: number,
+  taxAmount: number,
+};
 
 /** Terms of a hold when its payment was requested. A late payment buys the same places on these terms. */
 const placesFields = {
@@ -51,6 +63,9 @@ const placesFields = {
   /** First hold of the subscription; 0 without one. */
   subscriptionId: since(ORDERS, number, 0),
   isFeeWaived: since(COUNTER_TERMS, flag, false),
+  lines: since(PRODUCTS, list("lineCount", lineFields), []),
+  /** The same amounts by product, on an invoice for a show with products. */
+  parts: since(PRODUCTS, list("partCount", partFields), []),
 };
 export type PaidPlaces = Unchanged<StateOf<typeof placesFields>>;
 
@@ -72,6 +87,8 @@ export const noPlaces: PaidPlaces = {
   taxAmount: 0,
   subscriptionId: 0,
   isFeeWaived: false,
+  lines: [],
+  parts: [],
 };
 
 const creditFields = {
@@ -84,11 +101,22 @@ const creditFields = {
   feeAmount: number,
   taxPpm: number,
   taxAmount: number,
+  productName: since(PRODUCTS, text, ""),
 };
+
 export type CreditLine = Omit<StateOf<typeof creditFields>, "noteNumber" | "issuedAt" | "isReplacement"> & {
   readonly isReplacement?: boolean;
 };
 export type OrderCredit = CreditLine & { readonly orderId: number };
+
+/** Lists the lines of an invoice: one for each hold, or for each of its products. */
+export function invoiceLinesOf({
+  places,
+}: Pick<Payment, "places">): (CreditLine & { readonly holdId: number })[] {
+  return places.flatMap((each) =>
+    each.parts.length === 0 ? { ...each, productName: "" } : each.parts.map((part) => ({ ...each, ...part })),
+  );
+}
 
 /** Payment through a payment service, for one or more holds. */
 const storedPayments = new StoredEntity("payment", {

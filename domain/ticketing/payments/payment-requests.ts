@@ -95,6 +95,7 @@ export class PaymentRequests {
       discountedSeats,
       subscriptionId: hold.note.subscriptionId,
       isFeeWaived: hold.note.isFeeWaived,
+      lines: hold.note.lines,
     };
   }
 }

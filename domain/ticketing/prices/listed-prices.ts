@@ -2,7 +2,7 @@ import { Rejection } from "../../contract/rejection.ts";
 import type { Chart } from "../halls/chart.ts";
 import { categoriesMax, priceMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
-import { type ListedPrice, normalPriceType, priceTypesMax, type ServiceFee } from "./tariff.ts";
+import { type ListedPrice, normalPriceType, priceTypesMax, type ServiceFee, shortName } from "./tariff.ts";
 import { STAFF_PRICES, TYPED_PRICES } from "../ticketing-versions.ts";
 
 /** The price of a category, as operators list them. */
@@ -15,6 +15,8 @@ export interface GivenPrice {
    */
   readonly priceType?: number | undefined;
   readonly priceName?: string | undefined;
+  /** The name at any length. A `priceName` that is not its beginning was edited by a client that knows only that, and wins. */
+  readonly name?: string | undefined;
   readonly isStaffOnly?: boolean | undefined;
 }
 
@@ -37,7 +39,7 @@ export function listPrices(
   version: number,
 ): ListedPrice[] | Rejection {
   const listed: ListedPrice[] = [];
-  for (const { category, price, priceType, priceName = "", isStaffOnly: isAsked } of given) {
+  for (const { category, price, priceType, name, priceName = "", isStaffOnly: isAsked } of given) {
     if (category < 1 || category > categoriesMax) {
       return new Rejection(RejectionCode.CategoryOutOfRange, category);
     }
@@ -56,7 +58,13 @@ export function listPrices(
     if (isStaffOnly && type === normalPriceType) {
       return new Rejection(RejectionCode.FullPriceForStaff, category);
     }
-    listed.push({ category, priceType: type, price, priceName, isStaffOnly });
+    listed.push({
+      category,
+      priceType: type,
+      price,
+      priceName: name && (priceName === "" || priceName === shortName(name)) ? name : priceName,
+      isStaffOnly,
+    });
   }
   const needed = chart.categories();
   for (let category = 1; category <= categoriesMax; category++) {

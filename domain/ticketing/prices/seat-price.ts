@@ -6,7 +6,10 @@ import type { Hold } from "../holds/hold.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 
 /** Parts of a hold's note that decide its prices. */
-export type PriceTerms = Pick<HoldNote, "priceTypes" | "discountPpm" | "discountedCount" | "discountedSeats">;
+export type PriceTerms = Pick<
+  HoldNote,
+  "priceTypes" | "lines" | "discountPpm" | "discountedCount" | "discountedSeats"
+>;
 
 /**
  * Calculates the price of a seat or place of a hold, including the fee.
@@ -39,9 +42,18 @@ export function officePrice(
   nth: number,
   seat: number,
 ): number {
-  const priceType = terms.priceTypes[nth] ?? normalPriceType;
-  const listed = list.total(category, priceType) - list.feeIn(category, priceType);
+  const priceType = productAt(terms, nth);
+  const listed =
+    terms.lines.at(nth)?.price ?? list.total(category, priceType) - list.feeIn(category, priceType);
   return isDiscounted(terms, nth, seat) ? lessDiscount(listed, terms.discountPpm) : listed;
+}
+
+/** Returns the price type of a seat or place, or the product of a line. */
+export function productAt(
+  { lines, priceTypes }: Pick<PriceTerms, "lines" | "priceTypes">,
+  nth: number,
+): number {
+  return lines.at(nth)?.productNumber ?? priceTypes.at(nth) ?? normalPriceType;
 }
 
 export function isDiscounted(
@@ -49,11 +61,14 @@ export function isDiscounted(
   nth: number,
   seat: number,
 ): boolean {
-  return discountedSeats.length === 0 ? nth < discountedCount : discountedSeats.includes(seat);
+  return discountedSeats.length === 0
+    ? nth < discountedCount
+    : discountedSeats.includes(seat === noSeat ? nth : seat);
 }
 
+/** @returns 0 for a quota of the show */
 export function categoryOf(show: Show, seat: number, area: number): number {
-  return seat === noSeat ? show.plan.chart.sections[area].category : show.plan.category[seat];
+  return seat === noSeat ? (show.plan.chart.sections.at(area)?.category ?? 0) : show.plan.category[seat];
 }
 
 /** Calculates the price of all seats of a hold, including fees. */
@@ -68,7 +83,9 @@ export function holdFee(hold: Hold): number {
 
 /** Calculates the tax in `holdAmount`, as the receipts do: for each seat, and without the booking fee. */
 export function holdTax(hold: Hold): number {
-  return sum(hold, (...seat) => taxIn(seatPrice(...seat) - seatFee(...seat), hold.show.terms.taxPpm));
+  return sum(hold, (...seat) =>
+    taxIn(seatPrice(...seat) - seatFee(...seat), hold.show.taxOf(productAt(hold.note, seat[1]))),
+  );
 }
 
 function sum(hold: Hold, of: typeof seatPrice): number {

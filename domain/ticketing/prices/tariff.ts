@@ -3,6 +3,7 @@ import { categoriesMax } from "../ticketing-limits.ts";
 import { STAFF_PRICES } from "../ticketing-versions.ts";
 import type { GivenPrice } from "./listed-prices.ts";
 import { shareOf } from "./share.ts";
+import { utf8Length } from "../../contract/values/text.ts";
 
 /** Price type of guests without another one, usually adults. */
 export const normalPriceType = 1;
@@ -80,7 +81,12 @@ export class PriceList {
 
   /** The prices as replies have them, where `isStaffOnly` is true or absent. */
   get shown(): GivenPrice[] {
-    return this.listed.map((price) => ({ ...price, isStaffOnly: price.isStaffOnly || undefined }));
+    return this.listed.map((price) => ({
+      ...price,
+      priceName: shortName(price.priceName),
+      name: price.priceName,
+      isStaffOnly: price.isStaffOnly || undefined,
+    }));
   }
 
   private find(category: number, priceType: number): ListedPrice | undefined {
@@ -91,6 +97,17 @@ export class PriceList {
 /** Price lists of a show, in the order of their creation. */
 export class Tariff {
   readonly lists: PriceList[] = [];
+
+  /** True if a list has a price of this type. */
+  has(priceType: number): boolean {
+    return this.lists.some(({ listed }) => listed.some((price) => price.priceType === priceType));
+  }
+
+  /** Returns the name of a price type in the latest list that gives it one, or "". */
+  nameOf(priceType: number): string {
+    const prices = this.lists.toReversed().flatMap(({ listed }) => listed);
+    return prices.find((price) => price.priceType === priceType && price.priceName !== "")?.priceName ?? "";
+  }
 
   /** Finds the index of the list that holds at a time: the one that began last. Hot path. */
   at(nowUs: number): number {
@@ -124,4 +141,11 @@ export function feeOf(price: number, { amount, ppm }: ServiceFee): number {
 
 function indexOf(category: number, priceType: number): number {
   return priceType * (categoriesMax + 1) + category;
+}
+
+/** Cuts a name to the 16 bytes of a `priceName` in a message, between two letters. */
+export function shortName(name: string): string {
+  const letters = Array.from(name).slice(0, 16);
+  while (utf8Length(letters.join("")) > 16) letters.pop();
+  return letters.join("");
 }

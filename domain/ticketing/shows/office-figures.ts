@@ -16,8 +16,11 @@ export function answerFigures(
     heldCount: 0,
     soldCount: 0,
   };
+  let [furtherHeld, furtherSold] = [0, 0];
   let beyondCount = 0;
   for (const show of shows.values()) {
+    furtherHeld += show.furtherHeld;
+    furtherSold += show.furtherSold;
     const counted = countShow(show);
     for (const name of ["capacity", "freeCount", "keptCount", "heldCount", "soldCount"] as const) {
       figures[name] += counted[name];
@@ -34,8 +37,8 @@ export function answerFigures(
     ...figures,
     ticketCount,
     pendingHoldCount: pending.length,
-    oversoldCount: beyondCount + Math.abs(ticketCount - figures.soldCount),
-    orphanedCount: Math.abs(figures.heldCount - claimedCount),
+    oversoldCount: beyondCount + Math.abs(ticketCount + furtherSold - figures.soldCount),
+    orphanedCount: Math.abs(figures.heldCount - furtherHeld - claimedCount),
   };
   new encoders.OfficeFiguresDetails().reply(context).set(answer);
 }

@@ -12,12 +12,13 @@ import {
 } from "../../contract/fields.ts";
 import type { ContractPart } from "../messages/contract-part.ts";
 import {
+  accountSeatsMax,
   chartId,
-  showId,
+  endsAt,
   freeCount,
   listedPrice,
   newerTerms,
-  accountSeatsMax,
+  showId,
 } from "../messages/ticketing-fields.ts";
 import { pricesPerListMax } from "../ticketing-limits.ts";
 import { organisers } from "../ticketing-roles.ts";
@@ -54,7 +55,10 @@ export const salePart = {
       reply: "ShowChanged",
       fields: {
         showId: u32("chosen by the operator: 1 to 1,000,000"),
-        chartId: u32("the chart of the hall, which must be sealed"),
+        chartId: whenAbsent(
+          0,
+          u32("the chart of the hall, which must be sealed; 0 for an event that sells only products"),
+        ),
         assetId: u32("asset of the prices"),
         payeeAccountId: u32("the account that receives the money"),
         onSaleAt: whenAbsent(
@@ -107,6 +111,7 @@ export const salePart = {
           phase: enumOf("SalePhase", "phase of the sale"),
           freeCount,
           startsAt: newerTerms["startsAt"],
+          endsAt,
           name: utf8(100, "name of the show"),
         }),
       },
@@ -128,6 +133,7 @@ export const salePart = {
         accountSeatsMax,
         phase: enumOf("SalePhase", "phase of the sale"),
         ...newerTerms,
+        endsAt,
         prices: group(pricesPerListMax, "prices, by category", listedPrice),
         name: utf8(100, "name of the show"),
       },

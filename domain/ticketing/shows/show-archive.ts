@@ -9,7 +9,7 @@ import { archivePayments } from "../ledger/ledger-archive.ts";
 
 const day = 86_400_000_000;
 /**
- * Time for which a show stays in memory after its beginning. The books of its month can be closed in the
+ * Time for which a show stays in memory after its beginning, or after its last quota has closed. The books of its month can be closed in the
  * first half of the next one.
  */
 const keptUs = 45 * day;
@@ -53,6 +53,7 @@ export class ShowArchive {
       | "refundAccounts"
       | "refundFiles"
       | "lateReversals"
+      | "answers"
     >,
   ) {}
 
@@ -63,7 +64,7 @@ export class ShowArchive {
     const isOver = show.phase >= SalePhase.Closed;
     if (!isOver && startsAt === 0) new encoders.ShowLeaves().cancel(context, id);
     else {
-      const overAt = Math.max(startsAt, isOver ? context.now : 0);
+      const overAt = Math.max(show.endsAt, isOver ? context.now : 0);
       new encoders.ShowLeaves().schedule(context, overAt + (startsAt === 0 ? undatedKeptUs : keptUs), id);
     }
   }
@@ -82,9 +83,9 @@ export class ShowArchive {
     const isRoomy = catalogue.shows.size < limits.showsMax && tickets.count < limits.ticketsMax * 0.75;
     if (isRoomy || context.version < ARCHIVED_SHOWS) return;
     const over = [...catalogue.shows.values()]
-      .filter(({ phase, terms: { startsAt } }) => {
-        const wasYesterday = startsAt !== 0 && startsAt + day <= context.now;
-        return wasYesterday || (phase >= SalePhase.Closed && startsAt <= context.now);
+      .filter(({ phase, endsAt }) => {
+        const wasYesterday = endsAt !== 0 && endsAt + day <= context.now;
+        return wasYesterday || (phase >= SalePhase.Closed && endsAt <= context.now);
       })
       .sort((a, b) => a.terms.startsAt - b.terms.startsAt || a.terms.id - b.terms.id);
     const first = over.find((show) => !this.isHeld(show));
@@ -125,6 +126,7 @@ export class ShowArchive {
       if (isValid) soldCount++;
       forgetGuest(this.office, id, context);
       this.office.customFieldHandlers.leave(show, id, context);
+      this.office.answers.eraseTicket(id, context);
       offers.delete(id);
       ticketCosts.byTicket.delete(id);
       charges.forget(id);

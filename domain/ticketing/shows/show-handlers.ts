@@ -116,7 +116,9 @@ export class ShowHandlers {
     for (let date = 0; date < request.dates.length; date++) showArchive.makeRoom(context);
     const repeated = repeatShow(catalogue, show, request, context);
     if (repeated instanceof Rejection) return reject(repeated, context);
-    new encoders.ShowList().reply(context).set({ isLast: true, shows: repeated.map(listed) });
+    new encoders.ShowList()
+      .reply(context)
+      .set({ isLast: true, shows: repeated.map((one) => listed(one, context.now)) });
     const { bands } = this.office.settings;
     for (const one of repeated) {
       if (bands.has(request.showId)) bands.set(one.terms.id, bands.get(request.showId)!);
@@ -162,7 +164,7 @@ export class ShowHandlers {
     return show;
   }
 
-  /** Moves holds, later prices and the draw of the waiting room along with the show. */
+  /** Moves holds, later prices, opening times and the draw of the waiting room along with the show. */
   private moveAlong(show: Show, before: ShowTerms, context: Context): void {
     const { deadlines, events, queueHandlers } = this.office;
     const { startsAt, onSaleAt } = show.terms;
@@ -170,7 +172,11 @@ export class ShowHandlers {
       const changed = deadlines.moveDeadlines(show, before.startsAt, context);
       for (const hold of changed) events.hold(hold, context);
       const hasDates = startsAt !== 0 && before.startsAt !== 0;
-      if (hasDates) show.tariff.move(startsAt - before.startsAt, context.now);
+      if (hasDates) {
+        show.tariff.move(startsAt - before.startsAt, context.now);
+        show.moveProducts(startsAt - before.startsAt);
+        this.office.showArchive.plan(show, context);
+      }
     }
     const hasTimes = onSaleAt !== 0 && before.onSaleAt !== 0;
     if (hasTimes) queueHandlers.moveDraw(show, onSaleAt - before.onSaleAt, context);
@@ -203,7 +209,7 @@ export class ShowHandlers {
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
     const area = sectionNumber - 1;
-    if (!(show.plan.sectionCapacity[area] > 0)) {
+    if (!show.isArea(area)) {
       return reject(new Rejection(RejectionCode.UnknownSection, sectionNumber), context);
     }
     const taken = show.generalAdmissionHeld[area] + show.generalAdmissionSold[area];

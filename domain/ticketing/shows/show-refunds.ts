@@ -4,6 +4,7 @@ import type { Show } from "../halls/show.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 import type { Ticket } from "../tickets/ticket.ts";
+import { isPriceType } from "../products/product.ts";
 
 /** Most tickets that one step refunds. */
 const stepMax = 100;
@@ -52,12 +53,12 @@ function byOrder(tickets: readonly Ticket[]): number[][] {
   return runs;
 }
 
-function isRefundedWith({ orderId, refundMethod, section }: Ticket, other: Ticket): boolean {
-  // A refund frees places of one general-admission area.
+function isRefundedWith({ orderId, refundMethod, section, priceType }: Ticket, other: Ticket): boolean {
+  // A refund frees places of one general-admission area, or those of products.
   return (
     orderId !== 0 &&
     orderId === other.orderId &&
     refundMethod === other.refundMethod &&
-    section === other.section
+    (section === other.section || !isPriceType(priceType))
   );
 }

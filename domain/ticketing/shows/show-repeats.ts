@@ -39,8 +39,11 @@ export function repeatShow(
     }
     const created = catalogue.shows.get(showId)!;
     created.tariff.lists.push(...later);
+    for (const [nth, quota] of show.quotas.entries()) created.setQuota(plan.sectionCount + nth, quota);
+    created.products = show.products;
     if (context.version >= MOVED_SHOWS && terms.startsAt !== 0) {
       created.tariff.move(startsAt - terms.startsAt, context.now);
+      created.moveProducts(startsAt - terms.startsAt);
     }
     applyChanges(created, changes);
     repeated.push(created);

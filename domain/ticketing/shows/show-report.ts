@@ -4,6 +4,9 @@ import { type Decoder, encoders, type Message, RejectionCode, SalePhase } from "
 import { earnedWith, Takings } from "./takings.ts";
 import type { Office } from "../office/office.ts";
 import { MATCHING_REPORTS } from "../ticketing-versions.ts";
+import { isPriceType } from "../products/product.ts";
+import { priceNameOf } from "../products/product-names.ts";
+import { shortName } from "../prices/tariff.ts";
 
 type Sales = Message<"ShowReportDetails">["sales"][number];
 
@@ -35,13 +38,15 @@ export class ShowReport {
       const price = earnedWith(ticket);
       if (!(context.version >= MATCHING_REPORTS ? ticket.isValid || price > 0 : isSold)) continue;
       const { priceType } = ticket;
-      const category = categoryOf(show, ticket.seat, ticket.section);
+      const category = isPriceType(priceType) ? categoryOf(show, ticket.seat, ticket.section) : 0;
+      const name = isPriceType(priceType) ? priceNameOf(show, ticket) : show.productOf(priceType).name;
       const key = category * 256 + priceType;
       const { ticketCount, paidAmount } = sales.get(key) ?? { ticketCount: 0, paidAmount: 0 };
       sales.set(key, {
         category,
         priceType,
-        priceName: show.tariff.lists[ticket.priceList].nameOf(category, priceType),
+        priceName: shortName(name),
+        name,
         ticketCount: ticketCount + (ticket.isValid ? 1 : 0),
         paidAmount: paidAmount + price,
       });

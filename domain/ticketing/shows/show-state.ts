@@ -13,7 +13,8 @@ import { noFee, normalPriceType, priceFields, PriceList, Tariff } from "../price
 import { unpaidFields } from "../seating/unpaid-seats.ts";
 import type { SeatState } from "../ticketing-messages.ts";
 import { partOfShows, type TicketingState } from "../office/ticketing-state.ts";
-import { WIDER_STATE } from "../ticketing-versions.ts";
+import { PRODUCTS, WIDER_STATE } from "../ticketing-versions.ts";
+import { productFields, quotaFields } from "../products/product.ts";
 
 const useFields = { seat: key, state: oneOf<SeatState>(), allocation: number };
 const capacityFields = { area: key, capacity: number };
@@ -68,13 +69,29 @@ export const showParts: readonly StatePart<TicketingState>[] = [
       { catalogue, office: { accounts } },
       { chartId, phase, settledAmount, cashReceipts, cardReceipts, ...terms },
     ) => {
-      const show = new Show(terms, catalogue.plans.get(chartId)!, new Tariff(), accounts);
+      const show = new Show(terms, catalogue.planOf(chartId), new Tariff(), accounts);
       catalogue.shows.set(
         terms.id,
         Object.assign(show, { phase, settledAmount, cashReceipts, cardReceipts }),
       );
       catalogue.noteChange();
     },
+  ),
+  partOfShows(
+    "quota",
+    partsMax,
+    { area: key, ...quotaFields },
+    ({ quotas, plan }) => quotas.map((quota, nth) => ({ area: plan.sectionCount + nth, ...quota })),
+    (show, { area, ...quota }) => show.setQuota(area, quota),
+    { since: PRODUCTS },
+  ),
+  partOfShows(
+    "product",
+    partsMax,
+    productFields,
+    ({ products }) => products.values(),
+    (show, product) => show.setProduct(product),
+    { since: PRODUCTS },
   ),
   partOfShows(
     "price",

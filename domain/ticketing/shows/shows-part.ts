@@ -2,6 +2,7 @@ import { bool, enumOf, group, i53, optional, since, u32, u53, u8, utf8 } from ".
 import { addedIn } from "../messages/contract-part.ts";
 import {
   accountSeatsMax,
+  fullPriceName,
   kindText,
   listedPrice,
   seat,
@@ -15,6 +16,7 @@ import {
   BOOKS,
   KEPT_AMOUNTS,
   PAYMENT_LEDGER,
+  PRODUCTS,
   RECEIPT_SUMS,
   REFUND_METHODS,
   TAX_CORRECTIONS,
@@ -108,14 +110,21 @@ export const showsPart = addedIn(2, {
     CorrectTax: {
       id: 712,
       since: TAX_CORRECTIONS,
-      doc: "Corrects the tax rate of a show. Prices stay. Each sold ticket gets a receipt that cancels the old tax, and one with the new.",
+      doc: "Corrects the tax rate of a show, or of one of its products. Prices stay. Each sold ticket gets a receipt that cancels the old tax, and one with the new.",
       roles: organisers,
       reply: "TaxCorrected",
-      fields: { showId, taxPpm },
+      fields: {
+        showId,
+        taxPpm,
+        productNumber: since(
+          PRODUCTS,
+          optional(u8("the product; absent for all that have the rate of the show")),
+        ),
+      },
     },
     ChangeCapacity: {
       id: 122,
-      doc: "Changes the capacity of a general-admission area for one show.",
+      doc: "Changes the capacity of a general-admission area or a quota for one show.",
       roles: organisers,
       reply: "ShowChanged",
       fields: {
@@ -298,15 +307,16 @@ export const showsPart = addedIn(2, {
         cashAmount,
         cardAmount,
         ...newerFigures,
-        sales: group(256, "sales, by category and price type", {
-          category: u8("price category, from 1"),
-          priceType: u8("price type"),
+        sales: group(1_024, "sales, by category and price type", {
+          category: u8("price category, from 1; 0 for a product that takes from quotas"),
+          priceType: u8("price type or other product"),
           ticketCount: u32("number of valid tickets"),
           paidAmount: u53(
             "revenue of these tickets, and what the payee kept of refunded ones",
             "minor units",
           ),
           priceName: kindText("name of the price type"),
+          name: fullPriceName,
         }),
       },
     },

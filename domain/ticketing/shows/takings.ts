@@ -36,9 +36,9 @@ export class Takings {
   }
 
   /** @param charges the ticket's shares in the ledger; undefined if its columns have its one payment */
-  add({ terms, phase }: Show, ticket: Ticket, charges?: readonly Charge[]): void {
+  add(show: Show, ticket: Ticket, charges?: readonly Charge[]): void {
     const { isValid } = ticket;
-    if (isValid && phase === SalePhase.Cancelled) {
+    if (isValid && show.phase === SalePhase.Cancelled) {
       this.owedCount++;
       this.owedAmount += ticket.price;
       if (this.version < MATCHING_REPORTS) return;
@@ -52,7 +52,7 @@ export class Takings {
     }
     this.paidAmount += price;
     this.feeAmount += fee;
-    this.taxAmount += taxIn(price, terms.taxPpm);
+    this.taxAmount += taxIn(price, show.taxOf(ticket.priceType));
     if (charges === undefined) return this.addOutside(ticket.refundMethod, price + fee);
     for (const { way, amount, isUnpaid } of charges) {
       if (isUnpaid === true) this.unpaidAmount += amount;

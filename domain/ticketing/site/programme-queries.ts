@@ -3,6 +3,7 @@ import { priceRange } from "../prices/shown-price.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
 import { listed } from "../ticketing-queries.ts";
 import type { Office } from "../office/office.ts";
+import { advertised, requiredAddOnsOf } from "../products/availability.ts";
 
 /** Answers the queries of each visit to the programme. Their work does not depend on the size of the season. */
 export class ProgrammeQueries {
@@ -20,8 +21,20 @@ export class ProgrammeQueries {
       const show = this.office.catalogue.shows.get(showId);
       if (show === undefined) return [];
       const { listed: prices, fee } = show.tariff.lists[show.tariff.at(context.now)];
-      const { lowest, highest } = priceRange({ prices, feeAmount: fee.amount, feePpm: fee.ppm });
-      const { onSaleAt, phase, freeCount } = listed(show);
+      const ofProducts = advertised(show, context.now).map((product) => ({
+        category: 0,
+        price: requiredAddOnsOf(show, product.productNumber).reduce(
+          (sum, { price }) => sum + price,
+          product.price,
+        ),
+        priceType: product.productNumber,
+      }));
+      const { lowest, highest } = priceRange({
+        prices: [...prices, ...ofProducts],
+        feeAmount: fee.amount,
+        feePpm: fee.ppm,
+      });
+      const { onSaleAt, phase, freeCount } = listed(show, context.now);
       const { assetId } = show.terms;
       return [{ showId, assetId, onSaleAt, lowestPrice: lowest, isFree: highest === 0, phase, freeCount }];
     });

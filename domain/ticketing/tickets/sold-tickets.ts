@@ -16,6 +16,8 @@ export interface TicketRow {
   readonly price?: number;
   /** Booking fee in the price; absent without one, and for tickets from before version 9. */
   readonly feeAmount?: number | undefined;
+  /** Absent for a place in the hall. */
+  readonly productName?: string;
   readonly status: TicketStatus;
   readonly refundedAtUs?: number;
 }
@@ -112,7 +114,7 @@ export class SoldTickets {
   placed(event: Decoder<"TicketPlaces">, { timeUs }: EventTime): void {
     const { showId } = event;
     let ticketId = event.firstTicketId;
-    for (const { seat = 0, feeAmount, ...place } of event.toObject().places) {
+    for (const { seat = 0, feeAmount, productName, ...place } of event.toObject().places) {
       const key = this.places.get([ticketId])?.place;
       const row = key && this.byPlace.get(key);
       if (row !== undefined) {
@@ -122,6 +124,7 @@ export class SoldTickets {
           ...place,
           showId,
           ...(feeAmount && { feeAmount }),
+          ...(productName && { productName }),
         });
         // A ticket that already has a place was exchanged: it counts as returned there and as sold here.
         if (row.category === undefined) this.count(showId, 0, timeUs, -1, 0, -place.price);

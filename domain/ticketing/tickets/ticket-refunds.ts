@@ -9,6 +9,7 @@ import type { ChangedPlaces } from "../holds/places.ts";
 import type { Repayment } from "../payments/ticket-money.ts";
 import { placesOfTickets } from "./ticket-places.ts";
 import type { RefundShare } from "../legacy/ticket-costs.ts";
+import { checkReturnedTogether } from "../products/add-ons.ts";
 
 export interface RefundTerms {
   /** Amount that the payee keeps of each price. */
@@ -59,6 +60,7 @@ export class TicketRefunds {
       | "money"
       | "hooks"
       | "receipts"
+      | "answers"
     >,
   ) {}
 
@@ -97,7 +99,10 @@ export class TicketRefunds {
    */
   termsOf(ticketIds: readonly number[], keptAmount: number, isVoided: boolean): RefundTerms | Rejection {
     const { tickets, shows } = this.office;
-    const isCancelled = shows.get(tickets.showOf(ticketIds[0]))!.phase === SalePhase.Cancelled;
+    const show = shows.get(tickets.showOf(ticketIds[0]))!;
+    const isCancelled = show.phase === SalePhase.Cancelled;
+    const parted = isCancelled ? undefined : checkReturnedTogether(tickets, show, ticketIds);
+    if (parted) return parted;
     const inside = ticketIds.find((id) => tickets.known(id).isInside);
     if (inside !== undefined && !isCancelled) {
       return new Rejection(RejectionCode.TicketUsed, inside);
@@ -204,10 +209,10 @@ export class TicketRefunds {
       offers.delete(ticketId);
       ticketCosts.byTicket.delete(ticketId);
       charges.byTicket.delete(ticketId);
-      if (!ticket.isByOffice) counted++;
+      this.office.answers.eraseTicket(ticketId, context);
+      if (ticket.isCounted) counted++;
       if (ticket.seat === noSeat) {
-        show.generalAdmissionSold[ticket.section]--;
-        show.sectionFree[ticket.section]++;
+        show.countPlaces(ticket.priceType, ticket.section, 0, -1);
       }
     }
     show.freeSeats(freed.seats, freed.seats.length);

@@ -16,6 +16,7 @@ import {
   KEPT_AMOUNTS,
   LATE_SCANS,
   ORDERS,
+  PRODUCTS,
   RESALE_CAPS,
   TRANSFER_REVISIONS,
   WIDER_STATE,
@@ -66,6 +67,8 @@ export const ticketFields = {
   exchangeNotice: since(EXCHANGE_NOTICES, u32, 0),
   /** Number of times that a holder has withdrawn its offered transfers. */
   withdrawnCount: since(TRANSFER_REVISIONS, u32, 0),
+  /** For an add-on, its id less that of the ticket that it belongs to; otherwise 0. */
+  parentOffset: since(PRODUCTS, u8, 0),
 };
 
 /** Page of tickets with consecutive ids, in columns. */
@@ -89,6 +92,7 @@ export type NewTicket = Pick<
   | "isByOffice"
   | "isSubscription"
   | "soldAt"
+  | "parentId"
 >;
 
 export type TicketOwner = "showId" | "accountId" | "orderId";
@@ -115,6 +119,8 @@ export class TicketTable {
   issuesSkippedThrough = 0;
   /** Code of the voucher that has discounted a ticket, by the ticket's id. Later holders do not learn it. */
   readonly voucherCodes: Map<number, string> = new Map();
+  /** Quotas into which the ticket of a product is checked in, by the ticket's id. */
+  readonly entrances: Map<number, readonly number[]> = new Map();
   /** Pages by number, in ascending order. Partitions and restores leave wide gaps. */
   private readonly pages = new Map<number, TicketPage>();
 
@@ -151,6 +157,10 @@ export class TicketTable {
     }
   }
 
+  insideOf(ticketId: number): readonly number[] {
+    return this.entrances.get(ticketId) ?? [];
+  }
+
   pageOf(ticketId: number): TicketPage {
     return this.pages.get(Math.floor(ticketId / ticketsPerPage))!;
   }
@@ -180,6 +190,7 @@ export class TicketTable {
     page.fee[row] = ticket.fee;
     page.priceType[row] = ticket.priceType;
     page.priceList[row] = ticket.priceList;
+    page.parentOffset[row] = ticket.parentId === 0 ? 0 : ticketId - ticket.parentId;
     page.flags[row] =
       (ticket.isByOffice ? TicketFlag.ByOffice : 0) | (ticket.isSubscription ? TicketFlag.Subscription : 0);
     return ticketId;
@@ -226,6 +237,7 @@ export class TicketTable {
     if (page.status[this.rowOf(ticketId)] === TicketStatus.Valid) this.validCount--;
     page.status[this.rowOf(ticketId)] = 0;
     this.voucherCodes.delete(ticketId);
+    this.entrances.delete(ticketId);
     page.count--;
     this.count--;
     if (page.count === 0) this.pages.delete(Math.floor(ticketId / ticketsPerPage));

@@ -111,8 +111,24 @@ export class Ticket extends View {
     return this.price - this.fee;
   }
 
+  /** Number of its product. */
   get priceType(): number {
     return this.#page.priceType[this.row];
+  }
+
+  set priceType(priceType: number) {
+    this.#page.priceType[this.row] = priceType;
+  }
+
+  /** For an add-on, the ticket that it belongs to; otherwise 0. */
+  get parentId(): number {
+    const offset = this.#page.parentOffset[this.row];
+    return offset === 0 ? 0 : this.id - offset;
+  }
+
+  /** True if it counts against the customer's limit. */
+  get isCounted(): boolean {
+    return !this.isByOffice && this.parentId === 0;
   }
 
   /** Index of the show's price list by which the ticket was sold. */
@@ -276,6 +292,7 @@ const shownFields = [
   "price",
   "fee",
   "priceType",
+  "parentId",
   "priceList",
   "isSubscription",
   "resaleDiscount",

@@ -18,7 +18,9 @@ import {
   category,
   holdId,
   ofOrder,
+  parentTicketId,
   price,
+  productName,
   refundParts,
   seatText,
   sectionNumber,
@@ -33,6 +35,7 @@ import {
   REFUND_METHODS,
   TRANSFER_REVISIONS,
 } from "../ticketing-versions.ts";
+import { attendeeName, ticketAnswers } from "../attendees/attendees-part.ts";
 
 /** Tickets part of the contract: purchased tickets and their refunds. */
 export const ticketsPart = {
@@ -121,7 +124,7 @@ export const ticketsPart = {
           optional(u53("cluster time of the first scan; absent before", "microseconds since 1970")),
         ),
         ...laterFields(BOOKS, {
-          priceType: u8("price type, from 1"),
+          priceType: u8("price type or other product, from 1"),
           feeAmount: u53("booking fee in the price, which has no tax", "minor units"),
           taxAmount: u53("tax contained in the price", "minor units"),
         }),
@@ -134,6 +137,10 @@ export const ticketsPart = {
           TRANSFER_REVISIONS,
           optional(u53("number that increases with each new code, and when transfers are withdrawn")),
         ),
+        parentTicketId,
+        answers: ticketAnswers,
+        productName,
+        attendeeName,
       },
     },
     TicketList: {
@@ -152,6 +159,8 @@ export const ticketsPart = {
           rowName: seatText("name of the row; empty in a general-admission area"),
           label: seatText("name of the seat; empty in a general-admission area"),
           orderId: ofOrder,
+          parentTicketId,
+          productName,
         }),
       },
     },
@@ -215,6 +224,7 @@ export const ticketsPart = {
           rowName: seatText("name of the row; empty in a general-admission area"),
           label: seatText("name of the seat; empty in a general-admission area"),
           feeAmount: since(MATCHING_REPORTS, optional(u53("booking fee in the price", "minor units"))),
+          productName,
         }),
       },
     },

@@ -3,8 +3,15 @@ import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { noSection, type Places } from "../holds/places.ts";
-import { categoryOf, holdFee, isDiscounted, officePrice, seatFee, seatPrice } from "../prices/seat-price.ts";
-import { normalPriceType } from "../prices/tariff.ts";
+import {
+  categoryOf,
+  holdFee,
+  isDiscounted,
+  officePrice,
+  productAt,
+  seatFee,
+  seatPrice,
+} from "../prices/seat-price.ts";
 import { noSeat } from "../halls/show.ts";
 import { encoders, HoldStatus, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
@@ -41,7 +48,7 @@ export class Till {
   constructor(
     protected readonly office: Pick<
       Office,
-      "accounts" | "limits" | "holds" | "tickets" | "checks" | "records" | "placement"
+      "accounts" | "limits" | "holds" | "tickets" | "checks" | "records" | "placement" | "answers"
     >,
   ) {}
 
@@ -124,8 +131,8 @@ export class Till {
   issueTickets(hold: Hold, context: Context): Purchase {
     const { tickets } = this.office;
     const { id: holdId, show, showId, accountId, places, priceList, isByOffice } = hold;
-    const { area, seats, count } = places;
-    const { priceTypes, subscriptionId, discountPpm } = hold.note;
+    const { area, seats, count, lines } = places;
+    const { subscriptionId, discountPpm } = hold.note;
     const isSubscription = subscriptionId !== 0 && discountPpm > 0;
     const voucherCode = discountPpm > 0 && context.version >= APPLIED_VOUCHERS ? voucherCodeOf(hold) : "";
     const orderId = this.office.placement.ofHold(hold, context);
@@ -136,16 +143,18 @@ export class Till {
     for (let i = 0; i < count; i++) {
       const seat = area === noSection ? seats[i] : noSeat;
       const fee = seatFee(hold, i, seat);
+      const line = lines.at(i);
       const ticketId = tickets.add({
         showId,
         accountId,
         holdId,
         orderId,
         seat,
-        section: seat === noSeat ? area : show.sectionOf(seat),
+        section: seat === noSeat ? (line?.area ?? area) : show.sectionOf(seat),
         price: seatPrice(hold, i, seat),
         fee,
-        priceType: priceTypes[i] ?? normalPriceType,
+        priceType: productAt(hold.note, i),
+        parentId: line?.parentLineNumber ? firstTicketId + line.parentLineNumber - 1 : 0,
         priceList,
         isByOffice,
         isSubscription,
@@ -158,10 +167,10 @@ export class Till {
       if (seat !== noSeat) show.sellSeat(seat, ticketId);
     }
     if (hold.extras !== noExtras) this.keepExtras(hold, places);
+    this.office.answers.sell(hold, context);
     hold.end(HoldStatus.Posted);
     if (area !== noSection) {
-      show.generalAdmissionHeld[area] -= count;
-      show.generalAdmissionSold[area] += count;
+      show.countHold(places, -1, 1);
     }
     return {
       hold,

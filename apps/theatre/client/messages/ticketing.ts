@@ -28,6 +28,8 @@ export type Together = JsonNamesOf<Contract, "Together">;
 export type HoldStatus = JsonNamesOf<Contract, "HoldStatus">;
 export type RefundWay = JsonNamesOf<Contract, "RefundWay">;
 export type TicketStatus = JsonNamesOf<Contract, "TicketStatus">;
+export type QuestionKind = JsonNamesOf<Contract, "QuestionKind">;
+export type ProductStatus = JsonNamesOf<Contract, "ProductStatus">;
 export type SeatAttributes = JsonNamesOf<Contract, "SeatAttributes">;
 
 export interface CreateChart extends JsonOf<Contract, "CreateChart"> {}
@@ -324,3 +326,15 @@ export interface SettlementQuoteDetails extends JsonOf<Contract, "SettlementQuot
 export interface TransfersWithdrawn extends JsonOf<Contract, "TransfersWithdrawn"> {}
 export interface VoidSale extends JsonOf<Contract, "VoidSale"> {}
 export interface WithdrawTransfers extends JsonOf<Contract, "WithdrawTransfers"> {}
+export interface SetQuota extends JsonOf<Contract, "SetQuota"> {}
+export interface SetProduct extends JsonOf<Contract, "SetProduct"> {}
+export interface HoldProducts extends JsonOf<Contract, "HoldProducts"> {}
+export interface ChangeProducts extends JsonOf<Contract, "ChangeProducts"> {}
+export interface Products extends JsonOf<Contract, "Products"> {}
+export interface QuotaStored extends JsonOf<Contract, "QuotaStored"> {}
+export interface ProductStored extends JsonOf<Contract, "ProductStored"> {}
+export interface ProductList extends JsonOf<Contract, "ProductList"> {}
+export interface SetAnswers extends JsonOf<Contract, "SetAnswers"> {}
+export interface Attendees extends JsonOf<Contract, "Attendees"> {}
+export interface AnswersStored extends JsonOf<Contract, "AnswersStored"> {}
+export interface AttendeeList extends JsonOf<Contract, "AttendeeList"> {}

@@ -17,15 +17,15 @@ export interface PriceRow {
 export const NORMAL_ROW: PriceRow = { priceType: 1, name: "", amounts: {} };
 
 /** Room for the name of a price type. */
-const NAME_BYTES = 16;
+const NAME_BYTES = 100;
 /** Most price types that a show has prices for. */
 export const ROWS_MAX = 8;
 
 /** Lists the prices of a show by price type. */
 export function rowsOf(prices: readonly ListedPrice[], asset: Asset): readonly PriceRow[] {
   const rows = new Map<number, PriceRow>();
-  for (const { category, price, priceType = 1, priceName = "", isStaffOnly } of prices) {
-    const row = rows.get(priceType) ?? { priceType, name: priceName, amounts: {} };
+  for (const { category, price, priceType = 1, priceName = "", name, isStaffOnly } of prices) {
+    const row = rows.get(priceType) ?? { priceType, name: name || priceName, amounts: {} };
     const amounts = { ...row.amounts, [category]: writeAmount(asset, price) };
     rows.set(priceType, { ...row, amounts, ...(isStaffOnly === true && { isStaffOnly }) });
   }
@@ -47,14 +47,16 @@ export function readPrices(
     const priceName = name.trim().normalize("NFC");
     if (priceType > 1 && priceName === "") return "Each price type needs a name.";
     if (!isFixedUtf8Text(priceName, NAME_BYTES)) {
-      return `“${priceName}” is too long. 16 letters fit, of which é counts as two and 学 as three.`;
+      return `“${priceName}” is too long. 100 letters fit, of which é counts as two and 学 as three.`;
     }
+    // A cluster that is not yet at version 9 knows only the short field.
+    const named = isFixedUtf8Text(priceName, 16) ? { priceName, name: "" } : { name: priceName };
     for (const category of categories) {
       const typed = amounts[category]?.trim() ?? "";
       if (typed === "" && priceType > 1) continue;
       try {
         const price = readTyped(typed, (decimal) => readTypedAmount(asset, decimal));
-        prices.push({ category, price, priceType, priceName, ...(isStaffOnly === true && { isStaffOnly }) });
+        prices.push({ category, price, priceType, ...named, ...(isStaffOnly === true && { isStaffOnly }) });
       } catch (error) {
         const place = categories.length > 1 ? ` for category ${category}` : "";
         return `The ${priceName === "" ? "full" : priceName} price${place} ${(error as Error).message}.`;
