@@ -6,6 +6,7 @@ import { decoders } from "@lockstep/domain/ticketing/ticketing-messages";
 import { seatMapModel } from "./models/seat-map-model.ts";
 import { TicketingWorkload } from "./workloads/ticketing-workload.ts";
 import { ExtendedTicketingWorkload } from "./workloads/extended-workload.ts";
+import { Show } from "@lockstep/domain/ticketing/halls/show";
 
 export const simulation: Simulation = {
   workloads: [
@@ -14,6 +15,12 @@ export const simulation: Simulation = {
   ],
   mutants: [
     { name: "shows the seats of another show", foundBy: 2, service: "ticketing", breakOne: showOtherSeats },
+    {
+      name: "checks only the first quota of a product",
+      foundBy: 1,
+      service: "ticketing-extensions",
+      breakOne: checkOneQuota,
+    },
   ],
   models: {
     "seat map": ({ seatCount, holdsTimeOut }, wrong) => {
@@ -30,5 +37,13 @@ function showOtherSeats(service: Service): void {
     const asked = view.getUint32(offset + showSectionIdOffset, true);
     view.setUint32(offset + showSectionIdOffset, 1_000 + (asked % 1_000), true);
     return () => view.setUint32(offset + showSectionIdOffset, asked, true);
+  });
+}
+
+function checkOneQuota(service: Service): void {
+  alter(service, "onCommand", "ticketing", decoders.HoldProducts.templateId, () => {
+    const { areasOf } = Object.getOwnPropertyDescriptors(Show.prototype);
+    Show.prototype.areasOf = (_productNumber, area) => [area];
+    return () => Object.defineProperty(Show.prototype, "areasOf", areasOf);
   });
 }

@@ -32,7 +32,7 @@ export class ProductHandlers {
   ) {}
 
   onSetQuota(command: Decoder<"SetQuota">, context: Context): void {
-    const { catalogue, events, showArchive, waitingListHandlers } = this.office;
+    const { catalogue, events, showArchive } = this.office;
     const given = command.toObject();
     const show = this.find(given.showId, context);
     if (show === undefined) return;
@@ -53,9 +53,8 @@ export class ProductHandlers {
     catalogue.noteChange();
     showArchive.plan(show, context);
     new encoders.QuotaStored().reply(context).set({ showId, sectionNumber });
-    events.sale(show, context);
     events.seats(show, areaPlaces(area, capacity), context);
-    waitingListHandlers.offerFreed(show, context);
+    this.announce(show, context);
   }
 
   onSetProduct(command: Decoder<"SetProduct">, context: Context): void {
@@ -71,8 +70,21 @@ export class ProductHandlers {
 
     show.setProduct(product);
     new encoders.ProductStored().reply(context).set({ showId: given.showId, productNumber });
-    this.office.events.sale(show, context);
-    this.office.waitingListHandlers.offerFreed(show, context);
+    this.announce(show, context);
+  }
+
+  /** Queries see the time of the latest entry in the log, so each change of a product's status needs one. */
+  planNextChange({ terms, quotas, products }: Show, context: Context): void {
+    const times = [
+      ...quotas.map(({ closesAt }) => closesAt),
+      ...products.values().flatMap(({ onSaleAt, saleEndsAt }) => [onSaleAt, saleEndsAt]),
+    ].filter((time) => time > context.now);
+    if (times.length > 0) new encoders.ProductsChange().schedule(context, Math.min(...times), terms.id);
+  }
+
+  onProductsChange({ key }: Decoder<"ProductsChange">, context: Context): void {
+    const show = this.office.shows.get(key);
+    if (show !== undefined) this.announce(show, context);
   }
 
   onProducts(query: Decoder<"Products">, context: Context): void {
@@ -95,6 +107,12 @@ export class ProductHandlers {
         describeProduct(show, show.productOf(each), accountId, context.now),
       ),
     });
+  }
+
+  private announce(show: Show, context: Context): void {
+    this.office.events.sale(show, context);
+    this.office.waitingListHandlers.offerFreed(show, context);
+    this.planNextChange(show, context);
   }
 
   private checkQuota(show: Show, given: Message<"SetQuota">, { now }: Context): Rejection | undefined {

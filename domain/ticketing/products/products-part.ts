@@ -165,6 +165,14 @@ export const productsPart = addedIn(PRODUCTS, {
       },
     },
   },
+  timers: {
+    ProductsChange: {
+      id: 2108,
+      doc: "The sale of a product begins or ends, or a quota closes.",
+      key: "the show's id",
+      fields: {},
+    },
+  },
   replies: {
     QuotaStored: { id: 2105, doc: "The quota is stored.", fields: { showId, sectionNumber } },
     ProductStored: { id: 2106, doc: "The product is stored.", fields: { showId, productNumber } },

@@ -83,6 +83,7 @@ export class ShowHandlers {
       | "showArchive"
       | "invoiceHandlers"
       | "settings"
+      | "productHandlers"
     >,
   ) {}
 
@@ -124,6 +125,7 @@ export class ShowHandlers {
       if (bands.has(request.showId)) bands.set(one.terms.id, bands.get(request.showId)!);
       events.sale(one, context);
       this.setTimers(one, context);
+      this.office.productHandlers.planNextChange(one, context);
     }
   }
 
@@ -175,6 +177,7 @@ export class ShowHandlers {
       if (hasDates) {
         show.tariff.move(startsAt - before.startsAt, context.now);
         show.moveProducts(startsAt - before.startsAt);
+        this.office.productHandlers.planNextChange(show, context);
         this.office.showArchive.plan(show, context);
       }
     }

@@ -9,6 +9,7 @@ import { drawn, holdDurationUs, showTerms } from "./ticketing-office.ts";
 const [ann, ben] = [2, 3];
 const [showId, cheaperShowId] = [7, 8];
 const limit = 2;
+const PASS = 9;
 const hourUs = 3_600_000_000;
 const forAnn = { showId, accountId: ann };
 
@@ -36,6 +37,24 @@ class Theatre {
   hold(accountId: number, changes: object = {}, caller: Caller = customer(accountId)): unknown {
     return this.must("HoldPlaces", { showId, accountId, sectionNumber: 2, seatCount: 1, ...changes }, caller)
       .holdId;
+  }
+
+  /** Adds a product that takes from a quota of its own. @returns a request's lines for some of it */
+  lines(ticketCount: number, productShowId: number = showId): object[] {
+    if (!this.host.ticketing.office.shows.get(productShowId)!.products.has(PASS)) {
+      const { sectionNumber } = this.must("SetQuota", { showId: productShowId, capacity: 9, name: "Day" });
+      const lists = { quotas: [{ sectionNumber }], options: [], needs: [], questions: [] };
+      const flags = { isStaffOnly: false, isRequired: false, isWithdrawn: false };
+      this.must("SetProduct", {
+        showId: productShowId,
+        price: 100,
+        name: "Pass",
+        description: "",
+        ...lists,
+        ...flags,
+      });
+    }
+    return [{ productNumber: PASS, ticketCount, addOns: [] }];
   }
 
   /** Sells for cash, so that the account needs no money. @returns the first ticket */
@@ -148,6 +167,40 @@ const ways: readonly Way[] = [
     command: "ExchangeHold",
     prepare: (theatre) => ({ holdId: theatre.hold(ann), seatCount: 2 }),
   },
+  {
+    name: "a product",
+    command: "HoldProducts",
+    prepare: (theatre) => ({ ...forAnn, lines: theatre.lines(1) }),
+  },
+  {
+    name: "one more product in a hold",
+    command: "ChangeProducts",
+    prepare: (theatre) => ({
+      holdId: theatre.send("HoldProducts", { ...forAnn, lines: theatre.lines(1) }).holdId,
+      lines: theatre.lines(2),
+    }),
+  },
+  {
+    name: "the waiting list for a product",
+    command: "JoinWaitingList",
+    prepare(theatre) {
+      theatre.lines(1);
+      return { ...forAnn, seatCount: 1, productNumber: PASS };
+    },
+  },
+  {
+    name: "a product's other date",
+    command: "ExchangeTickets",
+    prepare(theatre) {
+      theatre.lines(1);
+      const { holdId } = theatre.send("HoldProducts", {
+        showId: cheaperShowId,
+        accountId: ann,
+        lines: theatre.lines(1, cheaperShowId),
+      });
+      return { showId, tickets: [{ ticketId: theatre.must("SellHold", { holdId }).firstTicketId }] };
+    },
+  },
   { name: "an exchange", command: "ExchangeTickets", prepare: (theatre) => theatre.exchange() },
   {
     name: "an exchange by card",
@@ -173,6 +226,7 @@ const ways: readonly Way[] = [
 /** A cancellation ends the show's holds, and takes it out of its series. */
 const afterCancellation: Readonly<Partial<Record<string, string>>> = {
   ExchangeHold: "HoldVoided",
+  ChangeProducts: "HoldVoided",
   HoldSeries: "SaleClosed",
 };
 
@@ -203,11 +257,11 @@ describe.each(ways)("$name", (way) => {
 test("every command of customers is one of those ways, or adds no place", () => {
   const addingNone = [
     "BuyHold BuyHolds ChoosePriceTypes ExtendHold ReleaseHold RequestPayment ReserveHold SetCustomFields",
-    "ChooseLanguage JoinQueue LeaveWaitingList OfferTicket StoreContact UseVoucher WithdrawTransfers",
+    "ChooseLanguage JoinQueue LeaveWaitingList OfferTicket SetAnswers StoreContact UseVoucher WithdrawTransfers",
     // For the owner of the show's account.
     "AssignSeats CancelShow ChangeCapacity ChangePrices ChangeSale ChangeShow CheckIn CheckOut CorrectTax",
     "CreateVoucher LimitVoucher OpenQueue RefundTickets RepeatShow ReturnTickets SettleOrganiser",
-    "SettleShow StoreSeries WithdrawVoucher WriteToGuests",
+    "SetProduct SetQuota SettleShow StoreSeries WithdrawVoucher WriteToGuests",
   ].flatMap((names) => names.split(" "));
   const ofCustomers = Object.entries(ticketingContract.commands).filter(
     ([, { roles }]) => (roles & customer(ann).roles) !== 0,

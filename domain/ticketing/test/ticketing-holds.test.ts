@@ -33,6 +33,7 @@ describe("holding", () => {
         deadline: host.now + holdDurationUs,
         amount: 2 * seatPrice,
         seatCount: 2,
+        lines: [],
         seats: [
           { seat: 0, price: seatPrice },
           { seat: 1, price: seatPrice },

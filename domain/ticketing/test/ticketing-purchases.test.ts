@@ -114,6 +114,9 @@ describe("buying", () => {
       seat: 8,
       rowName: "B",
       label: "3",
+      productName: "",
+      attendeeName: "",
+      answers: [],
     });
     expect(host.send("Ticket", { ticketId: 3 }, customer(3))[0]).toEqual({
       message: "UnknownTicket",

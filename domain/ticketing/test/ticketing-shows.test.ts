@@ -120,6 +120,7 @@ describe("a show", () => {
     expect(host.send("Show", { showId: 7 })[0]).toEqual({
       message: "ShowDetails",
       ...showTerms,
+      prices: showTerms.prices.map((price) => ({ ...price, name: "" })),
       freeCount: 12,
       heldCount: 3,
       soldCount: 2,

@@ -40,6 +40,7 @@ export function randomExtension(name: string, seed: number): Feature {
     ...has({ afterSale: after }),
     ...has({ beforeRefund: before }),
     ...has({ afterRefund: after }),
+    ...has({ afterHold: after }),
   };
   return defineExtension(theatre, {
     name,

@@ -9,6 +9,7 @@ import { chartCommands } from "@lockstep/domain/ticketing/halls/hall-plan";
 import { type TicketingLimits, ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
 import {
   decodeTicketingReply,
+  type TicketingReply,
   ticketingService,
   Together,
 } from "@lockstep/domain/ticketing/ticketing-messages";
@@ -59,7 +60,8 @@ export class TicketingWorkload implements Workload {
   private readonly tickets: KnownTickets[] = [];
   private readonly office = new OfficeCommands();
 
-  constructor() {
+  /** @param further commands that follow its own setup */
+  constructor(further: readonly WorkloadCommand[] = []) {
     const shows = [...SHOWS, WILD_SHOW].map((showId) =>
       byOperator("CreateShow", {
         showId,
@@ -75,7 +77,7 @@ export class TicketingWorkload implements Workload {
       }),
     );
     const chart = chartCommands(demoHallPlan()).map((message) => ({ caller: OPERATOR, message }));
-    this.setup = [...accountsSetup(["EUR"]), ...chart, ...shows];
+    this.setup = [...accountsSetup(["EUR"]), ...chart, ...shows, ...further];
   }
 
   makeServices(): Service[] {
@@ -109,7 +111,10 @@ export class TicketingWorkload implements Workload {
 
   onReply(_command: WorkloadCommand, reply: Uint8Array): void {
     if (new DataView(reply.buffer, reply.byteOffset).getUint16(4, true) !== TICKETING_SCHEMA_ID) return;
-    const answer = decodeTicketingReply(reply);
+    this.note(decodeTicketingReply(reply));
+  }
+
+  protected note(answer: TicketingReply): void {
     this.office.note(answer, REMEMBERED_MAX);
     if (answer.template === "HoldPlaced") {
       this.holds.push({ accountId: answer.accountId, holdId: answer.holdId });
