@@ -344,7 +344,7 @@ export class ErasureHandlers {
     emails.languages.delete(accountId);
     events.guest(accountId, undefined, "", context);
     customFieldHandlers.forgetAccount(accountId, context);
-    for (const holdId of [...answers.byHold.keys()]) {
+    for (const holdId of answers.byHold.keys()) {
       const { accountId: holderId, note } = holds.known(holdId);
       if (holderId === accountId && note.orderId === 0) answers.eraseHold(holdId, context);
     }
@@ -359,7 +359,7 @@ export class ErasureHandlers {
         customFieldHandlers.forgetPurchase(holdId, context);
         answers.eraseTicket(id, context);
       }
-      for (const holdId of [...answers.byHold.keys()]) {
+      for (const holdId of answers.byHold.keys()) {
         if (holds.known(holdId).note.orderId === orderId) answers.eraseHold(holdId, context);
       }
     }

@@ -72,6 +72,7 @@ interface Owned {
 export class EventCommands {
   private readonly owned: Owned[] = [];
   private lastPaymentId = 0;
+  private offeredId = 0;
 
   /** @param terms those of `CreateShow` that the caller chooses, such as the payee */
   static setup(terms: object): EventCommand[] {
@@ -106,6 +107,8 @@ export class EventCommands {
     if (this.owned.length === 0 || random.chance(0.2)) {
       return ["HoldProducts", { showId, accountId, lines: drawLines(random) }, accountId];
     }
+    if (this.offeredId !== 0 && random.chance(0.1))
+      return ["BuyOffer", { ticketId: this.offeredId, accountId, price: 100 }, accountId];
     const own = random.pick(this.owned);
     if (random.chance(0.15)) return drawSetting(random, showId, accountId);
     return own.firstTicketId === 0
@@ -117,7 +120,9 @@ export class EventCommands {
     if (answer.template === "PaymentRequested" || answer.template === "InvoiceDetails") {
       this.lastPaymentId = answer.paymentId;
     }
-    if (answer.template === "TicketsExchanged") this.lastPaymentId = answer.paymentId ?? this.lastPaymentId;
+    if (answer.template === "TicketOffered") this.offeredId = answer.ticketId;
+    if (answer.template === "TicketsExchanged" || answer.template === "TicketsMoved")
+      this.lastPaymentId = answer.paymentId ?? this.lastPaymentId;
     if (answer.template !== "HoldPlaced" && answer.template !== "HoldBought") return;
     const at = this.owned.findIndex(({ holdId }) => holdId === answer.holdId);
     if (answer.template === "HoldBought") {
@@ -232,6 +237,5 @@ function drawForTickets(
     ["SetAnswers", { ticketId, answers: drawAnswers(random) }, accountId],
     [random.pick(["CheckIn", "CheckOut", "CheckOut"]), { ticketId }],
     ["OfferTicket", { ticketId, price: 100 }, accountId],
-    ["BuyOffer", { ticketId, accountId: otherId, price: 100 }, otherId],
   ]);
 }
