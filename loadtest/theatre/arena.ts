@@ -24,7 +24,7 @@ export const PARTY_MAX = 4;
 export const HOLD_US = 20_000_000;
 const ADMISSION_US = 60_000_000;
 /** Account of the payee; those of the customers follow. */
-const PAYEE_ACCOUNT = 1;
+export const PAYEE_ACCOUNT = 1;
 const FIRST_CUSTOMER = 2;
 const HOUR_US = 3_600_000_000;
 
@@ -72,11 +72,8 @@ export async function openArena(
   });
 }
 
-/** Puts a show on sale, and gives each customer money for its party. */
-export async function openShow(
-  client: ClusterClient,
-  { sections, customers }: Pick<ArenaSize, "sections" | "customers">,
-): Promise<void> {
+/** Opens the payee's account, and gives each customer money for its party. */
+export async function openAccounts(client: ClusterClient, customers: number): Promise<void> {
   const channel = new PortChannel(client);
   const flood = new Flood(client);
   done(await new AccountsClient(channel).createAsset({ code: "EUR", decimals: 2 }));
@@ -90,6 +87,15 @@ export async function openShow(
     deposit.claim(message).set({ accountId: accountOf(nth), assetId: 1, amount: PARTY_MAX * PRICE });
     return OPERATOR;
   });
+}
+
+/** Puts a show on sale to customers with money. */
+export async function openShow(
+  client: ClusterClient,
+  { sections, customers }: Pick<ArenaSize, "sections" | "customers">,
+): Promise<void> {
+  await openAccounts(client, customers);
+  const flood = new Flood(client);
   const commands = chartCommands(planOf(sections));
   await flood.send(commands.length, (nth, message) => write(commands[nth], message));
   await flood.send(1, (_nth, message) => {

@@ -2,11 +2,12 @@ import { TicketTable } from "@lockstep/domain/ticketing/tickets/ticket-table";
 import { integer, seconds } from "../bench/arguments.ts";
 import type { Peers } from "../bench/peers.ts";
 import { besidePostgres } from "../bench/postgres/postgres-comparison.ts";
-import { heldSeats, holdsRoute } from "./holds-route.ts";
+import { heldSeats, holdsRoute, passesRoute } from "./holds-route.ts";
 import { onsaleText } from "./onsale-report.ts";
-import { measureOnsale } from "./onsale.ts";
+import { measureOnsale, type OnsaleReport } from "./onsale.ts";
 import { bytesOfEach, type Sizes } from "../bench/sizes.ts";
 import { load, routeLoad, withNodes } from "../bench/program.ts";
+import { type ConferenceReport, conferenceText, measureConference } from "./conference-sale.ts";
 
 export const sizes: Sizes = {
   ticket: (count) =>
@@ -21,7 +22,16 @@ export const peers: Peers = { seats: besidePostgres(heldSeats) };
 
 routeLoad("holds", holdsRoute).description("autocannon against the routes that hold and release seats");
 
-withNodes(load("onsale", measureOnsale, onsaleText))
+routeLoad("passes", passesRoute).description("the same with a pass for two days");
+
+withNodes(
+  load<OnsaleReport | ConferenceReport>(
+    "onsale",
+    (options, bench) =>
+      options.conference ? measureConference(options, bench) : measureOnsale(options, bench),
+    (report) => ("conference" in report ? conferenceText(report) : onsaleText(report)),
+  ),
+)
   .description("an arena on-sale with a waiting room; the leader is killed halfway through")
   .option(
     "--size <percent>",
@@ -29,4 +39,5 @@ withNodes(load("onsale", measureOnsale, onsaleText))
     integer(1, 100),
     100,
   )
+  .option("--conference", "sell 100 early birds and 5,000 passes to 50,000 buyers instead")
   .option("--seconds <n>", "how long customers are admitted", seconds, 50);

@@ -11,6 +11,7 @@ import {
   SEATS_PER_ROW,
   SHOW_ID,
 } from "./arena.ts";
+import { openConference, PASS } from "./conference.ts";
 
 const HOLD_PATH = "/v1/ticketing/hold-best-available";
 const RELEASE_PATH = "/v1/ticketing/release-hold";
@@ -28,7 +29,21 @@ export const holdsRoute: Route = {
   },
 };
 
-function holdAndRelease(): Requests {
+/** The same with a pass, which takes a place on each of two days. */
+export const passesRoute: Route = {
+  node: exchangeNode,
+  path: "/v1/ticketing/hold-products",
+  async prepare(cluster, connections) {
+    await openConference(cluster.client(), {
+      earlyBirds: 100,
+      passes: 5_000,
+      customers: RUNS_MAX * connections,
+    });
+    return holdAndRelease({ lines: [{ productNumber: PASS }] });
+  },
+};
+
+function holdAndRelease(wanted: object = { seatCount: 2 }): Requests {
   let next = 0;
   return () => {
     let holdId: number | undefined;
@@ -36,7 +51,7 @@ function holdAndRelease(): Requests {
       {
         method: "POST",
         headers,
-        body: JSON.stringify({ showId: SHOW_ID, accountId: accountOf(next++), seatCount: 2 }),
+        body: JSON.stringify({ showId: SHOW_ID, accountId: accountOf(next++), ...wanted }),
         onResponse: (_status, body) => void ({ holdId } = JSON.parse(body) as { holdId?: number }),
       },
       {
@@ -93,7 +108,7 @@ export const heldSeats: DatabaseLoad = {
       isKeyed: false,
     },
   ],
-  requests: holdAndRelease,
+  requests: () => holdAndRelease(),
   cleanUp: `with ended as (delete from hold returning id)
     update pair set hold = null where hold in (select id from ended)`,
   invariant: "select count(hold) = (select count(*) from hold) as holds from pair",

@@ -1,7 +1,5 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
-import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
-import { Outcome } from "@lockstep/domain/contract/cluster-port";
 import { drawnPlace } from "@lockstep/domain/ticketing/fairness/draw";
 import { type Message, TicketingClient } from "@lockstep/domain/ticketing/ticketing-messages";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
@@ -12,22 +10,12 @@ import type { LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { xorshift } from "../bench/xorshift.ts";
 import { readProcessUsage } from "../bench/process-usage.ts";
-import {
-  accountOf,
-  type ArenaSize,
-  arenaOf,
-  HOLD_US,
-  OPERATOR,
-  openArena,
-  openQueue,
-  PRICE,
-  SHOW_ID,
-} from "./arena.ts";
+import { accountOf, type ArenaSize, arenaOf, HOLD_US, openArena, openQueue, SHOW_ID } from "./arena.ts";
 import { Crowd, type CrowdTally } from "./crowd.ts";
+import { compareNodes, createdMoney, queryChannel } from "./office-checks.ts";
 
 const NODES = 3;
 const LOOK_SECONDS = 0.05;
-const QUERY_TIMEOUT_MS = 10_000;
 /** Most events that a history may lack when the sale begins. */
 const LAG_MAX = 10_000;
 /** Time for the last holds to end; a busy machine may be late. */
@@ -38,6 +26,8 @@ export interface OnsaleOptions {
   readonly size: number;
   /** Time in which customers are admitted. */
   readonly seconds: number;
+  /** True to sell products in place of the arena. */
+  readonly conference?: boolean;
   readonly nodeFlags: readonly string[];
 }
 
@@ -82,7 +72,8 @@ export async function measureOnsale(
   tell("the last holds end");
   const show = await sale.whenAllHoldsEnded();
   const { tally } = crowd;
-  const created = show.soldCount - tally.boughtSeats + (await sale.createdMoney(show.soldCount));
+  const created =
+    show.soldCount - tally.boughtSeats + (await createdMoney(queryChannel(client), show.soldCount));
   const { oversoldCount, orphanedCount } = await compareNodes(cluster);
   return {
     arena,
@@ -150,18 +141,6 @@ class Sale {
     }
   }
 
-  /**
-   * Returns the money that was never deposited but is in the books, or that the payee has beyond its sales, in minor
-   * units.
-   */
-  async createdMoney(soldCount: number): Promise<number> {
-    const accounts = new AccountsClient(this.queries);
-    const [{ deposited, free, held }] = done(await accounts.conservation({})).assets;
-    const { balances } = done(await accounts.balances({ accountId: 1 }));
-    const paid = balances[0]?.free ?? 0;
-    return Math.abs(free + held - deposited) + Math.abs(paid - soldCount * PRICE);
-  }
-
   /** Admits the next customers. Their order follows from the seed of the draw, as an auditor would compute it. */
   private async admitNext(): Promise<void> {
     const asked = new TicketingClient(this.queries).queue({ showId: SHOW_ID });
@@ -206,40 +185,4 @@ function drawnOrder(customers: number, seed: number): Uint32Array {
   const order = new Uint32Array(customers);
   for (let nth = 0; nth < customers; nth++) order[drawnPlace(nth, customers, seed)] = nth;
   return order;
-}
-
-/**
- * Compares the figures of the nodes, because hashing half a million customers would delay them.
- *
- * @throws Error when they differ
- */
-async function compareNodes(cluster: ClusterProcesses): Promise<Message<"OfficeFiguresDetails">> {
-  const all: Message<"OfficeFiguresDetails">[] = [];
-  const states = new Set<string>();
-  for (const nodeId of cluster.nodeIds) {
-    await cluster.caughtUp(nodeId);
-    const queries = queryChannel(cluster.clientOf(nodeId));
-    const office = new TicketingClient(queries);
-    const figures = done(await office.officeFigures({}));
-    const money = done(await new AccountsClient(queries).conservation({}));
-    states.add(JSON.stringify([figures, money, done(await office.show({ showId: SHOW_ID }))]));
-    all.push(figures);
-  }
-  if (states.size !== 1) throw new Error(`the nodes differ: ${[...states].join(", ")}`);
-  return all[0];
-}
-
-/** Sends queries to the nearest node, as the operator. */
-function queryChannel(client: ClusterClient): ClientChannel {
-  return {
-    request: (_schemaId, message) =>
-      new Promise((resolve, reject) => {
-        const onAnswer = (_tag: number, outcome: Outcome, bytes: Uint8Array): void => {
-          if (outcome === Outcome.Replied) resolve(bytes.slice());
-          else reject(new Error("no node answers"));
-        };
-        const options = { consistency: "local", timeoutMs: QUERY_TIMEOUT_MS } as const;
-        client.query(OPERATOR, message, options, { onAnswer }, 0);
-      }),
-  };
 }

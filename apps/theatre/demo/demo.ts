@@ -4,6 +4,8 @@ import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract
 import { decodeTicketingReply, TicketingClient } from "@lockstep/domain/ticketing/ticketing-messages";
 import { accepted } from "@lockstep/host/cluster-channel";
 import { BOTS_PRINCIPAL_ID, type DemoData, type FeatureDemo } from "@lockstep/host/ports/demo-data";
+import { DAY_US, HOUR_US } from "@lockstep/domain/contract/values/wall-clock";
+import { announceConference } from "./demo-conference.ts";
 
 /** Path of the programme on the demo's public site. */
 export const DEMO_SITE_PATH = "/programme";
@@ -21,7 +23,7 @@ const BANDS = ["Front stalls", "Rear stalls and balcony", "Box", "Standing"].map
   name,
 }));
 
-/** A hall with its shows. One of them is for the theatregoers (main.ts). */
+/** A hall with its shows, and a conference. One show is for the theatregoers (main.ts). */
 export const theatreDemo: FeatureDemo = {
   fill,
   async isComplete(channel) {
@@ -47,6 +49,8 @@ async function fill(data: DemoData): Promise<void> {
   const ticketing = new TicketingClient(channel);
   await ticketing.setTimeZone({ chartId: DEMO_CHART_ID, timeZone });
   for (const showId of DEMO_SHOW_IDS) await ticketing.namePriceBands({ showId, bands: BANDS });
+  const morning = seasonOpening(nowUs + 60 * DAY_US) - 10.5 * HOUR_US;
+  await announceConference(ticketing, { assetId: usd, payeeAccountId, startsAt: morning });
 }
 
 /** Returns the next evening at half past seven, by the clock of this machine. */
