@@ -13,7 +13,7 @@ export const theatreDetails: RequestDetails = {
     [
       "| Field | Meaning |",
       "|--|--|",
-      "| `prices` | One per category and price type, the full price first. Names have up to 16 bytes. `isStaffOnly` keeps guests from choosing a price |",
+      "| `prices` | One per category and price type, the full price first. `priceName` has room for 16 bytes, and `name` for 100. `isStaffOnly` keeps guests from choosing a price |",
       "| `feeAmount`, `feePpm` | Booking fee on each paid ticket, credited to `feeAccountId`. Refunded only if the show is cancelled |",
       "| `taxPpm` | Tax included in the price, in millionths of the net price |",
       "| `accountSeatsMax` | Ticket limit per user (principal), including holds. With `limitsByAccount` it is per account, for shops that open one for each customer |",
@@ -32,6 +32,33 @@ export const theatreDetails: RequestDetails = {
   ],
   "ticketing.repeat-show": [
     "It takes up to 50 dates, and does not copy the show's sales, vouchers or queue.",
+    "Quotas and products are copied. Their opening times and sale periods keep their distance from `startsAt`.",
+  ],
+  "ticketing.set-quota": [
+    "A quota is never removed: give it the capacity 0. The general-admission areas of the hall are quotas too, without " +
+      "opening times; `change-capacity` resizes them.",
+    "A show stays in memory until 45 days after its last quota has closed, and its sale goes on until then too.",
+  ],
+  "ticketing.set-product": [
+    "A new product gets the next number from 9. It is never removed: set `isWithdrawn`. Once it has a hold or a ticket, " +
+      "its `quotas`, its tax rate and whether it is an add-on stay. `correct-tax` changes the rate, with new receipts.",
+    "The numbers 1 to 8 are the price types of the hall. They take a description, a tax rate and questions, and all but " +
+      "the full price also a sale period, bounds and an allocation. Their places and prices are the hall's.",
+    "To keep the answers to a question, send its `questionNumber` again.",
+  ],
+  "ticketing.hold-products": [
+    "Each of the `ticketCount` tickets gets the line's `addOns`, so send one line for each person who chooses differently. " +
+      "Add-ons do not count against `accountSeatsMax`, and a voucher without an allocation does not discount them.",
+    "Held places count as gone. So a product with `afterProductNumber` is on sale while the last early birds are in carts, " +
+      "and one hold can take the last of those together with regular tickets.",
+    "Clerks may sell outside a product's sale period and bounds, and without a voucher, but never beyond a quota.",
+    "Seats and products are separate holds, which one payment can buy together.",
+  ],
+  "ticketing.set-answers": [
+    "Answers are encrypted before they reach the log, so the ticket office checks only that the question exists. Your " +
+      "own shop has to check that a choice is among the `choices`, and that a date is one.",
+    "A customer cannot change the answers of a ticket that has been checked in. An exchange for a product with other " +
+      "questions erases them, and so does the end of an unpaid hold.",
   ],
   "ticketing.change-show": [
     "If you move `startsAt`, sold tickets stay valid. Scheduled prices move by the same amount, and so does the end " +
@@ -56,6 +83,9 @@ export const theatreDetails: RequestDetails = {
       "Suppose that an offline phone scans a ticket at 19:02, and an online one admits a copy at 19:05. When the first " +
       "phone reconnects, its scan is reported as a repeat, and the time of entry becomes 19:02. In case a device's " +
       "clock is wrong, a scan never counts as earlier than the sale, or later than its report.",
+    "A product's ticket admits once to each of its quotas, between their opening times. Without `sectionNumber`, the scan " +
+      "is at the main door: it uses a quota that is open, and rejects an add-on. With it, the ticket's add-ons count too, " +
+      "and a quota without times, such as a shirt size, notes that the item was handed out.",
   ],
   "ticketing.scan": [
     "It returns the ticket's `priceName`, which is empty for the full price. A repeat is rejected with the first " +

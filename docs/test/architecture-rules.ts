@@ -147,9 +147,13 @@ export function violations(path: string, source: string): string[] {
   for (const dynamic of module.dynamicImports) ban(dynamic.start, "import()");
   // A generated client is for callers outside; it is in the file of its messages and runs in no model.
   const holdsClient = path.endsWith("-messages.ts");
+  const keys = new Set<number>();
   new Visitor({
+    Property(node) {
+      if (!node.computed && !node.shorthand) keys.add(node.key.start);
+    },
     Identifier(node) {
-      if (bannedGlobals.has(node.name)) ban(node.start, node.name);
+      if (bannedGlobals.has(node.name) && !keys.has(node.start)) ban(node.start, node.name);
     },
     MemberExpression(node) {
       if (node.property.type !== "Identifier" || node.computed) return;

@@ -145,6 +145,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "exchange.halt-account": inAll(sums),
       "exchange.cancel-worked-order": whereWorked,
       "exchange.connection-lost": internal,
+      "ticketing.set-answers": inNone("it names neither a ticket nor a hold"),
       "exchange.worth": inOnlyOne(
         "no partition has all balances and prices: use accounts.balances and exchange.tickers",
       ),

@@ -10,7 +10,8 @@ export const NOT_PERSONAL: Readonly<Record<string, string>> = {
     RepeatShow.name StoreSeries.name NamePriceBands.bands.name WriteToGuests.subject WriteToGuests.text SetSiteText.language
     SetSiteText.production SetSiteText.text UploadSitePicture.production ResetSiteItem.language ResetSiteItem.production
     StoreBankLayout.layoutId StoreBankLayout.mapping DefineLevel.name DefineLevel.instructions CreateVoucher.code ApplyVoucher.code
-    LimitVoucher.code WithdrawVoucher.code`,
+    LimitVoucher.code WithdrawVoucher.code CreateShow.prices.name ChangePrices.prices.name SetQuota.name SetProduct.name
+    SetProduct.description SetProduct.questions.label SetProduct.questions.choices`,
   "the venue's own bank account and address": `
     SetBankAccount.iban SetBankAccount.holder SetBankAccount.street SetBankAccount.postcode SetBankAccount.town SetBankAccount.country
     CreateRefundFile.iban CreateRefundFile.holder CreateRefundFile.street CreateRefundFile.postcode CreateRefundFile.town

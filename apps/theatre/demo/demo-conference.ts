@@ -31,16 +31,9 @@ export async function announceConference(
   terms: Pick<Message<"CreateShow">, "assetId" | "payeeAccountId"> & { readonly startsAt: number },
 ): Promise<void> {
   const sale = { onSaleAt: 0, holdDurationUs: 600_000_000, extensionUs: 0, accountSeatsMax: 20 };
-  accepted(
-    await ticketing.createShow({
-      ...terms,
-      ...sale,
-      showId,
-      chartId: 0,
-      prices: [],
-      name: "Stagecraft Conference",
-    }),
-  );
+  const show = { ...terms, ...sale, showId, chartId: 0, prices: [], name: "Stagecraft Conference" };
+  // A log that begins with an earlier version has no events without a hall.
+  if ((await ticketing.createShow(show)).template === "Rejected") return;
 
   const quota = async (
     name: string,

@@ -68,6 +68,30 @@ test("it has the ticket office's tables", () => {
           "With its show",
         ],
         [
+          "Quotas",
+          `${grouped(ticketing.quotasMax)} per show, beside the hall's areas (\`quotasMax\`)`,
+          "`LIMIT_REACHED`",
+          "With its show",
+        ],
+        [
+          "Products",
+          `${grouped(ticketing.productsMax)} per show, beside its price types (\`productsMax\`)`,
+          "`LIMIT_REACHED`",
+          "With its show",
+        ],
+        [
+          "Tickets of one product in an order",
+          "Its `countMax`",
+          "`TOO_MANY_OF_PRODUCT`",
+          "By the next order",
+        ],
+        [
+          "Lines of an invoice",
+          `${grouped(constantIn("domain/ticketing/books/books-part.ts", "invoiceLinesMax"))} (\`invoiceLinesMax\`)`,
+          "`LIMIT_REACHED`",
+          "By the next invoice",
+        ],
+        [
           "Disputes and dashboard refunds",
           `${grouped(constantIn("domain/ticketing/payments/refund-handlers.ts", "reversalsMax"))} per payment (\`reversalsMax\`)`,
           "`LIMIT_REACHED`",
@@ -220,6 +244,12 @@ test("it has its limits", () => {
         ["Shows in memory", grouped(ticketingLimits.showsMax), "`showsMax`"],
         ["Tickets in memory", grouped(ticketingLimits.ticketsMax), "`ticketsMax`"],
         ["Seats per hold", grouped(ticketing.seatsPerHoldMax), "`seatsPerHoldMax`"],
+        [
+          "Quotas from each of which a product takes",
+          grouped(ticketing.quotasPerProductMax),
+          "`quotasPerProductMax`",
+        ],
+        ["Questions per product", grouped(ticketing.questionsMax), "`questionsMax`"],
         ["Shows per series", grouped(ticketing.showsPerSeriesMax), "`showsPerSeriesMax`"],
         [
           "Tickets of a show whose tax can be corrected",

@@ -4,6 +4,7 @@ import { seatNameOf } from "../seating/seat-names.ts";
 import type { Place, ShowFacts } from "./theatre-hooks.ts";
 import { noSection } from "../holds/places.ts";
 import type { Line } from "../products/product.ts";
+import { productAt } from "../holds/hold.ts";
 
 /** Seats of a hold, or its number of places in a general-admission area. */
 export interface HeldPlaces {

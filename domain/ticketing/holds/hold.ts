@@ -2,12 +2,11 @@ import { InvariantError } from "../../contract/values/invariant.ts";
 import type { HoldExtras } from "../extensions/extension-records.ts";
 import type { Show } from "../halls/show.ts";
 import { nameOf, View } from "../office/view.ts";
-import type { PriceList } from "../prices/tariff.ts";
+import { normalPriceType, type PriceList } from "../prices/tariff.ts";
 import { HoldStatus } from "../ticketing-messages.ts";
 import type { HoldNote, HoldTable } from "./hold-table.ts";
 import { countedOf, noSection, type Places } from "./places.ts";
 import type { Line } from "../products/product.ts";
-import { productAt } from "../prices/seat-price.ts";
 
 /** Why a hold lasts longer than the show's hold duration. */
 export const HoldExtension = {
@@ -227,4 +226,12 @@ export class Hold extends View {
 /** True for the value that a field of a note has in most holds. */
 export function isBlank(value: number | boolean | { readonly length: number }): boolean {
   return typeof value === "object" ? value.length === 0 : !value;
+}
+
+/** Returns the price type of a seat or place, or the product of a line. */
+export function productAt(
+  { lines, priceTypes }: Pick<HoldNote, "lines" | "priceTypes">,
+  nth: number,
+): number {
+  return lines.at(nth)?.productNumber ?? priceTypes.at(nth) ?? normalPriceType;
 }

@@ -1,8 +1,8 @@
 import { emptyNote, type HoldNote } from "../holds/hold-table.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { shareOf, taxIn } from "./share.ts";
-import { feeOf, normalPriceType, type PriceList } from "./tariff.ts";
-import type { Hold } from "../holds/hold.ts";
+import { feeOf, type PriceList } from "./tariff.ts";
+import { type Hold, productAt } from "../holds/hold.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 
 /** Parts of a hold's note that decide its prices. */
@@ -46,14 +46,6 @@ export function officePrice(
   const listed =
     terms.lines.at(nth)?.price ?? list.total(category, priceType) - list.feeIn(category, priceType);
   return isDiscounted(terms, nth, seat) ? lessDiscount(listed, terms.discountPpm) : listed;
-}
-
-/** Returns the price type of a seat or place, or the product of a line. */
-export function productAt(
-  { lines, priceTypes }: Pick<PriceTerms, "lines" | "priceTypes">,
-  nth: number,
-): number {
-  return lines.at(nth)?.productNumber ?? priceTypes.at(nth) ?? normalPriceType;
 }
 
 export function isDiscounted(

@@ -122,10 +122,11 @@ export class ProductHandlers {
     if (sectionNumber !== undefined && before === undefined) {
       return new Rejection(RejectionCode.UnknownSection, sectionNumber);
     }
-    const room = Math.min(quotasMax, this.office.limits.sectionsPerChartMax - show.plan.sectionCount);
-    if (before === undefined && show.quotas.length >= room) {
-      return new Rejection(RejectionCode.LimitReached, room);
-    }
+    const { sectionsPerChartMax } = this.office.limits;
+    if (before === undefined && show.quotas.length >= quotasMax)
+      return new Rejection(RejectionCode.LimitReached, quotasMax);
+    if (before === undefined && show.capacity.length >= sectionsPerChartMax)
+      return new Rejection(RejectionCode.LimitReached, sectionsPerChartMax);
     if (name.trim() === "") return new Rejection(RejectionCode.NameEmpty);
     if (capacity > generalAdmissionPlacesMax) {
       return new Rejection(RejectionCode.CapacityOutOfRange, capacity);

@@ -7,7 +7,7 @@ import { demoHall } from "../halls/demo-hall.ts";
 import { ticketingContract } from "../ticketing-contract.ts";
 import { BoxOfficeHost } from "./ticketing-host.ts";
 
-const manual = ["open-a-theatre", "sell-tickets"]
+const manual = ["open-a-theatre", "sell-tickets", "sell-an-event"]
   .map((name) => readFileSync(new URL(`../../../docs/theatre/${name}.md`, import.meta.url), "utf8"))
   .join("\n");
 
@@ -19,7 +19,7 @@ function demo(): BoxOfficeHost {
   const assetId = ledger.createAsset({ code: "USD", decimals: 2 });
   for (let principalId = 1; principalId <= 3; principalId++) ledger.openAccount(principalId);
   ledger.transfer(EXTERNAL_ACCOUNT, 1, assetId, 1_000_000);
-  const host = new BoxOfficeHost({}, ledger).activate(6);
+  const host = new BoxOfficeHost({}, ledger).activate(ticketingContract.version);
   for (const command of demoHall({ assetId, payeeAccountId: 3, onSaleAt: 0 })) host.send(command);
   return host;
 }
@@ -48,5 +48,11 @@ test("the manual's examples do what they say", () => {
     "SeriesHeld",
     "HoldPlaced",
     "PaymentRequested",
+    "ShowChanged",
+    "QuotaStored",
+    "QuotaStored",
+    "ProductStored",
+    "ProductStored",
+    "HoldPlaced",
   ]);
 });

@@ -3,22 +3,14 @@ import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import { noSection, type Places } from "../holds/places.ts";
-import {
-  categoryOf,
-  holdFee,
-  isDiscounted,
-  officePrice,
-  productAt,
-  seatFee,
-  seatPrice,
-} from "../prices/seat-price.ts";
+import { categoryOf, holdFee, isDiscounted, officePrice, seatFee, seatPrice } from "../prices/seat-price.ts";
 import { noSeat } from "../halls/show.ts";
 import { encoders, HoldStatus, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import type { PendingHold } from "../holds/hold-checks.ts";
 import type { HoldResult } from "../holds/hold-lifecycle.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
-import type { Hold } from "../holds/hold.ts";
+import { type Hold, productAt } from "../holds/hold.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 import { APPLIED_VOUCHERS } from "../ticketing-versions.ts";
 import { voucherCodeOf } from "../fairness/voucher-seats.ts";
