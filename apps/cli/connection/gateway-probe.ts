@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeAddress } from "@lockstep/cluster/client/admin-messages";
 import { defaultStartCommand } from "@lockstep/host/node/options/command-lines";
+import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
 
 /** No gateway answers, or none that can say which cluster it belongs to. */
 export class NoGatewayError extends Error {
@@ -17,6 +18,8 @@ export interface FoundGateway {
 
 /** Longest wait for any answer. */
 const ANSWER_MS_MAX = 10_000;
+/** Silence after which a gateway is asked again, because the first connection may be lost. */
+const AGAIN_MS = 3_000;
 /** Extra wait for a node that is ready, after the first answer came from one that is not. */
 const READY_MS_MAX = 1_500;
 
@@ -29,7 +32,13 @@ const READY_MS_MAX = 1_500;
 export async function findGateway(origins: readonly string[]): Promise<FoundGateway> {
   const hangUp = new AbortController();
   const timeout = setTimeout(() => hangUp.abort(new Error("silent")), ANSWER_MS_MAX);
-  const probes = origins.map((origin) => probe(origin, hangUp.signal));
+  const { signal } = hangUp;
+  const probes = origins.map((origin) =>
+    Promise.race([
+      probe(origin, signal),
+      sleep(AGAIN_MS, origin, { signal }).then(() => probe(origin, signal)),
+    ]),
+  );
   // If none is ready, the first that answers is used. If none answers, the error below names each.
   const ready = Promise.any(probes.map(readyOne)).catch(() => undefined);
   try {
@@ -80,7 +89,7 @@ function silenceText(silent: readonly SilentGateway[]): string {
 async function probe(origin: string, signal: AbortSignal): Promise<FoundGateway> {
   let answer: Partial<ClusterIdentity> & { readonly status?: unknown };
   try {
-    const response = await fetch(`${origin}/readyz`, { signal });
+    const response = await outgoingFetch(`${origin}/readyz`, { signal });
     answer = (await response.json()) as typeof answer;
   } catch (error) {
     throw new SilentGateway(origin, reasonOf(error), error);

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { readAddresses } from "@lockstep/host/node/node-addresses";
+import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
 import { runningNode, runningPid } from "./running-node.ts";
 
 const RESTART_MS_MAX = 120_000;
@@ -15,7 +16,7 @@ const POLL_MS = 200;
 export async function restartNode(directory: string, nodeId: number): Promise<void> {
   const { pid } = runningNode(directory);
   const { url, developmentKey = "" } = readAddresses(directory)!;
-  const reply = await fetch(`${url}/v1/cluster/nodes/${nodeId}/restart`, {
+  const reply = await outgoingFetch(`${url}/v1/cluster/nodes/${nodeId}/restart`, {
     method: "POST",
     headers: { "X-Lockstep-Key": developmentKey },
   });
@@ -29,7 +30,7 @@ export async function restartNode(directory: string, nodeId: number): Promise<vo
   while (performance.now() < end) {
     await delay(POLL_MS);
     if ((runningPid(directory) ?? pid) === pid) continue;
-    const answer = await fetch(`${url}/readyz`).catch(() => undefined); // The port is closed for a moment.
+    const answer = await outgoingFetch(`${url}/readyz`).catch(() => undefined); // The port is closed for a moment.
     if (answer?.ok === true) return;
   }
   const log = join(directory, "node.log");

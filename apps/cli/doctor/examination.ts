@@ -1,6 +1,7 @@
 import { MEMBER_HEADER, memberProof } from "@lockstep/host/history/rows/member-proof";
 import { type Deployment, DEPLOYMENT_PATH } from "@lockstep/host/node/deployment-route";
 import type { NodeStatus, VersionReport } from "@lockstep/cluster/client/admin-messages";
+import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
 import { statusOfAll } from "../connection/cluster-status.ts";
 import type { NamedCluster } from "../connection/named-cluster.ts";
 
@@ -56,7 +57,7 @@ async function deploymentOf(
   const url = members.find((member) => member.nodeId === nodeId)?.gatewayUrl;
   if (url === undefined) return "the cluster does not know its HTTP port";
   const askedMs = Date.now();
-  const response = await fetch(url + DEPLOYMENT_PATH, {
+  const response = await outgoingFetch(url + DEPLOYMENT_PATH, {
     headers: { [MEMBER_HEADER]: memberProof(secret, askedMs, DEPLOYMENT_PATH) },
     redirect: "error",
     signal: AbortSignal.timeout(ANSWER_MS_MAX),

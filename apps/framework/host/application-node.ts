@@ -24,6 +24,7 @@ import type { ServedBrand } from "@lockstep/gateway/brand";
 import type { Gateway, GatewayOptions } from "@lockstep/gateway/gateway";
 import { createLogger, type LogFile, openLogFile } from "@lockstep/gateway/logger";
 import { type KeySource } from "@lockstep/gateway/access/key-cache";
+import { guardGlobalFetch } from "@lockstep/gateway/client/requests/outgoing";
 import {
   allProtocolsOf,
   feedOf,
@@ -115,6 +116,7 @@ export async function startApplicationNode(
   given: NodeOptions,
   parts: NodeParts = {},
 ): Promise<ApplicationNode> {
+  guardGlobalFetch();
   const removeNewSecrets = undoOfNewSecrets(given.data);
   const setup = await prepare(withSignInMailer(defined), given, parts);
   const features = await startFeatures(setup).catch((error: unknown) => {

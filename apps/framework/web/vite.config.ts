@@ -33,6 +33,7 @@ const config: UserConfig = defineConfig({
   root: page,
   plugins: [allScreens],
   resolve: { conditions: ["source", ...defaultClientConditions] },
+  define: { "globalThis.process": "undefined" }, // Drops the client library's code for Node.
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   build: {
     target: "es2023",

@@ -3,6 +3,7 @@ import type { Layouts } from "../binary/layouts.ts";
 import type { CommandSequence } from "./requester.ts";
 import type { Signer } from "./credentials.ts";
 import { LockstepError } from "../lockstep-error.ts";
+import { closeWebSocket, openWebSocket } from "./outgoing.ts";
 
 /** A parsed message of the gateway; `type` names its kind. */
 export type ServerMessage = Readonly<Record<string, unknown>> & { readonly type: string };
@@ -102,7 +103,7 @@ export class Connection {
       return new Connection(url, answer, socket, listener);
     } catch (error) {
       socket.onclose = null;
-      socket.close();
+      closeWebSocket(socket);
       throw error;
     }
   }
@@ -162,7 +163,7 @@ export class Connection {
 
   close(reason: string): void {
     this.#flush();
-    this.#socket.close();
+    closeWebSocket(this.#socket);
     this.#end(reason);
   }
 
@@ -249,9 +250,7 @@ export class Connection {
 async function openSocket(url: string, forwardedFor: string | undefined): Promise<WebSocket> {
   let socket: WebSocket;
   try {
-    // Node's WebSocket takes headers where the standard has only protocols.
-    const options = { headers: { "x-forwarded-for": forwardedFor } } as unknown as string[];
-    socket = forwardedFor === undefined ? new WebSocket(url) : new WebSocket(url, options);
+    socket = openWebSocket(url, forwardedFor);
   } catch (error) {
     throw unreachable(url, (error as Error).message); // A page from https must not open a connection to plain http.
   }
@@ -260,7 +259,7 @@ async function openSocket(url: string, forwardedFor: string | undefined): Promis
       clearTimeout(timeout);
       socket.onclose = null;
       socket.onerror = () => undefined; // Closing a socket before it is open causes another error.
-      socket.close();
+      closeWebSocket(socket);
       reject(unreachable(url, reason));
     };
     const timeout = setTimeout(() => fail(`not open after ${OPEN_MAX_MS} ms`), OPEN_MAX_MS);

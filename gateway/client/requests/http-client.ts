@@ -5,6 +5,7 @@ import type { LockstepApi } from "../lockstep-api.ts";
 import { isFinal, isTransient, leavesDoubt, LockstepError, outcomeUnknown } from "../lockstep-error.ts";
 import { whyNoAnswer } from "./no-answer.ts";
 import type { CommandOptions, QueryOptions, Requester } from "./requester.ts";
+import { outgoingFetch } from "./outgoing.ts";
 
 /** Longest wait for an answer. A working node reports a time-out sooner; a paused one does not answer. */
 const ANSWER_MS_MAX = 8_000;
@@ -138,7 +139,7 @@ export class HttpClient<A extends Api = LockstepApi> implements Requester<A> {
     let response: Response;
     let body: Record<string, unknown>;
     try {
-      response = await fetch(url + parts.path, { method: parts.method, headers, signal, ...content });
+      response = await outgoingFetch(url + parts.path, { method: parts.method, headers, signal, ...content });
       body = await bodyOf(url, response);
     } catch (error) {
       throw error instanceof LockstepError ? error : await whyNoAnswer(url, isCommand, error as Error);

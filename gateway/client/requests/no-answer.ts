@@ -1,4 +1,5 @@
 import { LockstepError } from "../lockstep-error.ts";
+import { outgoingFetch } from "./outgoing.ts";
 
 /** Finds out why a node did not answer an HTTP request, as far as this side can tell. */
 export async function whyNoAnswer(url: string, isCommand: boolean, error: Error): Promise<LockstepError> {
@@ -36,7 +37,7 @@ async function refusesThisPage(url: string): Promise<boolean> {
   const site = globalThis.location?.origin;
   if (site === undefined || site === url) return false;
   try {
-    const answer = await fetch(`${url}/livez`, { signal: AbortSignal.timeout(PROBE_MS_MAX) });
+    const answer = await outgoingFetch(`${url}/livez`, { signal: AbortSignal.timeout(PROBE_MS_MAX) });
     return ((await answer.json()) as { refusedOrigin?: string }).refusedOrigin === site;
   } catch {
     return false; // The node is down.

@@ -6,6 +6,7 @@ import { newIdempotencyKey } from "./credentials.ts";
 import { IdWindow } from "./id-window.ts";
 import type { CommandListener, CommandOptions } from "./requester.ts";
 import { type Watch, Watches } from "./watches.ts";
+import { IS_NODE } from "./outgoing.ts";
 
 /** A class, because V8 may decide to allocate the objects of a literal in its old generation, where they keep their promises alive. */
 class Request {
@@ -286,7 +287,8 @@ export class RequestsInFlight {
       return true;
     }
     const numbered = sequence ?? { session: this.#session, number: id, acknowledged: this.#acknowledged };
-    if (typeof content !== "string" && idempotencyKey === undefined && connection.sendCommand) {
+    // Only a link within a node has it, so the web UI does without this branch.
+    if (IS_NODE && typeof content !== "string" && idempotencyKey === undefined && connection.sendCommand) {
       connection.sendCommand(id, content, numbered, typeof request.caller === "function");
       return true;
     }

@@ -1,6 +1,7 @@
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { type Caller, Outcome, type QueryOptions } from "@lockstep/domain/contract/cluster-port";
+import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
 import { checkMember, FOR_MEMBERS, MEMBER_HEADER, memberProof } from "./rows/member-proof.ts";
 
 const PATH = "/v1/cluster/query";
@@ -64,8 +65,9 @@ export async function forwardQuery(
   message: Uint8Array,
   { consistency, minPosition = 0, timeoutMs }: QueryOptions,
 ): Promise<ForwardedAnswer | undefined> {
-  const response = await fetch(gatewayUrl + PATH, {
+  const response = await outgoingFetch(gatewayUrl + PATH, {
     method: "POST",
+    keepsConnection: true, // A gateway process sends all its history queries this way.
     headers: {
       "content-type": MEDIA_TYPE,
       [MEMBER_HEADER]: memberProof(secret, Date.now()),

@@ -1,5 +1,6 @@
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import type { EventsDigest, PositionRange } from "@lockstep/cluster/history/events-digest";
+import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
 import { type Application, historyOf } from "../application.ts";
 import { projectionsNote } from "./rows/history-directory.ts";
 import { HISTORY_PATH } from "./rows/member-copy.ts";
@@ -34,7 +35,7 @@ export async function digestOfMember(
   { after, through }: PositionRange,
 ): Promise<EventsDigest | undefined> {
   const query = new URLSearchParams({ ...contents, after: `${after}`, through: `${through}` });
-  const response = await fetch(`${gatewayUrl}${DIGEST_PATH}?${query.toString()}`, {
+  const response = await outgoingFetch(`${gatewayUrl}${DIGEST_PATH}?${query.toString()}`, {
     headers: { [MEMBER_HEADER]: memberProof(readClientSecret(secretPath), Date.now(), DIGEST_PATH) },
     signal: AbortSignal.timeout(DIGEST_MS_MAX),
   });

@@ -6,6 +6,7 @@ import { LAST_STEP } from "@lockstep/cluster/history/history";
 import type { EventCursor } from "@lockstep/domain/contract/cluster-port";
 import type { PastListener } from "@lockstep/gateway/events/past-events";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
 import type { NodeHistory } from "./node-history.ts";
 import { checkMember, FOR_MEMBERS, MEMBER_HEADER, memberProof } from "./rows/member-proof.ts";
 import { sealed, unsealed } from "./rows/sealed-stream.ts";
@@ -75,7 +76,7 @@ export function pagesOf(gatewayUrl: string, secret: Uint8Array, { channel, key }
       position: `${position}`,
       step: `${step}`,
     });
-    const response = await fetch(`${gatewayUrl}${PATH}?${question.toString()}`, {
+    const response = await outgoingFetch(`${gatewayUrl}${PATH}?${question.toString()}`, {
       headers: { [MEMBER_HEADER]: memberProof(secret, Date.now()) },
       signal: AbortSignal.timeout(2 * HISTORY_TIMEOUT_MS),
     });

@@ -39,7 +39,11 @@ export class LoadBalancer {
     readonly url: string,
     private readonly directory: string,
   ) {
-    this.agent = new Agent({ keepAlive: true, ca: readFileSync(join(directory, "site.pem")) });
+    this.agent = new Agent({ keepAlive: true, ca: readFileSync(this.certificatePath) });
+  }
+
+  get certificatePath(): string {
+    return join(this.directory, "site.pem");
   }
 
   /** @param nodeUrls gateways of nodes 1 to 3 @throws Error if the program is not installed */
@@ -95,7 +99,7 @@ export class LoadBalancer {
 const TEMPORARY = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
 
 /** Writes `site.key`, and `site.pem` with the certificate and the key. */
-function makeCertificate(directory: string): void {
+export function makeCertificate(directory: string): void {
   const [key, pem] = [join(directory, "site.key"), join(directory, "site.pem")];
   const kind = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
   const name = ["-subj", "/CN=lockstep", "-addext", "subjectAltName=IP:127.0.0.1"];

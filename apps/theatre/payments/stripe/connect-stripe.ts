@@ -1,4 +1,5 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
 import type { PaymentService } from "../payment-service.ts";
 import type { NodeOptions } from "@lockstep/host/node/options/options";
 import { secretOf } from "@lockstep/host/node/options/secret";
@@ -33,6 +34,7 @@ export function connectStripe(
     variable: "LOCKSTEP_PAYMENTS_WEBHOOK",
   });
   const stripe = new Stripe(key, {
+    httpClient: Stripe.createFetchHttpClient(outgoingFetch), // Its own client keeps idle connections for ever.
     maxNetworkRetries: RETRIES,
     timeout: SILENCE_MS,
     telemetry: false,

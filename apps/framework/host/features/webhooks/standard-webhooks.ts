@@ -1,8 +1,15 @@
 import { createHmac } from "node:crypto";
+import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
 import { EffectThrottled, EffectUnknown } from "../../ports/effect-functions.ts";
 
 /** Longest wait that a receiver may ask for, so that a mistake in its header cannot end the deliveries unnoticed. */
 const RETRY_AFTER_MS_MAX = 86_400_000;
+/** After so many deliveries without a gap, a webhook has a backlog, and a handshake for each would slow it down. */
+const BACKLOG_DELIVERIES = 10;
+const STREAK_GAP_MS = 250;
+
+/** Deliveries in a row, by webhook. */
+const streaks = new Map<string, { readonly count: number; readonly answeredMs: number }>();
 
 /** One request by the convention of https://www.standardwebhooks.com. */
 export interface WebhookRequest {
@@ -67,8 +74,14 @@ export async function postWebhook({
     "webhook-timestamp": timestamp,
     "webhook-signature": signatureOf(secret, id, timestamp, body),
   };
-  const response = await fetch(url, { method: "POST", headers, body, signal, redirect: "manual" });
+  const last = streaks.get(webhookId);
+  const count =
+    last !== undefined && performance.now() - last.answeredMs < STREAK_GAP_MS ? last.count + 1 : 1;
+  const keepsConnection = count > BACKLOG_DELIVERIES;
+  const request = { method: "POST", headers, body, signal, redirect: "manual", keepsConnection } as const;
+  const response = await outgoingFetch(url, request);
   await response.body?.cancel();
+  streaks.set(webhookId, { count, answeredMs: performance.now() });
   if (response.ok) return;
   const answer = `the receiver of webhook ${webhookId} answered with status ${response.status}`;
   if (response.status === 410) {

@@ -3,6 +3,7 @@ import { syncDirectory, syncFile } from "@lockstep/cluster/log/disk/directory";
 import { createWriteStream, rmSync } from "node:fs";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
 import type { Application } from "../../application.ts";
 import { emptyHistoryDirectory, projectionsNote } from "./history-directory.ts";
 import { MEMBER_HEADER, memberProof } from "./member-proof.ts";
@@ -36,7 +37,7 @@ export async function copyFromMember(options: MemberCopyOptions): Promise<boolea
   for (const member of members) {
     try {
       const secret = readClientSecret(secretPath);
-      const response = await fetch(`${member}${HISTORY_PATH}?${query.toString()}`, {
+      const response = await outgoingFetch(`${member}${HISTORY_PATH}?${query.toString()}`, {
         headers: { [MEMBER_HEADER]: memberProof(secret, Date.now(), HISTORY_PATH) },
       });
       if (response.status !== 200 || response.body === null) {

@@ -1,9 +1,11 @@
 import { parentPort } from "node:worker_threads";
 import { giveWay } from "@lockstep/cluster/thread-priority";
+import { guardGlobalFetch } from "@lockstep/gateway/client/requests/outgoing";
 import type { Ask, FromThread, ToThread } from "./worker-pool.ts";
 
 /* Runs the tasks of a WorkerPool. */
 giveWay();
+guardGlobalFetch();
 
 const port = parentPort!;
 const send = (message: FromThread): void => port.postMessage(message);
