@@ -234,31 +234,84 @@ describe("a session", () => {
   });
 });
 
-test.each([
-  [["client_secret_basic"], "header"],
-  [undefined, "header"],
-  [["client_secret_basic", "client_secret_post"], "form"],
-])("a provider that offers %j gets the client's secret in the %s", async (methods, place) => {
-  const places: string[] = [];
+const [BASIC, POST] = ["client_secret_basic", "client_secret_post"];
+const SECRET = "s3+cr/t:=% é";
+
+/** Starts a provider that takes the secret in one way only, and a gateway. @returns a function that signs in, and the ways that were tried */
+async function startProvider(announced: string[] | undefined, registered: string) {
+  const tried: string[] = [];
   const server = createServer((request, response) => {
     void request.toArray().then((chunks) => {
-      if (request.headers.authorization === `Basic ${btoa("desk:secret")}`) places.push("header");
-      if (chunks.join("").includes("client_secret=secret")) places.push("form");
-      const endpoints = { authorization_endpoint: `${issuer}/auth`, token_endpoint: `${issuer}/token` };
-      response.setHeader("content-type", "application/json");
-      response.end(JSON.stringify({ issuer, ...endpoints, token_endpoint_auth_methods_supported: methods }));
+      const answer = (status: number, body: object) =>
+        response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
+      if (request.method === "GET") {
+        const endpoints = { authorization_endpoint: `${issuer}/auth`, token_endpoint: `${issuer}/token` };
+        return answer(200, { issuer, ...endpoints, token_endpoint_auth_methods_supported: announced });
+      }
+      const form = new URLSearchParams(chunks.join(""));
+      const basic = Buffer.from(request.headers.authorization?.slice(6) ?? "", "base64").toString();
+      const ways = {
+        form: form.get("client_secret") === SECRET,
+        header: new URLSearchParams(basic.replace(":", "=")).get("desk") === SECRET,
+        unencoded: basic === `desk:${SECRET}`,
+      };
+      tried.push(
+        Object.entries(ways)
+          .flatMap(([way, isUsed]) => (isUsed ? way : []))
+          .join(),
+      );
+      if (tried.at(-1) !== registered) {
+        response.setHeader("www-authenticate", basic === "" ? [] : 'Basic realm="login"');
+        return answer(401, { error: "invalid_client" });
+      }
+      const iat = Math.floor(Date.now() / 1_000);
+      const claims = { iss: issuer, sub: "ann", aud: "desk", iat, exp: iat + 60, nonce: form.get("code") };
+      const parts = [{ alg: "RS256" }, claims, "unchecked"].map((part) =>
+        Buffer.from(JSON.stringify(part)).toString("base64url"),
+      );
+      return answer(200, { access_token: "unused", token_type: "Bearer", id_token: parts.join(".") });
     });
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   onTestFinished(() => void server.close());
   const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const { app } = await startGateway({ issuer, clientId: "desk", clientSecret: "secret" });
-  const visit = await app.inject({ url: "/v1/session/provider", headers: { host: HOST } });
-  const state = new URL(visit.headers.location!).searchParams.get("state")!;
-  const cookie = String(visit.headers["set-cookie"]).split(";")[0]!;
+  const { app } = await startGateway({ issuer, clientId: "desk", clientSecret: SECRET });
+  const payload = { principalId: 7, kind: "provider", identity: `${issuer} ann` };
   await app.inject({
-    url: `/v1/session/provider/callback?code=1&state=${state}`,
-    headers: { host: HOST, cookie },
+    method: "POST",
+    url: "/v1/access/link-identity",
+    payload,
+    headers: { "x-lockstep-key": "dev" },
   });
-  expect(places).toEqual([place]);
+  async function signIn(): Promise<string> {
+    const visit = await app.inject({ url: "/v1/session/provider", headers: { host: HOST } });
+    const asked = new URL(visit.headers.location!).searchParams;
+    const cookie = String(visit.headers["set-cookie"]).split(";")[0]!;
+    const url = `/v1/session/provider/callback?code=${asked.get("nonce")}&state=${asked.get("state")}`;
+    return (await app.inject({ url, headers: { host: HOST, cookie } })).headers.location!;
+  }
+  return { signIn, tried };
+}
+
+test.each([
+  [[BASIC], "header", []],
+  [[POST], "form", []],
+  [[BASIC, POST], "form", []],
+  [[BASIC, POST], "header", ["form"]],
+  [[BASIC], "unencoded", ["header"]],
+  [undefined, "header", []],
+  [undefined, "form", ["header", "unencoded"]],
+])(
+  "at a provider that announces %j, a client whose way is %s signs in, and remembers it",
+  async (announced, way, refused) => {
+    const { signIn, tried } = await startProvider(announced, way);
+    expect([await signIn(), await signIn()]).toEqual(["/", "/"]);
+    expect(tried).toEqual([...refused, way, way]);
+  },
+);
+
+test("a client that the provider refuses in every way is not signed in", async () => {
+  const { signIn, tried } = await startProvider([BASIC, POST], "none");
+  expect(await signIn()).toContain("#sign-in-refused/");
+  expect(tried).toEqual(["form", "header", "unencoded"]);
 });

@@ -2,8 +2,8 @@ import { createHmac } from "node:crypto";
 import { type BrowserSessions, newSessionId } from "@lockstep/gateway/access/browser-sessions";
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { ClientAuth, Configuration } from "openid-client";
 import { localPath, type PageAddress } from "./page-address.ts";
+import type { ProviderClient } from "./provider-client.ts";
 import type { ProviderOptions } from "./provider-options.ts";
 import { SIGN_IN } from "./route-options.ts";
 import { SIGNED_IN_S } from "./session-routes.ts";
@@ -21,22 +21,18 @@ const CALLBACK = "/v1/session/provider/callback";
 export function providerRoutes(
   app: FastifyInstance,
   sessions: BrowserSessions,
-  { issuer, clientId, clientSecret }: ProviderOptions,
+  options: ProviderOptions,
   address: PageAddress,
 ): void {
   const secret = app.secretFor("sign-in at the provider");
   const visits = new SessionCookie({ name: "provider", secret, lifetimeS: VISIT_S });
   const derive = (purpose: string, sessionId: string): string =>
     createHmac("sha256", secret).update(`${purpose} ${sessionId}`).digest("base64url");
-  let found: Promise<Configuration> | undefined;
+  let found: Promise<ProviderClient> | undefined;
 
   /** Asks the provider for its addresses, at the first sign-in and after a failure. */
-  async function configuration(): Promise<Configuration> {
-    const { allowInsecureRequests, discovery } = await import("openid-client");
-    const isPlain = issuer.startsWith("http:");
-    found ??= discovery(new URL(issuer), clientId, clientSecret, await authentication(clientSecret), {
-      execute: isPlain ? [allowInsecureRequests] : [],
-    });
+  function discovered(): Promise<ProviderClient> {
+    found ??= import("./provider-client.ts").then(({ ProviderClient }) => ProviderClient.discover(options));
     return found.catch((error: unknown) => {
       found = undefined;
       throw error;
@@ -50,14 +46,14 @@ export function providerRoutes(
     const { buildAuthorizationUrl, calculatePKCECodeChallenge } = await import("openid-client");
     const sessionId = newSessionId();
     const page = Buffer.from(localPath(request.query.page)).toString("base64url");
-    const provider = await configuration().catch((error: unknown) => {
+    const provider = await discovered().catch((error: unknown) => {
       app.log.warn({ err: error }, "the sign-in provider is not responding");
     });
     if (provider === undefined) {
       return refuse(reply, localPath(request.query.page), "The provider is not responding. Try again later.");
     }
     visits.write(request, reply, `${sessionId}.${page}`);
-    const url = buildAuthorizationUrl(provider, {
+    const url = buildAuthorizationUrl(provider.configuration, {
       redirect_uri: callbackFor(request),
       scope: "openid",
       code_challenge: await calculatePKCECodeChallenge(derive("verifier", sessionId)),
@@ -76,19 +72,13 @@ export function providerRoutes(
     if (sessionId === undefined) return refuse(reply, path, "The sign-in took too long. Try again.");
     visits.remove(request, reply);
     try {
-      const { authorizationCodeGrant } = await import("openid-client");
       const { search } = new URL(request.url, "http://localhost");
-      const tokens = await authorizationCodeGrant(
-        await configuration(),
-        new URL(callbackFor(request) + search),
-        {
-          pkceCodeVerifier: derive("verifier", sessionId),
-          expectedState: derive("state", sessionId),
-          expectedNonce: derive("nonce", sessionId),
-          idTokenExpected: true,
-        },
-      );
-      const { iss, sub } = tokens.claims()!;
+      const provider = await discovered();
+      const { iss, sub } = await provider.redeem(new URL(callbackFor(request) + search), {
+        pkceCodeVerifier: derive("verifier", sessionId),
+        expectedState: derive("state", sessionId),
+        expectedNonce: derive("nonce", sessionId),
+      });
       const proof = { sessionId, kind: "provider", identity: `${iss} ${sub}` } as const;
       if ((await findIdentity(app.cluster, proof)) === undefined) {
         return await refuse(reply, path, `No operator has linked the account ${sub} to a principal yet.`);
@@ -100,19 +90,6 @@ export function providerRoutes(
       return refuse(reply, path, "The provider did not confirm the sign-in. Try again.");
     }
   });
-}
-
-/**
- * Sends the client's secret as the provider takes it. HTTP Basic is the default of OpenID Connect (Discovery, section 3); the
- * form is used wherever the provider offers it, because some providers decode Basic credentials wrongly.
- */
-async function authentication(secret: string | undefined): Promise<ClientAuth | undefined> {
-  if (secret === undefined) return undefined;
-  const { ClientSecretBasic, ClientSecretPost } = await import("openid-client");
-  return (provider, ...request) => {
-    const takesForm = provider.token_endpoint_auth_methods_supported?.includes("client_secret_post") === true;
-    return (takesForm ? ClientSecretPost : ClientSecretBasic)(secret)(provider, ...request);
-  };
 }
 
 /** Sends the browser back to its page, which shows the reason. */
