@@ -76,8 +76,12 @@ export class EmailRefusedError extends CodedError {
 
 /** The mail server takes no more emails from this sender for some time, such as after its daily limit. */
 export class SendingLimitError extends CodedError {
-  constructor(reason: string, options?: ErrorOptions) {
+  /** True for a limit on the rate, which ends within seconds. */
+  readonly isBrief: boolean;
+
+  constructor(reason: string, options?: ErrorOptions & { readonly isBrief?: boolean }) {
     super("MAIL_LIMIT", reason, options);
+    this.isBrief = options?.isBrief === true;
   }
 }
 

@@ -35,6 +35,19 @@ test.each([
   ["AUTH PLAIN", "535 5.7.8 Wrong password", "unclear"],
   ["MAIL FROM", "550 Hourly limit reached", "limit"],
   ["DATA", "550 5.4.5 Try again tomorrow", "limit"],
+  ["DATA", "454 Throttling failure: Daily message quota exceeded", "limit"],
+  ["DATA", "454 Throttling failure: Maximum sending rate exceeded", "rate"],
+  ["RCPT TO", "451 4.7.1 Sender quota exceeded", "limit"],
+  ["RCPT TO", "450 4.7.1 No more than 200 messages per hour", "limit"],
+  ["MAIL FROM", "450 4.7.1 Error: too much mail from 192.0.2.1", "rate"],
+  ["AUTH PLAIN", "451 Authentication failed: Maximum credits exceeded", "limit"],
+  ["CONN", "421 4.7.0 Daily sending limit reached, closing", "limit"],
+  ["CONN", "421 4.7.0 Closing after an error with TO", "unclear"],
+  ["CONN", "421 4.4.5 Server busy", "unclear"],
+  ["RCPT TO", "450 4.2.1 The user has reached a rate limit", "unclear"],
+  ["RCPT TO", "452 4.2.2 Over quota", "unclear"],
+  ["RCPT TO", "450 4.1.1 <TO>: Recipient address rejected: User unknown", "unclear"],
+  ["RCPT TO", "451 Daily limit for TO reached", "unclear"],
 ])("after %s, the reply %j has the scope %s for every address", (command, template, scope) => {
   for (const to of ADDRESSES) {
     const [MAILBOX, DOMAIN] = to.split("@");

@@ -9,6 +9,7 @@ import {
 import { without } from "./smtp-refusal.ts";
 
 const LIMIT_PAUSE_MS = 15 * 60_000;
+const RATE_PAUSE_MS = 10_000;
 const NO_SERVER_PAUSE_MS = 10_000;
 
 export async function sendAsEffect(mailer: Mailer | undefined, email: Email): Promise<void> {
@@ -29,6 +30,6 @@ export function effectErrorOf(error: unknown, address: string): Error {
     return new EffectPostponed(reason, { delayMs: NO_SERVER_PAUSE_MS, holdsAll: true });
   }
   return error instanceof SendingLimitError
-    ? new EffectPostponed(reason, { delayMs: LIMIT_PAUSE_MS, holdsAll: true })
+    ? new EffectPostponed(reason, { delayMs: error.isBrief ? RATE_PAUSE_MS : LIMIT_PAUSE_MS, holdsAll: true })
     : new Error(reason);
 }

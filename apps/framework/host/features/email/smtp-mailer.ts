@@ -14,14 +14,16 @@ const CONNECT_MS = 20_000;
 /** Longest silence after the greeting. A client that gives up earlier sends emails twice (RFC 5321, 4.5.3.2.6). */
 const SILENCE_MS = 600_000;
 const CONNECTIONS_MAX = 3;
+/** An email that meets a connection which has died while idle would wait for all of `SILENCE_MS`. */
+const IDLE_MS = 1_000;
 
 /** Error of nodemailer. */
 interface SmtpError extends Error {
   /** SMTP command that the server refused. */
   readonly command?: string;
   readonly response?: string;
-  /** True if the server refuses the same email again. */
-  readonly permanent?: boolean;
+  /** Code of the reply; absent if the server has not answered. */
+  readonly responseCode?: number;
 }
 
 /** Sends emails by a mail server. */
@@ -58,11 +60,15 @@ export class SmtpMailer implements Mailer {
         headers: { "Auto-Submitted": "auto-generated" }, // Holiday replies are not sent to the venue.
       });
     } catch (error) {
-      const { permanent, command = "", response, message } = error as SmtpError;
+      const { responseCode = 0, command = "", response, message } = error as SmtpError;
       const reply = response ?? message;
-      if (permanent !== true) throw error;
+      if (responseCode < 400) {
+        throw error;
+      }
       const scope = scopeOf({ command, reply, from: this.from, to: to.address });
-      if (scope === "limit") throw new SendingLimitError(reply, { cause: error });
+      if (scope === "limit" || scope === "rate") {
+        throw new SendingLimitError(reply, { cause: error, isBrief: scope === "rate" });
+      }
       throw scope === "email" ? new EmailRefusedError(reply, { cause: error }) : error;
     }
   }
@@ -77,6 +83,7 @@ function connect({ host, port, isTls, user, password }: MailServer) {
   return createTransport({
     pool: true,
     maxConnections: CONNECTIONS_MAX,
+    idleTimeout: IDLE_MS,
     host,
     port,
     secure: isTls,
