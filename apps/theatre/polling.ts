@@ -40,6 +40,40 @@ export async function poll(
   }
 }
 
+const RARE_TICK_MS = 1_000;
+const RARE_RETRY_MS = 5_000;
+
+/**
+ * Repeats a step at a long interval, beginning as soon as this node has the work. After a failure it comes sooner, with pauses
+ * that double up to the interval.
+ */
+export function pollRarely(
+  options: PollOptions,
+  step: () => Promise<void>,
+  intervalMs: number,
+  tickMs: number = RARE_TICK_MS,
+): Promise<void> {
+  let [dueMs, retryMs] = [0, RARE_RETRY_MS];
+  let outcome = Promise.resolve();
+  async function run(): Promise<void> {
+    try {
+      await step();
+      [dueMs, retryMs] = [performance.now() + intervalMs, RARE_RETRY_MS];
+    } catch (error) {
+      [dueMs, retryMs] = [performance.now() + Math.min(retryMs, intervalMs), 2 * retryMs];
+      throw error;
+    }
+  }
+  async function tick(): Promise<boolean> {
+    if (performance.now() >= dueMs) {
+      outcome = run();
+    }
+    await outcome; // A failure stays in the node's health until a step succeeds.
+    return true;
+  }
+  return poll(options, tick, tickMs);
+}
+
 /** The failing steps of each node. */
 const problems = new WeakMap<TaskHealth, Map<object, string>>();
 

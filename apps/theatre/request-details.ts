@@ -283,7 +283,7 @@ export const theatreDetails: RequestDetails = {
       "| If Stripe | The refund |",
       "|--|--|",
       "| Accepts it | Leaves the list, and the guest is emailed |",
-      "| Waits for the guest's details | Is checked every ten minutes |",
+      "| Waits for the guest's details | Is checked every ten minutes at first, and at least every six hours |",
       "| Declines it, or the bank returns it weeks later | Is yours to pay, by hand or in the dashboard |",
       "| Is unreachable, or rejects your key | Is retried for about eight hours, and then its outcome is *unknown* |",
       "| Reports a chargeback, or declines it because of one | Waits, and is paid only if you win the dispute |",
@@ -343,6 +343,10 @@ export const theatreDetails: RequestDetails = {
     "A later refund of the tickets deducts what the guest already has. If a guest paid 45.00 for a ticket and you " +
       "refunded 20.00 in the dashboard, refunding the ticket pays 25.00. The ticket office reads the charge's refunds from " +
       "Stripe just before it pays, so this holds even if the webhook is late.",
+    "A dispute at Stripe that is lost, won or prevented counts with what its balance transactions have withdrawn. If " +
+      "its status is unknown or contradicts them, or a part came back in another currency, it stays `disputed`, the " +
+      "charge's refunds wait, and the node warns. Look it up in Stripe, and report it here with its id: `chargedBack` " +
+      "with the amount that the guest has, or `void`.",
     "What no refund has deducted is booked when the payment's last show leaves memory, and a later report at once: as " +
       "refund receipts for the tickets with their tax, then for the booking fees. The organiser bears the tickets' price, " +
       "less the commission. An account that lacks the money pays when a later show leaves.",
@@ -383,8 +387,9 @@ export const theatreDetails: RequestDetails = {
     "- **The server is down or busy, defers the recipient, or rejects the email for any other reason**, such as your " +
       "login, sender or reputation. The leader retries after 15 seconds, backing off to an hour, and lists the email as" +
       " undelivered after about three days.",
-    "- **You have reached a sending limit**, such as `550 5.4.5`. The email waits for as long as it takes, and the " +
-      "queue pauses 15 minutes at a time. But if the answer's text contains the recipient's address, or the word " +
+    "- **You have reached a sending limit**, such as `550 5.4.5` or `454 Daily message quota exceeded`. The email " +
+      "waits for as long as it takes, and the queue pauses 15 minutes at a time, or 10 seconds for a 4xx about the rate. " +
+      "But if the answer's text contains the recipient's address, or the word " +
       "“recipient” or “mailbox”, the queue carries on, and that email is retried for three days as above.",
     "- **The server is slow.** The leader waits ten minutes for each response. It has three connections, and uses at " +
       "most one for any one address.",

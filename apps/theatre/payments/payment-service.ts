@@ -3,6 +3,8 @@ export interface PaymentService {
   readonly name: "stripe";
   /** Server on this machine that stands for the service in tests; undefined for the service itself. */
   readonly testServer?: URL;
+  /** Time between two reads of that server's events, from `?catchUpMs=` in its address; undefined for the usual one. */
+  readonly catchUpMs?: number;
 }
 
 const EXPECTED =
@@ -17,5 +19,6 @@ export function parsePaymentService(text: string): PaymentService {
   if (testServer === undefined || !/^(localhost|127\.[\d.]+|\[::1\])$/.test(testServer.hostname)) {
     throw new RangeError(EXPECTED);
   }
-  return { name: "stripe", testServer };
+  const catchUpMs = Number(testServer.searchParams.get("catchUpMs"));
+  return { name: "stripe", testServer, ...(catchUpMs > 0 && { catchUpMs }) };
 }

@@ -5,7 +5,7 @@ import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
 import type {} from "@lockstep/host/node/node-plugin"; // app.nodeOptions
 import { pollPaymentsUntilVersion5 } from "../legacy/payment-polling.ts";
-import { poll, onLeader } from "../polling.ts";
+import { onLeader, pollRarely } from "../polling.ts";
 import { parsePaymentService } from "./payment-service.ts";
 import { officeFor } from "../site/office.ts";
 import type { HostedPayments } from "./payment-provider.ts";
@@ -19,8 +19,8 @@ declare module "fastify" {
 }
 
 const CLUSTER_CHARACTERS = 16;
-/** Time between two searches for webhooks that Stripe could not deliver. */
-const CATCH_UP_MS = 15_000;
+/** Time between two reads of Stripe's events. That makes 4,320 in 30 days, of the 10,000 that Stripe allows an idle account. */
+const CATCH_UP_MS = 600_000;
 
 /** Connects the payment service that the options name. The leader takes payments; every node gets the service's notices. */
 export const payments: GatewayPlugin = sharedPlugin(async (app) => {
@@ -38,8 +38,9 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
   const { paymentRoutes } = await import("./payment-routes.ts");
   const office = officeFor(app.cluster, { principalId: 0, roles: Role.Operator });
   const secret = Buffer.from(app.secretFor("name at the payment service"));
+  const paymentService = parsePaymentService(service);
   const provider = new StripeProvider({
-    ...connectStripe(parsePaymentService(service), app.nodeOptions),
+    ...connectStripe(paymentService, app.nodeOptions),
     cluster: secret.toString("hex").slice(0, CLUSTER_CHARACTERS),
     office,
     returnUrlOf: (paymentId) => (site === undefined ? `${publicUrl}/` : `${publicUrl}/payments/${paymentId}`),
@@ -50,12 +51,11 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
   const options = onLeader(app, "a payment or refund at Stripe has to wait");
   reportOutcomes(office, provider, { ...options, warn: (message) => app.log.warn(message) });
   pollPaymentsUntilVersion5(app, office, provider, options);
-  const catching = onLeader(app, "Stripe's undelivered events cannot be handled now");
-  async function catchUp(): Promise<boolean> {
+  const catching = onLeader(app, "Stripe's events cannot be handled now");
+  async function catchUp(): Promise<void> {
     await provider.catchUp(catching);
-    return true;
   }
-  void poll(catching, catchUp, CATCH_UP_MS);
+  void pollRarely(catching, catchUp, paymentService.catchUpMs ?? CATCH_UP_MS);
   app.effects.provide(
     defineEffects(ticketingContract, {
       CheckPayment: {

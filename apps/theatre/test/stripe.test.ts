@@ -6,7 +6,7 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { Stripe } from "stripe";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { runPayments } from "../payments/payment-runner.ts";
+import { reportOutcomes, runPayments } from "../payments/payment-runner.ts";
 import { StripeProvider } from "../payments/stripe/stripe-provider.ts";
 import { type ApiKey, signedBy, startPublicNode } from "../../framework/host/test/public-node.ts";
 import { SiteVisitor } from "./site-visitor.ts";
@@ -176,6 +176,18 @@ function takeOver(lookMs = 200): StripeProvider {
   });
 }
 
+/** Reads Stripe's events as a new leader does. */
+async function catchUp(next = takeOver()): Promise<void> {
+  const ending = new AbortController();
+  reportOutcomes(client, next, {
+    signal: ending.signal,
+    isActive: () => true,
+    onError: console.error,
+    warn() {},
+  });
+  await next.catchUp(ending);
+}
+
 test("the next leader finds the same page, and learns of a payment whose notice was lost", async () => {
   const { paymentId } = await order();
   const url = await pageOf(paymentId);
@@ -270,7 +282,14 @@ async function buy() {
   const { firstTicketId } = await client.query("ticketing.payment", { paymentId });
   const giveBack = () =>
     client.command("ticketing.return-tickets", { tickets: [{ ticketId: firstTicketId! }] });
-  return { paymentId, amount, session, payment_intent: session.payment_intent!, giveBack };
+  return {
+    buyerId: buyer.accountId,
+    paymentId,
+    amount,
+    session,
+    payment_intent: session.payment_intent!,
+    giveBack,
+  };
 }
 
 const owedMoney = () => client.query("ticketing.owed-money", {});
@@ -348,6 +367,7 @@ test("a refund in Stripe's dashboard is recorded, and the ticket's refund is les
     object: "refund",
     payment_intent,
     amount: 100,
+    created: 0,
     status: "succeeded",
     metadata: {},
   } as const;
@@ -392,7 +412,7 @@ test("a dispute whose notices are all lost makes the refund wait, and its end is
   const waiting = [{ isUnknown: false, isDisputed: true, isRefused: false }];
   await vi.waitFor(async () => expect((await owedMoney()).refunds).toMatchObject(waiting), POLLING);
   stripe.decide(dispute, "won");
-  await takeOver().catchUp({ signal: new AbortController().signal, onError: expect.unreachable as never });
+  await catchUp();
   await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([amount]), POLLING);
 });
 
@@ -408,4 +428,99 @@ test("before version 5, a refund that finds one from the dashboard is left to th
   );
   expect(await takeOver().refund({ refundId: "902", paymentId, reference, amount })).toBe(false);
   expect(amountsOf(reference)).toEqual([100]);
+});
+
+const reversalsOf = async (paymentId: string) =>
+  (await owedMoney()).reversals.filter((each) => each.paymentId === paymentId && each.status !== "void");
+
+function withoutEndpoint(): void {
+  stripe.hasEndpoint = false;
+  onTestFinished(() => void (stripe.hasEndpoint = true));
+}
+
+test("without an endpoint, a leader finds a failed refund, a chargeback and a dashboard refund, and the next one adds nothing", async () => {
+  const [returned, disputed, refunded] = [await buy(), await buy(), await buy()];
+  await returned.giveBack();
+  const owed = async () => (await owedMoney()).refunds.filter((each) => each.accountId === returned.buyerId);
+  await vi.waitFor(async () => expect(await owed()).toEqual([]), POLLING);
+  withoutEndpoint();
+  stripe.settle(
+    stripe.refunds.find((each) => each.payment_intent === returned.payment_intent)!,
+    "failed",
+  );
+  stripe.decide(stripe.dispute(disputed.payment_intent, "needs_response"), "lost");
+  stripe.refundInDashboard(refunded.payment_intent, 100);
+  for (const _leader of [1, 2]) {
+    await catchUp();
+    expect(await owed()).toMatchObject([{ amount: returned.amount, isRefused: true }]);
+    expect(await reversalsOf(disputed.paymentId)).toMatchObject([
+      { status: "chargedBack", openAmount: disputed.amount },
+    ]);
+    expect(await reversalsOf(refunded.paymentId)).toMatchObject([{ status: "refunded", openAmount: 100 }]);
+  }
+});
+
+test("the listed charge of an unknown payment is refunded only while its event is undelivered", async () => {
+  const { session } = await buy();
+  const leader = takeOver();
+  await catchUp(leader);
+  const payLost = (payment: string): string => {
+    const page = {
+      ...session,
+      id: `cs_${payment}`,
+      status: "open" as const,
+      metadata: { ...session.metadata, payment },
+    };
+    stripe.sessions.set(page.id, page);
+    return stripe.pay(page).payment_intent!;
+  };
+  const undelivered = payLost("88881");
+  withoutEndpoint();
+  const other = payLost("88882");
+  await catchUp(leader);
+  expect([amountsOf(undelivered), amountsOf(other)]).toEqual([[session.amount_total], []]);
+});
+
+test("a dispute that was prevented by a refund leaves nothing to pay, and one that was blocked leaves all", async () => {
+  const [resolved, blocked] = [await buy(), await buy()];
+  await deliver(
+    "charge.dispute.created",
+    stripe.dispute(resolved.payment_intent, "prevented", resolved.amount),
+  );
+  await deliver("charge.dispute.created", stripe.dispute(blocked.payment_intent, "prevented"));
+  await resolved.giveBack();
+  await blocked.giveBack();
+  await vi.waitFor(() => expect(amountsOf(blocked.payment_intent)).toEqual([blocked.amount]), POLLING);
+  expect((await owedMoney()).refunds.filter((each) => each.accountId === resolved.buyerId)).toEqual([]);
+  expect(amountsOf(resolved.payment_intent)).toEqual([]);
+});
+
+test.each(["in order", "backwards"])(
+  "a chargeback counts with what is still withdrawn, when its events come %s",
+  async (order) => {
+    const { paymentId, amount, payment_intent } = await buy();
+    const dispute = stripe.dispute(payment_intent, "lost");
+    const states = [{ ...dispute }];
+    stripe.decide(dispute, "lost", amount - 100);
+    states.push({ ...dispute });
+    for (const state of order === "in order" ? states : states.toReversed()) {
+      await deliver("charge.dispute.closed", state);
+    }
+    expect(await reversalsOf(paymentId)).toMatchObject([{ status: "chargedBack", openAmount: amount - 100 }]);
+    stripe.decide(dispute, "won");
+    await deliver("charge.dispute.closed", dispute);
+    expect(await reversalsOf(paymentId)).toEqual([]);
+  },
+);
+
+test("a dispute with an unknown status makes the refund wait until staff report its end", async () => {
+  const { buyerId, paymentId, amount, payment_intent: reference, giveBack } = await buy();
+  const dispute = { id: "dp_new", object: "dispute", amount, payment_intent: reference, status: "settled" };
+  await deliver("charge.dispute.closed", dispute);
+  await giveBack();
+  const owed = (await owedMoney()).refunds.filter((each) => each.accountId === buyerId);
+  expect(owed).toMatchObject([{ isDisputed: true, isRefused: false }]);
+  const report = { paymentId, reference, reversalId: dispute.id, status: "void", amount } as const;
+  await client.command("ticketing.report-reversal", report);
+  await vi.waitFor(() => expect(amountsOf(reference)).toEqual([amount]), POLLING);
 });

@@ -8,6 +8,8 @@ import { noteFailure } from "./failure-reporter.ts";
 const NO_DATA = /no test data in (\S+): see/;
 /** Tests that need the right to mount, to trace or to make namespaces, or a second disk. */
 const NEEDS_RIGHTS = /\/(log-process|history-full-disk|crash-images|log-archive)\.[\w.]+$/;
+/** Tests that need an account at an outside service, which CI has not. */
+const NEEDS_ACCOUNT = /-test-mode\.release\.test\.ts$/;
 
 /** Lists the skipped tests, and fails the run unless each has an excuse: a missing tool must not pass for a green test. */
 export class SkipReporter implements Reporter {
@@ -34,6 +36,9 @@ export class SkipReporter implements Reporter {
 
 function excuseOf(test: TestCase): string | undefined {
   if (NEEDS_RIGHTS.test(test.module.moduleId)) return "for lack of rights";
+  if (NEEDS_ACCOUNT.test(test.module.moduleId)) {
+    return "for lack of a key";
+  }
   const result = test.result();
   const [, path] = NO_DATA.exec(`${test.fullName} ${result.state === "skipped" ? result.note : ""}`) ?? [];
   if (path === undefined) return undefined;

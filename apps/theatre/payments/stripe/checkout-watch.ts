@@ -29,6 +29,16 @@ interface Listing {
   expiresMs: number;
 }
 
+/** The sessions of a payment that had no outcome at its last check. A corrected email address leads to a second one. */
+interface Watch {
+  readonly ids: readonly string[];
+  /** False if only debits are left, which nobody can close. */
+  readonly hasOpenPage: boolean;
+  readonly sinceMs: number;
+  /** Until then, checks do not ask Stripe. */
+  readonly quietUntilMs: number;
+}
+
 const PAGE_SIZE = 100;
 
 /**
@@ -40,8 +50,8 @@ const PAGE_SIZE = 100;
  */
 export class CheckoutWatch {
   readonly #options: WatchOptions;
-  /** Ids of the sessions that were open at the last check, by payment. A corrected email address leads to a second one. */
-  readonly #watched = new Map<string, readonly string[]>();
+  /** By payment. */
+  readonly #watched = new Map<string, Watch>();
   #listing: Listing | undefined;
 
   constructor(options: WatchOptions) {
@@ -49,22 +59,30 @@ export class CheckoutWatch {
   }
 
   async check(paymentId: string): Promise<void> {
+    const watch = this.#watched.get(paymentId);
+    const isQuiet = watch !== undefined && performance.now() < watch.quietUntilMs;
+    if (isQuiet && !(watch.hasOpenPage && (await isClosed(this.#options.office, paymentId)))) {
+      return;
+    }
     const listing = this.#currentListing();
     const open = (await listing.open).get(paymentId) ?? [];
     if (listing.checkedIds.has(paymentId)) return;
-    const pending: string[] = [];
+    const pending: Session[] = [];
     for (const session of [...open, ...(await this.#unlisted(paymentId, open, listing))]) {
-      if (!(await this.#settle(paymentId, session))) pending.push(session.id);
+      if (!(await this.#settle(paymentId, session))) pending.push(session);
     }
-    if (pending.length > 0) remember(this.#watched, paymentId, pending);
-    else this.#watched.delete(paymentId);
+    if (pending.length > 0) {
+      remember(this.#watched, paymentId, watchOf(pending, watch?.sinceMs));
+    } else {
+      this.#watched.delete(paymentId);
+    }
     listing.checkedIds.add(paymentId);
   }
 
   /** Fetches the sessions of a payment that are not listed as open, and whose end the log may lack. */
   async #unlisted(paymentId: string, open: readonly Session[], listing: Listing): Promise<Session[]> {
     const { office, sessions } = this.#options;
-    const watchedIds = this.#watched.get(paymentId) ?? [];
+    const watchedIds = this.#watched.get(paymentId)?.ids ?? [];
     const leftIds = watchedIds.filter((id) => !open.some((session) => session.id === id));
     if (open.length > 0 && leftIds.length === 0) return [];
     const payment = await unlessUnknown(office.query("ticketing.payment", { paymentId }));
@@ -113,4 +131,22 @@ export class CheckoutWatch {
     }
     return byPayment;
   }
+}
+
+function watchOf(pending: readonly Session[], sinceMs: number = performance.now()): Watch {
+  const nowMs = performance.now();
+  return {
+    ids: pending.map(({ id }) => id),
+    hasOpenPage: pending.some(({ status }) => status === "open"),
+    sinceMs,
+    quietUntilMs: nowMs + pauseMsAt(nowMs - sinceMs),
+  };
+}
+
+/**
+ * Stripe allows 500 reads for each transaction, and an abandoned page earns none, but stays open for up to a day. Checks come every
+ * five seconds: all of them ask at first, then every other one for as long as a cart's hold usually lasts, and then ever fewer.
+ */
+function pauseMsAt(ageMs: number): number {
+  return ageMs < 60_000 ? 0 : ageMs < 15 * 60_000 ? 9_000 : ageMs / 10;
 }

@@ -1,11 +1,14 @@
 import type { Stripe } from "stripe";
-import { inParallel, type PollOptions } from "../../polling.ts";
+import { inParallel } from "../../polling.ts";
 import { remember } from "./recent.ts";
 
-/** Events that the ticket office acts on. The manual lists the same for the webhook. */
-const TYPES: readonly Stripe.Event.Type[] = [
+/** One for each checkout. The checks of the open payments find the same outcomes. */
+const CHECKOUT_TYPES: readonly Stripe.Event.Type[] = [
   "checkout.session.completed",
   "checkout.session.expired",
+];
+/** Nothing else tells of these. */
+const LATE_TYPES: readonly Stripe.Event.Type[] = [
   "checkout.session.async_payment_succeeded",
   "checkout.session.async_payment_failed",
   "refund.created",
@@ -14,38 +17,59 @@ const TYPES: readonly Stripe.Event.Type[] = [
   "charge.dispute.created",
   "charge.dispute.updated",
   "charge.dispute.closed",
+  "charge.dispute.funds_withdrawn",
+  "charge.dispute.funds_reinstated",
 ];
-/** Two lists overlap by this much, because an event may be listed a little after its creation. */
-const OVERLAP_S = 600;
+/** Two lists overlap by this much, because an event may be listed a little after its creation, and the clocks differ. */
+const OVERLAP_S = 1_800;
 
 /**
- * Fetches the events that Stripe could not deliver. It gives up after three days, but lists them for thirty. Nothing else would
- * tell of a refund that has failed, or a dispute that has ended, while the webhook was down.
+ * Fetches Stripe's events, which it lists for thirty days. It cannot say which ones the webhook has missed: without an enabled
+ * endpoint there is no delivery, and so none that has failed.
  *
  * Every event may be handled twice and in any order, so the progress need not survive a failover.
  */
 export class MissedEvents {
   readonly #handled = new Map<string, true>();
-  /** Stripe's time before which all events are handled. */
-  #sinceS = 0;
+  /** Events that are listed and not yet handled, by id. */
+  readonly #waiting = new Map<string, Stripe.Event>();
+  /** Time before which all events are listed; undefined before the first list. */
+  #sinceS: number | undefined;
 
   constructor(
     private readonly stripe: () => Stripe,
     private readonly handle: (event: Stripe.Event) => Promise<void>,
   ) {}
 
-  async catchUp({ signal, onError }: Pick<PollOptions, "signal" | "onError">): Promise<void> {
-    const filter = { delivery_success: false, types: [...TYPES], created: { gte: this.#sinceS }, limit: 100 };
-    const events: Stripe.Event[] = [];
-    for await (const event of this.stripe().events.list(filter)) events.push(event);
-    const open = new Set(events.filter(({ id }) => !this.#handled.has(id)).toReversed());
+  /** @throws the first failure, after the other events are handled */
+  async catchUp(signal: AbortSignal): Promise<void> {
+    const nowS = Math.floor(Date.now() / 1_000);
+    if (this.#sinceS === undefined) {
+      await this.#list({ types: [...LATE_TYPES] });
+      await this.#list({ types: [...CHECKOUT_TYPES], delivery_success: false }); // A month of sales would be too many.
+    } else {
+      await this.#list({ types: [...CHECKOUT_TYPES, ...LATE_TYPES], created: { gte: this.#sinceS } });
+    }
+    this.#sinceS = nowS - OVERLAP_S;
     const handle = async (event: Stripe.Event): Promise<void> => {
       await this.handle(event);
       remember(this.#handled, event.id, true);
-      open.delete(event);
+      this.#waiting.delete(event.id);
     };
-    await inParallel([...open], handle, { signal, onError });
-    const [next = events[0]] = open; // The oldest that has failed, or else the newest.
-    if (next !== undefined) this.#sinceS = Math.max(this.#sinceS, next.created - OVERLAP_S);
+    const failures: unknown[] = [];
+    await inParallel([...this.#waiting.values()], handle, {
+      signal,
+      onError: (error) => failures.push(error),
+    });
+    if (failures.length > 0) {
+      throw failures[0];
+    }
+  }
+
+  async #list(filter: Stripe.EventListParams): Promise<void> {
+    const newestFirst = await Array.fromAsync(this.stripe().events.list({ ...filter, limit: 100 }));
+    for (const event of newestFirst.toReversed().filter(({ id }) => !this.#handled.has(id))) {
+      this.#waiting.set(event.id, event);
+    }
   }
 }

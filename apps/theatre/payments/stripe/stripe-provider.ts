@@ -2,8 +2,7 @@ import { createHash } from "node:crypto";
 import { Problem } from "@lockstep/gateway/problem";
 import type { FastifyBaseLogger } from "fastify";
 import { Stripe } from "stripe";
-import type { PollOptions } from "../../polling.ts";
-import type { Office } from "../../site/office.ts";
+import { type Office, unlessUnknown } from "../../site/office.ts";
 import type { Charge, ChargeOutcome, FailedRefund, HostedPayments, Refund } from "../payment-provider.ts";
 import { CheckoutWatch } from "./checkout-watch.ts";
 import { minimumChargeIn } from "./minimum-charge.ts";
@@ -52,7 +51,7 @@ export class StripeProvider implements HostedPayments {
   readonly #refunds: StripeRefunds;
   readonly #missed = new MissedEvents(
     () => this.#stripe,
-    (event) => this.#handle(event),
+    (event) => this.#handleListed(event),
   );
   #listener: (outcome: ChargeOutcome) => Promise<void> = () => Promise.resolve();
   #refundListener: (refund: FailedRefund) => Promise<boolean> = () => Promise.resolve(false);
@@ -120,9 +119,9 @@ export class StripeProvider implements HostedPayments {
     return this.#refunds.pay(refund);
   }
 
-  /** Handles the events that Stripe has not delivered to the webhook. */
-  catchUp(options: Pick<PollOptions, "signal" | "onError">): Promise<void> {
-    return this.#missed.catchUp(options);
+  /** Handles the events that may not have reached the webhook. @throws if any is left for the next call */
+  catchUp({ signal }: { readonly signal: AbortSignal }): Promise<void> {
+    return this.#missed.catchUp(signal);
   }
 
   /**
@@ -136,6 +135,25 @@ export class StripeProvider implements HostedPayments {
     const event = this.#verified(body, signature);
     if (event !== undefined) await this.#handle(event);
     return event !== undefined;
+  }
+
+  /**
+   * The charge of an unknown payment is refunded. Unless its event is still undelivered, a node may have taken that before a
+   * restore, and the guest has tickets.
+   */
+  async #handleListed(event: Stripe.Event): Promise<void> {
+    const { object } = event.data;
+    if (object.object === "checkout.session" && event.pending_webhooks === 0) {
+      const paymentId = this.#paymentOf(object);
+      const { office } = this.#options;
+      if (
+        paymentId === undefined ||
+        !(await unlessUnknown(office.query("ticketing.payment", { paymentId })))
+      ) {
+        return;
+      }
+    }
+    await this.#handle(event);
   }
 
   async #handle(event: Stripe.Event): Promise<void> {

@@ -3,6 +3,7 @@ import type { FastifyBaseLogger } from "fastify";
 import { Stripe } from "stripe";
 import { type Office, unlessInactive, unlessUnknown } from "../../site/office.ts";
 import type { FailedRefund, Refund } from "../payment-provider.ts";
+import { readDispute } from "./dispute-outcome.ts";
 import { remember } from "./recent.ts";
 import { hasFailed, idOf, recordReversal } from "./stripe-reversals.ts";
 
@@ -20,6 +21,8 @@ type Charged = Pick<Refund, "paymentId" | "reference">;
 
 /** Time between two looks at a refund that waits, such as for the guest's bank account. */
 const WAIT_MS = 600_000;
+/** It may wait for weeks, and Stripe allows 500 reads for each transaction, so the time grows with its age. */
+const WAIT_MS_MAX = 6 * 3_600_000;
 /** Most further idempotency keys for one refund. */
 const KEYS_MAX = 50;
 /** Codes of refused requests that may work later. */
@@ -140,7 +143,8 @@ export class StripeRefunds {
     if (/dispute/.test(code)) {
       const disputes = await this.#recordDisputes(refund);
       await this.#amountLeft(refund); // The log lets the refund wait for an open dispute, and deducts a lost one.
-      const isStuck = disputes.length === 0 || disputes.some(({ status }) => status === "lost");
+      const isStuck =
+        disputes.length === 0 || disputes.some((one) => readDispute(one).status === "chargedBack");
       throw new (isStuck ? EffectUnknown : Error)(`the charge is disputed: ${message}`);
     }
     if (code !== "charge_already_refunded") return this.#refused(refund, message);
@@ -168,7 +172,11 @@ export class StripeRefunds {
   async #isPaid(refund: Refund, made: Stripe.Refund): Promise<boolean> {
     const { status, failure_reason: cause } = made;
     if (status === "succeeded" || status === "pending") return true;
-    if (!hasFailed(made)) throw new EffectPostponed(`the refund is ${status}`, { delayMs: WAIT_MS });
+    if (!hasFailed(made)) {
+      const ageMs = Date.now() - made.created * 1_000;
+      const delayMs = ageMs > 10 * WAIT_MS ? Math.min(ageMs / 10, WAIT_MS_MAX) : WAIT_MS;
+      throw new EffectPostponed(`the refund is ${status}`, { delayMs });
+    }
     await this.reopen(made); // First, so that its notice cannot reopen a refund that the office has paid.
     return this.#refused(refund, `the refund is ${status}: ${cause ?? "Stripe gives no reason"}`);
   }

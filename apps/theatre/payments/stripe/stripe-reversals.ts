@@ -3,8 +3,14 @@ import type { Stripe } from "stripe";
 import type { ticketing } from "../../client/index.ts";
 import type { Office } from "../../site/office.ts";
 import { NOT_KNOWN } from "../payment-runner.ts";
+import { readDispute, type Reading, transactionsOf } from "./dispute-outcome.ts";
 
 type Reversal = Stripe.Dispute | Stripe.Refund;
+
+interface Report {
+  readonly reversalId: string;
+  readonly status: ticketing.ReversalStatus;
+}
 
 export const hasFailed = ({ status }: Stripe.Refund): boolean => status === "failed" || status === "canceled";
 
@@ -18,31 +24,62 @@ export async function recordReversal(
   paymentId: string,
   reversal: Reversal,
 ): Promise<void> {
-  const { id: reversalId, amount, object, payment_intent: intent } = reversal;
+  const { id, object, payment_intent: intent } = reversal;
   const warn = (cause: string): void =>
-    log.warn(`Stripe's ${object} ${reversalId} of payment ${paymentId} is not recorded: ${cause}`);
-  if (isInquiry(reversal)) {
+    log.warn(`Stripe's ${object} ${id} of payment ${paymentId} is not recorded: ${cause}`);
+  const { status, amount, doubt } =
+    reversal.object === "refund" ? readRefund(reversal) : readDispute(reversal);
+  if (status === "inquiry") {
     return log.warn(
-      `the guest's bank asks about payment ${paymentId}: answer inquiry ${reversalId} in Stripe's dashboard`,
+      `the guest's bank asks about payment ${paymentId}: answer inquiry ${id} in Stripe's dashboard`,
     );
   }
   const { usesEffects } = await office.query("ticketing.due-payments", {});
   if (!usesEffects) return warn("version 4 of ticketing is not active");
+  if (doubt !== undefined) {
+    log.warn(
+      `Stripe's ${object} ${id} of payment ${paymentId} ${doubt}, so refunds of ${idOf(intent)} wait. ` +
+        "If that lasts, look it up in Stripe's dashboard, and send report-reversal",
+    );
+  }
   try {
-    const fields = { paymentId, reference: idOf(intent), reversalId, status: statusOf(reversal), amount };
-    await office.command("ticketing.report-reversal", fields);
+    for (const report of reportsOf(reversal, status)) {
+      await office.command("ticketing.report-reversal", {
+        paymentId,
+        reference: idOf(intent),
+        amount,
+        ...report,
+      });
+    }
   } catch (error) {
     if ((error as { readonly code?: string }).code !== "UNKNOWN_PAYMENT") throw error;
     warn(NOT_KNOWN);
   }
 }
 
-/** An open inquiry has moved no money, and a refund is what ends it. If it becomes a chargeback, its status changes. */
-const isInquiry = ({ status }: Reversal): boolean =>
-  status === "warning_needs_response" || status === "warning_under_review";
+function readRefund(refund: Stripe.Refund): Reading {
+  const { status, amount } = refund;
+  if (hasFailed(refund)) {
+    return { status: "void", amount };
+  }
+  return status === "succeeded" || status === "pending" || status === "requires_action"
+    ? { status: "refunded", amount }
+    : { status: "disputed", amount, doubt: `has the unknown status ${status}` };
+}
 
-function statusOf(reversal: Reversal): ticketing.ReversalStatus {
-  if (reversal.object === "refund") return hasFailed(reversal) ? "void" : "refunded";
-  if (reversal.status === "lost") return "chargedBack";
-  return ["won", "warning_closed", "prevented"].includes(reversal.status) ? "void" : "disputed";
+/**
+ * The log keeps the first amount of a chargeback, but the bank may give a part back later. So each further balance transaction
+ * makes a revision with an id of its own, which voids the earlier ones. Events may then come in any order.
+ */
+function reportsOf(reversal: Reversal, status: ticketing.ReversalStatus): Report[] {
+  const { id } = reversal;
+  if (reversal.object === "refund" || status === "disputed") {
+    return [{ reversalId: id, status }];
+  }
+  const later = transactionsOf(reversal).slice(1);
+  const earlierIds = [id, ...later.map((_, index) => `${id}-${index + 2}`)];
+  const reversalId = earlierIds.pop()!;
+  const voided = earlierIds.map((each): Report => ({ reversalId: each, status: "void" }));
+  // The new amount comes first, or a refund that waits would be paid in full.
+  return status === "void" && voided.length > 0 ? voided : [{ reversalId, status }, ...voided];
 }

@@ -1,49 +1,79 @@
-export interface Session {
-  readonly id: string;
-  readonly object: "checkout.session";
-  created: number;
-  status: "open" | "complete" | "expired";
-  payment_status: "paid" | "unpaid";
-  payment_intent: string | null;
-  readonly amount_total: number;
-  readonly currency: string;
-  readonly customer_email: string | null;
-  readonly metadata: Readonly<Record<string, string>>;
-  readonly success_url: string;
-  readonly cancel_url: string;
-  url: string | null;
-  readonly excluded_payment_method_types: readonly string[];
+import type { Stripe } from "stripe";
+import type { Named } from "../../payments/stripe/dispute-outcome.ts";
+
+/** Some fields of an object of the SDK, with narrower types for those in `Own`. A field that the SDK drops or changes breaks the build. */
+type Part<
+  Whole,
+  Names extends keyof Whole,
+  Own extends { [Name in keyof Own]: Whole[Name & keyof Whole] },
+> = Pick<Whole, Names> & Own;
+
+type Metadata = Readonly<Record<string, string>>;
+
+export type Session = Part<
+  Stripe.Checkout.Session,
+  | "id"
+  | "object"
+  | "created"
+  | "customer_email"
+  | "success_url"
+  | "cancel_url"
+  | "url"
+  | "excluded_payment_method_types",
+  {
+    status: Named<Stripe.Checkout.Session.Status>;
+    payment_status: Named<Stripe.Checkout.Session.PaymentStatus>;
+    payment_intent: string | null;
+    amount_total: number;
+    currency: string;
+    metadata: Metadata;
+  }
+> & {
   /** True to refuse refunds, as during a chargeback and after a lost one. */
   isDisputed?: boolean;
-}
+};
 
-export interface Refund {
-  readonly id: string;
-  readonly object: "refund";
-  readonly payment_intent: string;
-  readonly amount: number;
-  status: "pending" | "requires_action" | "succeeded" | "failed";
-  readonly metadata: Readonly<Record<string, string>>;
-}
+export type Refund = Part<
+  Stripe.Refund,
+  "id" | "object" | "amount" | "created",
+  {
+    payment_intent: string;
+    /** The SDK names these only in a comment. */
+    status: "pending" | "requires_action" | "succeeded" | "failed" | "canceled";
+    metadata: Metadata;
+  }
+>;
 
-export interface Dispute {
-  readonly id: string;
-  readonly object: "dispute";
-  readonly payment_intent: string;
-  readonly amount: number;
-  status: "warning_needs_response" | "warning_closed" | "needs_response" | "won" | "lost";
-}
+export type Dispute = Part<
+  Stripe.Dispute,
+  "id" | "object" | "amount" | "currency",
+  { payment_intent: string; status: Named<Stripe.Dispute.Status> }
+> & { balance_transactions: readonly Pick<Stripe.BalanceTransaction, "amount" | "currency" | "type">[] };
 
-export interface StripeEvent {
-  readonly id: string;
-  readonly object: "event";
-  readonly type: string;
-  readonly created: number;
+export type StripeEvent = Pick<Stripe.Event, "id" | "object" | "type" | "created" | "pending_webhooks"> & {
   /** The object as it was at the time of the event. */
   readonly data: { readonly object: object };
-  /** 0 once the webhook has taken it. */
-  pending_webhooks: number;
-}
+};
+
+/** Whether a dispute is over, and whether the venue usually lacks the money. A status that a new SDK adds breaks the build here. */
+const DISPUTE_STATUSES: Readonly<Record<Dispute["status"], { isClosed: boolean; isWithdrawn: boolean }>> = {
+  warning_needs_response: { isClosed: false, isWithdrawn: false },
+  warning_under_review: { isClosed: false, isWithdrawn: false },
+  warning_closed: { isClosed: true, isWithdrawn: false },
+  needs_response: { isClosed: false, isWithdrawn: true },
+  under_review: { isClosed: false, isWithdrawn: true },
+  appeal_needs_response: { isClosed: false, isWithdrawn: true },
+  appeal_under_review: { isClosed: false, isWithdrawn: true },
+  won: { isClosed: true, isWithdrawn: false },
+  lost: { isClosed: true, isWithdrawn: true },
+  prevented: { isClosed: true, isWithdrawn: false },
+};
+
+/** The event that tells of a page's status. A status that a new SDK adds breaks the build here. */
+const SESSION_EVENTS: Readonly<Record<Exclude<Session["status"], "open">, Stripe.Event.Type>> = {
+  complete: "checkout.session.completed",
+  expired: "checkout.session.expired",
+};
 
 export interface Answer {
   readonly status: number;
@@ -59,6 +89,8 @@ export class StripeAccount {
   readonly refunds: Refund[] = [];
   readonly disputes: Dispute[] = [];
   readonly events: StripeEvent[] = [];
+  /** False while the venue has no enabled endpoint. Events then have no delivery, and so none that is pending. */
+  hasEndpoint = true;
   /** Status of new refunds. */
   refundStatus: Refund["status"] = "succeeded";
   /** Called just before a refund that the API has ordered enters the books. */
@@ -77,7 +109,7 @@ export class StripeAccount {
     if (session.status !== "open") throw new Error(`the page is ${session.status}`);
     const payment_intent = this.idFor("pi");
     Object.assign(session, { status: "complete", payment_status: "paid", payment_intent, url: null });
-    return this.#announce("checkout.session.completed", session);
+    return this.#announce(SESSION_EVENTS.complete, session);
   }
 
   /** Sums the refunds of a charge that have not failed. */
@@ -89,7 +121,15 @@ export class StripeAccount {
 
   refundInDashboard(payment_intent: string, amount: number): Refund {
     const id = this.idFor("re");
-    return this.#book({ id, object: "refund", payment_intent, amount, status: "succeeded", metadata: {} });
+    return this.#book({
+      id,
+      object: "refund",
+      payment_intent,
+      amount,
+      created: nowS(),
+      status: "succeeded",
+      metadata: {},
+    });
   }
 
   /** The guest's bank takes a refund or sends it back, which it may do weeks after it has succeeded. */
@@ -99,21 +139,48 @@ export class StripeAccount {
     if (status === "failed") this.#announce("refund.failed", refund);
   }
 
-  /** The guest's bank asks about a charge, or takes back the part that is not refunded. */
-  dispute(payment_intent: string, status: "warning_needs_response" | "needs_response"): Dispute {
-    const charge = this.#chargeOf(payment_intent)!;
-    const amount = charge.amount_total - this.refundedOf(payment_intent);
-    const dispute: Dispute = { id: this.idFor("du"), object: "dispute", payment_intent, amount, status };
+  /**
+   * The guest's bank asks about a charge, or takes back the part that is not refunded.
+   *
+   * @param withdrawn money that the venue lacks afterwards; by default all or none, as is usual in that status
+   */
+  dispute(payment_intent: string, status: Dispute["status"], withdrawn?: number): Dispute {
+    const { amount_total, currency } = this.#chargeOf(payment_intent)!;
+    const [id, amount] = [this.idFor("du"), amount_total - this.refundedOf(payment_intent)];
+    const dispute: Dispute = {
+      id,
+      object: "dispute",
+      payment_intent,
+      amount,
+      currency,
+      status,
+      balance_transactions: [],
+    };
     this.disputes.push(dispute);
-    charge.isDisputed = status === "needs_response";
+    this.#move(dispute, withdrawn);
     return this.#announce("charge.dispute.created", dispute);
   }
 
-  /** Turns an inquiry into a chargeback, or ends either. */
-  decide(dispute: Dispute, status: Exclude<Dispute["status"], "warning_needs_response">): void {
+  /** Turns an inquiry into a chargeback, or ends either. @param withdrawn as for `dispute` */
+  decide(dispute: Dispute, status: Dispute["status"], withdrawn?: number): void {
     dispute.status = status;
-    this.#chargeOf(dispute.payment_intent)!.isDisputed = status === "needs_response" || status === "lost";
-    this.#announce(status === "needs_response" ? "charge.dispute.updated" : "charge.dispute.closed", dispute);
+    this.#move(dispute, withdrawn);
+    this.#announce(
+      DISPUTE_STATUSES[status].isClosed ? "charge.dispute.closed" : "charge.dispute.updated",
+      dispute,
+    );
+  }
+
+  #move(
+    dispute: Dispute,
+    withdrawn = DISPUTE_STATUSES[dispute.status].isWithdrawn ? dispute.amount : 0,
+  ): void {
+    const { balance_transactions: earlier, currency } = dispute;
+    const amount = -withdrawn - earlier.reduce((sum, each) => sum + each.amount, 0);
+    if (amount !== 0) {
+      dispute.balance_transactions = [...earlier, { type: "adjustment", amount, currency }];
+    }
+    this.#chargeOf(dispute.payment_intent)!.isDisputed = withdrawn > 0;
   }
 
   protected idFor(kind: string): string {
@@ -144,7 +211,7 @@ export class StripeAccount {
       return invalid("Only Checkout Sessions with a status in [open] can expire.");
     }
     Object.assign(session, { status: "expired", url: null });
-    return { status: 200, body: this.#announce("checkout.session.expired", session) };
+    return { status: 200, body: this.#announce(SESSION_EVENTS.expired, session) };
   }
 
   #open(form: URLSearchParams): Answer {
@@ -157,7 +224,7 @@ export class StripeAccount {
     const session: Session = {
       id,
       object: "checkout.session",
-      created: Math.floor(Date.now() / 1_000),
+      created: nowS(),
       status: "open",
       payment_status: "unpaid",
       payment_intent: null,
@@ -186,7 +253,15 @@ export class StripeAccount {
     if (left === 0) return invalid("Charge has already been refunded.", "charge_already_refunded");
     if (amount > left) return invalid("Refund amount is greater than unrefunded amount.");
     const [id, status, metadata] = [this.idFor("re"), this.refundStatus, metadataOf(form)];
-    const refund: Refund = { id, object: "refund", payment_intent, amount, status, metadata };
+    const refund: Refund = {
+      id,
+      object: "refund",
+      payment_intent,
+      amount,
+      created: nowS(),
+      status,
+      metadata,
+    };
     this.onRefund(refund);
     return { status: 200, body: this.#book(refund) };
   }
@@ -200,12 +275,21 @@ export class StripeAccount {
     return [...this.sessions.values()].find(({ payment_intent }) => payment_intent === reference);
   }
 
-  #announce<Subject extends object>(type: string, subject: Subject): Subject {
-    const [id, created] = [this.idFor("evt"), Math.floor(Date.now() / 1_000)];
+  #announce<Subject extends object>(type: Stripe.Event.Type, subject: Subject): Subject {
+    const [id, created] = [this.idFor("evt"), nowS()];
     const data = { object: { ...subject } };
-    const event: StripeEvent = { id, object: "event", type, created, data, pending_webhooks: 1 };
+    const event: StripeEvent = {
+      id,
+      object: "event",
+      type,
+      created,
+      data,
+      pending_webhooks: Number(this.hasEndpoint),
+    };
     this.events.push(event);
-    this.onEvent(event);
+    if (this.hasEndpoint) {
+      this.onEvent(event);
+    }
     return subject;
   }
 }
@@ -226,6 +310,8 @@ function pageOf<Entry extends { readonly id: string }>(
   const limit = Number(query.get("limit") ?? 10);
   return { status: 200, body: { object: "list", data: rest.slice(0, limit), has_more: rest.length > limit } };
 }
+
+const nowS = (): number => Math.floor(Date.now() / 1_000);
 
 const valuesOf = (fields: URLSearchParams, list: string): string[] =>
   [...fields].flatMap(([name, value]) => (name.startsWith(`${list}[`) ? value : []));

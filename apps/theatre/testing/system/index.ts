@@ -52,7 +52,7 @@ export const system: SystemSimulation = {
       scenario: "theatre",
       foundBy: 3,
       invariant: "our books equal the provider's",
-      edits: [{ module: "/stripe/stripe-reversals.js", from: "if (isInquiry(reversal))", to: "if (false)" }],
+      edits: [{ module: "/stripe/stripe-reversals.js", from: 'if (status === "inquiry")', to: "if (false)" }],
     },
     {
       name: "a leader that does not fetch undelivered events",

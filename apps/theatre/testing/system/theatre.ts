@@ -110,7 +110,7 @@ function withStripe(world: World, stripe: TestStripeServer): NonNullable<Deploym
   writeFileSync(paymentsKeyFile!, STRIPE_KEY);
   writeFileSync(paymentsWebhookFile!, WEBHOOK_SECRET);
   // On the command line, --payments needs a public URL, which would disable the development key.
-  const payments = { payments: `stripe@${stripe.url}`, paymentsKeyFile, paymentsWebhookFile };
+  const payments = { payments: `stripe@${stripe.url}?catchUpMs=15000`, paymentsKeyFile, paymentsWebhookFile };
   return (parsed) => ({ ...parsed, ...payments });
 }
 
