@@ -52,7 +52,7 @@ export const system: SystemSimulation = {
       scenario: "theatre",
       foundBy: 3,
       invariant: "our books equal the provider's",
-      edits: [{ module: "/stripe/stripe-reversals.js", from: 'if (status === "inquiry")', to: "if (false)" }],
+      edits: [{ module: "/stripe/dispute-outcome.js", from: '? "inquiry" :', to: '? "disputed" :' }],
     },
     {
       name: "a leader that does not fetch undelivered events",
@@ -77,7 +77,7 @@ export const system: SystemSimulation = {
     {
       name: "emails to one slow address that take all connections",
       scenario: "theatre",
-      foundBy: 1,
+      foundBy: 18,
       invariant: "one bad item delays nothing else",
       edits: [{ module: "/emails/email-effects.js", from: "sending.set(address, sent);", to: "" }],
     },
