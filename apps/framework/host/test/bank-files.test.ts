@@ -6,6 +6,7 @@ import { readStatement, type Statement } from "../features/bank/bank-file.ts";
 import { identityOf } from "../features/bank/transfer-identity.ts";
 import { paymentsIn, referenceOf } from "../features/bank/transfer-reference.ts";
 import { amountIn } from "../features/bank/written-amount.ts";
+import { dayReader } from "../features/bank/written-days.ts";
 import { reportStatement } from "../features/bank/statement-report.ts";
 
 test("a reference is found as people and banks write it, and a mistyped one is not", () => {
@@ -247,9 +248,9 @@ test.each([
   ["Date,Purpose,Amount\n2027-01-04,School,300,50", /Line 2: .*more columns/],
   ["Date,Purpose,Amount\n2027-01-04,a,1.00\n2027-01-04,b,3E+02", /Line 3: "3E\+02"/],
   ["Date;Purpose;Amount\n2027-01-04;a;1,50\n2027-01-04;b;1.50", /Line 3: "1.50" is not an amount/],
-  ["Date,Purpose,Amount\n2027-01-04,a,1.00\n,b,2.00", /Line 3: .*no date/],
+  ["Date,Status,Amount\n2027-01-04,Booked,1.00\n,Booked,2.00", /Line 3: .*no date/],
   ["Date,Purpose,Amount\n2027-01-04,School,", /No row has an amount/],
-  ['Date,Purpose,Amount\n2027-01-04,a,1.00\n2027-01-04,"School,2.00', /not a complete CSV file/],
+  ['Date,Purpose,Amount\n2027-01-04,a,1.00\n\n2027-01-04,"Scho', /Line 4: The row does not end/],
   [`Date,Purpose,Amount\n2027-01-04,a,1.00\n2027-01-04,${REFERENCE},`, /Line 3: .*no amount/],
   ["Date,Amount,Currency\n2027-01-04,1.00,zł", /not a currency code/],
   ["%PDF-1.7", /A PDF cannot be read/],
@@ -640,4 +641,71 @@ test("the payer's IBAN is read from every format, and the statement's own is not
 
 test("too many entries are refused before they are parsed", () => {
   expect(read("<Document>" + "<Ntry>".repeat(200_001))).toMatch(/more than 200000 rows/);
+});
+
+describe("a row that is not booked yet", () => {
+  const HEADER = "Trade date;Booking date;Value date;Debit;Credit;Balance";
+  const booked = (amount: number, balance: number): string =>
+    `2027-01-04;2027-01-04;2027-01-04;;${amount};${balance}`;
+
+  test.each(["", "-", "00.00.0000", "Pending", "Noch offen"])("has %j for its booking date", (mark) => {
+    const file = csvOf(HEADER, `2027-01-05;${mark};2027-01-05;-12;;1048`, booked(60, 1060));
+    expect(read(file)).toEqual(["incoming 60", "pending 12"]);
+  });
+
+  test("is not booked by another date if it is the only row", () => {
+    expect(read(csvOf(HEADER, "2027-01-05;;2027-01-05;;12;1012"))).toEqual(["pending 12"]);
+  });
+
+  test("may count in the balances, which then are not the booked ones", () => {
+    const fileWith = (balance: number): string =>
+      csvOf(HEADER, booked(5, balance), "2027-01-04;;2027-01-04;-12;;1048", booked(60, 1060));
+    const { lines, accounts } = readStatement({ bytes: Buffer.from(fileWith(1053)), layouts: {} });
+    expect([lines.length, accounts![0]!.closing]).toEqual([3, undefined]);
+    expect(read(fileWith(1099))).toMatch(/do not add up/);
+  });
+
+  test("is not assumed of all rows of a column that has no dates", () => {
+    expect(read("Booking text;Amount\nTransfer;1,00")).toMatch(
+      /^Line 2: .*Choose the column of the booking date/,
+    );
+  });
+});
+
+describe("the name of a month", () => {
+  const dayOf = dayReader([], undefined, "2028-01-01");
+
+  test.each(["en-GB", "en-US", "de", "de-AT", "fr", "es", "it", "nl", "sv", "da", "nb", "fi", "is"])(
+    "is read as %s writes it",
+    (locale) => {
+      for (const month of ["short", "long"] as const) {
+        const format = new Intl.DateTimeFormat(locale, {
+          day: "numeric",
+          month,
+          year: "numeric",
+          timeZone: "UTC",
+        });
+        const days = Array.from({ length: 12 }, (_, at) => new Date(Date.UTC(2027, at, 16)));
+        expect(days.map((day) => dayOf(format.format(day)))).toEqual(
+          days.map((day) => day.toISOString().slice(0, 10)),
+        );
+      }
+    },
+  );
+
+  test.each([
+    ["01-MRZ-27", "2027-03-01"],
+    ["01MAR2027", "2027-03-01"],
+    ["1er fevr. 2027", "2027-02-01"],
+    ["1/dic/2027 10:00", "2027-12-01"],
+    ["2027-okt-01", "2027-10-01"],
+    ["1 marras 2027", "2027-11-01"],
+    ["1 jui 2027", "1 jui 2027"],
+  ])("in %s gives %s", (written, day) => {
+    expect(dayOf(written)).toBe(day);
+  });
+
+  test("marks the column of dates", () => {
+    expect(read("Quand;Montant\n16. déc. 2026;1,00")).toEqual(["incoming 1"]);
+  });
 });

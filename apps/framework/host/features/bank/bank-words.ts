@@ -99,7 +99,7 @@ export const DEBIT_MARK: RegExp =
 export const BOOKED_MARK: RegExp =
   /^((umsatz )?gebucht|book(ed)?|complete(d)?|cleared|posted|settled|executed|geboekt|verwerkt|comptabilisee?|contabilizado|contabilizzato|bokford)$/;
 export const PENDING_MARK: RegExp =
-  /^((umsatz )?vorgemerkt|offen|pending|pdng|processing|unbooked|uncleared|reserved|reservation|reserviert|declined|reverted|cancell?ed|failed|storniert|en attente|en cours|a venir|pendiente|in behandeling|gereserveerd|non contabilizzato|reserverat)$/;
+  /^((umsatz )?vorgemerkt|offen|pending|pdng|processing|unbooked|uncleared|reserved|reservation|reserviert|declined|reverted|cancell?ed|failed|storniert|en attente|en cours|a venir|pendiente|in behandeling|gereserveerd|non contabilizzato|in attesa|reserver(a[dt]|e?t)|preliminar|ventende|afventer|katevaraus|not (yet )?booked|(noch )?nicht gebucht|ausstehend|authori[sz]ed|on hold)$/;
 /** Types of transactions that usually mean money out. They only raise a doubt: the venue may collect direct debits itself. */
 export const OUTGOING_HINT: RegExp =
   /^(sent|send|paid( out)?|(money|transfer|payment) (out|sent)|outflow|outbound|expense|direct debit|(sepa-|folge|basis)?lastschrift|abbuchung|auszahlung|ausgabe|gesendet|prelevement|virement emis|envoye|adeudo|enviado|incasso|uscita)$/;

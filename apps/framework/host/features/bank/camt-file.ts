@@ -55,7 +55,9 @@ interface Booking {
 export function rowsInCamt(text: string): Rows {
   checkOutline(text);
   const fault = XMLValidator.validate(text.trimStart());
-  if (fault !== true) throw new BankFileError(`This is not a complete XML file: ${fault.err.msg}`);
+  if (fault !== true) {
+    throw new BankFileError(`This is not a complete XML file: line ${fault.err.line}: ${fault.err.msg}`);
+  }
   const documents = at(new XMLParser(PARSER_OPTIONS).parse(text) as Node, "Document");
   const lists = MESSAGES.flatMap(([format, ...path]) =>
     documents.flatMap((document) => at(document, ...path)).map((list) => ({ format, list })),

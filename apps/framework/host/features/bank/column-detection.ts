@@ -13,6 +13,7 @@ import { type ColumnMapping, type ColumnRole, NO_COLUMN, type TableMapping } fro
 import type { Table } from "./csv-table.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { writtenAmount } from "./written-amount.ts";
+import { isWrittenDay } from "./written-days.ts";
 
 type Columns = ColumnMapping["columns"];
 
@@ -37,8 +38,8 @@ interface Column {
 const MONEY_ROLES = ["amount", "credit", "debit"] as const;
 /** A name such as `Wn/Ma`, which may tell credits from debits in a language that we do not know. */
 const PAIR = /^\p{L}{1,12} ?\/ ?\p{L}{1,12}$/u;
-const DATE =
-  /^(\d{1,4}[-./]\d\d?[-./]\d{1,4}|\d\d?[ -]\p{L}{3,9}\.?[ -]\d{2,4}|\p{L}{3,9} \d\d?, \d{4})(?!\d)/u;
+/** A date, other than one of digits alone, which may be any number. */
+const isDate = (value: string): boolean => isWrittenDay(value) && !/^\d{8}/.test(value);
 /** A word or a code, as the type of a transaction is. */
 const LABEL = /^(\D{1,30}|\d\d?)$/;
 const LABELS_MAX = 12;
@@ -82,9 +83,7 @@ function rolesOf(all: readonly Column[]): Columns {
   const unnamed = all.filter(({ role }) => role === undefined);
   const status = unnamed.find(({ values }) => values.some((value) => PENDING_MARK.test(plain(value))));
   const direction = columns.credit === undefined ? unnamed.find(isDirection) : undefined;
-  const dates = unnamed.filter(
-    ({ values }) => 2 * values.filter((value) => DATE.test(value)).length > values.length,
-  );
+  const dates = unnamed.filter(({ values }) => 2 * values.filter(isDate).length > values.length);
   return {
     ...(status && { status: status.at }),
     ...(direction && { direction: direction.at }),
@@ -95,12 +94,12 @@ function rolesOf(all: readonly Column[]): Columns {
 
 /** Lists the columns whose names have a role, the best first. */
 function withRole(all: readonly Column[], role: ColumnRole): Column[] {
+  // An empty column of booking dates says that no row is booked. Another date in its place would book them all.
+  const isUnused = ({ name, rank, values }: Column): number =>
+    Number(values.length === 0 && !(role === "date" && rank === 0 && /dat|tag|dag/i.test(name)));
   return all
     .filter((column) => column.role === role)
-    .toSorted(
-      (one, other) =>
-        Number(one.values.length === 0) - Number(other.values.length === 0) || one.rank - other.rank,
-    );
+    .toSorted((one, other) => isUnused(one) - isUnused(other) || one.rank - other.rank);
 }
 
 function columnOf({ rows }: Table, name: string, at: number): Column {
@@ -170,7 +169,8 @@ function doubtAboutDirection({ rows }: Table, all: readonly Column[], columns: C
         ? values.find((value) => value !== "-" && !BOOKED_MARK.test(plain(value)))
         : undefined);
     if (suspect === undefined) continue;
-    return `An amount has no sign, and "${suspect}" in the column "${name}" may mean money out. Choose that column as the credit or debit mark, or choose None if such amounts are money in.`;
+    const { line } = unsigned.find(({ cells }) => cells[at] === suspect)!;
+    return `Line ${line}: An amount has no sign, and "${suspect}" in the column "${name}" may mean money out. Choose that column as the credit or debit mark, or choose None if such amounts are money in.`;
   }
   return undefined;
 }

@@ -2,6 +2,7 @@ import { checkBalances, exact, exactText, movementOf, totalOf, UnbalancedError }
 import {
   BankFileError,
   type EntryKind,
+  kindOfBooked,
   type Rows,
   type SkippedRow,
   type StatedAccount,
@@ -22,10 +23,12 @@ import {
 } from "./bank-words.ts";
 import type { ColumnRole, TableMapping } from "./column-mapping.ts";
 import { CsvDetails } from "./csv-details.ts";
-import { type Row, type Table } from "./csv-table.ts";
+import type { Row } from "./csv-rows.ts";
+import type { Table } from "./csv-table.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { withoutRowNumbers } from "./entry-references.ts";
 import { withFeeRows } from "./fee-rows.ts";
+import { checkCells } from "./moved-cells.ts";
 import { brokenBalanceIn, type Movement, periodOf } from "./running-balance.ts";
 import { type Label, labelOf, totalsAmong } from "./total-rows.ts";
 import { idOf } from "./transfer-identity.ts";
@@ -38,9 +41,11 @@ import {
   writtenAmount,
   type WrittenAmount,
 } from "./written-amount.ts";
+import { isUnbookedMark, isWrittenDay } from "./written-days.ts";
 
 /** Reads every row. @throws BankFileError at the first row that the mapping leaves in doubt */
 export function rowsInTable(table: Table, mapping: TableMapping): Rows {
+  checkCells(table, mapping);
   const reader = new TableReader(table, mapping);
   let firstError: UnbalancedError | undefined;
   for (const reading of withFeeRows(table, mapping, (row) => reader.isEntry(row))) {
@@ -73,6 +78,7 @@ class TableReader {
   /** Some banks spread the purpose over numbered columns, and break it anywhere. */
   private readonly purposeColumns: readonly number[];
   private readonly details: CsvDetails;
+  private readonly hasDates: boolean;
   private readonly labels = new Map<Row, Label | undefined>();
 
   constructor(
@@ -80,6 +86,7 @@ class TableReader {
     private readonly mapping: TableMapping,
   ) {
     this.details = new CsvDetails(table, mapping);
+    this.hasDates = table.rows.some((row) => isWrittenDay(this.cell(row, "date")));
     const stemOf = (name: string): string => name.replace(/[ _-]?\d{1,2}$/, "");
     const stem = stemOf(this.nameOf("purpose"));
     const isPart = (name: string, at: number): boolean =>
@@ -147,21 +154,12 @@ class TableReader {
         `${this.quote(unclear, "direction")} may mean money in or money out. Enter the value for money in.`,
       );
     }
-    const [lines, movements] = [[...lineOf.values()], this.movementsOf(lineOf, mark)];
-    this.checkRunningBalance(movements);
-    if (stated !== undefined) {
-      checkBalances(
-        stated.opening,
-        lines.map(movementOf),
-        stated.closing,
-        stated.isInHeading ? IF_FILTERED : undefined,
-      );
-    }
-    const balances = statements.size === 1 ? balancesOf(movements, stated?.closing) : {};
+    const lines = [...lineOf.values()];
+    const balances = this.checkedBalances(lineOf, stated, mark);
     const accounts = Array.from(statements.keys(), (name): StatedAccount => ({
       name,
       format: "CSV",
-      ...balances,
+      ...(statements.size === 1 && balances),
     }));
     const others = this.table.rows.filter((row) => !lineOf.has(row));
     const skipped = [
@@ -185,10 +183,7 @@ class TableReader {
     const booked = [...lineOf].filter(([, line]) => line.kind !== "pending");
     if (booked.every(([row]) => this.labelOf(row) === undefined)) return [];
     const isRunning = booked.some(([row]) => this.cell(row, "balance") !== "");
-    const addsUp = (kept: typeof booked): boolean =>
-      [...this.movementsOf(kept, mark).values()].every((each) => brokenBalanceIn(each) === undefined) &&
-      (stated === undefined ||
-        stated.opening + totalOf(kept.map(([, line]) => movementOf(line))) === stated.closing);
+    const addsUp = (kept: typeof booked): boolean => this.addsUp(kept, stated, mark);
     // A row that moves the running balance is a transaction, also at the end, where no other balance would miss it.
     const isWhole = isRunning && addsUp(booked);
     const rows = booked.map(([row, line]) => {
@@ -201,14 +196,13 @@ class TableReader {
     return Array.from(totals, ({ row }) => row);
   }
 
-  /** Lists the booked rows of each currency. */
+  /** Lists the rows of each currency. */
   private movementsOf(
     lines: Iterable<readonly [Row, StatementLine]>,
     mark: DecimalMark,
   ): Map<string | undefined, Movement[]> {
     const byCurrency = new Map<string | undefined, Movement[]>();
     for (const [row, line] of lines) {
-      if (line.kind === "pending") continue;
       if (!byCurrency.has(line.currency)) byCurrency.set(line.currency, []);
       const balance = signed(this.cell(row, "balance"), mark);
       byCurrency
@@ -218,12 +212,44 @@ class TableReader {
     return byCurrency;
   }
 
-  /** @throws UnbalancedError if the running balance does not add up */
-  private checkRunningBalance(byCurrency: ReadonlyMap<string | undefined, Movement[]>): void {
-    const line = Array.from(byCurrency.values(), brokenBalanceIn).find((each) => each !== undefined);
-    if (line === undefined) return;
-    throw new UnbalancedError(
-      `Line ${line}: The balances in the column "${this.nameOf("balance")}" do not add up. ${IF_FILTERED}`,
+  /** @throws UnbalancedError if the balances do not add up */
+  private checkedBalances(
+    lineOf: ReadonlyMap<Row, StatementLine>,
+    stated: Stated | undefined,
+    mark: DecimalMark,
+  ): Pick<StatedAccount, "opening" | "closing"> {
+    const booked = [...lineOf].filter(([, line]) => line.kind !== "pending");
+    // Some banks count pending rows into their balances, which then prove the file whole, but are not the booked ones.
+    if (booked.length < lineOf.size && !this.addsUp(booked, stated, mark)) {
+      const all = Array.from(
+        lineOf,
+        ([row, line]) => [row, { ...line, kind: kindOfBooked(line.isCredit === true, false) }] as const,
+      );
+      if (this.addsUp(all, stated, mark)) return {};
+    }
+    const movements = this.movementsOf(booked, mark);
+    const line = Array.from(movements.values(), brokenBalanceIn).find((each) => each !== undefined);
+    if (line !== undefined) {
+      throw new UnbalancedError(
+        `Line ${line}: The balances in the column "${this.nameOf("balance")}" do not add up. ${IF_FILTERED}`,
+      );
+    }
+    if (stated !== undefined) {
+      const amounts = booked.map(([, each]) => movementOf(each));
+      checkBalances(stated.opening, amounts, stated.closing, stated.isInHeading ? IF_FILTERED : undefined);
+    }
+    return balancesOf(movements, stated?.closing);
+  }
+
+  private addsUp(
+    lines: readonly (readonly [Row, StatementLine])[],
+    stated: Stated | undefined,
+    mark: DecimalMark,
+  ): boolean {
+    return (
+      [...this.movementsOf(lines, mark).values()].every((each) => brokenBalanceIn(each) === undefined) &&
+      (stated === undefined ||
+        stated.opening + totalOf(lines.map(([, line]) => movementOf(line))) === stated.closing)
     );
   }
 
@@ -334,23 +360,29 @@ class TableReader {
 
   private isPending(row: Row): boolean {
     const { columns, bookedMark } = this.mapping;
-    const [status, date] = [plain(this.cell(row, "status")), plain(this.cell(row, "date"))];
-    if (PENDING_MARK.test(date)) return true;
-    if (columns.status !== undefined && bookedMark) return status !== plain(bookedMark);
-    if (PENDING_MARK.test(status)) return true;
-    if (status !== "" && !BOOKED_MARK.test(status)) {
-      throw fault(
-        row,
-        `${this.quote(row, "status")} may mean booked or pending. Enter the value for booked rows.`,
-      );
+    const status = plain(this.cell(row, "status"));
+    const isUndated = this.isUndated(row);
+    const isBooked =
+      columns.status !== undefined && bookedMark ? status === plain(bookedMark) : BOOKED_MARK.test(status);
+    if (isBooked && isUndated && !PENDING_MARK.test(plain(this.cell(row, "date")))) {
+      throw fault(row, `The row is booked, but has no date in the column "${this.nameOf("date")}".`);
     }
-    if (columns.date !== undefined && !/\d/.test(date)) {
-      throw fault(
-        row,
-        `The row has an amount, but no date in the column "${this.nameOf("date")}". Is it booked?`,
-      );
-    }
-    return false;
+    if (isUndated) return true;
+    if (isBooked) return false;
+    if ((columns.status !== undefined && bookedMark) || PENDING_MARK.test(status)) return true;
+    if (status === "") return false;
+    throw fault(
+      row,
+      `${this.quote(row, "status")} may mean booked or pending. Enter the value for booked rows.`,
+    );
+  }
+
+  /** Among dates, any word means that the row has none yet. */
+  private isUndated(row: Row): boolean {
+    const date = this.cell(row, "date");
+    if (this.mapping.columns.date === undefined || /[1-9]/.test(date)) return false;
+    if (this.hasDates || isUnbookedMark(date)) return true;
+    throw fault(row, `${this.quote(row, "date")} is not a date. Choose the column of the booking date.`);
   }
 
   private isSummary(row: Row): boolean {

@@ -70,7 +70,8 @@ export function sepaDetails(text: string): EntryDetails {
 
 /** Reads `166?00GUTSCHRIFT?20SVWZ+Class 7b?32School`. */
 function numberedDetails(text: string, code: string, separator: string): EntryDetails {
-  const parts = partsOf(text, SUBFIELDS.get(separator)!);
+  // The other party follows the purpose, in which a payer may have written the same numbers.
+  const parts = partsOf(text, SUBFIELDS.get(separator)!, (number) => number.startsWith("3"));
   const lines = [...parts].filter(([number]) => /^(2\d|6[0-5])$/.test(number)).map(([, line]) => line);
   const ibanAt = (number: string): string | undefined =>
     parts.has(number) ? ibanIn(parts.get(number)!) : undefined;
@@ -126,12 +127,17 @@ function labelledDetails(text: string): EntryDetails {
   };
 }
 
-/** Gives the first text after each code. The text before all codes has the empty one. */
-function partsOf(text: string, code: RegExp): Map<string, string> {
+/** Gives the first text after each code, or the last. The text before all codes has the empty one. */
+function partsOf(
+  text: string,
+  code: RegExp,
+  takesLast: (code: string) => boolean = () => false,
+): Map<string, string> {
   const pieces = text.split(code);
   const parts = new Map([["", pieces[0]!]]);
   for (let at = 1; at < pieces.length; at += 2) {
-    if (!parts.get(pieces[at]!)) parts.set(pieces[at]!, pieces[at + 1]!);
+    const [name, value] = [pieces[at]!, pieces[at + 1]!];
+    if (!parts.get(name) || (value !== "" && takesLast(name))) parts.set(name, value);
   }
   return parts;
 }

@@ -5,7 +5,8 @@
  */
 import { FEE_NAME, NET_AMOUNT, plain } from "./bank-words.ts";
 import type { ColumnMapping } from "./column-mapping.ts";
-import type { Row, Table } from "./csv-table.ts";
+import type { Row } from "./csv-rows.ts";
+import type { Table } from "./csv-table.ts";
 import { writtenAmount, type WrittenAmount } from "./written-amount.ts";
 
 /**

@@ -19,6 +19,19 @@ import { decimalOf } from "./written-amount.ts";
 interface Entry {
   readonly field: string;
   readonly information: string[];
+  /** Line of field 61, from 1. */
+  readonly line: number;
+}
+
+interface Field {
+  /** With its tag and all its lines. */
+  text: string;
+  /** Line of the file on which it begins, from 1. */
+  readonly line: number;
+  /** Length of that line. */
+  readonly length: number;
+  /** True if the line above is a full one of field 86, so that this one may continue it. */
+  readonly isAfterFullLine: boolean;
 }
 
 /** Value date, entry date, mark, funds code, amount, transaction type and references. Banks pad the type with blanks. */
@@ -28,8 +41,16 @@ const BALANCE = /^:6[02]([A-Z]?):([CD])(\d{6})([A-Z]{3})?(\d{1,20}(?:,\d{0,8})?|
 /** Fields that may follow the first entry of a statement. Any other line continues a field, even if it begins like `:26:37`. */
 const AMONG_ENTRIES = /^:(61:\d{6}|86:|NS:|90[CD]:\d|6(2[FM]|[45]):[CD]\d{6})/;
 const HALF_YEAR_MS = 183 * 86_400_000;
+const LINE_LENGTH = 65;
 
-export const isMt940 = (text: string): boolean => /(^|@@):(25[A-Z]?|28C|6[02][FM]|6[14]):/m.test(text);
+/** A purpose may look like a field, so none counts in a table's row, or below one. */
+export function isMt940(text: string): boolean {
+  const tag = /(^|@@|\{4:):(20|25[A-Z]?|28C|6[02][FM]|6[14]):/m.exec(text);
+  if (tag === null) return false;
+  const lines = text.slice(0, tag.index).split(/[\r\n]/);
+  const separatorsIn = (line: string): number => line.split(/[;\t|]|,(?! )/).length - 1;
+  return separatorsIn(lines.at(-1)!) === 0 && lines.every((line) => separatorsIn(line) < 2);
+}
 
 /** Reads SWIFT MT940 statements, and MT942 interim reports, whose entries may still change. @throws BankFileError */
 export function rowsInMt940(text: string): Rows {
@@ -47,34 +68,65 @@ export function rowsInMt940(text: string): Rows {
         released: {},
       }));
     }
-    checkBalances(exact(opening.decimal), own.map(movementOf), exact(closing.decimal));
+    const doubtful = doubtfulEntriesIn(fields);
+    checkDoubtful(doubtful);
+    const remedy =
+      doubtful[0] === undefined
+        ? `Download the whole statement from line ${fields[0]!.line} again.`
+        : doubtAbout(doubtful[0]);
+    checkBalances(exact(opening.decimal), own.map(movementOf), exact(closing.decimal), remedy);
     return withoutRowNumbers(own);
   });
   return { lines, skipped: [], accounts };
 }
 
-function accountIn(fields: readonly string[]): { account: StatedAccount; currency: string } {
-  const field = (tag: string): string => {
-    const found = fields.find((each) => each.startsWith(`:${tag}`));
-    if (found === undefined) throw incomplete(`field ${tag} is missing`);
+/**
+ * Lists the entries that a payer may have written. A bank that breaks field 86 anywhere lets a purpose begin a line with `:61:`.
+ * Such a line is full if the purpose goes on, and otherwise no field 86 follows it.
+ */
+function doubtfulEntriesIn(fields: readonly Field[]): Field[] {
+  const isEntry = ({ text }: Field): boolean => text.startsWith(":61:");
+  const isPadded = fields.find(isEntry)?.length === LINE_LENGTH;
+  return fields.filter(
+    (field, at) =>
+      isEntry(field) &&
+      field.isAfterFullLine &&
+      ((field.length === LINE_LENGTH && !isPadded) || !/^:(86|NS):/.test(fields[at + 1]?.text ?? "")),
+  );
+}
+
+/** The balances expose an invented credit, unless an invented debit offsets it. @throws BankFileError */
+function checkDoubtful(entries: readonly Field[]): void {
+  const sides = entries.map(({ text }) => /^(E?C|RD)$/.test(ENTRY.exec(text)![3]!));
+  if (new Set(sides).size > 1) throw new BankFileError(doubtAbout(entries[0]!));
+}
+
+const doubtAbout = ({ line }: Field): string =>
+  `Line ${line} may be an entry, or part of a payer's text. Download the statement as camt.053.`;
+
+function accountIn(fields: readonly Field[]): { account: StatedAccount; currency: string } {
+  // A purpose may have a line like the closing balance, but the bank's comes after it.
+  const field = (tag: string): Field => {
+    const found = fields[tag === "62" ? "findLast" : "find"](({ text }) => text.startsWith(`:${tag}`));
+    if (found === undefined) throw incomplete(fields[0]!.line, `field ${tag} is missing`);
     return found;
   };
-  const name = /^:\w+:(.*)/.exec(field("25"))![1]!;
-  if (fields.some((each) => each.startsWith(":34F:"))) {
-    return { account: { name, format: "MT942" }, currency: field("34F").slice(5, 8) };
+  const name = /^:\w+:(.*)/.exec(field("25").text)![1]!;
+  if (fields.find(({ text }) => /^:(34F|61):/.test(text))?.text.startsWith(":34F:") === true) {
+    return { account: { name, format: "MT942" }, currency: field("34F").text.slice(5, 8) };
   }
   const opening = balanceIn(field("60"), undefined);
   const { currency } = opening;
   const closing = balanceIn(field("62"), currency);
   if (currency === undefined || closing.currency !== currency) {
-    throw incomplete("its balances are not in one currency");
+    throw incomplete(field("62").line, "its balances are not in one currency");
   }
   return { account: { name, format: "MT940", opening, closing }, currency };
 }
 
-function balanceIn(field: string, knownCurrency: string | undefined): StatedBalance {
-  const [, option, mark, date, currency = knownCurrency, digits] = BALANCE.exec(field) ?? [];
-  if (date === undefined) throw unreadable(field);
+function balanceIn({ text, line }: Field, knownCurrency: string | undefined): StatedBalance {
+  const [, option, mark, date, currency = knownCurrency, digits] = BALANCE.exec(text) ?? [];
+  if (date === undefined) throw unreadable(text, line);
   return {
     day: dayIn(date),
     decimal: `${mark === "D" ? "-" : ""}${decimalOf(digits!, ",")}`,
@@ -83,11 +135,11 @@ function balanceIn(field: string, knownCurrency: string | undefined): StatedBala
   };
 }
 
-function entriesIn(fields: readonly string[]): Entry[] {
+function entriesIn(fields: readonly Field[]): Entry[] {
   const entries: Entry[] = [];
   let open: Entry | undefined;
-  for (const field of fields) {
-    if (field.startsWith(":61:")) entries.push((open = { field, information: [] }));
+  for (const { text: field, line } of fields) {
+    if (field.startsWith(":61:")) entries.push((open = { field, information: [], line }));
     else if (field.startsWith(":86:")) open?.information.push(field.slice(4));
     else if (!field.startsWith(":NS:")) open = undefined;
   }
@@ -95,12 +147,11 @@ function entriesIn(fields: readonly string[]): Entry[] {
 }
 
 /** Splits a file into statements, as lists of fields. Banks put lines of their own, and SWIFT its blocks, around them. */
-function statementsIn(text: string): string[][] {
-  const statements: string[][] = [];
+function statementsIn(text: string): Field[][] {
+  const statements: Field[][] = [];
   let part = "outside" as "outside" | "head" | "entries" | "end";
-  let isReport = false;
-  // Files that were joined keep DOS's end-of-file marks.
-  for (const line of text.replaceAll("\u001A:20:", "\n:20:").split(/\r\n?|\n|@@|\{4:/)) {
+  let [isReport, isAfterFullLine] = [false, false];
+  for (const { line, number } of linesIn(text)) {
     // An interim report has no closing balance that would end its entries.
     if (isReport && line.startsWith(":20:")) part = "end";
     const isField = (part === "entries" ? AMONG_ENTRIES : /^:(\d\d[A-Z]?|NS):/).test(line);
@@ -108,34 +159,48 @@ function statementsIn(text: string): string[][] {
       statements.push([]);
       [part, isReport] = ["head", false];
     }
-    if (isField && line.startsWith(":34F:")) isReport = true;
+    if (part === "head" && line.startsWith(":34F:")) isReport = true;
     if (part === "end" && line.startsWith("-")) part = "outside";
     if (part === "outside" && isField && !line.startsWith(":86:")) {
-      throw incomplete("it does not begin with field 20");
+      throw incomplete(number, "it does not begin with field 20");
     }
     if (part === "outside") continue;
     const fields = statements.at(-1)!;
-    if (isField) fields.push(line);
+    if (isField) fields.push({ text: line, line: number, length: line.length, isAfterFullLine });
     // A colon at the beginning of a line is within a word, such as a time of day.
-    else fields[fields.length - 1] += line.trimStart().startsWith(":") ? line : `\n${line}`;
+    else fields.at(-1)!.text += line.trimStart().startsWith(":") ? line : `\n${line}`;
+    // Within a purpose, any further line may look like a field, too.
+    isAfterFullLine =
+      line.length >= LINE_LENGTH && (isAfterFullLine || fields.at(-1)!.text.startsWith(":86:"));
     if (isField && /^:6[12]/.test(line)) part = line.startsWith(":61") ? "entries" : "end";
   }
-  return statements.map((fields) => fields.map((field) => field.replaceAll(/\n-?(?=\n|$)/g, "")));
+  for (const field of statements.flat()) field.text = field.text.replaceAll(/\n-?(?=\n|$)/g, "");
+  return statements;
 }
 
-const incomplete = (cause: string): BankFileError =>
-  new BankFileError(`This is not a complete MT940 statement: ${cause}.`);
-const unreadable = (field: string): BankFileError =>
-  incomplete(`"${field.split("\n", 1)[0]!.slice(0, 80)}" cannot be read`);
+function* linesIn(text: string): Generator<{ line: string; number: number }> {
+  // Some banks write @@ for a line break. In the files of others, it is a payer's.
+  const hasAtSigns = /(?<=:20:).*/.exec(text)?.[0].includes("@@") === true;
+  for (const [at, whole] of text.split(/\r\n?|\n/).entries()) {
+    // A statement may begin on the line of SWIFT's blocks, or of DOS's end-of-file mark in files that were joined.
+    const parts = whole.replaceAll("\u001A:20:", "\n:20:").replaceAll(/\{4:(?=:20:|@@|$)/g, "\n");
+    for (const line of parts.split(hasAtSigns ? /\n|@@/ : "\n")) yield { line, number: at + 1 };
+  }
+}
+
+const incomplete = (line: number, cause: string): BankFileError =>
+  new BankFileError(`Line ${line}: This is not a complete MT940 statement: ${cause}.`);
+const unreadable = (field: string, line: number): BankFileError =>
+  incomplete(line, `"${field.split("\n", 1)[0]!.slice(0, 80)}" cannot be read`);
 
 function lineOf(
-  { field, information }: Entry,
+  { field, information, line: number }: Entry,
   currency: string,
   statement: number,
   booking: number,
 ): StatementLine {
   const [, valueDate, entryDate, mark = "", digits, type, rest = ""] = ENTRY.exec(field) ?? [];
-  if (valueDate === undefined) throw unreadable(field);
+  if (valueDate === undefined) throw unreadable(field, number);
   const [references = "", supplement = ""] = rest.split("\n");
   const [ofCustomer = "", ofBank] = references.split("//");
   const isReversal = mark.startsWith("R");
