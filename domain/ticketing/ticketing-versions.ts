@@ -208,6 +208,10 @@ export const APPLIED_VOUCHERS = 9;
 export const NO_LATE_RESERVATIONS = 9;
 /** A changed reservation becomes tickets if nothing is left to pay. Otherwise its buyer gets an email. */
 export const SETTLED_CHANGES = 9;
+/** A seating plan with a seat such as `12A` or `12 bis` is rejected, instead of being read as a range. */
+export const LETTERED_SEATS = 9;
+/** A difference to the bank that a clerk's entry has caused has its time, from which the venue's day follows. */
+export const DIFFERENCE_TIMES = 9;
 /** An organiser cannot give a hall the name of somebody else's. */
 export const OWN_HALL_NAMES = 9;
 /** All reports count a ticket for its present show until it is refunded, and its booking fee apart. */

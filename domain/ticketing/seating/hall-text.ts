@@ -15,10 +15,18 @@ import {
   HALL_TEXT_CATEGORIES,
   HALL_TEXT_NUMBERS,
   HALL_TEXT_WORDS,
+  LETTERED_SEATS,
   NAMED_AISLES,
   SPREADSHEET_LINES,
 } from "../ticketing-versions.ts";
-import { isSpreadsheetLabel, isTotal, mentionsCategory, withAisles, withKnownWords } from "./hall-words.ts";
+import {
+  hasLetteredSeat,
+  isSpreadsheetLabel,
+  isTotal,
+  mentionsCategory,
+  withAisles,
+  withKnownWords,
+} from "./hall-words.ts";
 import { numberIn, readSectionLine } from "./section-line.ts";
 
 const ROW_NAME_BYTES = 8;
@@ -55,7 +63,7 @@ export const seatLetters: Readonly<Record<string, number>> = {
  */
 export function readHallText(
   text: string,
-  version: number = SPREADSHEET_LINES,
+  version: number = LETTERED_SEATS,
 ): HallPlan["sections"] | Rejection {
   const reader = new HallReader(version);
   const lines = text.split(version >= HALL_TEXT_NUMBERS ? /\r\n?|[\n\u0085\u2028\u2029]/ : /\r?\n/);
@@ -89,6 +97,7 @@ class HallReader {
     const [names, seats] = [line.slice(0, colon), line.slice(colon + 1)].map((part) =>
       this.version >= HALL_TEXT_NUMBERS ? withPlainMarks(part) : withPlainDashes(part, /[-–—]/),
     );
+    if (this.version >= LETTERED_SEATS && hasLetteredSeat(written)) return false;
     return this.readRows(names, this.version >= NAMED_AISLES ? seats.replaceAll(aisleWord, "|") : seats);
   }
 

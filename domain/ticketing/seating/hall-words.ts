@@ -5,6 +5,7 @@ const evenWord = /(?<!\p{L})(?:gerade|paire?s?|par(?:es)?)(?!\p{L})/giu;
 /** Word before the name of a row, which is no part of the name: `Row A`. */
 const rowWord = /(?<=^|, ?)(?:rows?|reihen?|rangées?|filas?) (?=\S)/giu;
 const rangeOfNumbers = /(?<=\d) ?(?:to|bis|à|a|\.{2,3}|…) ?(?=\d)/gi;
+const rangeMark = /^(?:to|bis|à|a|[-\u2010-\u2015\u2212.…])$/i;
 const rangeOfRows = / (?<=\b(?:[a-z]|\d+) )(?:to|bis|à) (?=(?:[a-z]|\d+) ?(?:,|$))/gi;
 /** Row that was copied from a spreadsheet, with a seat in each cell. */
 const cells = /^([^\t:]+)\t+(?=\d)/;
@@ -41,6 +42,29 @@ export function withKnownWords(line: string): string {
     .replaceAll(oddWord, "odd")
     .replaceAll(evenWord, "even");
   return plain.slice(0, colon).replaceAll(rowWord, "").replaceAll(rangeOfRows, "-") + seats;
+}
+
+/**
+ * True if a row has a word for "to" that may be part of a seat's name, as in `12A 14`, `11 A12` or the French `11 12 bis 13`.
+ * The time is proportional to the line's length.
+ */
+export function hasLetteredSeat(line: string): boolean {
+  const seats = line.slice(line.search(line.includes(":") ? /:/ : /\t/) + 1);
+  // Numbers, words and other signs, each with the blanks before it.
+  const parts = seats.split(/(\d+|\p{L}+|\S)/u);
+  const isNumber = (at: number): boolean => /^\d/.test(parts[at] ?? "");
+  const gapAt = (at: number): string =>
+    parts[at].includes("\t") ? "cell" : parts[at] === "" ? "none" : "blank";
+  const isSingleSeat = (at: number, step: number): boolean =>
+    isNumber(at) && !rangeMark.test(parts[at + step] ?? "");
+  return parts.some((word, at) => {
+    if (!/^(?:to|bis|à|a)$/i.test(word) || !isNumber(at - 2) || !isNumber(at + 2)) return false;
+    const gap = gapAt(at - 1);
+    if (gap !== gapAt(at + 1) || (word.toLowerCase() === "a" && gap !== "blank")) return true;
+    // Who lists the seats one by one writes no range for the next two or three.
+    const isShort = Math.abs(Number(parts[at + 2]) - Number(parts[at - 2])) <= 2;
+    return /^(?:a|bis)$/i.test(word) && isShort && (isSingleSeat(at - 4, -2) || isSingleSeat(at + 4, 2));
+  });
 }
 
 /** Marks the empty cells between two seats as an aisle. Those before a row's first seat only indent it. */

@@ -243,3 +243,25 @@ test.each([
 test("names that only begin like a total stay rows and areas", () => {
   expect(readHallText("Seats\nSummit, Σ: 1-2\nSummer terrace, 80 places")).toHaveLength(2);
 });
+
+test.each([
+  "A\t10\t11\t12A\t14\t15",
+  "A\t12 A\t14",
+  "A\t12\tA\t14",
+  "A: 12a 14",
+  "A: 12a14",
+  "A: 11 A12",
+  "A: 11 12 A 14",
+  "A: 12bis 14",
+  "A: 12 bis 14 15",
+])("the seat with letters in %j begins no range since version 9", (row) => {
+  expect(readHallText(`Stalls\n${row}`)).toMatchObject({ value: 2 });
+  expect(readHallText(`Stalls\n${row}`, 8)).toBeInstanceOf(Array);
+});
+
+test.each(["1 a 3 4 a 12", "1 A 12", "1 à 12", "1to12", "1 bis 11 12", "1 bis 3, 4-12", "1\tbis\t12"])(
+  "%j stays a range",
+  (seats) => {
+    expect(readHallText(`Stalls\nA: ${seats}`)).toEqual(readHallText("Stalls\nA: 1-12"));
+  },
+);
