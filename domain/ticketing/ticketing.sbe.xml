@@ -2435,7 +2435,7 @@
       <field name="differenceAmount" id="5" description="sum of the open differences (minor units)" type="i53"/>
       <field name="balanceDay" id="6" description="day of that balance; empty if none was reported" type="ascii10"/>
     </group>
-    <group name="differences" id="3" description="open differences; debits that match nothing come last" dimensionType="groupSizeMax50" blockLength="55">
+    <group name="differences" id="3" description="open differences; debits that match nothing come last" dimensionType="groupSizeMax50" blockLength="63">
       <field name="cause" id="1" description="kind of the difference" type="BankCause"/>
       <field name="assetId" id="2" description="the asset" type="u32"/>
       <field name="day" id="3" description="booking day, such as 2027-01-31" type="ascii10"/>
@@ -2444,8 +2444,9 @@
       <field name="heldAmount" id="6" description="amount of a possible duplicate (minor units)" type="i53"/>
       <field name="entryId" id="7" description="the entry; 0 for none" type="id"/>
       <field name="orderId" id="8" description="the order; 0 for none" type="id"/>
-      <data name="name" id="9" description="name and address of the school or group" type="utf8Max643"/>
-      <data name="purpose" id="10" description="text of the transfer" type="utf8Max588"/>
+      <field name="recordedAtUs" id="9" description="time of a payment or refund that the bank has not shown; `day` is its day in UTC (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="9"/>
+      <data name="name" id="10" description="name and address of the school or group" type="utf8Max643"/>
+      <data name="purpose" id="11" description="text of the transfer" type="utf8Max588"/>
     </group>
   </sbe:message>
   <sbe:message name="SeatHolderDetails" id="1973" description="Who has a seat. All ids are absent for a seat that is neither held nor sold." sinceVersion="8" blockLength="24">

@@ -16,9 +16,12 @@ import { print } from "@lockstep/cli/output/terminal";
 import { write } from "@lockstep/cli/output/written-table";
 import { listShows } from "./ticket-commands.ts";
 
+/** A moment in microseconds since 1970, or a day such as `2027-03-01`, which begins at each hall's midnight. */
+type Bound = number | string;
+
 interface TakingsOptions {
-  readonly from?: number;
-  readonly to?: number;
+  readonly from?: Bound;
+  readonly to?: Bound;
   readonly csv?: true;
 }
 
@@ -35,15 +38,32 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
   program
     .command("takings")
     .description("list the revenue of your shows, with tax and fees, in cash and by card or bank transfer")
-    .option("--from <time>", "earliest start of a show: 2027-03-01, or 2027-03-01T19:30:00Z", momentOf)
-    .option("--to <time>", "time before which the shows start", momentOf)
+    .option(
+      "--from <time>",
+      "earliest start of a show: 2027-03-01 at its hall, or 2027-03-01T19:30:00Z",
+      boundOf,
+    )
+    .option("--to <time>", "time before which the shows start", boundOf)
     .option("--csv", "print CSV for a spreadsheet")
     .action(async ({ from = 0, to = Infinity, csv }: TakingsOptions) => {
       const client = await cluster.gatewayClient();
       const { all: assets } = await Assets.load(client);
-      const shows = (await listShows(client)).filter(({ startsAt = 0 }) => startsAt >= from && startsAt < to);
+      const zones = new Map<number, Promise<TimeZone>>();
+      const zoneOf = (chartId: number): Promise<TimeZone> =>
+        zones.getOrInsertComputed(chartId, async () =>
+          TimeZone.namedOrLocal((await client.query("ticketing.chart", { chartId })).timeZone),
+        );
       const rows: Record<string, string | number>[] = [];
-      for (const show of shows) rows.push(...(await rowOf(client, show, assets)));
+      for (const show of await listShows(client)) {
+        const { startsAt = 0 } = show;
+        const zone = await zoneOf(show.chartId);
+        const timeOf = (bound: Bound): number =>
+          typeof bound === "number"
+            ? bound
+            : Temporal.PlainDate.from(bound).toZonedDateTime(zone.name).epochMilliseconds * 1_000;
+        if (startsAt >= timeOf(from) && startsAt < timeOf(to))
+          rows.push(...(await rowOf(client, show, zone, assets)));
+      }
       if (csv === true) return write(csvTable([...COLUMNS, OFFSET], rows));
       const shown = COLUMNS.toSpliced(COLUMNS.indexOf("begins") + 1, 0, OFFSET);
       print(
@@ -55,6 +75,11 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
             ),
       );
     });
+}
+
+function boundOf(text: string): Bound {
+  const timeUs = momentOf(text);
+  return /^\d{4}-\d\d-\d\d$/.test(text.trim()) ? text.trim() : timeUs;
 }
 
 /** Headings in the terminal. The CSV keeps the names that spreadsheets refer to. */
@@ -83,6 +108,7 @@ const COLUMNS = [
 async function rowOf(
   client: HttpClient,
   { showId, name, startsAt }: ticketing.ShowList["shows"][number],
+  zone: TimeZone,
   assets: readonly Asset[],
 ): Promise<Record<string, string | number>[]> {
   try {
@@ -91,8 +117,6 @@ async function rowOf(
       client.query("ticketing.show", { showId }),
     ]);
     const asset = assets.find(({ assetId }) => assetId === terms.assetId)!;
-    const { timeZone } = await client.query("ticketing.chart", { chartId: terms.chartId });
-    const zone = TimeZone.namedOrLocal(timeZone);
     const { cashDeficitAmount = 0, cardDeficitAmount = 0 } = report;
     const signed = {
       ...report,

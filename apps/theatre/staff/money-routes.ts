@@ -67,7 +67,7 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     isOffice(request) ? bookkeeperOf(request) : officeOf(request);
   const bills = async (request: FastifyRequest): Promise<Bills> =>
     new Bills(booksOf(request), await issuer(), languageOf(venue ?? UNNAMED_ISSUER));
-  const today = (): string => clock.text(Date.now() * 1_000).slice(0, 10);
+  const today = (): string => clock.dayOf(Date.now() * 1_000);
   const sendBill = (reply: FastifyReply, bill: Html): FastifyReply =>
     sendPage(
       reply,
@@ -114,7 +114,7 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   });
 
   erasureRoute(app, clock);
-  refundRoutes(app, async () => (await issuer()).bankAccount);
+  refundRoutes(app, async () => (await issuer()).bankAccount, venue?.timeZone);
 
   // Clerks learn the names of those who have worked on an order, and of no other principal.
   app.get<MoneyRoute>("/staff/orders/:id/clerks", page, async (request) => {

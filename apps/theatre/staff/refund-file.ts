@@ -16,9 +16,10 @@ export interface RefundFile {
 /**
  * Writes a file of refunds as pain.001.
  *
+ * @param timeZone the venue's, if it has a site
  * @throws Problem rather than write other content under the file's id
  */
-export function refundFileText(file: RefundFile, from: Party): string {
+export function refundFileText(file: RefundFile, from: Party, timeZone?: string): string {
   const { fileId, createdAt, refundCount, refunds } = file;
   const remedy = "If your bank does not have the file, discard it and create a new one.";
   if (refunds.length < refundCount || refunds.some(({ iban }) => iban === "")) {
@@ -32,7 +33,13 @@ export function refundFileText(file: RefundFile, from: Party): string {
     purpose: `${from.holder}: ${file.iban === "" ? "refund" : endToEndIdOf(payoutId)}, order ${orderId}`,
   }));
   try {
-    return pain001({ id: messageIdOf(fileId), from, createdAt: new Date(createdAt / 1_000), transfers });
+    return pain001({
+      id: messageIdOf(fileId),
+      from,
+      createdAt: new Date(createdAt / 1_000),
+      timeZone,
+      transfers,
+    });
   } catch (error) {
     if (error instanceof PaymentFileError) {
       throw new Problem("INVALID_PARAMETER", `${error.message} ${remedy}`);

@@ -18,7 +18,11 @@ interface RefundRoute {
 }
 
 /** Forms with which clerks pay refunds: one by one, or all transfers with a SEPA file. */
-export function refundRoutes(app: FastifyInstance, venueAccount: () => Promise<Party | undefined>): void {
+export function refundRoutes(
+  app: FastifyInstance,
+  venueAccount: () => Promise<Party | undefined>,
+  timeZone: string | undefined,
+): void {
   const pageFor = staffPages(app);
   const formFor = (right: "trade" | "moveMoney"): object => ({
     ...pageFor({ ...BOX_OFFICE, right }),
@@ -112,6 +116,7 @@ export function refundRoutes(app: FastifyInstance, venueAccount: () => Promise<P
       const text = refundFileText(
         file ?? fileOf(fileId, unpaid),
         file?.iban ? partyOf(file) : await debtor(),
+        timeZone,
       );
       return reply
         .type("application/xml; charset=utf-8")

@@ -24,6 +24,14 @@ export class VenueClock {
     return this.#range(day, { days: 1 });
   }
 
+  /** Such as `2027-03-02`. */
+  dayOf(timeUs: number): string {
+    return this.#zone
+      .at(timeUs / 1_000)
+      .toPlainDate()
+      .toString();
+  }
+
   /** Day and time for tables: `2027-03-02 19:30`. @param timeZone of a hall, for the beginning of its show */
   text(timeUs: number, timeZone?: string): string {
     return (timeZone === undefined ? this.#zone : TimeZone.namedOrLocal(timeZone)).textAt(timeUs / 1_000);

@@ -1,3 +1,4 @@
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 import { readBankFile } from "@lockstep/test-kit/providers/bank/incoming-entries";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import {
@@ -11,6 +12,8 @@ import { bankSeeds, BankWeek } from "@lockstep/test-kit/reconciliation/bank-week
 import { describe, expect, test } from "vitest";
 import { matchTransfers } from "../legacy/match-transfers.ts";
 import type { Office } from "../site/office.ts";
+import { reconciliationSections } from "../staff/bank/reconciliation-page.ts";
+import { VenueClock } from "../staff/venue-clock.ts";
 import { BankedTheatre, type School } from "../testing/banked-theatre.ts";
 
 async function open(version?: number) {
@@ -131,6 +134,26 @@ test("what a clerk has typed beyond the bank's amount stays listed, and is paid 
   pay(school, 12_000);
   expect([await upload(), await listed()]).toEqual([["recorded"], [["unconfirmedPayment", -9_000]]]);
   expect(await venue.fileRefunds(false)).toBeUndefined();
+});
+
+test("a payment that the bank has not shown is listed on the venue's day", async () => {
+  const { venue, school } = await open();
+  await venue.staff.command("ticketing.pay-order", {
+    orderId: school.orderId,
+    way: "transfer",
+    amount: 1_000,
+  });
+  const [report, assets] = [
+    await venue.staff.query("ticketing.bank-reconciliation", { skipCount: 0 }),
+    await allAssets(venue.staff),
+  ];
+  // These zones never have the same day.
+  const days = ["Pacific/Kiritimati", "Pacific/Pago_Pago"].map(
+    (zone) =>
+      /\d{4}-\d\d-\d\d/.exec(reconciliationSections(assets, new VenueClock(zone), report, 0).text)![0],
+  );
+  expect(days[0]! > days[1]!).toBe(true);
+  expect(days).toContain(report.differences[0]!.day);
 });
 
 test("a recalled payment is due again, also if the recall is uploaded first, and a clerk can undo both", async () => {

@@ -21,13 +21,16 @@ import {
   i53,
   id,
   optional,
+  since,
   u32,
+  u53,
   whenAbsent,
 } from "../../contract/fields.ts";
+import { MOMENT } from "../../contract/values/moment.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { recipient } from "../messages/personal-fields.ts";
 import { office } from "../ticketing-roles.ts";
-import { BANK_JOURNAL } from "../ticketing-versions.ts";
+import { BANK_JOURNAL, DIFFERENCE_TIMES } from "../ticketing-versions.ts";
 import { targetEnum } from "./order-target.ts";
 
 export const listedDifferencesMax = 50;
@@ -191,6 +194,12 @@ export const journalPart = addedIn(BANK_JOURNAL, {
           orderId,
           name: recipient,
           purpose,
+          recordedAtUs: since(
+            DIFFERENCE_TIMES,
+            optional(
+              u53("time of a payment or refund that the bank has not shown; `day` is its day in UTC", MOMENT),
+            ),
+          ),
         }),
       },
     },

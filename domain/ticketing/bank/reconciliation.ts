@@ -15,6 +15,7 @@ interface Difference extends Sides {
   readonly orderId?: number;
   readonly name?: string;
   readonly purpose?: string;
+  readonly recordedAtUs?: number;
 }
 
 export function buyerOf({ orders, payments }: Pick<Office, "orders" | "payments">, orderId: number): string {
@@ -81,6 +82,7 @@ export class Reconciliation {
       assetId,
       orderId,
       day: receivedAt === 0 ? OPENING_DAY : dayOf(receivedAt),
+      ...(receivedAt !== 0 && { recordedAtUs: receivedAt }),
       bankAmount: 0,
       ledgerAmount: amount,
     }));
@@ -91,7 +93,17 @@ export class Reconciliation {
       const day = dayOf(changedAt);
       return ledgerAmount === 0
         ? []
-        : [{ cause: BankCause.UnconfirmedRefund, assetId, orderId, day, bankAmount: 0, ledgerAmount }];
+        : [
+            {
+              cause: BankCause.UnconfirmedRefund,
+              assetId,
+              orderId,
+              day,
+              recordedAtUs: changedAt,
+              bankAmount: 0,
+              ledgerAmount,
+            },
+          ];
     });
     // Most debits are the venue's other business, which must not hide a guest's money.
     const debits = entries.filter(({ bankAmount }) => bankAmount < 0);

@@ -91,3 +91,15 @@ test("no file has an amount or an id that a bank refuses", () => {
   expect(() => fileWith({ transfers: [] })).toThrow("no transfers");
   expect(() => fileWith({ transfers: [TRANSFER, TRANSFER] })).toThrow("the same id");
 });
+
+test.each([
+  ["2027-01-04T23:30Z", "DE", undefined, "2027-01-05"],
+  ["2027-01-04T23:30Z", "ES", undefined, "2027-01-05"],
+  ["2027-01-04T23:30Z", "IE", undefined, "2027-01-04"],
+  ["2027-01-04T12:00Z", "DE", "Pacific/Auckland", "2027-01-05"],
+  ["2027-01-05T01:00Z", "FR", "America/Martinique", "2027-01-04"],
+])("a file of %s from an account in %s, with the zone %s, asks for %s", (time, country, timeZone, day) => {
+  expect(fileWith({ createdAt: new Date(time), from: accountIn(country), timeZone })).toContain(
+    `<ReqdExctnDt><Dt>${day}<`,
+  );
+});

@@ -10,9 +10,11 @@ import type { ticketing } from "../../client/index.ts";
 import { openTransfers } from "../../legacy/match-transfers.ts";
 import { openTransfersSection, transferPage } from "../../legacy/transfer-pages.ts";
 import { type Office, unlessInactive, unlessUnknown } from "../../site/office.ts";
+import { servedVenue } from "../../site/served-venue.ts";
 import { bookkeeperOf, BOX_OFFICE } from "../money-access.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "../staff-forms.ts";
 import { staffName } from "../money-facts.ts";
+import { VenueClock } from "../venue-clock.ts";
 import { entriesPage, type EntryFacts, entryPage } from "./entry-pages.ts";
 import { journalForms, typedAmount } from "./journal-forms.ts";
 import { reconciliationSections } from "./reconciliation-page.ts";
@@ -48,6 +50,7 @@ type Request = FastifyRequest<BankRoute>;
 
 /** Bank reconciliation: clerks upload statements, and resolve the differences. */
 export const bankRoutes: GatewayPlugin = async (app) => {
+  const clock = new VenueClock(servedVenue(app)?.folder.timeZone);
   const pageFor = staffPages(app);
   const page = pageFor({ ...BOX_OFFICE, right: "read" });
   const form = { ...pageFor({ ...BOX_OFFICE, right: "moveMoney" }), ...FORM_ROUTE };
@@ -69,7 +72,7 @@ export const bankRoutes: GatewayPlugin = async (app) => {
       </section>`,
       report === undefined
         ? openTransfersSection(await bankFacts(office))
-        : reconciliationSections(await allAssets(office), report, offset),
+        : reconciliationSections(await allAssets(office), clock, report, offset),
     ]);
   });
 
@@ -88,7 +91,7 @@ export const bankRoutes: GatewayPlugin = async (app) => {
 
   app.get<BankRoute>(`${BANK_PATH}/:id`, page, async (request, reply) => {
     const [office, { id }] = [bookkeeperOf(request), request.params];
-    const ofEntry = await entryFacts(office, id);
+    const ofEntry = await entryFacts(office, clock, id);
     if (ofEntry !== undefined && (ofEntry.entry.state !== "open" || ofEntry.entry.amount < 0)) {
       return sendBankPage(reply, [noticeOf(request), entryPage(ofEntry, false)]);
     }
@@ -128,7 +131,11 @@ export const bankRoutes: GatewayPlugin = async (app) => {
 };
 
 /** Undefined for an unknown entry, and until version 6. */
-async function entryFacts(office: Office, entryId: string): Promise<EntryFacts | undefined> {
+async function entryFacts(
+  office: Office,
+  clock: VenueClock,
+  entryId: string,
+): Promise<EntryFacts | undefined> {
   const { entries: [entry] = [], postings = [] } =
     (await unlessInactive(office.query("ticketing.bank-entries", { entryId }))) ?? {};
   if (entry === undefined) return undefined;
@@ -140,7 +147,7 @@ async function entryFacts(office: Office, entryId: string): Promise<EntryFacts |
     ),
     entry.twinId === "0" ? undefined : office.query("ticketing.bank-entries", { entryId: entry.twinId }),
   ]);
-  return { assets, entry, postings, candidates, staff: new Map(staff), originals };
+  return { assets, clock, entry, postings, candidates, staff: new Map(staff), originals };
 }
 
 async function invoicesNamedBy(office: Office, { purpose }: Transfer): Promise<ticketing.InvoiceDetails[]> {

@@ -4,6 +4,7 @@ import { confirmed } from "../../site/confirmation.ts";
 import { moneyText } from "../money-text.ts";
 import { staffTable } from "../staff-table.ts";
 import { orderLink } from "./reconciliation-page.ts";
+import type { VenueClock } from "../venue-clock.ts";
 import { assignButton, BANK_PATH, dismissalForm } from "./transfer-pages.ts";
 
 type Assets = accounts.AssetList["assets"];
@@ -13,6 +14,7 @@ type Candidate = ticketing.BankCandidateList["candidates"][number];
 
 export interface EntryFacts {
   readonly assets: Assets;
+  readonly clock: VenueClock;
   readonly entry: Entry;
   readonly postings: readonly Posting[];
   readonly candidates: readonly Candidate[];
@@ -130,10 +132,10 @@ function duplicateSection({ assets, entry, originals }: EntryFacts): Content {
   </section>`;
 }
 
-function postingSection({ assets, entry, postings, staff }: EntryFacts): Content {
+function postingSection({ assets, entry, postings, staff, clock }: EntryFacts): Content {
   if (postings.length === 0) return false;
   const rows = postings.map((posting) => [
-    new Date(posting.postedAtUs / 1_000).toISOString().slice(0, 10),
+    clock.dayOf(posting.postedAtUs),
     html`<div>
       ${!posting.isInForce && posting.amount * entry.amount < 0 && "Undone: "}${postingText(posting, entry)}
     </div>`,

@@ -3,6 +3,7 @@ import type { accounts, ticketing } from "../../client/index.ts";
 import { confirmed } from "../../site/confirmation.ts";
 import { moneyText } from "../money-text.ts";
 import { staffTable } from "../staff-table.ts";
+import type { VenueClock } from "../venue-clock.ts";
 import { assignButton, BANK_PATH } from "./transfer-pages.ts";
 
 type Assets = accounts.AssetList["assets"];
@@ -14,13 +15,14 @@ export const orderLink = (orderId: string): Html =>
 /** Shows the books against the bank, and a page of the differences. */
 export function reconciliationSections(
   assets: Assets,
+  clock: VenueClock,
   report: ticketing.BankComparison,
   offset: number,
 ): Html {
   const { currencies, differences, differenceCount } = report;
   const next = offset + differences.length;
   const rows = differences.map((each) => [
-    each.day,
+    each.recordedAtUs === undefined ? each.day : clock.dayOf(each.recordedAtUs),
     titleOf(each),
     [each.name, each.purpose].filter(Boolean).join(": "),
     each.cause === "possibleDuplicate"

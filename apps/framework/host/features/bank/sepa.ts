@@ -22,6 +22,8 @@ export interface TransferBatch {
   readonly id: string;
   readonly from: Party;
   readonly createdAt: Date;
+  /** Zone on whose day of `createdAt` the bank is asked to pay. By default, that of the paying account's country. */
+  readonly timeZone?: string | undefined;
   /** Euros by default. In another currency, `cents` are its minor units, and the transfers are not SEPA's. */
   readonly currency?: { readonly code: string; readonly decimals: number };
   readonly transfers: readonly (CreditTransfer & { readonly id: string; readonly purpose: string })[];
@@ -101,7 +103,7 @@ export function pain001(batch: TransferBatch): string {
       <BtchBookg>false</BtchBookg>
       ${totals}
       <PmtTpInf><SvcLvl><Cd>${isSepa ? "SEPA" : "NURG"}</Cd></SvcLvl></PmtTpInf>
-      <ReqdExctnDt><Dt>${createdAt.toISOString().slice(0, 10)}</Dt></ReqdExctnDt>
+      <ReqdExctnDt><Dt>${executionDay(batch, from)}</Dt></ReqdExctnDt>
       ${party("Dbtr", from)}
       <DbtrAgt><FinInstnId><Othr><Id>NOTPROVIDED</Id></Othr></FinInstnId></DbtrAgt>
       <ChrgBr>${isSepa ? "SLEV" : "SHAR"}</ChrgBr>${entries.join("")}
@@ -109,6 +111,17 @@ export function pain001(batch: TransferBatch): string {
   </CstmrCdtTrfInitn>
 </Document>
 `;
+}
+
+/** Some banks refuse a day that is over, so of a country's several zones the easternmost counts. */
+function executionDay({ createdAt, timeZone }: TransferBatch, { iban }: Party): string {
+  // TypeScript's library lacks the method.
+  const country = new Intl.Locale(`und-${iban.slice(0, 2)}`) as unknown as { getTimeZones(): string[] };
+  const zones = timeZone === undefined ? country.getTimeZones() : [timeZone];
+  const days = zones.map((zone) =>
+    createdAt.toTemporalInstant().toZonedDateTimeISO(zone).toPlainDate().toString(),
+  );
+  return days.toSorted().at(-1) ?? createdAt.toISOString().slice(0, 10);
 }
 
 function checkTransfers({ id, transfers }: TransferBatch, amountMax: number): void {

@@ -27,7 +27,7 @@ const OWN_NUMBERS: Readonly<Record<string, OwnNumbers>> = {
   ticketing: {
     versions: [1, 2, 3, 4, 5, 6, 7, 8, 9],
     unnotedVersion: 6,
-    counts: { messages: 314, fields: 1_549, "enum values": 114, rejections: 126 },
+    counts: { messages: 314, fields: 1_550, "enum values": 114, rejections: 126 },
   },
 };
 
