@@ -115,6 +115,8 @@ export const layers: readonly Layer[] = [
         "features/bank",
         "test/bank-details.test.ts",
         "test/bank-files.test.ts",
+        "test/bank-payment-schema.release.test.ts",
+        "test/bank-texts.test.ts",
         "test/payees.test.ts",
       ),
       ...within("apps/framework/testing", "providers/bank", "reconciliation", "test/simulated-bank.test.ts"),

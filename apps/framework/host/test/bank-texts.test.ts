@@ -7,7 +7,7 @@ import { TEST_SEED } from "@lockstep/test-kit/seed";
 import { describe, expect, test } from "vitest";
 import { readStatement, type Statement } from "../features/bank/bank-file.ts";
 
-/** A longer run: `PAYER_SEEDS=5000 npx vitest run payers-texts --testTimeout 900000`. */
+/** A longer run: `PAYER_SEEDS=5000 npx vitest run bank-texts --testTimeout 900000`. */
 const SEED_COUNT = Number(process.env["PAYER_SEEDS"] ?? 60);
 
 const statementOf = (file: string): Statement => readStatement({ bytes: Buffer.from(file), layouts: {} });
