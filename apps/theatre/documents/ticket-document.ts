@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { openSync } from "fontkit";
 import PDFDocument from "pdfkit";
 import { encode } from "uqr";
+import { BidiDocument } from "./bidi-document.ts";
 
 /** A ticket with all that is printed on it. */
 export interface PrintedTicket {
@@ -68,7 +69,7 @@ export function writeDocument(
   { title, ...page }: { readonly size: string; readonly margin: number; readonly title: string },
   draw: (document: PDFKit.PDFDocument) => void,
 ): Promise<Buffer> {
-  const document = new PDFDocument({
+  const document = new BidiDocument({
     ...page,
     autoFirstPage: false,
     info: { Title: title, Author: venue.name },
