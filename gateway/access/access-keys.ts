@@ -4,6 +4,7 @@ import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
 import type { FastifyPluginAsync } from "fastify";
 import { masksByName } from "@lockstep/domain/contract/wire/json/set-names";
 import type { GatewayCluster, Reply } from "../requests/gateway-cluster.ts";
+import { objectOf, type RouteReply, valueOf } from "../documentation/route-replies.ts";
 import { LINEARIZABLE } from "../requests/request-options.ts";
 import type { ReadOptions } from "../requests/requests.ts";
 import type { Principal } from "./authenticator.ts";
@@ -98,6 +99,12 @@ export type KeyFactory = (
   signature: string | undefined,
 ) => Promise<{ readonly keyId: string; readonly secret?: string }>;
 
+/** What a `KeyFactory` returns, in OpenAPI. */
+export const CREATED_KEY: RouteReply = objectOf(
+  { keyId: valueOf("string", "public name of the key") },
+  { secret: valueOf("string", "secret with which requests are signed; absent for a key with a `publicKey`") },
+);
+
 declare module "fastify" {
   interface FastifyInstance {
     /** Undefined if the application has no access service. */
@@ -172,6 +179,7 @@ const KEY_ROUTE_SCHEMA = {
   operationId: "access-make-key",
   summary: "make-key",
   description: "Creates an API key and returns its secret, once.",
+  reply: CREATED_KEY,
   body: {
     type: "object",
     properties: {

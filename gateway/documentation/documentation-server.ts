@@ -25,6 +25,7 @@ import {
   querySchema,
   withExample,
 } from "./openapi.ts";
+import type {} from "./route-replies.ts"; // schema.reply
 
 /** Makes a server without a socket that has the page at `/docs`, and the OpenAPI and AsyncAPI documents of a gateway. */
 export async function documentationServer(
@@ -73,7 +74,7 @@ export async function documentationServer(
   // The document lists operations in the order of their routes.
   for (const { name, operations } of chapters) {
     for (const { route, entry, ...titled } of operations) {
-      const schema = entry === undefined ? routeSchema(route) : requestSchema(catalog, entry, forms);
+      const schema = entry === undefined ? routeSchema(route, catalog) : requestSchema(catalog, entry, forms);
       const example = titled.example ?? entry?.example;
       const shown = { ...withExample(withTitle(schema, titled), example), tags: [name] };
       app.route({ ...route, schema: shown, handler: () => undefined });
@@ -190,14 +191,15 @@ function socketSchemas(entry: RequestEntry, forms: FieldForms | undefined): Requ
 }
 
 /** Completes the schema of a route that is not derived from a contract: any route can answer with an error. */
-function routeSchema(route: RouteOptions): FastifySchema {
-  const { response = { 200: { description: "Success." } } } = route.schema ?? {};
+function routeSchema(route: RouteOptions, catalog: Catalog): FastifySchema {
+  const { reply, ...schema } = route.schema ?? {};
+  const {
+    response = {
+      200: { description: "Success.", ...(typeof reply === "function" ? reply(catalog) : reply) },
+    },
+  } = schema;
   const errors = { default: { description: "An error.", content: PROBLEM_CONTENT } };
-  return {
-    operationId: operationIdOf(route),
-    ...route.schema,
-    response: { ...errors, ...(response as object) },
-  };
+  return { operationId: operationIdOf(route), ...schema, response: { ...errors, ...(response as object) } };
 }
 
 /** Makes an operation id for routes without one: generated clients name their functions after it. */

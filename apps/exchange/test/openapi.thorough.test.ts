@@ -19,8 +19,8 @@ afterAll(() => node.stop());
 const errorsOf = (schema: object, value: unknown): unknown => (ajv.validate(schema, value) ? [] : ajv.errors);
 
 /** Sends a request that the document allows. @returns the answer, which the document must describe */
-async function ask(path: string, fields: Message): Promise<Message> {
-  const { get, post } = document.paths[path];
+async function ask(path: string, fields: Message, documented = path): Promise<Message> {
+  const { get, post } = document.paths[documented];
   expect(errorsOf(post?.requestBody.content["application/json"].schema ?? {}, fields), path).toEqual([]);
   const response = await (post === undefined
     ? fetch(`${node.url}${path}?${new URLSearchParams(fields).toString()}`, { headers })
@@ -33,7 +33,7 @@ async function ask(path: string, fields: Message): Promise<Message> {
   const answer = (await response.json()) as Message;
   expect(errorsOf(content[type].schema, answer), path).toEqual([]);
   expect(response.status === 400 ? answer : undefined, path).toBeUndefined();
-  const { description } = document.tags.find(({ name }: Message) => name === path.split("/")[2]);
+  const { description = "" } = document.tags.find(({ name }: Message) => name === path.split("/")[2]) ?? {};
   const isRejection = answer.title === "The service refused the request";
   expect(description, path).toContain(isRejection ? `| \`${answer.code}\` | ${response.status} |` : "");
   return answer;
@@ -45,6 +45,48 @@ function operations(method: "get" | "post"): [path: string, operation: Message][
     operation?.responses[200]?.headers?.["X-Log-Position"] !== undefined ? [[path, operation]] : [],
   );
 }
+
+test("every operation declares its reply", () => {
+  const isDeclared = (schema: Message = {}): boolean =>
+    (schema.oneOf ?? schema.anyOf)?.every(isDeclared) ??
+    (schema.type === "string" ||
+      ["properties", "additionalProperties", "items"].some((word) => word in schema));
+  const undeclared = Object.entries<Message>(document.paths).flatMap(([path, methods]) =>
+    Object.values<Message>(methods).flatMap(({ responses }) =>
+      Object.values<Message>(responses[200]?.content ?? { none: {} }).every(({ schema }) =>
+        isDeclared(schema),
+      )
+        ? []
+        : path,
+    ),
+  );
+  expect(undeclared).toEqual([]);
+});
+
+test("routes that no contract generates answer as documented, with no further field", async () => {
+  const answerOf = async (path: string, fields: Message = {}, documented = path): Promise<Message> => {
+    const answer = await ask(path, fields, documented);
+    const { get, post } = document.paths[documented];
+    const { properties } = (post ?? get).responses[200].content["application/json"].schema;
+    expect(Object.keys(properties), path).toEqual(expect.arrayContaining(Object.keys(answer)));
+    return answer;
+  };
+  const { holdId } = await ask("/v1/ticketing/hold-best-available", {
+    showId: 1,
+    accountId: 1,
+    seatCount: 1,
+  });
+  await ask("/v1/ticketing/buy-hold", { holdId });
+  const [{ ticketId }] = (await ask("/v1/ticketing/tickets", { accountId: 1 })).tickets;
+  const { code } = await answerOf("/v1/ticketing/ticket-code", { ticketId });
+  for (const isLeaving of [false, true]) await answerOf("/v1/ticketing/scan", { code, isLeaving });
+  await answerOf("/v1/ticketing/ticket-key");
+  await answerOf("/v1/ticketing/proof-challenge", { accountId: 1 });
+  await answerOf("/v1/keys", { principalId: 1 });
+  await answerOf("/v1/past");
+  const [{ position }] = (await answerOf("/v1/past/actions")).actions;
+  await answerOf(`/v1/past/${position}`, {}, "/v1/past/{position}");
+});
 
 test("trading and buying tickets come first, and operators last", () => {
   const sections = document["x-tagGroups"] as Message[];

@@ -1,4 +1,5 @@
 import { Role } from "@lockstep/domain/contract/context";
+import { objectOf, replyOf, valueOf } from "@lockstep/gateway/documentation/route-replies";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/gateway/http-server"; // request.principal
 import { Problem } from "@lockstep/gateway/problem";
@@ -20,6 +21,13 @@ const challengeSchema = {
     },
     required: ["accountId"],
   },
+  reply: objectOf(
+    {},
+    {
+      challenge: valueOf("string", "beginning of the proof; absent if another service sets the task"),
+      bits: valueOf("integer", "number of zero bits with which the proof's SHA-256 must begin"),
+    },
+  ),
 };
 const proveSchema = {
   tags: ["ticketing"],
@@ -30,6 +38,7 @@ const proveSchema = {
     required: ["accountId", "proof"],
     additionalProperties: false,
   },
+  reply: replyOf("ticketing.confirm-customer"),
 };
 
 /** Routes by which customers prove to be human. @param makeChecker gets a secret of the cluster */

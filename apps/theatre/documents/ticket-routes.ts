@@ -1,3 +1,4 @@
+import { objectOf, replyOf, valueOf } from "@lockstep/gateway/documentation/route-replies";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/gateway/http-server"; // request.principal
 import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
@@ -22,6 +23,14 @@ const codeSchema = {
     properties: { ticketId: { type: "string", description: "the ticket" } },
     required: ["ticketId"],
   },
+  reply: objectOf(
+    {
+      ticketId: valueOf("string", "the ticket"),
+      code: valueOf("string", "the text of the QR code"),
+      svg: valueOf("string", "the QR code as SVG"),
+    },
+    { isGiftCard: valueOf("boolean", "true if the code pays") },
+  ),
 };
 const scanSchema = {
   tags: ["ticketing"],
@@ -41,11 +50,13 @@ const scanSchema = {
     required: ["code"],
     additionalProperties: false,
   },
+  reply: replyOf("ticketing.check-in", "ticketing.check-out"),
 };
 const keySchema = {
   tags: ["ticketing"],
   summary: "The public Ed25519 key with which an offline device checks codes.",
   querystring: { type: "object", properties: {} },
+  reply: objectOf({ algorithm: { const: "Ed25519" }, publicKey: valueOf("string", "the key in Base64url") }),
 };
 
 /**

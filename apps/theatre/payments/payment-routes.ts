@@ -1,3 +1,4 @@
+import { objectOf, valueOf } from "@lockstep/gateway/documentation/route-replies";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/gateway/http-server"; // request.principal
 import type { HostedPayments } from "./payment-provider.ts";
@@ -10,6 +11,10 @@ const pageSchema = {
     properties: { paymentId: { type: "string", description: "the payment" } },
     required: ["paymentId"],
   },
+  reply: objectOf(
+    { paymentId: valueOf("string", "the payment") },
+    { url: valueOf("string", "address of the page; absent unless the payment is open") },
+  ),
 };
 
 /** Route for shops of their own, which send their customers to the payment service. */

@@ -10,6 +10,7 @@ import type { Application } from "../../application.ts";
 import { shellWord, toolCommandOf } from "../../node/options/command-lines.ts";
 import type { NodeOptions } from "../../node/options/options.ts";
 import type { PastAnswer } from "./past-messages.ts";
+import { PAST_REPLIES } from "./past-replies.ts";
 import { reached } from "./reached.ts";
 import { revealedActions, revealedMoment } from "./revealed-past.ts";
 import { TimeMachine } from "./time-machine.ts";
@@ -28,11 +29,14 @@ export function pastRoutes(application: Application, { data, node }: NodeOptions
     const machine = new TimeMachine(application, directory);
     const replay = `${toolCommandOf(application)} replay --data ${shellWord(directory)} --break-at`;
     const { catalog } = app.cluster;
-    const route = { schema: {}, config: { access: FOR_OPERATORS } };
+    const route = (kind: keyof typeof PAST_REPLIES): object => ({
+      schema: { reply: PAST_REPLIES[kind] },
+      config: { access: FOR_OPERATORS },
+    });
     const { personalData } = app;
     app.addHook("onClose", () => machine.stop());
 
-    app.get<{ Querystring: { at?: string } }>("/v1/past", route, async ({ query: { at } }) => {
+    app.get<{ Querystring: { at?: string } }>("/v1/past", route("range"), async ({ query: { at } }) => {
       const timeUs = at === undefined ? undefined : readMoment(at);
       if (typeof timeUs === "string") {
         throw new Problem("INVALID_PARAMETER", `Give ${timeUs}.`, { field: "at" });
@@ -41,13 +45,13 @@ export function pastRoutes(application: Application, { data, node }: NodeOptions
       const position = found && expect(found, "position").position;
       return { ...expect(await machine.ask({ kind: "range" }), "range").range, replay, position };
     });
-    app.get<{ Querystring: { before?: string } }>("/v1/past/actions", route, async (request) => {
+    app.get<{ Querystring: { before?: string } }>("/v1/past/actions", route("actions"), async (request) => {
       const { before } = request.query;
       const from = before === undefined ? undefined : positionOf(before);
       const { found } = expect(await machine.ask({ kind: "actions", before: from }), "actions");
       return personalData === undefined ? found : revealedActions(found, personalData);
     });
-    app.get<{ Params: { position: string } }>("/v1/past/:position", route, async (request) => {
+    app.get<{ Params: { position: string } }>("/v1/past/:position", route("moment"), async (request) => {
       const position = positionOf(request.params.position);
       await reached(app.cluster.port, position);
       const { moment } = expect(await machine.ask({ kind: "moment", position }), "moment");
@@ -55,7 +59,7 @@ export function pastRoutes(application: Application, { data, node }: NodeOptions
     });
     app.get<{ Params: { position: string; service: string; query: string } }>(
       "/v1/past/:position/:service/:query",
-      route,
+      route("query"),
       async (request, reply) => {
         const { principalId, roles } = request.principal!;
         const { service, query } = request.params;

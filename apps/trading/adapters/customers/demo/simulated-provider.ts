@@ -1,4 +1,5 @@
 // The demo's bank and provider. They send the commands that a statement or a real provider would cause.
+import { objectOf } from "@lockstep/gateway/documentation/route-replies";
 import { randomInt, randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { Problem } from "@lockstep/gateway/problem";
@@ -39,6 +40,7 @@ async function simulationRoute(app: FastifyInstance): Promise<void> {
     schema: routeSchema(
       "simulate",
       "Only in the demo: pays in, reverses the last deposit, pays withdrawals, or returns the last one.",
+      objectOf({}),
       "body",
       { action, accountId: ID, assetId: ID },
       { amount: AMOUNT },

@@ -5,6 +5,7 @@ import { StatementThread } from "@lockstep/host/features/bank/statement-thread";
 import type { FastifyInstance } from "fastify";
 import { Role } from "@lockstep/host/index";
 import type { StatementUpload, UploadedStatement } from "../api.ts";
+import { UPLOADED_STATEMENT } from "./bank-replies.ts";
 import { ID, Requests, routeSchema, TEXT, unless } from "./requests.ts";
 import type { StatementTask } from "./statement-entries.ts";
 
@@ -38,6 +39,7 @@ export function bankRoutes(app: FastifyInstance): void {
     schema: routeSchema(
       "upload-statement",
       "Books a bank statement in camt, MT940 or CSV. Uploading it again books only what is missing.",
+      UPLOADED_STATEMENT,
       "body",
       { assetId: ID, file: { ...TEXT, description: "the file in Base64" } },
       { isPreview: { type: "boolean" }, dateOrder: { enum: ["dayFirst", "monthFirst"] }, mapping: MAPPING },

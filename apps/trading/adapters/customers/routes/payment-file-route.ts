@@ -1,4 +1,5 @@
 // Files to the bank.
+import { replyOf } from "@lockstep/gateway/documentation/route-replies";
 import { Problem } from "@lockstep/gateway/problem";
 import { checkAccount, checkPayee } from "@lockstep/host/features/bank/payee";
 import { pain001, PaymentFileError, type TransferBatch } from "@lockstep/host/features/bank/sepa";
@@ -6,6 +7,7 @@ import { Role } from "@lockstep/host/index";
 import type { FastifyInstance } from "fastify";
 import type { CustomerRoutes, PaymentFile } from "../api.ts";
 import { paymentFileId, payoutReference } from "../service/references.ts";
+import { PAYMENT_FILE } from "./bank-replies.ts";
 import { payerOf } from "./payees.ts";
 import { ID, Requests, routeSchema, TEXT, vouchedFor } from "./requests.ts";
 
@@ -16,6 +18,7 @@ export function paymentFileRoutes(app: FastifyInstance): void {
     schema: routeSchema(
       "payment-file",
       "Returns an export as pain.001.001.09, each time with the same content.",
+      PAYMENT_FILE,
       "querystring",
       { assetId: DIGITS, batchId: DIGITS },
     ),
@@ -42,6 +45,7 @@ export function paymentFileRoutes(app: FastifyInstance): void {
       schema: routeSchema(
         "set-postal-address",
         "Sets the venue's address in an asset's payment files. SEPA needs it for accounts outside the EEA.",
+        replyOf("customers.store-postal-address"),
         "body",
         { assetId: ID, street: TEXT, postcode: TEXT, town: TEXT, country: TEXT },
       ),

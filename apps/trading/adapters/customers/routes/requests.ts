@@ -5,6 +5,7 @@ import { isSessionId } from "@lockstep/gateway/access/browser-sessions";
 import type { LimitedCaller } from "@lockstep/gateway/access/key-limits";
 import type { Asset, LockstepApi } from "@lockstep/gateway/client";
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
+import type { RouteReply } from "@lockstep/gateway/documentation/route-replies";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import type { SignatureKey } from "@lockstep/gateway/requests/idempotency";
 import { retryDuringElection } from "@lockstep/gateway/requests/election-retry";
@@ -100,6 +101,7 @@ export const INACTIVE: readonly string[] = ["INVALID_MESSAGE", "UNKNOWN_SCHEMA"]
 export function routeSchema(
   summary: string,
   description: string,
+  reply: RouteReply,
   part: "body" | "querystring",
   required: object,
   optional: object = {},
@@ -114,6 +116,7 @@ export function routeSchema(
     operationId: `customers-${summary}`,
     summary,
     description,
+    reply,
     [part]: { ...fields, additionalProperties: part !== "body" },
   };
 }

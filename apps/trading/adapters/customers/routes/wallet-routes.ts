@@ -1,6 +1,7 @@
 // What a stolen session must not do, and the log cannot judge: it sees principals, but neither sessions nor keys.
-import type {} from "@lockstep/gateway/access/access-keys"; // app.createKey
+import { CREATED_KEY } from "@lockstep/gateway/access/access-keys";
 import { expiringSignatureKey, signatureKey } from "@lockstep/gateway/access/signed-write";
+import { replyOf } from "@lockstep/gateway/documentation/route-replies";
 import { idempotencyKeyOf } from "@lockstep/gateway/http/http-routes";
 import { Problem } from "@lockstep/gateway/problem";
 import type { FastifyInstance, FastifyRequest } from "fastify";
@@ -27,6 +28,7 @@ export function walletRoutes(app: FastifyInstance): void {
     schema: routeSchema(
       "withdraw",
       "Withdraws to a saved destination. The fee is deducted from the amount. A browser needs a recent sign-in.",
+      replyOf("customers.start-withdrawal"),
       "body",
       { ...wallet, amount: AMOUNT },
       { clientId: TEXT },
@@ -43,6 +45,7 @@ export function walletRoutes(app: FastifyInstance): void {
     schema: routeSchema(
       "save-destination",
       "Saves a destination, after a recent sign-in. API keys cannot.",
+      replyOf("customers.store-destination"),
       "body",
       wallet,
       { holder: TEXT },
@@ -60,6 +63,7 @@ export function walletRoutes(app: FastifyInstance): void {
     schema: routeSchema(
       "create-key",
       "Creates an API key for a customer, after a recent sign-in, and returns its secret once.",
+      CREATED_KEY,
       "body",
       { accountId: ID, rights },
       { addresses: TEXT },
@@ -93,9 +97,15 @@ export function walletRoutes(app: FastifyInstance): void {
   });
 
   app.post<Route<"customers.revoke-key">>("/v1/customers/revoke-key", {
-    schema: routeSchema("revoke-key", "Revokes one of the signed-in user's own API keys.", "body", {
-      keyId: TEXT,
-    }),
+    schema: routeSchema(
+      "revoke-key",
+      "Revokes one of the signed-in user's own API keys.",
+      replyOf("access.revoke-api-key"),
+      "body",
+      {
+        keyId: TEXT,
+      },
+    ),
     config: IN_BROWSER,
     async handler(request) {
       const { keyId } = request.body;
