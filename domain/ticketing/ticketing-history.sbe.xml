@@ -204,7 +204,7 @@
     <field name="showId" id="1" description="the show" type="u32"/>
   </sbe:message>
   <sbe:message name="FindOrders" id="11" description="Finds orders of all shows by their number, a ticket's number or code, or parts of the buyer's name and email address. Lists the newest first." sinceVersion="4" blockLength="34">
-    <field name="pageSize" id="1" description="maximum number of orders in the page, 1 to 100; 100 by default" type="u16Optional" presence="optional"/>
+    <field name="pageSize" id="1" description="maximum number of orders in the page, 1 to 1,000; no page has more than 100" type="u16Optional" presence="optional"/>
     <field name="cursor" id="2" description="`cursor` of the previous page; absent for the first page" type="ascii32Optional" presence="optional"/>
     <data name="text" id="3" description="words to find, in any order and regardless of case and accents; empty for all orders" type="utf8Max300"/>
   </sbe:message>

@@ -146,7 +146,7 @@ const FORMAT_SCHEMA = {
   type: "string",
   enum: ["json", "csv"],
   description:
-    "csv: the rows of the response as text/csv; the X-Cursor header has the cursor of the next page.",
+    "csv: the rows of the response as text/csv; the X-Next-Page header has the parameters of the next page.",
 };
 
 /** Puts an example into a route's body, or else into its parameters, which are tried one by one. */

@@ -7,6 +7,7 @@ import { columnsOf, csvTable, hasNames, rowsIn } from "./csv.ts";
 import { type Fields, hasOtherForms, readForms } from "./field-forms.ts";
 import { andThen } from "../requests/awaitable.ts";
 import { checkComplete } from "../requests/complete-rows.ts";
+import { nextPageOf } from "../requests/next-page.ts";
 import { checkIdempotencyKey } from "../requests/idempotency.ts";
 import { redirectToLeader } from "./leader-redirect.ts";
 import { LOG_HEADER, parseLogId } from "../requests/log-id.ts";
@@ -210,7 +211,7 @@ function parseFormat(format: unknown = "json"): "json" | "csv" {
   throw invalidParameter("format", format, "json or csv");
 }
 
-/** Sends the rows of an answer as CSV; a header has the cursor of the next page. */
+/** Sends the rows of an answer as CSV; a header has the parameters of the next page. */
 function sendTable(reply: FastifyReply, entry: RequestEntry, body: Readonly<Record<string, unknown>>): void {
   const { request, server } = reply;
   const { translation } = request;
@@ -224,10 +225,11 @@ function sendTable(reply: FastifyReply, entry: RequestEntry, body: Readonly<Reco
     return sendProblem(reply, new Problem("INVALID_PARAMETER", detail, { field: "format", value: "csv" }));
   }
   checkComplete(body, Number((request.query as Fields)["fromUs"] ?? 0));
-  const hasNext = typeof body["cursor"] === "string";
-  if (hasNext) reply.header("x-cursor", body["cursor"]);
+  const next = nextPageOf(entry, request.query as Fields, body);
+  if (next !== undefined) reply.header("x-next-page", new URLSearchParams(next).toString());
+  if (next?.["cursor"] !== undefined) reply.header("x-cursor", next["cursor"]);
   reply.header("content-type", "text/csv; charset=utf-8; header=present");
-  reply.send(csvTable(columns, rows, hasNext && hasNames(entry)));
+  reply.send(csvTable(columns, rows, next !== undefined && hasNames(entry)));
 }
 
 const JSON_MEDIA_TYPE = "application/json; charset=utf-8";

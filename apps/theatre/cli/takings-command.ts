@@ -61,8 +61,9 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
           typeof bound === "number"
             ? bound
             : Temporal.PlainDate.from(bound).toZonedDateTime(zone.name).epochMilliseconds * 1_000;
-        if (startsAt >= timeOf(from) && startsAt < timeOf(to))
+        if (startsAt >= timeOf(from) && startsAt < timeOf(to)) {
           rows.push(...(await rowOf(client, show, zone, assets)));
+        }
       }
       if (csv === true) return write(csvTable([...COLUMNS, OFFSET], rows));
       const shown = COLUMNS.toSpliced(COLUMNS.indexOf("begins") + 1, 0, OFFSET);

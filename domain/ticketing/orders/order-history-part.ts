@@ -34,7 +34,9 @@ export const orderHistoryPart = addedIn(ORDERS, {
       roles: office,
       reply: "OrderPage",
       fields: {
-        pageSize: optional(u16("maximum number of orders in the page, 1 to 100; 100 by default")),
+        pageSize: optional(
+          u16("maximum number of orders in the page, 1 to 1,000; no page has more than 100"),
+        ),
         cursor: pageFields.cursor,
         text: utf8(
           300,

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { readRows, tellGap } from "../../contract/history-page.ts";
+import { limitOf, readRows, tellGap } from "../../contract/history-page.ts";
 import type { History, Table } from "../../contract/projection.ts";
 import type { ReceiptRows } from "../books/receipts.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "../ticketing-history-messages.ts";
@@ -31,9 +31,14 @@ export class OrderSearch {
   onFindOrders(query: Decoder<"FindOrders">, context: Context): void {
     const { orders, buyers } = this.rows;
     const text = query.text.trim();
-    if (query.hasPageSize && query.pageSize > foundOrdersMax) {
-      return context.reject(RejectionCode.BadLimit, query.pageSize);
-    }
+    const size = limitOf(query, context);
+    if (size === undefined) return;
+    const paging = {
+      hasPageSize: true,
+      pageSize: Math.min(size, foundOrdersMax),
+      hasCursor: query.hasCursor,
+      cursor: query.cursor,
+    };
     const byNumber = this.numbered(text);
     const matches = matcherOf(text);
     const isMatch = ({ name, mail }: Buyer): boolean =>
@@ -43,8 +48,8 @@ export class OrderSearch {
       byNumber.length > 0 && !ADDRESS_WITH_DIGITS.test(text)
         ? { rows: [], cursor: undefined }
         : text === ""
-          ? readRows(orders, [], query, context, () => true, true)
-          : readRows(buyers, [], query, context, isMatch, true);
+          ? readRows(orders, [], paging, context, () => true, true)
+          : readRows(buyers, [], paging, context, isMatch, true);
     if (page === undefined) return;
     const found = page.rows.length === 0 ? byNumber : page.rows.map(({ orderId }) => orderId);
     const reply = new encoders.OrderPage().reply(context);

@@ -20,6 +20,8 @@ export interface CsvPage {
   readonly text: string;
   /** Begins the next page; absent after the last one. */
   readonly cursor?: string | undefined;
+  /** Fields that ask for the next page, also of a list without cursors; absent after the last one. */
+  readonly next?: Readonly<Record<string, string>> | undefined;
 }
 
 /** Sends a cluster one HTTP request at a time, for scripts with few requests that keep no connection open. */
@@ -89,13 +91,13 @@ export class HttpClient<A extends Api = LockstepApi> implements Requester<A> {
     path: Path,
     fields: FieldsOf<A["queries"][Path]>,
   ): AsyncGenerator<string, void> {
-    let cursor: string | undefined;
+    let next: CsvPage["next"];
     do {
-      const page = await this.csv(path, { ...fields, ...(cursor === undefined ? {} : { cursor }) });
+      const page = await this.csv(path, { ...fields, ...next });
       // Only the first page keeps its line of names.
-      yield cursor === undefined ? page.text : page.text.slice(page.text.indexOf("\r\n") + 2);
-      ({ cursor } = page);
-    } while (cursor !== undefined);
+      yield next === undefined ? page.text : page.text.slice(page.text.indexOf("\r\n") + 2);
+      next = page.next ?? (page.cursor === undefined ? undefined : { cursor: page.cursor });
+    } while (next !== undefined);
   }
 
   async #request<Reply>(parts: HttpRequest): Promise<Reply> {
@@ -173,7 +175,12 @@ async function bodyOf(url: string, response: Response): Promise<Record<string, u
   if (type.includes("json")) return (await response.json()) as Record<string, unknown>;
   if (type.startsWith("text/csv")) {
     const text = WITH_MARK.decode(await response.arrayBuffer());
-    return { text, cursor: headers.get("x-cursor") ?? undefined };
+    const next = headers.get("x-next-page");
+    return {
+      text,
+      cursor: headers.get("x-cursor") ?? undefined,
+      ...(next !== null && { next: Object.fromEntries(new URLSearchParams(next)) }),
+    };
   }
   const answer = `it answers ${status} with ${type}`;
   if (status >= 500 || status === 429) throw new Error(answer);

@@ -9,6 +9,7 @@ import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { columnsOf, rowsIn } from "@lockstep/gateway/http/csv";
 import { checkComplete } from "@lockstep/gateway/requests/complete-rows";
+import { nextPageOf, rowsMaxOf } from "@lockstep/gateway/requests/next-page";
 import { allProtocolsOf, type Application } from "@lockstep/host/application";
 import { reachOfRows } from "@lockstep/host/history/rows/carried-rows";
 import {
@@ -103,7 +104,7 @@ async function exportRows(
   if (from !== undefined && to !== undefined && from >= to) throw new Error("--to is not later than --from");
   const fields = parseFields(entry, json);
   const known = (entry.schema as { readonly properties?: object }).properties ?? {};
-  if ("pageSize" in known) fields["pageSize"] ??= PAGE_SIZE;
+  if ("pageSize" in known) fields["pageSize"] ??= Math.min(PAGE_SIZE, rowsMaxOf(entry));
   if (from !== undefined) fields["fromUs"] = from;
   if (to !== undefined) fields["toUs"] = to;
   const client = await cluster.gatewayClient<Api>();
@@ -113,8 +114,9 @@ async function exportRows(
     const body = (await client.query(path, fields)) as Row;
     checkComplete(body, Number(fields["fromUs"] ?? 0));
     await write((rowsIn(body) ?? []).map((row) => `${JSON.stringify(row)}\n`).join(""));
-    if (typeof body["cursor"] !== "string") return;
-    fields["cursor"] = body["cursor"];
+    const next = nextPageOf(entry, fields, body);
+    if (next === undefined) return;
+    Object.assign(fields, next);
   }
 }
 
