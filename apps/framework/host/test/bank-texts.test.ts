@@ -67,6 +67,12 @@ describe("in a CSV file", () => {
     expect(lines.map(({ place, decimal }) => `${place}: ${decimal}`)).toEqual(["line 4: 5", "line 5: 1"]);
   });
 
+  test("transactions may end with a separator that the header and the balances lack", () => {
+    expect(read(HEADER, "3.1.2027;;Opening balance;1,00;", '4.1.2027;Ann;"a;b";5,00;6,00;')).toEqual([
+      "Ann 5",
+    ]);
+  });
+
   test("a row may leave out its last cells beside a quoted separator", () => {
     expect(read("Date,Name,Debit,Credit", "2027-01-04,Bo,1.00", '2027-01-04,"Lee, Ann",5.00')).toEqual([
       "Bo -1",

@@ -45,8 +45,8 @@ import { isUnbookedMark, isWrittenDay } from "./written-days.ts";
 
 /** Reads every row. @throws BankFileError at the first row that the mapping leaves in doubt */
 export function rowsInTable(table: Table, mapping: TableMapping): Rows {
-  checkCells(table, mapping);
   const reader = new TableReader(table, mapping);
+  checkCells(table, mapping, (row) => reader.isEntry(row));
   let firstError: UnbalancedError | undefined;
   for (const reading of withFeeRows(table, mapping, (row) => reader.isEntry(row))) {
     try {

@@ -12,10 +12,13 @@ type Joined = NonNullable<Row["joined"]>;
 
 const OTHER_FORMAT = "download the statement as camt.053.";
 
-/** @throws BankFileError at the first row that also reads as other rows, or with another amount */
-export function checkCells(table: Table, { columns }: ColumnMapping): void {
+/**
+ * @param isEntry false for a row that may be a balance or a total
+ * @throws BankFileError at the first row that also reads as other rows, or with another amount
+ */
+export function checkCells(table: Table, { columns }: ColumnMapping, isEntry: (row: Row) => boolean): void {
   if ((columns.amount ?? columns.credit) === undefined) return;
-  const shape = new RowShape(table, columns);
+  const shape = new RowShape(table, columns, isEntry);
   for (const row of table.rows) {
     const { line, joined } = row;
     if (joined !== undefined && shape.swallowsRows(joined)) {
@@ -51,21 +54,20 @@ class RowShape {
   constructor(
     private readonly table: Table,
     private readonly columns: ColumnMapping["columns"],
+    isEntry: (row: Row) => boolean,
   ) {
     const { names, rows } = table;
     const { amount, credit, debit, date = 0, payer, purpose } = columns;
     this.money = [amount, credit, debit].filter((at) => at !== undefined);
     this.date = date;
     this.namedWidth = names.findLastIndex((name, at) => name !== `Column ${at + 1}`) + 1 || names.length;
-    const widths = rows
-      .filter(
-        (row) =>
-          this.joinedTextsOf(row).length === 0 &&
-          isWrittenDay(row.cells[date] ?? "") &&
-          this.hasAmount(row.cells),
-      )
-      .map(({ cells }) => cells.length);
-    this.width = widths.reduce((least, each) => Math.min(least, each), widths[0] ?? this.namedWidth);
+    const narrowestFirst = rows.toSorted((one, other) => one.cells.length - other.cells.length);
+    const isTransaction = (row: Row): boolean =>
+      isWrittenDay(row.cells[date] ?? "") && this.hasAmount(row.cells) && isEntry(row);
+    // A row with a quoted separator may have swallowed cells, so it shows only that the bank adds some.
+    this.width =
+      narrowestFirst.find((row) => this.joinedTextsOf(row).length === 0 && isTransaction(row))?.cells
+        .length ?? Math.max(this.namedWidth, narrowestFirst.find(isTransaction)?.cells.length ?? 0);
     this.isAmountEnclosed =
       payer !== undefined && purpose !== undefined && payer < this.money[0]! !== purpose < this.money[0]!;
   }
@@ -75,7 +77,10 @@ class RowShape {
     const { lines } = joined;
     if (lines.length === 1 || this.isAllQuoted(joined)) return false;
     const [first = [], ...others] = lines.map((line) => this.divided(line));
-    return (first.length >= this.width || this.isEntry(first)) && others.some((cells) => this.isEntry(cells));
+    return (
+      (first.length >= this.width || this.looksLikeRow(first)) &&
+      others.some((cells) => this.looksLikeRow(cells))
+    );
   }
 
   /** True if a quoted text may be several columns. */
@@ -138,7 +143,7 @@ class RowShape {
   }
 
   /** Separators in its texts may have moved the date and the amount to the right. An unbooked row has no date. */
-  private isEntry(cells: Cells): boolean {
+  private looksLikeRow(cells: Cells): boolean {
     const isUnbooked = cells.length >= this.width && isUnbookedMark(cells[this.date] ?? "");
     return (
       cells.slice(Math.min(...this.money)).some(isAmount) &&
