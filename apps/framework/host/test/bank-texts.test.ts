@@ -126,6 +126,17 @@ describe("in an MT940 file", () => {
     },
   );
 
+  test("entries after full lines are read if the balances need each of them", () => {
+    const lines = [
+      full(":86:166?32Ann?20"),
+      CREDIT,
+      ":61:2701040104D4999,NTRF",
+      full(":86:116?32Bo?20"),
+      ":61:2701040104D1,NTRF",
+    ];
+    expect(read(...linesWith(...lines))).toEqual(["Ann 5", " 5000", "Bo -4999", " -1"]);
+  });
+
   test("a purpose names no other payer", () => {
     expect(read(...linesWith(":86:166?20a?32Bo?32Ann"))).toEqual(["Ann 5"]);
   });

@@ -42,6 +42,8 @@ const BALANCE = /^:6[02]([A-Z]?):([CD])(\d{6})([A-Z]{3})?(\d{1,20}(?:,\d{0,8})?|
 const AMONG_ENTRIES = /^:(61:\d{6}|86:|NS:|90[CD]:\d|6(2[FM]|[45]):[CD]\d{6})/;
 const HALF_YEAR_MS = 183 * 86_400_000;
 const LINE_LENGTH = 65;
+/** Each doubtful entry doubles the sums to try. */
+const DOUBTFUL_MAX = 14;
 
 /** A purpose may look like a field, so none counts in a table's row, or below one. */
 export function isMt940(text: string): boolean {
@@ -95,10 +97,15 @@ function doubtfulEntriesIn(fields: readonly Field[]): Field[] {
   );
 }
 
-/** The balances expose an invented credit, unless an invented debit offsets it. @throws BankFileError */
+/** The balances expose invented entries, unless these offset each other. @throws BankFileError if some do */
 function checkDoubtful(entries: readonly Field[]): void {
-  const sides = entries.map(({ text }) => /^(E?C|RD)$/.test(ENTRY.exec(text)![3]!));
-  if (new Set(sides).size > 1) throw new BankFileError(doubtAbout(entries[0]!));
+  const sums = new Set<bigint>();
+  for (const [at, entry] of entries.entries()) {
+    const [, , , mark, digits] = ENTRY.exec(entry.text)!;
+    const amount = exact(decimalOf(digits!, ",")!, !/^(E?C|RD)$/.test(mark!));
+    for (const sum of [0n, ...sums]) sums.add(sum + amount);
+    if (sums.has(0n) || at >= DOUBTFUL_MAX) throw new BankFileError(doubtAbout(entries[0]!));
+  }
 }
 
 const doubtAbout = ({ line }: Field): string =>
