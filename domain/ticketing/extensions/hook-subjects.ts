@@ -1,5 +1,5 @@
 import { noSeat, type Show } from "../halls/show.ts";
-import { categoryOf, officePrice, type PriceTerms, productAt } from "../prices/seat-price.ts";
+import { categoryOf, officePrice, type PriceTerms } from "../prices/seat-price.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import type { Place, ShowFacts } from "./theatre-hooks.ts";
 import { noSection } from "../holds/places.ts";

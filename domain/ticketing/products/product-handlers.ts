@@ -123,10 +123,12 @@ export class ProductHandlers {
       return new Rejection(RejectionCode.UnknownSection, sectionNumber);
     }
     const { sectionsPerChartMax } = this.office.limits;
-    if (before === undefined && show.quotas.length >= quotasMax)
+    if (before === undefined && show.quotas.length >= quotasMax) {
       return new Rejection(RejectionCode.LimitReached, quotasMax);
-    if (before === undefined && show.capacity.length >= sectionsPerChartMax)
+    }
+    if (before === undefined && show.capacity.length >= sectionsPerChartMax) {
       return new Rejection(RejectionCode.LimitReached, sectionsPerChartMax);
+    }
     if (name.trim() === "") return new Rejection(RejectionCode.NameEmpty);
     if (capacity > generalAdmissionPlacesMax) {
       return new Rejection(RejectionCode.CapacityOutOfRange, capacity);

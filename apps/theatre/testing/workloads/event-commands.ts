@@ -107,8 +107,9 @@ export class EventCommands {
     if (this.owned.length === 0 || random.chance(0.2)) {
       return ["HoldProducts", { showId, accountId, lines: drawLines(random) }, accountId];
     }
-    if (this.offeredId !== 0 && random.chance(0.1))
+    if (this.offeredId !== 0 && random.chance(0.1)) {
       return ["BuyOffer", { ticketId: this.offeredId, accountId, price: 100 }, accountId];
+    }
     const own = random.pick(this.owned);
     if (random.chance(0.15)) return drawSetting(random, showId, accountId);
     return own.firstTicketId === 0
@@ -121,8 +122,9 @@ export class EventCommands {
       this.lastPaymentId = answer.paymentId;
     }
     if (answer.template === "TicketOffered") this.offeredId = answer.ticketId;
-    if (answer.template === "TicketsExchanged" || answer.template === "TicketsMoved")
+    if (answer.template === "TicketsExchanged" || answer.template === "TicketsMoved") {
       this.lastPaymentId = answer.paymentId ?? this.lastPaymentId;
+    }
     if (answer.template !== "HoldPlaced" && answer.template !== "HoldBought") return;
     const at = this.owned.findIndex(({ holdId }) => holdId === answer.holdId);
     if (answer.template === "HoldBought") {
