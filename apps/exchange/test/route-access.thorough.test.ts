@@ -40,7 +40,7 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
       /brand.json /invoices/:orderId /tickets/:showId/return
       /cart /payments/:id /receipts /tickets /tickets.pdf /tickets.pkpasses /tickets.ics /tickets/:showId
       /tickets/:showId/exchange /tickets/:showId/gift /guests/:key/:page /gifts/* /cart/answers /cart/pay
-      /cart/guests /calendar /calendar/:date /shows/:showId/dates`,
+      /cart/guests /calendar /calendar/:date /shows/:showId/dates /tickets/:showId/answers /attendees/:key`,
   ],
   [
     everyone,
@@ -48,7 +48,8 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
       /shows/:showId/join-list /shows/:showId/leave-list /series/:seriesId /cart/release/:id /cart/extend/:id
       /cart/drop/:id /refunds/:orderId /orders/:id/pay /tickets/:showId/withdraw-links
       /cart/guests /cart/pay /payments/:id/give-up /tickets/send /tickets/:showId/return /tickets/:showId/offer
-      /tickets/:showId/withdraw /tickets/:showId/exchange /tickets/:showId/gift /gifts/* /sign-out /cart/answers`,
+      /tickets/:showId/withdraw /tickets/:showId/exchange /tickets/:showId/gift /gifts/* /sign-out /cart/answers
+      /shows/:showId/products /tickets/:showId/answers /attendees/:key`,
   ],
   [everyone, "GET /v1/session /v1/session/provider /v1/session/provider/callback"],
   [everyone, "POST /v1/session/code /v1/session/passkey-challenge"],

@@ -120,13 +120,18 @@ export class BillWriter {
     };
   }
 
-  /** Makes a line for the tickets of each show, and one for all booking fees. @param sign -1 for a credit note */
+  /** Makes a line for the tickets of each show or product, and one for all booking fees. @param sign -1 for a credit note */
   #linesOf(places: Document["lines"], sign: 1 | -1): Line[] {
     const language = this.#language;
-    const lines = places.map(({ placeCount: count, amount, feeAmount, taxPpm, taxAmount, ...show }) => {
-      const text = language.say("invoiceTickets", { count, show: this.#titleOf(show) });
-      return { text, amount: sign * (amount - feeAmount), taxPpm, taxAmount: sign * taxAmount };
-    });
+    const lines = places.map(
+      ({ placeCount: count, amount, feeAmount, taxPpm, taxAmount, productName, ...show }) => {
+        const title = this.#titleOf(show);
+        const text = productName
+          ? `${count} × ${productName} · ${title}`
+          : language.say("invoiceTickets", { count, show: title });
+        return { text, amount: sign * (amount - feeAmount), taxPpm, taxAmount: sign * taxAmount };
+      },
+    );
     const fees = sign * sumOf(places, "feeAmount");
     return fees === 0
       ? lines

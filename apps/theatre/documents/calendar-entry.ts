@@ -8,6 +8,9 @@ export interface CalendarEntry {
   readonly place: string;
   /** Microseconds since 1970. */
   readonly startsAt: number;
+  readonly endsAt?: number | undefined;
+  /** The guest's products with their times, a line each; empty for seats. */
+  readonly description?: string;
   readonly isCancelled: boolean;
   /** Address of the guest's tickets. */
   readonly url: string;
@@ -35,12 +38,14 @@ export function calendarFile(entries: readonly CalendarEntry[], organizer: Organ
     method: isCancelled ? ICalCalendarMethod.CANCEL : ICalCalendarMethod.PUBLISH,
   });
   const [, domain] = organizer.email.split("@");
-  for (const { showId, name, place, startsAt, isCancelled: isOff, url } of entries) {
+  for (const { showId, name, place, startsAt, endsAt, description, isCancelled: isOff, url } of entries) {
     calendar.createEvent({
       id: `show-${showId}@${domain}`,
       sequence: Math.floor((nowMs - COUNTED_FROM_MS) / 1_000),
       stamp: new Date(nowMs),
       start: new Date(startsAt / 1_000),
+      ...(endsAt !== undefined && { end: new Date(endsAt / 1_000) }),
+      ...(description && { description }),
       summary: name,
       location: place,
       url,

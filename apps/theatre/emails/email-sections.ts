@@ -1,14 +1,15 @@
-import type { TicketsOfPerformance } from "../site/guest-tickets.ts";
+import { type TicketsOfPerformance, ticketTitle, withAddOns } from "../site/guest-tickets.ts";
+import { openingTexts } from "../site/products/catalogue.ts";
 import type { Language } from "../site/language.ts";
 import { type Performance, whenOf } from "../site/programme.ts";
 import type { Reservation } from "../site/reservations.ts";
 import type { EmailLine, EmailSection } from "./email-page.ts";
 
 export function showSection(language: Language, performance: Performance): EmailSection {
-  const { show, hall, isGiftCard } = performance;
+  const { show, hall, isGiftCard, isEvent } = performance;
   return {
     title: show.name,
-    facts: [whenOf(language, performance), ...(isGiftCard === true ? [] : [hall.name])],
+    facts: [whenOf(language, performance), ...(isGiftCard === true || isEvent ? [] : [hall.name])],
     lines: [],
   };
 }
@@ -21,9 +22,22 @@ export function ticketSections(
 ): EmailSection[] {
   return all.map(({ performance, tickets }) => ({
     ...showSection(language, performance),
-    lines: tickets.map(({ place, kind, price, orderId = "", isGift, isGiftCard, code, voucherCode }) => {
+    lines: withAddOns(tickets).map((ticket) => {
+      const {
+        kind,
+        price,
+        orderId = "",
+        isGift,
+        isGiftCard,
+        code,
+        voucherCode,
+        parentTicketId,
+        openings,
+      } = ticket;
       const parts = [
-        (isGiftCard === true && code) || language.place(place),
+        (isGiftCard === true && code) ||
+          `${parentTicketId === undefined ? "" : "+ "}${ticketTitle(language, ticket)}`,
+        ...openingTexts(language, performance.timeZone, openings),
         kind,
         voucherCode && language.say("withCode", { code: voucherCode }),
         namesOrders && language.say("order", { number: orderId }),
@@ -44,7 +58,10 @@ export function reservedSections(
     const facts = namesOrders
       ? [language.say("order", { number: order.orderId }), request, ...(transfer?.text.split("\n") ?? [])]
       : [];
-    const parts = [language.say("pickedSeats", { count }), code && language.say("withCode", { code })];
+    const parts = [
+      language.about([performance]).say("pickedSeats", { count }),
+      code && language.say("withCode", { code }),
+    ];
     const line = [parts.filter(Boolean).join(" · "), language.money(amount, performance.asset)] as const;
     return { ...section, facts: [...section.facts, ...facts, ...places], lines: [line] };
   });
@@ -53,7 +70,7 @@ export function reservedSections(
 /** Sums the prices of tickets; undefined for gifts, and for tickets in several currencies. */
 export function totalOf(language: Language, all: readonly TicketsOfPerformance[]): EmailLine | undefined {
   const { asset } = all[0]!.performance;
-  const tickets = all.flatMap((one) => one.tickets);
+  const tickets = all.flatMap((one) => withAddOns(one.tickets));
   const isMixed = all.some(({ performance }) => performance.asset.assetId !== asset.assetId);
   if (isMixed || tickets.some(({ isGift }) => isGift)) return undefined;
   return [

@@ -4,11 +4,13 @@ import { calendarOf, printTickets } from "../documents/printed-tickets.ts";
 import { type Order, ordersOfBuyer, readOrder } from "../site/guest-orders.ts";
 import {
   areGiftCards,
+  hasQuestions,
   ticketsOfAccount,
   ticketsOfOrders,
   type TicketsOfPerformance,
 } from "../site/guest-tickets.ts";
 import type { Language, Texts } from "../site/language.ts";
+import { unlessUnknown } from "../site/office.ts";
 import { type Performance, whenOf } from "../site/programme.ts";
 import { reservationsIn, reservedHolds } from "../site/reservations.ts";
 import type { Site } from "../site/site.ts";
@@ -58,8 +60,12 @@ export class EmailWriter {
   async write(noted: NotedMail): Promise<Email | undefined> {
     const { venue, staff } = this.#site;
     const { mailId, notedAt, orderId, name, mail } = noted;
-    const language = venue.languages.get(noted.language) ?? venue.languages.get(venue.language)!;
     this.#site.programme.forget(noted.showId); // The show may have moved just now.
+    const performance =
+      noted.showId === 0 ? undefined : await unlessUnknown(this.#site.programme.performance(noted.showId));
+    const language = (venue.languages.get(noted.language) ?? venue.languages.get(venue.language)!).about(
+      performance === undefined ? [] : [performance],
+    );
     // A letter is the same for all guests, and goes to thousands.
     const isAboutOrder = orderId !== undefined && noted.kind !== "letter";
     const order = isAboutOrder ? await readOrder(staff, orderId) : undefined;
@@ -132,7 +138,13 @@ export class EmailWriter {
     const isReplaced = first !== undefined && first.issue > 0;
     return {
       title: language.say(`${text}Title`, { show }),
-      paragraphs: [language.say(text, { show, time }), ...(isReplaced ? [language.say("mailOldCodes")] : [])],
+      paragraphs: [
+        language.say(text, { show, time }),
+        ...(isReplaced ? [language.say("mailOldCodes")] : []),
+        ...(key === "mailTickets" && meant.some(({ tickets }) => tickets.some(hasQuestions))
+          ? [language.say("mailAttendees")]
+          : []),
+      ],
       sections: ticketSections(language, meant),
       total: key === "mailTickets" ? totalOf(language, meant) : undefined,
       button: await this.#ticketsButton(
@@ -274,7 +286,7 @@ export class EmailWriter {
       title: language.say("mailCancelledTitle", { show }),
       paragraphs: cancellationTexts(order, showId).map((key) => language.say(key, { show })),
       sections: [showSection(language, performance)],
-      attachments: this.#calendar([performance]),
+      attachments: this.#calendar(language, [{ performance, tickets: [] }]),
     };
     if (order === undefined || (!isRefundedByTransfer(order) && !order.depositAmount)) return email;
     // A large show ends its holds in steps, and this email must not ask for their payment.
@@ -324,7 +336,7 @@ export class EmailWriter {
 
   async #files(language: Language, meant: readonly TicketsOfPerformance[]): Promise<Attachment[]> {
     const content = await printTickets(this.#site, language, meant);
-    const calendar = this.#calendar(meant.map(({ performance }) => performance));
+    const calendar = this.#calendar(language, meant);
     return [
       {
         filename: areGiftCards(meant) ? "gift-card.pdf" : "tickets.pdf",
@@ -335,10 +347,9 @@ export class EmailWriter {
     ];
   }
 
-  #calendar(performances: readonly Performance[]): readonly Attachment[] {
+  #calendar(language: Language, shows: readonly TicketsOfPerformance[]): readonly Attachment[] {
     const site = this.#site;
-    const shows = performances.map((performance) => ({ performance }));
-    const content = calendarOf(site, shows, `${site.origin}/tickets`);
+    const content = calendarOf(site, language, shows, `${site.origin}/tickets`);
     if (content === undefined) return [];
     const method = /^METHOD:(\w+)/m.exec(content)![1];
     const contentType = `text/calendar; charset=utf-8; method=${method}`;

@@ -1,3 +1,4 @@
+import { cartDraftText } from "../client/cart-draft-text.ts";
 import { makePlanInteractive } from "./site/plan.ts";
 import { solveProof } from "./site/proof.ts";
 import workerUrl from "./site/offline-worker.ts?worker&url";
@@ -27,6 +28,9 @@ for (const select of document.querySelectorAll<HTMLSelectElement>("[data-submits
 for (const button of document.querySelectorAll<HTMLButtonElement>("[data-prints]")) {
   button.hidden = false;
   button.addEventListener("click", () => print());
+}
+for (const link of document.querySelectorAll<HTMLInputElement>("[data-selects]")) {
+  link.addEventListener("focus", () => link.select());
 }
 // A second click would send the same form again.
 addEventListener("submit", ({ target, submitter }) => {
@@ -65,8 +69,7 @@ function keepCartDraft(form: HTMLFormElement): void {
   // After a refused form, Back and a reload then load the cart and do not send the form again.
   history.replaceState(null, "", "/cart");
   form.addEventListener("input", () => {
-    const typed = [...new FormData(form)].filter(([name]) => /^(name$|mail$|answer-)/.test(name));
-    const text = new URLSearchParams(typed as [string, string][]).toString();
+    const text = cartDraftText([...new FormData(form)] as [string, string][]);
     const secure = location.protocol === "https:" ? "; Secure" : "";
     document.cookie = `cart=${text}; Max-Age=3600; Path=/cart; SameSite=Lax${secure}`;
   });

@@ -1,14 +1,13 @@
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { cookieOf, secureAttribute } from "@lockstep/gateway/access/session-cookie";
+import { cartDraftText } from "../client/cart-draft-text.ts";
 
 /*
- * The fields that a guest has typed into the cart stay in a cookie until the payment: the log gets no name before there
- * is an order. The page's script writes the same cookie while the guest types.
+ * The fields that a guest has typed into the cart stay in a cookie until the payment: the log gets the buyer's name only
+ * with an order. The page's script writes the same cookie while the guest types.
  */
 
 const KEPT_S = 3_600;
-/** Browsers keep cookies of up to 4,096 bytes. */
-const DRAFT_BYTES_MAX = 3_800;
 
 /** Returns the typed fields; undefined if the browser has none. */
 export function draftOf(request: FastifyRequest): URLSearchParams | undefined {
@@ -18,9 +17,8 @@ export function draftOf(request: FastifyRequest): URLSearchParams | undefined {
 
 /** Stores the typed fields of a form of the cart. Other forms leave the draft as it is. */
 export function keepDraft(request: FastifyRequest, reply: FastifyReply, form: URLSearchParams): void {
-  const typed = [...form].filter(([name]) => /^(name$|mail$|answer-)/.test(name));
-  const text = new URLSearchParams(typed).toString();
-  if (text !== "" && text.length <= DRAFT_BYTES_MAX) write(request, reply, text, KEPT_S);
+  const text = cartDraftText([...form]);
+  if (text !== "") write(request, reply, text, KEPT_S);
 }
 
 export const dropDraft = (request: FastifyRequest, reply: FastifyReply): void => write(request, reply, "", 0);

@@ -16,7 +16,13 @@ import { answersIn, type Question } from "./questions.ts";
 import { noticeFromQuery } from "./query-notice.ts";
 import { pageAfterCheckout } from "./stale-cart.ts";
 import { lossSinceLastVisit, rememberHolds } from "./ended-holds.ts";
-import { isAboutSeat, sayingOf } from "./refusals.ts";
+import { isAboutSeat, productRefusal, sayingOf, sentenceOf } from "./refusals.ts";
+import { isPriceType } from "@lockstep/domain/ticketing/products/product";
+import { complaintAbout } from "./attendees/answers.ts";
+import { CartChanges, CartComplaint } from "./cart-changes.ts";
+import { isInvoiced, recipientIn, transferDeadline, writeInvoice } from "./invoice-checkout.ts";
+import type { Language } from "./language.ts";
+import { heldLinesOf } from "./products/held-lines.ts";
 import { isChangeable } from "./after-sale/returns.ts";
 
 interface CartRoute {
@@ -47,10 +53,12 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
         ? await storedAnswers(await guests.find(request), held, questions)
         : answersIn(typed, questions);
     const { split, complaint } = await splitOf(request, held);
+    const about = all.map(({ performance }) => performance);
     const details = {
       contact,
+      form: { fields: typed, isSent: request.method === "POST" },
       typed: typed && contactIn(typed),
-      said: text ?? (complaint === undefined ? noticeFromQuery(site, request) : notice(complaint)),
+      said: text ?? (complaint === undefined ? noticeFromQuery(site, request, about) : notice(complaint)),
       prepaidBalance: split.balance,
       split,
       questions,
@@ -58,7 +66,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       takesMoney: site.takesMoney,
       paidLater: all.filter((one) => !held.includes(one)),
     };
-    const page = cartPage(site.visit(request), held, details);
+    const page = cartPage(site.visit(request, about), held, details);
     return site.send(request, reply, { ...page, isVolatile: request.method !== "POST" });
   }
 
@@ -95,18 +103,30 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     else if (body instanceof URLSearchParams) keepDraft(request, reply, body);
   });
 
-  /** Answers a refused form of the cart. After the rejection of an extension, the guest keeps what was typed. */
+  /** Answers a refused form of the cart. One with the fields of tickets or extensions comes back as it was typed. */
   async function refuse(
     request: FastifyRequest<CartRoute>,
     reply: FastifyReply,
     guest: Guest,
     error: unknown,
   ): Promise<FastifyReply> {
-    const { language } = site.visit(request);
+    const { body: form } = request;
+    const held = await heldBy(site, guest);
+    const { language } = site.visit(
+      request,
+      held.map(({ performance }) => performance),
+    );
+    const again = (text: string): Promise<FastifyReply> =>
+      sendCart(request, reply, held, contactIn(form), notice(text));
+    if (error instanceof CartComplaint) return again(error.message);
     const saying = sayingOf(site, language, error);
-    const text = site.questions.explain(saying, language);
-    if (text === undefined) return reply.redirect(pageFor(saying), 303);
-    return sendCart(request, reply, await heldBy(site, guest), contactIn(request.body), notice(text));
+    const text =
+      site.questions.explain(saying, language) ?? refusalOfProduct(language, held, error as RejectedError);
+    if (text !== undefined) return again(text);
+    const hasLines = held.some(
+      ({ hold }) => hold.paymentId === undefined && form.has(`lines-${hold.holdId}`),
+    );
+    return hasLines ? again(sentenceOf(site, language, saying)) : reply.redirect(pageFor(saying), 303);
   }
 
   app.get<CartRoute>("/cart", PAGE, async (request, reply) => {
@@ -126,19 +146,20 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   /** Adds a form that changes a hold, and returns to the cart. */
   const change = (
     path: string,
-    act: (guest: Guest, request: FastifyRequest<CartRoute>) => Promise<unknown>,
+    act: (guest: Guest, holdId: string, changes: CartChanges, form: URLSearchParams) => Promise<unknown>,
   ): void => {
     app.post<CartRoute>(path, FORM, async (request, reply) => {
       const guest = await guests.find(request);
       if (guest === undefined) return reply.redirect("/cart", 303);
       const before = await amountsOf(guest);
       try {
-        await act(guest, request);
+        await act(guest, request.params.id, new CartChanges(site, request, guest), request.body);
       } catch (error) {
         // The only change of seats is the removal of one.
         const isOfSeat = error instanceof RejectedError && isAboutSeat(error.code);
-        const saying = isOfSeat ? "seatNotDropped" : sayingOf(site, site.visit(request).language, error);
-        return reply.redirect(pageFor(saying), 303);
+        return isOfSeat
+          ? reply.redirect(pageFor("seatNotDropped"), 303)
+          : refuse(request, reply, guest, error);
       }
       // Only a subscription makes a hold dearer when another one changes.
       const isDearer = ([holdId, amount]: [string, number]): boolean =>
@@ -147,23 +168,28 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       return reply.redirect(isReduced ? pageFor("subscriptionReduced") : "/cart", 303);
     });
   };
-  change("/cart/release/:id", async ({ office }, { params: { id: holdId } }) => {
+  change("/cart/release/:id", async ({ office }, holdId, changes) => {
+    await changes.keepLines(holdId);
+    // A cart in another tab may still show a hold that has since been invoiced.
+    if (await isInvoiced(site, await office.query("ticketing.hold", { holdId }))) return;
     await office.command("ticketing.release-hold", { holdId });
     site.heldSeats.remove(holdId);
   });
-  change("/cart/drop/:id", (guest, { params, body }) =>
-    dropPlace(guest, params.id, Number(body.get("drop") ?? NaN)),
-  );
-  change("/cart/extend/:id", ({ office }, { params: { id: holdId } }) =>
-    office.command("ticketing.extend-hold", { holdId }),
-  );
-  change("/cart/guests", (guest, { body }) => updateHolds(site, guest, body));
+  change("/cart/drop/:id", async (_guest, holdId, changes, form) => {
+    await changes.keepLines();
+    await changes.dropPlace(holdId, Number(form.get("drop") ?? NaN));
+  });
+  change("/cart/extend/:id", async ({ office }, holdId, changes) => {
+    await office.command("ticketing.extend-hold", { holdId });
+    await changes.keepLines();
+  });
+  change("/cart/guests", (_guest, _holdId, changes) => changes.update());
 
   app.post<CartRoute>("/cart/answers", FORM, async (request, reply) => {
     const guest = await guests.find(request);
     if (guest === undefined) return reply.redirect("/cart", 303);
     try {
-      await updateHolds(site, guest, request.body);
+      await new CartChanges(site, request, guest).update();
     } catch (error) {
       return refuse(request, reply, guest, error);
     }
@@ -186,7 +212,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     const page = await pageAfterCheckout(guest, form.getAll("hold"));
     if (page !== undefined) return reply.redirect(page, 303);
     try {
-      await updateHolds(site, guest, form);
+      await new CartChanges(site, request, guest).update();
       const all = await heldBy(site, guest);
       const held = paidFirst(all);
       if (held.length === 0) return await reply.redirect("/cart?said=timedOut", 303);
@@ -194,6 +220,8 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       if (!isComplete(contact)) {
         return await sendCart(request, reply, all, contact, notice(language.say(complaintOf(contact))));
       }
+      const unanswered = findUnanswered(language, held);
+      if (unanswered !== undefined) throw new CartComplaint(unanswered);
       const askAgain = (key: "priceChanged" | "prepaidChanged", sum: number): Promise<FastifyReply> => {
         const amount = language.money(sum, held[0]!.performance.asset);
         return sendCart(request, reply, all, contact, notice(language.say(key, { amount })));
@@ -206,6 +234,18 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       const hasBegun = held.some(({ performance }) => !isChangeable(performance, site.nowUs));
       if (hasBegun && dueAmount > 0 && !site.takesMoney) {
         return await reply.redirect(pageFor("showBegun"), 303);
+      }
+      if (form.get("way") === "transfer" && dueAmount > 0) {
+        const { recipient, complaint } = recipientIn(form, contact);
+        const obstacle = transferDeadline(site.visit(request), held) === undefined ? "noTransfer" : complaint;
+        if (obstacle !== undefined) throw new CartComplaint(language.say(obstacle));
+        await site.introduce(request, guest, contact);
+        await writeInvoice(site, guest, held, contact, recipient);
+        for (const {
+          hold: { holdId },
+        } of held)
+          site.countHeld(request, await office.query("ticketing.hold", { holdId }));
+        return await reply.redirect("/tickets?said=invoiced", 303);
       }
       await site.introduce(request, guest, contact);
       const [first, ...others] = held.map(({ hold: { holdId } }) => ({ holdId }));
@@ -246,18 +286,52 @@ async function amountsOf({ accountId, office }: Guest): Promise<Map<string, numb
   return new Map(holds.map(({ holdId, amount }) => [holdId, amount]));
 }
 
-/** Lists the holds in the cart. Those that wait for a payment at the box office have left it. */
-async function heldBy(site: Site, { accountId, office }: Guest): Promise<HeldPerformance[]> {
+/** Lists the holds in the cart. Those that wait for a transfer, or for a payment at the box office, have left it. */
+async function heldBy(site: Site, guest: Guest): Promise<HeldPerformance[]> {
+  const { accountId, office } = guest;
   const { holds } = await office.query("ticketing.holds", { accountId });
   const all = await Promise.all(holds.map(({ holdId }) => office.query("ticketing.hold", { holdId })));
+  const areInvoiced = await Promise.all(all.map((hold) => isInvoiced(site, hold)));
   return Promise.all(
     all
-      .filter(({ status, paymentId }) => status === "pending" && (site.takesMoney || paymentId === undefined))
+      .filter(
+        ({ status, paymentId }, nth) =>
+          status === "pending" && !areInvoiced[nth] && (site.takesMoney || paymentId === undefined),
+      )
       .map(async (hold) => {
-        const performance = await site.programme.performance(hold.showId);
-        return { hold, performance, places: await placesOf(site, performance, hold) };
+        const performance = await site.programme.unlockedFor(
+          guest,
+          await site.programme.performanceWith(hold.showId, hold.lines),
+        );
+        const places = hold.lines.length > 0 ? [] : await placesOf(site, performance, hold);
+        return { hold, performance, places, lines: heldLinesOf(performance, hold) };
       }),
   );
+}
+
+/** Names the first ticket of a cart that lacks a required answer, and the question. */
+function findUnanswered(language: Language, held: readonly HeldPerformance[]): string | undefined {
+  for (const { lines, places } of held) {
+    for (const line of lines) {
+      const complaint = complaintAbout(language, line, undefined, "all");
+      if (complaint === undefined) continue;
+      const name = line.name || language.place(places[line.lineNumber - 1]!);
+      return `${line.name && `${line.parentLineNumber || line.lineNumber}. `}${name}: ${complaint}`;
+    }
+  }
+  return undefined;
+}
+
+/** A rejection of the whole cart has the number of a product, which several of its shows may have. */
+function refusalOfProduct(
+  language: Language,
+  held: readonly HeldPerformance[],
+  { code, problem }: RejectedError,
+): string | undefined {
+  const texts = held
+    .filter(({ lines }) => lines.some(({ productNumber }) => productNumber === Number(problem["value"])))
+    .map(({ performance }) => productRefusal(language, performance, code, problem["value"]));
+  return new Set(texts).size === 1 ? texts[0] : undefined;
 }
 
 async function placesOf(
@@ -273,7 +347,10 @@ async function placesOf(
     );
   }
   const { name, category } = area;
-  if (kindsIn(performance, category).length < 2) {
+  const hasQuestions = performance.products.some(
+    (each) => isPriceType(each.productNumber) && each.questions.length > 0,
+  );
+  if (kindsIn(performance, category).length < 2 && !hasQuestions) {
     return [{ name: `${name} × ${seatCount}`, category, price: amount }];
   }
   const listed = Array.from({ length: seatCount }, (_, at) =>
@@ -286,38 +363,6 @@ async function placesOf(
     category,
     price: areListed ? price : undefined,
   }));
-}
-
-/**
- * Takes one place out of a hold. A repeated request takes no other.
- *
- * @param dropped index of a seat; in a general-admission area, the number of places before the change
- */
-async function dropPlace({ office }: Guest, holdId: string, dropped: number): Promise<void> {
-  const { seats, seatCount } = await office.query("ticketing.hold", { holdId });
-  const kept = seats.filter(({ seat }) => seat !== dropped).map(({ seat }) => ({ seat }));
-  if (kept.length < seats.length) await office.command("ticketing.exchange-hold", { holdId, seats: kept });
-  else if (seats.length === 0 && seatCount === dropped) {
-    await office.command("ticketing.exchange-hold", { holdId, seatCount: seatCount - 1 });
-  }
-}
-
-/** Applies the answers and price types of a form to its holds. Each change sets their prices anew, so it sends no other. */
-async function updateHolds(site: Site, { office }: Guest, form: URLSearchParams): Promise<void> {
-  const questions = await site.questions.list();
-  const answers = answersIn(form, questions);
-  for (const holdId of form.getAll("hold")) {
-    if (questions.length > 0) {
-      const { customFields: stored = {} } = await office.query("ticketing.hold-fields", { holdId });
-      const isChanged = questions.some(({ name }) => stored[name] !== answers[name]);
-      if (isChanged) await office.command("ticketing.set-custom-fields", { holdId, customFields: answers });
-    }
-    const guests = form.getAll(`guest-${holdId}`).map((priceType) => ({ priceType: Number(priceType) }));
-    if (guests.length === 0) continue;
-    const hold = await office.query("ticketing.hold", { holdId });
-    const isChanged = guests.some(({ priceType }, at) => priceType !== (hold.guests[at]?.priceType ?? 1));
-    if (isChanged) await office.command("ticketing.choose-price-types", { holdId, guests });
-  }
 }
 
 /** Returns the answers of a cart. Those of an earlier hold count for later ones, too. */

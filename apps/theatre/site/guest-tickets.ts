@@ -2,8 +2,11 @@ import type { FastifyRequest } from "fastify";
 import type { ticketing } from "../client/index.ts";
 import { type Order, readOrders } from "./guest-orders.ts";
 import type { Guest } from "./guests.ts";
+import type { Language } from "./language.ts";
 import { type Contact, NO_CONTACT } from "./pages/contact.ts";
-import type { Performance, Place } from "./programme.ts";
+import type { Answer, ProductQuestion } from "./attendees/answers.ts";
+import { type Opening, openingsOf, productOf } from "./products/catalogue.ts";
+import { kindName, type Performance, type Place } from "./programme.ts";
 import type { Site } from "./site.ts";
 
 type Listed = ticketing.TicketList["tickets"][number];
@@ -26,14 +29,26 @@ export interface GuestTicket extends Pick<
   | "isPaidAtWindow"
   | "exchangeNoticeMinutes"
   | "voucherCode"
+  | "parentTicketId"
 > {
+  /** Its place in the hall, or its product with the option. */
   readonly place: Pick<Place, "name" | "seat">;
-  /** Minor units. */
+  readonly productNumber: number;
+  /** They have no code of their own: that of the ticket opens their quotas too. */
+  readonly addOns: readonly GuestTicket[];
+  /** Times at which it admits, without those of its add-ons. */
+  readonly openings: readonly Opening[];
+  readonly questions: readonly ProductQuestion[];
+  readonly answers: readonly Answer[];
+  /** Empty if unknown. */
+  readonly attendeeName: string;
+  /** Minor units, without its add-ons. */
   readonly price: number;
   /** Booking fee in the price. */
   readonly feeAmount: number;
   /** Tax in the price. */
   readonly taxAmount: number;
+  readonly taxPpm: number;
   /** Name of the price type, such as `child`; empty if the price has none. */
   readonly kind: string;
   /** Text of its QR code: signed for the door, or the code of a gift card, which is empty until it is made. */
@@ -44,6 +59,7 @@ export interface GuestTicket extends Pick<
 /** Tickets of a guest for one show. */
 export interface TicketsOfPerformance {
   readonly performance: Performance;
+  /** Add-ons are not listed, but in their tickets. */
   readonly tickets: readonly GuestTicket[];
 }
 
@@ -55,7 +71,7 @@ export interface Purchases {
   readonly performances: readonly TicketsOfPerformance[];
 }
 
-/** Tickets stay on the page this long after a show has begun. */
+/** Tickets stay on the page this long after a show has begun, or its last quota has closed. */
 const KEPT_US = 86_400_000_000;
 
 export async function purchasesOf(site: Site, request: FastifyRequest): Promise<Purchases> {
@@ -90,6 +106,17 @@ export async function ticketsOfAccount(
  */
 export const isOwnTicket = ({ show }: Performance, { accountId, isGiftCard }: GuestTicket): boolean =>
   accountId !== show.payeeAccountId && isGiftCard !== true && show.phase !== "cancelled";
+
+/** Lists tickets, each followed by its add-ons. */
+export const withAddOns = (tickets: readonly GuestTicket[]): GuestTicket[] =>
+  tickets.flatMap((ticket) => [ticket, ...ticket.addOns]);
+
+/** Names a ticket and its attendee, such as `Conference pass · Ann Lee`. */
+export const ticketTitle = (language: Language, { place, attendeeName }: GuestTicket): string =>
+  [language.place(place), attendeeName].filter(Boolean).join(" · ");
+
+export const hasQuestions = (ticket: GuestTicket): boolean =>
+  withAddOns([ticket]).some(({ questions }) => questions.length > 0);
 
 export const areGiftCards = (all: readonly TicketsOfPerformance[]): boolean =>
   all.length > 0 &&
@@ -135,16 +162,25 @@ async function byPerformance(site: Site, owned: readonly OwnedTicket[]): Promise
   const inOrder = owned.toSorted((one, other) => Number(one.ticketId) - Number(other.ticketId));
   const all = await Promise.all(
     [...new Set(inOrder.map(({ showId }) => showId))].map(async (showId) => {
-      const performance = await site.programme.performance(showId);
       const valid = inOrder.filter((ticket) => ticket.showId === showId && ticket.status === "valid");
-      return {
-        performance,
-        tickets: await Promise.all(valid.map((ticket) => describe(site, performance, ticket))),
-      };
+      const lines = valid.map(({ priceType = 1 }) => ({ productNumber: priceType }));
+      const performance = await site.programme.performanceWith(showId, lines);
+      const described = await Promise.all(valid.map((ticket) => describe(site, performance, ticket)));
+      // A cancelled show refunds in steps, so an add-on may outlast its ticket.
+      const validIds = new Set(valid.map(({ ticketId }) => ticketId));
+      const byParent = Map.groupBy(described, ({ parentTicketId = "" }) =>
+        validIds.has(parentTicketId) ? parentTicketId : "",
+      );
+      const tickets = (byParent.get("") ?? []).map((ticket) => ({
+        ...ticket,
+        addOns: byParent.get(ticket.ticketId) ?? [],
+      }));
+      return { performance, tickets };
     }),
   );
   const isShown = ({ performance: { show }, tickets }: TicketsOfPerformance): boolean =>
-    (show.startsAt ?? Infinity) + KEPT_US > site.nowUs && (tickets.length > 0 || show.phase === "cancelled");
+    (show.endsAt ?? show.startsAt ?? Infinity) + KEPT_US > site.nowUs &&
+    (tickets.length > 0 || show.phase === "cancelled");
   return all
     .filter(isShown)
     .toSorted((one, other) => (one.performance.show.startsAt ?? 0) - (other.performance.show.startsAt ?? 0));
@@ -160,12 +196,15 @@ async function describe(site: Site, performance: Performance, ticket: OwnedTicke
     priceType = 1,
     feeAmount = 0,
     taxAmount = 0,
+    productName = "",
+    answers = [],
+    attendeeName = "",
   } = ticket;
-  const kind =
-    performance.show.prices.find((listed) => (listed.priceType ?? 1) === priceType)?.priceName ?? "";
+  const listed = performance.show.prices.find((each) => (each.priceType ?? 1) === priceType);
+  const { questions = [], taxPpm = performance.show.taxPpm ?? 0 } = productOf(performance, priceType) ?? {};
   const place =
     seat === undefined
-      ? { name: performance.sections[sectionNumber - 1]!.name }
+      ? { name: productName || performance.sections[sectionNumber - 1]!.name }
       : await site.programme.placeOf(performance, seat);
   const cardCode =
     performance.show.startsAt === undefined ? await site.giftCards.codeOf(ticketId) : undefined;
@@ -174,7 +213,14 @@ async function describe(site: Site, performance: Performance, ticket: OwnedTicke
     place,
     feeAmount,
     taxAmount,
-    kind,
+    taxPpm,
+    kind: listed === undefined ? "" : kindName(listed),
+    productNumber: priceType,
+    addOns: [],
+    openings: openingsOf(performance, priceType, sectionNumber),
+    questions,
+    answers,
+    attendeeName,
     code: cardCode ?? site.codes.codeOf({ showId, ticketId, issue }),
     isGiftCard: cardCode !== undefined,
   };

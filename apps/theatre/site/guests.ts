@@ -113,6 +113,14 @@ export class Guests {
     return officeFor(this.#cluster, { principalId, roles: Role.Trader });
   }
 
+  /**
+   * Returns them with the role that writes invoices. A clerk who acts for an account of their own is a customer, so the
+   * office checks all rules for customers: required answers, and a single reservation within the show's `payLaterUs`.
+   */
+  asOwnClerk({ principalId }: Guest): Office {
+    return officeFor(this.#cluster, { principalId, roles: Role.Clerk });
+  }
+
   /** Records that the guest is a person, for shows that ask for a proof. */
   async confirm({ accountId }: Guest): Promise<void> {
     await officeFor(this.#cluster, GATEWAY).command("ticketing.confirm-customer", { accountId });

@@ -3,12 +3,13 @@ import Negotiator from "negotiator";
 import { en as emailTexts } from "../emails/texts/en.ts";
 import { en as afterSaleTexts } from "./after-sale/texts/en.ts";
 import { en } from "./languages/en.ts";
-import type { Place } from "./programme.ts";
+import { en as productTexts } from "./products/texts/en.ts";
+import type { Performance, Place } from "./programme.ts";
 
-type EnglishTexts = typeof en & typeof afterSaleTexts & typeof emailTexts;
+type EnglishTexts = typeof en & typeof afterSaleTexts & typeof emailTexts & typeof productTexts;
 export type Texts = { readonly [Key in keyof EnglishTexts]: string };
 
-const ENGLISH: Texts = { ...en, ...afterSaleTexts, ...emailTexts };
+const ENGLISH: Texts = { ...en, ...afterSaleTexts, ...emailTexts, ...productTexts };
 
 /** Names of all texts, which a language file may have. */
 export const textNames: ReadonlySet<string> = new Set(Object.keys(ENGLISH));
@@ -23,6 +24,14 @@ const DATE_STYLES = {
   shortDayAndYear: { weekday: "short", day: "numeric", month: "short", year: "numeric" },
   weekday: { weekday: "short" },
   time: { timeStyle: "short" },
+  period: {
+    weekday: "short",
+    day: "numeric",
+    month: "short",
+    year: "numeric",
+    hour: "2-digit",
+    minute: "2-digit",
+  },
   month: { month: "long", year: "numeric" },
 } as const;
 type DateStyle = keyof typeof DATE_STYLES;
@@ -47,6 +56,7 @@ export class Language {
   readonly #moneyFormats = new Map<string, Intl.NumberFormat>();
   /** Dates that were written before: a programme has the same ones for every visitor. */
   readonly #dates = new Map<string, string>();
+  #ofEvents: Language | undefined;
 
   /** @param texts a missing text appears in English */
   constructor(code: string, texts: Partial<Texts>) {
@@ -56,6 +66,12 @@ export class Language {
     this.#forms = new Intl.PluralRules(code);
     const { pluralCategories } = this.#forms.resolvedOptions();
     this.#categories = PLURAL_CATEGORIES.filter((category) => pluralCategories.includes(category));
+  }
+
+  /** Returns the wording for some shows. If all are events, it says "event" and "tickets" for "performance" and "seats". */
+  about(performances: readonly Pick<Performance, "isEvent">[]): Language {
+    if (performances.length === 0 || !performances.every(({ isEvent }) => isEvent)) return this;
+    return (this.#ofEvents ??= new Language(this.code, { ...this.#texts, ...eventTextsOf(this.#texts) }));
   }
 
   /** Returns a text with its values: `{count}` stands for the value `count`, which also chooses between forms. */
@@ -134,8 +150,13 @@ export class Language {
     return this.#date("month", timeUs, timeZone);
   }
 
-  #date(style: DateStyle, timeUs: number, timeZone: string): string {
-    const key = `${style} ${timeUs} ${timeZone}`;
+  /** Such as `Sat, 6 Mar 2027, 09:00–18:00`. */
+  period(fromUs: number, untilUs: number, timeZone: string): string {
+    return this.#date("period", fromUs, timeZone, untilUs);
+  }
+
+  #date(style: DateStyle, timeUs: number, timeZone: string, untilUs?: number): string {
+    const key = `${style} ${timeUs} ${untilUs} ${timeZone}`;
     const known = this.#dates.get(key);
     if (known !== undefined) return known;
     // Most theatres that set English without a region are in Europe.
@@ -148,7 +169,10 @@ export class Language {
           timeZone: TimeZone.namedOrLocal(timeZone).name,
         }),
     );
-    const text = format.format(timeUs / 1_000);
+    const text =
+      untilUs === undefined
+        ? format.format(timeUs / 1_000)
+        : format.formatRange(timeUs / 1_000, untilUs / 1_000);
     if (this.#dates.size === DATES_MAX) this.#dates.clear();
     this.#dates.set(key, text);
     return text;
@@ -170,4 +194,15 @@ export function chooseLanguage(
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+/** A venue's own language may lack the texts for events. Its general text is then better than an English one. */
+function eventTextsOf(texts: Partial<Texts>): Partial<Texts> {
+  const names = [...textNames].filter((name) => name.endsWith("Event")) as (keyof Texts)[];
+  return Object.fromEntries(
+    names.map((name) => {
+      const general = name.replace(/Event$/, "") as keyof Texts;
+      return [general, texts[name] ?? texts[general] ?? ENGLISH[name]];
+    }),
+  );
 }

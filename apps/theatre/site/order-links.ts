@@ -31,7 +31,7 @@ export class OrderLinks {
   }
 
   keyFor({ orderId, mail }: Pick<Order, "orderId" | "mail">, scope: "one" | "all"): string {
-    return this.#links.sign(`${orderId}-${scope}-${this.#digestOf(mail)}`);
+    return this.#links.sign(`${orderId}-${scope}-${this.digestOf(mail)}`);
   }
 
   /** Lets the browser remember a link. @returns false if the key is no such link, or no longer opens anything */
@@ -59,11 +59,12 @@ export class OrderLinks {
   async #ordersOf(grant: string): Promise<Order[]> {
     const [, orderId = "", scope, digest] = GRANT.exec(grant)!;
     const order = await readOrder(this.#staff, orderId);
-    if (order === undefined || order.mail === "" || this.#digestOf(order.mail) !== digest) return [];
+    if (order === undefined || order.mail === "" || this.digestOf(order.mail) !== digest) return [];
     return scope === "all" ? ordersOfBuyer(this.#staff, orderId) : [order];
   }
 
-  #digestOf(mail: string): string {
+  /** Returns digits that stand for an email address in a link. */
+  digestOf(mail: string): string {
     const digest = createHmac("sha256", this.#secret).update(mail.trim().toLowerCase()).digest();
     return String(digest.readUIntBE(0, 6));
   }

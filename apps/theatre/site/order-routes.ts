@@ -27,6 +27,7 @@ export function orderRoutes(app: FastifyInstance, site: Site): void {
 
   app.get("/tickets", PAGE, async (request, reply) => {
     const purchases = await purchasesOf(site, request);
+    const about = purchases.performances.map(({ performance }) => performance);
     const visit = site.visit(request);
     const reservations = await reservationsIn(site, visit.language, purchases.orders);
     const refunds = await Promise.all(
@@ -35,7 +36,7 @@ export function orderRoutes(app: FastifyInstance, site: Site): void {
     return site.send(
       request,
       reply,
-      ticketsPage(visit, purchases, reservations, noticeFromQuery(site, request), refunds),
+      ticketsPage(visit, purchases, reservations, noticeFromQuery(site, request, about), refunds),
     );
   });
 
@@ -112,7 +113,8 @@ export function orderRoutes(app: FastifyInstance, site: Site): void {
   app.get("/tickets.ics", PAGE, async (request, reply) => {
     const { performances } = await purchasesOf(site, request);
     const coming = performances.filter(({ performance }) => performance.show.phase !== "cancelled");
-    const file = calendarOf(site, coming, `${site.visit(request).origin}/tickets`);
+    const { language, origin } = site.visit(request);
+    const file = calendarOf(site, language, coming, `${origin}/tickets`);
     if (file === undefined) return reply.redirect("/tickets", 303);
     return reply.type("text/calendar; charset=utf-8").header("cache-control", "private, no-store").send(file);
   });

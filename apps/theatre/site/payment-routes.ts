@@ -4,6 +4,7 @@ import { priceSplitOf } from "../client/price-split.ts";
 import { purchasesOf } from "./guest-tickets.ts";
 import { readOrders } from "./guest-orders.ts";
 import type { Guest } from "./guests.ts";
+import { isInvoiced } from "./invoice-checkout.ts";
 import { boxOfficePage, paymentPage } from "./pages/payment.ts";
 import { reservedSeats } from "./pages/reservation.ts";
 import { reservationsIn } from "./reservations.ts";
@@ -100,6 +101,7 @@ export function paymentRoutes(app: FastifyInstance, site: Site): void {
       for (const { holdId } of holds) site.heldSeats.remove(holdId);
       return reply.redirect("/tickets?said=thanks", 303);
     }
+    if (await isInvoiced(site, payment)) return reply.redirect("/tickets", 303);
     const origin = isForTickets || guest.isByLink === true ? "/tickets" : "/cart";
     const { code } = await site.programme.asset(payment.assetId);
     const isTooSmall = payment.amount < (site.payments?.minimumIn?.(code) ?? 0);
@@ -129,7 +131,7 @@ export function paymentRoutes(app: FastifyInstance, site: Site): void {
       }
       const due = held.reduce((sum, hold) => sum + (hold.status === "pending" ? hold.amount : 0), 0);
 
-      const visit = site.visit(request);
+      const visit = site.visit(request, [performance]);
       const orders = await readOrders(guest.office, [payment.orderId]);
       const amount = Math.max(0, due - (orders[0]?.depositAmount ?? 0));
       const reservation = { ...payment, amount, deadline: Math.min(...deadlines) };
@@ -161,6 +163,7 @@ export function paymentRoutes(app: FastifyInstance, site: Site): void {
     const paymentId = request.params.id;
     const guest = await payerOf(request);
     const payment = await guest?.office.query("ticketing.payment", { paymentId });
+    if (payment !== undefined && (await isInvoiced(site, payment))) return reply.redirect("/tickets", 303);
     if (payment?.status === "requested") await close(request, paymentId);
     if (payment?.isForTickets === true || (site.takesMoney && guest?.isByLink === true)) {
       return reply.redirect("/tickets", 303);

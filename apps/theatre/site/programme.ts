@@ -1,11 +1,14 @@
 import type { accounts, ticketing } from "../client/index.ts";
 import { priceRange, shownPrice } from "@lockstep/domain/ticketing/prices/shown-price";
+import { isPriceType } from "@lockstep/domain/ticketing/products/product";
 import { TimeZone } from "@lockstep/host/node/time-zone";
 import { assetWithId } from "@lockstep/gateway/client/units/all-rows";
 import type { GiftCards } from "./gift-cards.ts";
+import type { Guest } from "./guests.ts";
 import type { Language } from "./language.ts";
 import { LOCAL, type Office, unlessInactive, unlessUnknown } from "./office.ts";
-import { LATE_US, Season, type ShowDate } from "./season.ts";
+import { listedProducts, type Product, productOf, type Quota, shownPriceOf } from "./products/catalogue.ts";
+import { overAt, Season, type ShowDate } from "./season.ts";
 
 export type ShowSummary = ticketing.ShowList["shows"][number];
 export type Asset = accounts.AssetList["assets"][number];
@@ -28,11 +31,17 @@ export interface Section {
 export interface Performance {
   readonly show: ticketing.ShowDetails;
   readonly hall: ticketing.ChartDetails;
+  /** The sections of the hall. The show's own quotas are numbered after them. */
   readonly sections: readonly Section[];
+  /** Price types and other products. One that needs a voucher is locked, unless `unlockedFor` has asked for a guest. */
+  readonly products: readonly Product[];
+  readonly quotas: readonly Quota[];
+  /** True if it has no hall, and sells only products. */
+  readonly isEvent: boolean;
   readonly asset: Asset;
   /** Zone of the hall, in which all times of the show are. */
   readonly timeZone: string;
-  /** True if the show began so long ago that the site sells nothing for it, also if its sale has no end. */
+  /** True if the show began so long ago, and its quotas have closed, so that the site sells nothing for it, also if its sale has no end. */
   readonly isOver: boolean;
   /** Names of the price categories that have one. */
   readonly bandNames?: ReadonlyMap<number, string>;
@@ -153,17 +162,42 @@ export class Programme {
         category,
       }));
       const named = await unlessInactive(this.#office.query("ticketing.price-bands", { showId }, LOCAL));
+      const sold = await unlessInactive(this.#office.query("ticketing.products", { showId }, LOCAL));
       return {
         show,
         hall,
+        products: sold?.products ?? [],
+        quotas: sold?.quotas ?? [],
+        isEvent: chartId === 0,
         sections,
         bandNames: new Map(named?.bands.map(({ category, name }) => [category, name])),
         isGiftCard: (await this.#giftCardsAmong([show])).has(showId),
         timeZone: this.#zoneOf(hall),
-        isOver: (show.startsAt ?? Infinity) + LATE_US <= this.#nowUs(),
+        isOver: overAt(show) <= this.#nowUs(),
         asset: await this.asset(show.assetId),
       };
     });
+  }
+
+  /** Returns a show that has the products of a hold or of tickets, which may be younger than the shared answer. */
+  async performanceWith(
+    showId: number,
+    lines: readonly { readonly productNumber: number }[],
+  ): Promise<Performance> {
+    const performance = await this.performance(showId);
+    const isKnown = (number: number): boolean =>
+      isPriceType(number) || productOf(performance, number) !== undefined;
+    if (lines.every(({ productNumber }) => isKnown(productNumber))) return performance;
+    const { products, quotas } = await this.#office.query("ticketing.products", { showId });
+    return { ...performance, products, quotas };
+  }
+
+  /** Returns a show with the products that a guest's voucher unlocks. */
+  async unlockedFor(guest: Guest | undefined, performance: Performance): Promise<Performance> {
+    if (guest === undefined || !performance.products.some(({ isLocked }) => isLocked)) return performance;
+    const asked = { showId: performance.show.showId, accountId: guest.accountId };
+    const { products, quotas } = await guest.office.query("ticketing.products", asked);
+    return { ...performance, products, quotas };
   }
 
   /** Lists the seats of a section, in the order of the plan. A sealed chart never changes. */
@@ -242,8 +276,8 @@ export class Programme {
       const hall = await this.#office.query("ticketing.chart", { chartId }, LOCAL);
       halls.set(chartId, { hallName: hall.name, timeZone: this.#zoneOf(hall) });
     }
-    const dates = shows.map(({ showId, name, startsAt, chartId }) => {
-      return { showId, name, startsAt, ...halls.get(chartId)! };
+    const dates = shows.map(({ showId, name, startsAt, endsAt, chartId }) => {
+      return { showId, name, startsAt, endsAt, ...halls.get(chartId)! };
     });
     return new Season(dates, this.#nowUs());
   }
@@ -282,28 +316,50 @@ export class Programme {
 /** Writes the date and time of a show, or what stands in their place. */
 export function whenOf(
   language: Language,
-  { show: { startsAt }, timeZone, isGiftCard }: Performance,
+  { show: { startsAt, endsAt }, timeZone, isGiftCard, isEvent }: Performance,
 ): string {
+  if (isEvent && startsAt !== undefined && endsAt !== undefined)
+    return language.period(startsAt, endsAt, timeZone);
   if (startsAt !== undefined) return language.moment(startsAt, timeZone);
   return language.say(isGiftCard === true ? "giftCardUse" : "withoutDate");
 }
 
-export function saleOf({ show, asset }: Performance): Sale {
+/** Writes the time of a show, and its hall if it has one. */
+export const whenAndWhere = (language: Language, performance: Performance): string =>
+  [whenOf(language, performance), performance.hall.name].filter(Boolean).join(" · ");
+
+/** Finds the lowest and the highest price of the places in the hall and the other products, with fees. */
+export function priceRangeOf(performance: Performance): ReturnType<typeof priceRange> {
+  const inHall = priceRange(performance.show);
+  const offered = listedProducts(performance).filter(({ status }) => status !== "ended");
+  const prices = offered.map((product) => shownPriceOf(performance, product)).filter((price) => price > 0);
+  const highest = Math.max(inHall.highest, ...prices);
+  return { lowest: Math.min(performance.isEvent ? highest : inHall.lowest, ...prices), highest };
+}
+
+export function saleOf(performance: Performance): Sale {
+  const { show, asset } = performance;
   const { showId, phase, onSaleAt, freeCount } = show;
-  const { lowest, highest } = priceRange(show);
+  const { lowest, highest } = priceRangeOf(performance);
   return { showId, phase, onSaleAt, freeCount, asset, lowestPrice: lowest, isFree: highest === 0 };
 }
 
 /** Lists the prices of a category that a guest may choose. @param chosen price type that the guest has, maybe from a clerk */
 export const kindsIn = (
-  { show }: Performance,
+  { show, products }: Performance,
   wanted: number,
   chosen?: number,
 ): ticketing.ShowDetails["prices"] =>
-  show.prices.filter(
-    ({ category, priceType = 1, isStaffOnly }) =>
-      category === wanted && (isStaffOnly !== true || priceType === chosen),
-  );
+  show.prices.filter(({ category, priceType = 1, isStaffOnly }) => {
+    if (category !== wanted) return false;
+    const { status = "onSale", isLocked = false } =
+      products.find((each) => each.productNumber === priceType) ?? {};
+    return priceType === chosen || (isStaffOnly !== true && status === "onSale" && !isLocked);
+  });
+
+/** Names a price type at full length; empty if it has no name. */
+export const kindName = ({ name, priceName = "" }: ticketing.ShowDetails["prices"][number]): string =>
+  name || priceName;
 
 /** Price of a place in minor units, including the booking fee. */
 export const priceOf = ({ show }: Performance, category: number, priceType?: number): number =>

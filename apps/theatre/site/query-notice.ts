@@ -1,6 +1,7 @@
 import type { Html } from "@lockstep/host/features/pages/html";
 import type { FastifyRequest } from "fastify";
 import { notice } from "./layout.ts";
+import type { Performance } from "./programme.ts";
 import type { Site } from "./site.ts";
 import { isReason } from "./refusals.ts";
 
@@ -24,6 +25,10 @@ const NOTICES = {
   accountMistyped: false,
   accountUnreachable: false,
   seatNotDropped: false,
+  attendeeLinkEnded: false,
+  exchangeOneKind: false,
+  answersSaved: true,
+  invoiced: true,
   accountSaved: true,
   codeApplied: true,
   linksWithdrawn: true,
@@ -39,8 +44,12 @@ const NOTICES = {
 } as const;
 
 /** Writes the sentence that `?said=` names: one of the site's own, or the reason for a rejection. */
-export function noticeFromQuery(site: Site, request: FastifyRequest): Html | undefined {
-  const { language } = site.visit(request);
+export function noticeFromQuery(
+  site: Site,
+  request: FastifyRequest,
+  about: readonly Performance[] = [],
+): Html | undefined {
+  const { language } = site.visit(request, about);
   const key = String((request.query as { readonly said?: unknown }).said);
   if (isNotice(key)) return notice(language.say(key), NOTICES[key]);
   return notice(isReason(key) ? language.say(key) : site.questions.explain(key, language));

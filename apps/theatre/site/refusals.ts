@@ -2,6 +2,7 @@ import { RejectedError } from "@lockstep/gateway/problem";
 import { type Html } from "@lockstep/host/features/pages/html";
 import type { Language, Texts } from "./language.ts";
 import { notice, type Visit } from "./layout.ts";
+import { boundTexts, productOf } from "./products/catalogue.ts";
 import type { Performance } from "./programme.ts";
 import type { Site } from "./site.ts";
 
@@ -13,12 +14,28 @@ const ABOUT_A_SEAT: Readonly<Record<string, keyof Texts>> = {
   KEPT_FOR_WHEELCHAIRS: "keptForWheelchairs",
 };
 
+/** Refusals whose value is the number of a product. */
+const ABOUT_A_PRODUCT: Readonly<Partial<Record<keyof Texts, readonly string[]>>> = {
+  addOnAlone: ["ADD_ON_ALONE"],
+  addOnMissing: ["ADD_ON_MISSING"],
+  optionNeeded: ["OPTION_NEEDED"],
+  productNeedsCode: ["PRODUCT_NEEDS_CODE"],
+  productNotOnSale: ["PRODUCT_NOT_ON_SALE", "UNKNOWN_PRODUCT"],
+  productSoldOut: ["PRODUCT_SOLD_OUT"],
+  staffPrice: ["STAFF_ONLY_PRICE"],
+  tooFewOfProduct: ["TOO_FEW_OF_PRODUCT"],
+  tooManyOfProduct: ["TOO_MANY_OF_PRODUCT"],
+};
+
 /** Texts that need no value, with the rejections that each explains. `explain` is more precise for some. */
 const REASONS: Readonly<Partial<Record<keyof Texts, readonly string[]>>> = {
+  ...ABOUT_A_PRODUCT,
   accountSuspended: ["ACCOUNT_SUSPENDED"],
+  addOnParted: ["ADD_ON_PARTED"],
   alreadyPaid: ["HOLD_POSTED"],
   amountChanged: ["PRICE_CHANGED", "PRICE_ABOVE_CAP"],
   amountUnpayable: ["AMOUNT_OUT_OF_RANGE", "INSUFFICIENT_FUNDS"],
+  answerMissing: ["ANSWER_MISSING"],
   badCode: ["UNKNOWN_VOUCHER", "VOUCHER_USED_UP"],
   badContact: ["badContact", "NAME_EMPTY"],
   cancelledLong: ["SHOW_CANCELLED"],
@@ -27,6 +44,7 @@ const REASONS: Readonly<Partial<Record<keyof Texts, readonly string[]>>> = {
   heldTooLong: ["HELD_TOO_LONG"],
   nameTooLong: ["nameTooLong"],
   noMoreTime: ["HOLD_ALREADY_EXTENDED", "NOT_EXTENDABLE", "PAY_BY_OUT_OF_RANGE"],
+  noProducts: ["noProducts"],
   noSeats: ["NO_SEATS"],
   noSuchPrice: ["UNKNOWN_PRICE_TYPE"],
   notAdmitted: ["NOT_ADMITTED", "NOT_IN_QUEUE"],
@@ -40,7 +58,10 @@ const REASONS: Readonly<Partial<Record<keyof Texts, readonly string[]>>> = {
     "NO_QUEUE",
     "PROOF_NEEDED",
     "UNDECLARED_CUSTOM_FIELD",
+    "OTHER_KIND_OF_HOLD",
+    "UNKNOWN_LINE",
     "UNKNOWN_ORDER",
+    "UNKNOWN_QUESTION",
     "UNKNOWN_PAYMENT",
     "UNKNOWN_SERIES",
     "UNKNOWN_ACCOUNT",
@@ -61,7 +82,6 @@ const REASONS: Readonly<Partial<Record<keyof Texts, readonly string[]>>> = {
     "NOT_EXCHANGEABLE",
   ],
   showBegun: ["SHOW_BEGUN"],
-  staffPrice: ["STAFF_ONLY_PRICE"],
   subscriptionIncomplete: ["BOUGHT_TOGETHER"],
   ticketGone: ["UNKNOWN_TICKET", "TICKET_REFUNDED"],
   ticketUsed: ["TICKET_USED"],
@@ -90,6 +110,25 @@ export function sayingOf({ questions }: Site, language: Language, error: unknown
   if (!(error instanceof RejectedError)) throw error;
   const { code } = error;
   return questions.explain(code, language) === undefined ? (reasonFor(code) ?? "refused") : code;
+}
+
+/** Writes the sentence for what `sayingOf` has returned. */
+export const sentenceOf = ({ questions }: Site, language: Language, saying: string): string =>
+  questions.explain(saying, language) ?? language.say(isReason(saying) ? saying : "refused");
+
+/** Explains a refusal about a product, which it names unless that is secret; undefined for any other refusal. */
+export function productRefusal(
+  language: Language,
+  performance: Performance,
+  code: string,
+  value: unknown,
+): string | undefined {
+  const key = reasonFor(code);
+  if (key === undefined || !Object.hasOwn(ABOUT_A_PRODUCT, key)) return undefined;
+  const product = productOf(performance, Number(value));
+  if (product === undefined || product.isLocked || product.isStaffOnly) return language.say(key);
+  const bounds = key === "tooFewOfProduct" || key === "tooManyOfProduct" ? boundTexts(language, product) : [];
+  return [`${product.name || language.say("normalPrice")}:`, language.say(key), ...bounds].join(" ");
 }
 
 /** Writes a refusal of the office into the address of the page that explains it, so that a reload repeats nothing. */
@@ -123,6 +162,8 @@ export async function explain(
     return notice(language.say("onSaleFrom", { time: language.moment(onSaleAt, performance.timeZone) }));
   }
   return notice(
-    questions.explain(refused, language, count || 0) ?? language.say(reasonFor(refused) ?? "refused"),
+    productRefusal(language, performance, refused, value) ??
+      questions.explain(refused, language, count || 0) ??
+      language.say(reasonFor(refused) ?? "refused"),
   );
 }

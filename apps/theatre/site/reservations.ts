@@ -1,6 +1,7 @@
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import type { Order } from "./guest-orders.ts";
 import type { Language } from "./language.ts";
+import { ticketCountOf } from "./products/held-lines.ts";
 import type { Performance } from "./programme.ts";
 import type { Site } from "./site.ts";
 import { type TransferDetails, transferDetails } from "../books/transfer-details.ts";
@@ -19,7 +20,7 @@ export interface Reservation {
 
 type ReservedHold = Order["holds"][number] & {
   readonly performance: Performance;
-  /** Names of the seats, or of the general-admission area. */
+  /** Names of the seats, of the general-admission area, or of the products. */
   readonly places: readonly string[];
   /** Voucher that the price has. */
   readonly code: string | undefined;
@@ -39,11 +40,13 @@ export async function reservationsIn(
     if (site.takesMoney && !isInvoiced && !order.depositAmount && order.accountId !== show.payeeAccountId) {
       return [];
     }
-    const request = language.say(isInvoiced ? "payByTransfer" : "payAtTheatre", {
-      amount: language.money(order.dueAmount, asset),
-      time: language.moment(Math.min(...holds.map(({ deadline }) => deadline)), timeZone),
-      reference: isInvoiced ? referenceOf(order.paymentId!) : "",
-    });
+    const request = language
+      .about(holds.map(({ performance }) => performance))
+      .say(isInvoiced ? "payByTransfer" : "payAtTheatre", {
+        amount: language.money(order.dueAmount, asset),
+        time: language.moment(Math.min(...holds.map(({ deadline }) => deadline)), timeZone),
+        reference: isInvoiced ? referenceOf(order.paymentId!) : "",
+      });
     if (!isInvoiced && site.takesMoney && order.dueAmount > 0) {
       return [
         {
@@ -75,7 +78,14 @@ export function reservedHolds(site: Site, language: Language, { holds }: Order):
 
 async function describe(site: Site, language: Language, hold: Order["holds"][number]): Promise<ReservedHold> {
   const performance = await site.programme.performance(hold.showId);
-  const { seats, sectionNumber, code } = await site.staff.query("ticketing.hold", { holdId: hold.holdId });
+  const { seats, sectionNumber, code, lines } = await site.staff.query("ticketing.hold", {
+    holdId: hold.holdId,
+  });
+  if (lines.length > 0) {
+    const byName = [...Map.groupBy(lines, ({ productName }) => productName)];
+    const places = byName.map(([name, { length }]) => `${length} × ${name}`);
+    return { ...hold, seatCount: ticketCountOf({ ...hold, lines }), performance, code, places };
+  }
   const area = performance.sections.find(({ number }) => number === sectionNumber);
   const places = await Promise.all(seats.map(({ seat }) => site.programme.placeOf(performance, seat)));
   return {

@@ -7,6 +7,9 @@ export interface ShowDate {
   readonly name: string;
   /** Microseconds since 1970; undefined for a show without a date. */
   readonly startsAt: number | undefined;
+  /** Time at which its last quota closes, if that is after its beginning. */
+  readonly endsAt?: number | undefined;
+  /** Empty for an event without a hall. */
   readonly hallName: string;
   readonly timeZone: string;
 }
@@ -18,8 +21,10 @@ export interface Production {
   readonly dates: readonly ShowDate[];
 }
 
-/** Shows disappear from the programme this long after their beginning. */
-export const LATE_US: number = 30 * 60 * 1_000_000;
+/** Shows disappear from the programme this long after their beginning, unless a quota is still open. */
+const LATE_US = 30 * 60 * 1_000_000;
+/** The month view has an exhibition of several months only on its first days. */
+const DAYS_LISTED_MAX = 31;
 /** Part of a description that the search reads: the first lines name author and cast. */
 const SEARCHED_CHARACTERS = 500;
 /** Letters that Unicode does not split into a base and an accent. */
@@ -50,15 +55,15 @@ export class Season {
   constructor(shows: readonly ShowDate[], nowUs: number) {
     const timeOf = ({ startsAt }: ShowDate): number => startsAt ?? Number.MAX_SAFE_INTEGER;
     this.dates = shows
-      .filter((show) => timeOf(show) > nowUs - LATE_US)
+      .filter((show) => overAt(show) > nowUs)
       .toSorted((one, other) => timeOf(one) - timeOf(other));
     for (const date of this.dates) {
       addTo(this.#byName, date.name, date);
-      if (date.startsAt !== undefined) addTo(this.#byDay, dayOf(date.startsAt, date.timeZone), date);
+      for (const day of daysOf(date)) addTo(this.#byDay, day, date);
     }
     this.productions = Array.from(this.#byName, ([name, dates]) => ({ name, dates }));
     this.months = [...new Set(Array.from(this.#byDay.keys(), (day) => day.slice(0, 7)))].toSorted();
-    this.validUntilUs = (this.dates[0]?.startsAt ?? Infinity) + LATE_US;
+    this.validUntilUs = this.dates.reduce((first, date) => Math.min(first, overAt(date)), Infinity);
   }
 
   datesOf(name: string): readonly ShowDate[] {
@@ -105,6 +110,22 @@ export const dayOf = (timeUs: number, timeZone: string): string =>
   TimeZone.namedOrLocal(timeZone)
     .textAt(timeUs / 1_000)
     .slice(0, 10);
+
+/** Returns the time from which the site sells nothing for a show; infinite without a date. */
+export const overAt = ({
+  startsAt = Infinity,
+  endsAt = 0,
+}: Partial<Pick<ShowDate, "startsAt" | "endsAt">>): number => Math.max(startsAt + LATE_US, endsAt);
+
+/** Lists the days of a show. A performance in a hall has one, also if its party lasts past midnight. */
+export function daysOf({ startsAt, endsAt, hallName, timeZone }: ShowDate): string[] {
+  if (startsAt === undefined) return [];
+  const first = dayOf(startsAt, timeZone);
+  if (endsAt === undefined || hallName !== "") return [first];
+  const start = Temporal.PlainDate.from(first);
+  const length = Math.min(DAYS_LISTED_MAX, 1 + start.until(dayOf(endsAt - 1, timeZone)).days);
+  return Array.from({ length }, (_, days) => start.add({ days }).toString());
+}
 
 function addTo(lists: Map<string, ShowDate[]>, key: string, date: ShowDate): void {
   lists.getOrInsert(key, []).push(date);

@@ -25,6 +25,11 @@ export class SeatsByAddress {
     return held + seatCount <= this.#seatsMax;
   }
 
+  /** Lists the holds that count for an address. */
+  holdsOf(address: string): string[] {
+    return [...this.#holds].filter(([, hold]) => hold.address === address).map(([holdId]) => holdId);
+  }
+
   add(holdId: string, hold: Held): void {
     this.#holds.set(holdId, hold);
   }

@@ -1,18 +1,21 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { priceRange } from "@lockstep/domain/ticketing/prices/shown-price";
-import { connectionOf } from "@lockstep/gateway/http/connection-of";
+import { isPriceType } from "@lockstep/domain/ticketing/products/product";
 import type { ticketing } from "../client/index.ts";
 import { holdBestPlaces } from "../client/seat-choice.ts";
 import { isChangeable } from "./after-sale/returns.ts";
 import { LOCAL, unlessUnknown } from "./office.ts";
 import type { Guest } from "./guests.ts";
 import { notice } from "./layout.ts";
-import { waitingOf } from "./other-ways/waiting-list.ts";
+import { namedOffers } from "./other-ways/offers.ts";
+import { scarceProducts, waitingOf } from "./other-ways/waiting-list.ts";
 import { type DrawnSection, freeSeats } from "./pages/seat-plan.ts";
 import { type ShowPage, showPage } from "./pages/show.ts";
 import { answerProved } from "./proved-request.ts";
 import { explain, refusalQuery } from "./refusals.ts";
-import type { Performance } from "./programme.ts";
+import { purchasesOf, withAddOns } from "./guest-tickets.ts";
+import { isInvoiced } from "./invoice-checkout.ts";
+import type { Exchanged } from "./products/exchange-list.ts";
+import { type Performance, priceRangeOf } from "./programme.ts";
 import { GUEST_FORM, PAGE } from "./route-options.ts";
 import type { Site } from "./site.ts";
 
@@ -30,13 +33,13 @@ type ShowRequest = FastifyRequest<ShowRoute>;
 
 /** Page of a show, and the forms by which guests choose seats. */
 export function showRoutes(app: FastifyInstance, site: Site): void {
-  const { programme, guests, heldSeats } = site;
+  const { programme, guests } = site;
   const performanceOf = ({ params }: ShowRequest): Promise<Performance> =>
     programme.performance(Number(params.showId));
 
   app.get<ShowRoute>("/shows/:showId", PAGE, async (request, reply) => {
     const page = await showOf(site, request, await performanceOf(request));
-    return site.send(request, reply, showPage(site.visit(request), page));
+    return site.send(request, reply, showPage(site.visit(request, [page.performance]), page));
   });
 
   // An open page asks for the seats that are taken meanwhile.
@@ -54,15 +57,13 @@ export function showRoutes(app: FastifyInstance, site: Site): void {
     if (performance.isOver) return back(reply, performance);
     const seats = form.getAll("seat").map(Number);
     const wanted = seats.length === 0 ? Number(form.get("count")) : seats.length;
-    const address = connectionOf(request);
-    if (!heldSeats.mayHold(address, wanted, site.nowUs)) {
+    if (!(await site.mayHold(request, wanted))) {
       return back(reply, performance, new URLSearchParams({ refused: "RATE_LIMITED" }));
     }
     const guest = await guests.welcome(request, reply);
     return answerProved(site, request, reply, guest, {
       async act() {
-        const { holdId, seatCount, deadline } = await hold(guest, performance, seats, form);
-        heldSeats.add(holdId, { address, seatCount, untilUs: deadline });
+        site.countHeld(request, { ...(await hold(guest, performance, seats, form)), lines: [] });
         return "/cart";
       },
       refused(query) {
@@ -128,11 +129,12 @@ function hold(
   );
 }
 
-async function showOf(site: Site, request: ShowRequest, performance: Performance): Promise<ShowPage> {
+async function showOf(site: Site, request: ShowRequest, shared: Performance): Promise<ShowPage> {
   const { programme, guests } = site;
   const { query } = request;
-  const visit = site.visit(request);
+  const visit = site.visit(request, [shared]);
   const guest = await guests.find(request);
+  const performance = await programme.unlockedFor(guest, shared);
   const free = await Promise.all(
     performance.sections.map(
       async (section) => [section.number, (await programme.states(performance, section)).freeCount] as const,
@@ -145,14 +147,32 @@ async function showOf(site: Site, request: ShowRequest, performance: Performance
     .filter(({ showId }) => showId !== performance.show.showId);
   const holds = guest === undefined ? [] : await holdsFor(guest, performance);
   // Without a payment service, the checkout turns a hold into a reservation.
-  const reservedCount = site.takesMoney ? 0 : holds.filter(({ paymentId }) => paymentId !== undefined).length;
-  const { freeCount, accountSeatsMax } = performance.show;
-  const isTooFew = freeCount === 0 || ["SOLD_OUT", "NOT_TOGETHER"].includes(String(query["refused"]));
-  const waiting = isTooFew || freeCount < accountSeatsMax ? await waitingOf(guest, performance) : undefined;
+  const areReserved = await Promise.all(
+    holds.map(async (each) => (site.takesMoney ? isInvoiced(site, each) : each.paymentId !== undefined)),
+  );
+  const reservedCount = areReserved.filter(Boolean).length;
+  const hasProducts = performance.products.some(({ productNumber }) => !isPriceType(productNumber));
+  const freeSeatCount = hasProducts
+    ? free.reduce((sum, [, count]) => sum + count, 0)
+    : performance.show.freeCount;
+  const refused = String(query["refused"]);
+  const lacksSeats =
+    !performance.isEvent && (freeSeatCount === 0 || ["SOLD_OUT", "NOT_TOGETHER"].includes(refused));
+  const scarce = scarceProducts(
+    performance,
+    site.nowUs,
+    refused === "PRODUCT_SOLD_OUT" ? Number(query["value"]) : 0,
+  );
+  const isTooFew = lacksSeats || scarce.length > 0;
+  const mayWait = isTooFew || hasProducts || freeSeatCount < performance.show.accountSeatsMax;
+  const waiting = mayWait ? { ...(await waitingOf(guest, performance)), lacksSeats, scarce } : undefined;
+  const exchangedIds = [query["ticket"] ?? []].flat().filter((id) => /^\d+$/.test(id));
   return {
     performance,
     others: { next: await programme.listings(others.slice(0, OTHER_DATES_MAX)), count: dates.length },
     free: new Map(free),
+    freeSeatCount,
+    typed: new URL(request.url, "http://site").searchParams,
     drawn: await drawnOf(site, performance, query["part"]),
     picked: new Set([query["seat"] ?? []].flat().map(Number)),
     said: isAccepted
@@ -161,12 +181,31 @@ async function showOf(site: Site, request: ShowRequest, performance: Performance
     isInCart: holds.length > reservedCount,
     isReserved: reservedCount > 0,
     isTooLateToReserve:
-      !site.takesMoney && !isChangeable(performance, site.nowUs) && priceRange(performance.show).highest > 0,
-    exchangedIds: [query["ticket"] ?? []].flat().filter((id) => /^\d+$/.test(id)),
-    offers: site.takesMoney ? await programme.offers(performance.show.showId) : [],
+      !site.takesMoney && !isChangeable(performance, site.nowUs) && priceRangeOf(performance).highest > 0,
+    exchangedIds,
+    exchangedProducts:
+      exchangedIds.length === 0 ? undefined : await productsAmong(site, request, exchangedIds),
+    offers: site.takesMoney ? await namedOffers(site, performance) : [],
     waiting: isTooFew || waiting?.place !== undefined ? waiting : undefined,
     queue: await queueOf(site, guest, performance),
   };
+}
+
+/** Finds the tickets of an exchange among those of the visitor; undefined unless they are products. */
+async function productsAmong(
+  site: Site,
+  request: ShowRequest,
+  ticketIds: readonly string[],
+): Promise<Exchanged | undefined> {
+  const { performances } = await purchasesOf(site, request);
+  return performances
+    .map((from) => ({
+      from,
+      tickets: withAddOns(from.tickets).filter(
+        ({ ticketId, productNumber }) => ticketIds.includes(ticketId) && !isPriceType(productNumber),
+      ),
+    }))
+    .find(({ tickets }) => tickets.length > 0);
 }
 
 /** Returns the sections on the plan: all of them, or the chosen part of a large hall. */

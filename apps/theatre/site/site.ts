@@ -3,6 +3,8 @@ import { gzip } from "node:zlib";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { Role } from "@lockstep/domain/contract/context";
 import { cookieOf, secureAttribute } from "@lockstep/gateway/access/session-cookie";
+import { connectionOf } from "@lockstep/gateway/http/connection-of";
+import type { ticketing } from "../client/index.ts";
 import { ANONYMOUS } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
 import type { WorkerPool } from "@lockstep/host/node/workers/worker-pool";
@@ -20,8 +22,9 @@ import type { Venue } from "./venue.ts";
 import { chooseLanguage } from "./language.ts";
 import { layout, type Page, type Visit } from "./layout.ts";
 import type { LiveVenue } from "./live-venue.ts";
-import { type Office, officeFor } from "./office.ts";
-import { Programme } from "./programme.ts";
+import { type Office, officeFor, unlessUnknown } from "./office.ts";
+import { ticketCountOf } from "./products/held-lines.ts";
+import { type Performance, Programme } from "./programme.ts";
 import { SeatsByAddress } from "./seats-by-address.ts";
 import { Questions } from "./questions.ts";
 import { OrderLinks } from "./order-links.ts";
@@ -89,6 +92,27 @@ export class Site {
     await this.guests.introduce(guest, contact, this.visit(request).language);
   }
 
+  /** True if the guests of a connection may hold so many more tickets without paying. */
+  async mayHold(request: FastifyRequest, count: number): Promise<boolean> {
+    const address = connectionOf(request);
+    if (this.heldSeats.mayHold(address, count, this.nowUs)) return true;
+    // An invoice is paid without a visit to this node.
+    for (const holdId of this.heldSeats.holdsOf(address)) {
+      const hold = await unlessUnknown(this.staff.query("ticketing.hold", { holdId }));
+      if (hold?.status !== "pending") this.heldSeats.remove(holdId);
+    }
+    return this.heldSeats.mayHold(address, count, this.nowUs);
+  }
+
+  /** Counts a new or changed hold for `mayHold`, until its deadline. */
+  countHeld(
+    request: FastifyRequest,
+    hold: Pick<ticketing.HoldPlaced, "holdId" | "seatCount" | "lines" | "deadline">,
+  ): void {
+    const held = { address: connectionOf(request), seatCount: ticketCountOf(hold), untilUs: hold.deadline };
+    this.heldSeats.add(hold.holdId, held);
+  }
+
   /** The venue with the latest edits of its staff. Each request refreshes it. */
   get venue(): Venue {
     return this.liveVenue.current;
@@ -104,7 +128,8 @@ export class Site {
     return this.venue.url ?? this.#app.cluster.port.status().leaderGatewayUrl ?? "http://127.0.0.1:8080";
   }
 
-  visit(request: FastifyRequest): Visit {
+  /** @param about the shows of the page, which choose its wording */
+  visit(request: FastifyRequest, about: readonly Performance[] = []): Visit {
     const { headers, url, protocol, host } = request;
     const { venue } = this;
     const { languages } = venue;
@@ -115,7 +140,7 @@ export class Site {
       chooseLanguage(languages, headers["accept-language"] ?? "") ??
       languages.get(venue.language)!;
     const origin = venue.url ?? `${protocol}://${host}`;
-    return { venue, language, origin, path: url.split("?", 1)[0]!, nowUs: this.nowUs };
+    return { venue, language: language.about(about), origin, path: url.split("?", 1)[0]!, nowUs: this.nowUs };
   }
 
   async send(request: FastifyRequest, reply: FastifyReply, page: Page): Promise<FastifyReply> {

@@ -17,7 +17,9 @@ const NOT_FOR_GUESTS = `
   SiteTopicMismatch BadSiteText NotAPicture PartOutOfOrder UnknownSiteItem BadIban
   OrderWithoutAddress NothingToSend NothingToPay PaymentWayUnfit NotReversible OrderUnsettled NameIsShared
   UnknownTransfer InvoiceNotOpen TooMuchAssigned RefundUnconfirmed RefundNeedsAccount RefundNotOwed RefundFileClosed RefundsUnfit
-  BankEntryIncomplete BankEntryNotPosted BankEntryStillPosted BankUploadOvertaken BankPaymentGone BankGapChanged`
+  BankEntryIncomplete BankEntryNotPosted BankEntryStillPosted BankUploadOvertaken BankPaymentGone BankGapChanged
+  ProductWithoutQuota QuotaRepeated NestedAddOn ProductsWaitInCircle ProductInUse NotForPriceType ProductIncomplete QuestionUnclear
+  OpeningTimesUnclear WrongEntrance EntranceClosed`
   .trim()
   .split(/\s+/);
 

@@ -1,8 +1,9 @@
 import { NO_DEFAULT_BUTTON } from "../confirmation.ts";
-import type { GuestTicket, TicketsOfPerformance } from "../guest-tickets.ts";
+import { type GuestTicket, type TicketsOfPerformance, withAddOns } from "../guest-tickets.ts";
 import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import { type Paged, pager } from "../pages/listings.ts";
+import { productOf } from "../products/catalogue.ts";
 import type { Performance } from "../programme.ts";
 import { obstacleToExchange, obstacleToReturn } from "./returns.ts";
 
@@ -38,6 +39,30 @@ export function changePage({ language, venue }: Visit, change: ChangePage): Page
     : undefined;
   const isExchangeable = isChangeable && tickets.some((ticket) => obstacleToExchange([ticket]) === undefined);
   const hasOrders = new Set(tickets.map(({ orderId }) => orderId)).size > 1;
+  const line = ({
+    ticketId,
+    orderId = "",
+    place,
+    price,
+    productNumber,
+    parentTicketId,
+    attendeeName,
+  }: GuestTicket): Html => {
+    const { isRequired = false, options = [] } = productOf(performance, productNumber) ?? {};
+    const isAddOn = parentTicketId !== undefined;
+    const parts = [
+      language.place(place),
+      attendeeName,
+      hasOrders && !isAddOn && language.say("order", { number: orderId }),
+    ];
+    const name = parts.filter(Boolean).join(" · ");
+    const box = html`<input type="checkbox" name="ticket" value="${ticketId}" ${!isAddOn && "checked"} />`;
+    return html`<li ${isAddOn && html`class="add-on"`}>
+      ${isRequired ? html`<span>${name}</span>` : html`<label>${box} ${name}</label>`}
+      ${isExchangeable && options.length > 1 && html`<a href="/shows/${show.showId}?ticket=${ticketId}#plan" aria-label="${language.say("changeOption")}: ${name}">${language.say("changeOption")}</a>`}
+      <span>${language.money(price, asset)}</span>
+    </li>`;
+  };
   const terms = (untilUs: number): readonly (string | false)[] => [
     fee === 0
       ? language.say("giveBackText")
@@ -56,17 +81,9 @@ export function changePage({ language, venue }: Visit, change: ChangePage): Page
           <legend>${show.name}</legend>
           <p>${language.say("whichTickets")}</p>
           <ul class="places">
-            ${tickets.map(
-              ({ ticketId, orderId = "", place, price }) =>
-                html`<li>
-                  <label>
-                    <input type="checkbox" name="ticket" value="${ticketId}" checked />
-                    ${language.place(place)}${hasOrders && ` · ${language.say("order", { number: orderId })}`}
-                  </label>
-                  <span>${language.money(price, asset)}</span>
-                </li>`,
-            )}
+            ${withAddOns(tickets).map(line)}
           </ul>
+          ${tickets.some(({ addOns }) => addOns.length > 0) && html`<p class="hint">${language.say("addOnsGoAlong")}</p>`}
         </fieldset>
         ${returnableUntil !== undefined && obstacle !== undefined && html`<p class="hint">${language.say(obstacle)}</p>`}
         ${
@@ -77,7 +94,7 @@ export function changePage({ language, venue }: Visit, change: ChangePage): Page
         ${isExchangeable && action("exchange", language.say("exchangeText"), language.say("exchange"))}
         ${action("gift", language.say("passOnText"), language.say("passOn"))}
         ${change.mayWithdrawLinks && action("withdraw-links", language.say("withdrawLinksText"), language.say("withdrawLinks"))}
-        ${isChangeable && change.mayOffer && tickets.some(({ price }) => price > 0) && action("offer", language.say("offerText"), language.say("offer"))}
+        ${isChangeable && change.mayOffer && tickets.some(({ price, addOns }) => price > 0 && addOns.length === 0) && action("offer", language.say("offerText"), language.say("offer"))}
         ${offeredIds.size > 0 && action("withdraw", language.say("offered"), language.say("withdraw"))}
       </form>
     `,

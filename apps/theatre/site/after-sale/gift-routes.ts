@@ -43,7 +43,8 @@ export function giftRoutes(app: FastifyInstance, site: Site, gifts: Gifts): void
   ): Promise<FastifyReply> {
     const gift = gifts.read(request.params["*"]);
     if (gift === undefined) return reply.callNotFound() as unknown as FastifyReply;
-    if ((await ticketsOf(gift)) === undefined) return reply.redirect(ENDED, 303);
+    const tickets = await ticketsOf(gift);
+    if (tickets === undefined) return reply.redirect(ENDED, 303);
     const visit = site.visit(request);
     const performance = await programme.performance(gift.showId);
     if (performance.show.phase === "cancelled") return reply.redirect("/tickets?said=cancelledLong", 303);
@@ -51,7 +52,8 @@ export function giftRoutes(app: FastifyInstance, site: Site, gifts: Gifts): void
       contact !== NO_CONTACT && notice(visit.language.say(complaintOf(contact))),
       contactFields(visit, contact),
     ];
-    return site.send(request, reply, giftPage(visit, performance, gift.tickets.length, fields));
+    const count = tickets.filter(({ parentTicketId }) => parentTicketId === undefined).length;
+    return site.send(request, reply, giftPage(visit, performance, count, fields));
   }
 
   app.get<GiftRoute>("/gifts/*", PAGE, (request, reply) => sendGift(request, reply));

@@ -16,9 +16,9 @@ export function returnableUntil(
   return until > nowUs ? until : undefined;
 }
 
-/** True if guests may still exchange or offer their tickets for a show: until it begins. */
-export const isChangeable = ({ show }: Performance, nowUs: number): boolean =>
-  (show.startsAt ?? Infinity) > nowUs;
+/** True if guests may still exchange or offer their tickets for a show: until it begins, or an event ends. */
+export const isChangeable = ({ show, isEvent }: Performance, nowUs: number): boolean =>
+  ((isEvent ? show.endsAt : undefined) ?? show.startsAt ?? Infinity) > nowUs;
 
 /** Names the text that says why the guest cannot exchange these tickets on the site, which has no cash to pay back. */
 export const obstacleToExchange = (tickets: readonly GuestTicket[]): "changeAtBoxOffice" | undefined =>
@@ -65,17 +65,21 @@ export async function refundFor(
 /** Takes tickets back and refunds them. Those that were paid in different ways, or by different accounts, need a command each. */
 export async function takeBack(
   staff: Office,
-  ticketIds: readonly string[],
+  tickets: readonly GuestTicket[],
   keptAmount: number,
 ): Promise<void> {
-  const take = (ids: readonly string[]): Promise<unknown> =>
-    staff.command("ticketing.return-tickets", { keptAmount, tickets: ids.map((ticketId) => ({ ticketId })) });
+  const take = (own: readonly GuestTicket[]): Promise<unknown> =>
+    staff.command("ticketing.return-tickets", {
+      keptAmount,
+      tickets: own.map(({ ticketId }) => ({ ticketId })),
+    });
   try {
-    await take(ticketIds);
+    await take(tickets);
   } catch (error) {
     if (!(error instanceof RejectedError) || !["NOT_ONE_PURCHASE", "NOT_ONE_ACCOUNT"].includes(error.code)) {
       throw error;
     }
-    for (const ticketId of ticketIds) await take([ticketId]);
+    const families = Map.groupBy(tickets, ({ ticketId, parentTicketId }) => parentTicketId ?? ticketId);
+    for (const family of families.values()) await take(family);
   }
 }

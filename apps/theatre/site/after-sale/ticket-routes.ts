@@ -1,6 +1,13 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { isPriceType } from "@lockstep/domain/ticketing/products/product";
 import { RejectedError } from "@lockstep/gateway/problem";
-import { type GuestTicket, isOwnTicket, purchasesOf, type TicketsOfPerformance } from "../guest-tickets.ts";
+import {
+  type GuestTicket,
+  isOwnTicket,
+  purchasesOf,
+  type TicketsOfPerformance,
+  withAddOns,
+} from "../guest-tickets.ts";
 import { noticeFromQuery } from "../query-notice.ts";
 import { pageIn } from "../pages/listings.ts";
 import type { Performance } from "../programme.ts";
@@ -34,7 +41,11 @@ interface TicketRoute {
 /** Tickets that a guest has chosen, all of one show. */
 interface Choice {
   readonly held: TicketsOfPerformance;
+  /** With the add-ons of each, which are returned and transferred along. */
   readonly tickets: readonly GuestTicket[];
+  /** The same without these add-ons. */
+  readonly picked: readonly GuestTicket[];
+  /** Of the picked ones. */
   readonly ticketIds: readonly string[];
 }
 
@@ -52,9 +63,11 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
       ({ performance }) => String(performance.show.showId) === request.params.showId,
     );
     const own = found?.tickets.filter((ticket) => isOwnTicket(found.performance, ticket)) ?? [];
-    const tickets = named.length === 0 ? own : own.filter(({ ticketId }) => named.includes(ticketId));
-    if (found === undefined || tickets.length === 0) return undefined;
-    return { held: { ...found, tickets: own }, tickets, ticketIds: tickets.map(({ ticketId }) => ticketId) };
+    const isNamed = ({ ticketId }: GuestTicket): boolean => named.length === 0 || named.includes(ticketId);
+    const picked = own.flatMap((ticket) => (isNamed(ticket) ? [ticket] : ticket.addOns.filter(isNamed)));
+    if (found === undefined || picked.length === 0) return undefined;
+    const ticketIds = picked.map(({ ticketId }) => ticketId);
+    return { held: { ...found, tickets: own }, tickets: withAddOns(picked), picked, ticketIds };
   }
 
   app.get<TicketRoute>("/tickets/:showId", PAGE, async (request, reply) => {
@@ -64,12 +77,12 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     const { showId } = held.performance.show;
     const { offers } = await site.staff.query("ticketing.offers", { showId });
     const { revision } = await site.staff.query("ticketing.ticket", { ticketId: ticketIds[0]! });
-    const visit = site.visit(request);
+    const visit = site.visit(request, [held.performance]);
     const page = changePage(visit, {
       held,
       mayOffer: site.takesMoney,
       mayWithdrawLinks: revision !== undefined,
-      said: noticeFromQuery(site, request),
+      said: noticeFromQuery(site, request, [held.performance]),
       returnableUntil: returnableUntil(site.venue, held.performance, site.nowUs),
       isChangeable: isChangeable(held.performance, site.nowUs),
       fee: returnFee(site.venue, held.performance),
@@ -113,7 +126,7 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     if (!body.has("amount")) return question;
     const amount = await refundFor(site.staff, tickets, fee);
     if (body.get("amount") !== String(amount)) return `${question}&said=amountChanged`;
-    await takeBack(site.staff, ticketIds, fee);
+    await takeBack(site.staff, tickets, fee);
     return "/tickets?said=givenBack";
   });
   change("withdraw-links", async ({ tickets }) => {
@@ -127,6 +140,9 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
   });
   change("offer", async ({ held, tickets }) => {
     if (!site.takesMoney) return `/tickets/${held.performance.show.showId}`;
+    if (tickets.some(({ parentTicketId }) => parentTicketId !== undefined)) {
+      return `/tickets/${held.performance.show.showId}?said=addOnParted`;
+    }
     for (const { ticketId, accountId, price } of tickets) {
       const { office } = await guests.ownerOf(accountId);
       await office.command("ticketing.offer-ticket", { ticketId, price }).catch((error: unknown) => {
@@ -176,11 +192,11 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     const said = noticeFromQuery(site, request);
     return site.send(request, reply, returnPage(site.visit(request), performance, tickets, amount, said));
   });
-  page("gift", obstacleToOneCommand, async ({ held, tickets, ticketIds }, request, reply) => {
+  page("gift", obstacleToGift, async ({ held, tickets }, request, reply) => {
     const { principalId, accountId } = await guests.ownerOf(tickets[0]!.accountId);
     const { showId } = held.performance.show;
     const given = await Promise.all(
-      ticketIds.map(async (ticketId) => ({
+      tickets.map(async ({ ticketId }) => ({
         ticketId,
         revision: revisionOf(await site.staff.query("ticketing.ticket", { ticketId })),
       })),
@@ -189,26 +205,49 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     const visit = site.visit(request);
     return site.send(request, reply, giftLinkPage(visit, `${visit.origin}/gifts/${key}`));
   });
-  page("exchange", obstacleToSwap, async ({ held, ticketIds }, request, reply) => {
+  page("exchange", obstacleToSwap, async ({ held, tickets, ticketIds }, request, reply) => {
     const page = pageIn(request.query.page);
-    const { name } = held.performance.show;
-    const dates = (await programme.season()).startingWith(name, page * DATES_A_PAGE + 1);
+    const { name, showId: ownId } = held.performance.show;
+    const season = await programme.season();
+    const areProducts = !isPriceType(tickets[0]!.productNumber);
+    const dates = areProducts ? season.datesOf(name) : season.startingWith(name, page * DATES_A_PAGE + 1);
+    // Add-ons cannot move to another date.
+    if (
+      areProducts &&
+      (dates.length < 2 || tickets.some(({ parentTicketId }) => parentTicketId !== undefined))
+    ) {
+      return reply.redirect(withTickets(`/shows/${ownId}`, ticketIds), 303);
+    }
     const listings = await programme.listings(dates.slice((page - 1) * DATES_A_PAGE, page * DATES_A_PAGE));
     const onSale = listings.filter(
-      ({ phase, freeCount }) => phase === "onSale" && freeCount >= ticketIds.length,
+      ({ showId, phase, freeCount }) =>
+        phase === "onSale" && (freeCount >= ticketIds.length || (areProducts && showId === ownId)),
     );
     const performances = await Promise.all(onSale.map(({ showId }) => programme.performance(showId)));
-    const entries = performances.filter((performance) => areExchangeable(held.performance, performance));
+    const entries = performances.filter(
+      (performance) =>
+        areExchangeable(held.performance, performance) && (areProducts || !performance.isEvent),
+    );
     const paged = { entries, page, hasMore: dates.length > page * DATES_A_PAGE };
-    return site.send(request, reply, exchangePage(site.visit(request), paged, ticketIds));
+    return site.send(request, reply, exchangePage(site.visit(request, [held.performance]), paged, ticketIds));
   });
 }
 
 const obstacleToOneCommand = ({ tickets }: Choice): "oneOrderOnly" | undefined =>
   tickets.some(({ accountId }) => accountId !== tickets[0]!.accountId) ? "oneOrderOnly" : undefined;
 
-const obstacleToSwap = (choice: Choice): string | undefined =>
-  obstacleToOneCommand(choice) ?? obstacleToExchange(choice.tickets);
+const obstacleToGift = (choice: Choice): string | undefined =>
+  choice.picked.some(({ parentTicketId }) => parentTicketId !== undefined)
+    ? "addOnParted"
+    : obstacleToOneCommand(choice);
+
+function obstacleToSwap(choice: Choice): string | undefined {
+  const kinds = choice.picked.map(({ productNumber, parentTicketId }) =>
+    isPriceType(productNumber) ? "place" : parentTicketId === undefined ? "product" : "add-on",
+  );
+  if (new Set(kinds).size > 1) return "exchangeOneKind";
+  return obstacleToOneCommand(choice) ?? obstacleToExchange(choice.picked);
+}
 
 /** True if tickets for one performance can be exchanged for the other: both have the same payee and currency. */
 function areExchangeable({ show: from }: Performance, { show: to }: Performance): boolean {

@@ -9,7 +9,7 @@ interface Exchange {
   readonly old: readonly string[];
   /** New seats; none in an area that is sold by the head. */
   readonly places: readonly string[];
-  /** Name of the area, if the new places are in one. */
+  /** Name of the area or the product, unless the new places are seats. */
   readonly section: string | undefined;
   /** Names and values of the form that confirms the exchange. */
   readonly fields: readonly [name: string, value: string][];

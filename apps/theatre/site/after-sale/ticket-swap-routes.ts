@@ -1,6 +1,14 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { type GuestTicket, isOwnTicket, purchasesOf, type TicketsOfPerformance } from "../guest-tickets.ts";
+import {
+  type GuestTicket,
+  isOwnTicket,
+  purchasesOf,
+  type TicketsOfPerformance,
+  withAddOns,
+} from "../guest-tickets.ts";
 import { notice } from "../layout.ts";
+import { isPriceType } from "@lockstep/domain/ticketing/products/product";
+import { isPublic, nameWithOption, productOf } from "../products/catalogue.ts";
 import { answerProved } from "../proved-request.ts";
 import { refusalQuery } from "../refusals.ts";
 import { FORM, PAGE } from "../route-options.ts";
@@ -27,7 +35,9 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
     const { performances } = await purchasesOf(site, request);
     if (performances.length === 0) return "/tickets";
     const named = ({ performance, tickets }: TicketsOfPerformance): GuestTicket[] =>
-      tickets.filter((ticket) => isOwnTicket(performance, ticket) && swap.ticket.includes(ticket.ticketId));
+      withAddOns(tickets).filter(
+        (ticket) => isOwnTicket(performance, ticket) && swap.ticket.includes(ticket.ticketId),
+      );
     const held = performances.flatMap(named);
     if (performances.some((one) => named(one).length > 0 && !isChangeable(one.performance, site.nowUs))) {
       return "/tickets?said=showBegun";
@@ -47,8 +57,21 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
     const showId = Number(request.params.showId);
     try {
       const price = await guest.office.query("ticketing.exchange-price", { showId, ...placesOf(swap) });
-      const visit = site.visit(request);
-      const performance = await programme.performance(showId);
+      const performance = await programme.unlockedFor(guest, await programme.performance(showId));
+      const visit = site.visit(request, [performance]);
+      const { productNumber = held[0]!.productNumber, sectionNumber } = placesOf(swap);
+      const product = isPriceType(productNumber) ? undefined : productOf(performance, productNumber);
+      // The price is quoted for any product, but the name of one that the guest cannot have is secret.
+      if (
+        product !== undefined &&
+        !isPublic(product) &&
+        held.some((each) => each.productNumber !== productNumber)
+      ) {
+        return await reply.redirect(
+          addressOf(showId, swap, new URLSearchParams({ refused: "PRODUCT_NOT_ON_SALE" })),
+          303,
+        );
+      }
 
       const page = confirmPage(visit, {
         performance,
@@ -58,7 +81,10 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
             visit.language.place(await programme.placeOf(performance, Number(seat))),
           ),
         ),
-        section: performance.sections.find(({ number }) => String(number) === swap.section[0])?.name,
+        section:
+          product === undefined
+            ? performance.sections.find(({ number }) => number === sectionNumber)?.name
+            : nameWithOption(performance, product, sectionNumber),
         fields: fieldsOf(swap),
         takesMoney: site.takesMoney,
         difference: price.paidAmount - price.refundedAmount,
@@ -97,26 +123,34 @@ interface SwapRequest {
   readonly ticket: readonly string[];
   readonly seat: readonly string[];
   readonly section: readonly string[];
+  readonly product: readonly string[];
 }
 
 function readSwapRequest(form: URLSearchParams): SwapRequest {
-  return { ticket: form.getAll("ticket"), seat: form.getAll("seat"), section: form.getAll("section") };
+  return {
+    ticket: form.getAll("ticket"),
+    seat: form.getAll("seat"),
+    section: form.getAll("section").filter(Boolean),
+    product: form.getAll("product"),
+  };
 }
 
 function fieldsOf(swap: SwapRequest): [name: string, value: string][] {
-  const names = ["ticket", "seat", "section"] as const;
+  const names = ["ticket", "seat", "section", "product"] as const;
   return names.flatMap((name) => swap[name].map((value): [string, string] => [name, value]));
 }
 
-function placesOf({ ticket, seat, section: [section] }: SwapRequest): {
+function placesOf({ ticket, seat, section: [section], product: [product] }: SwapRequest): {
   readonly tickets: readonly { readonly ticketId: string }[];
   readonly seats: readonly { readonly seat: number }[];
   readonly sectionNumber?: number;
+  readonly productNumber?: number;
 } {
   return {
     tickets: ticket.map((ticketId) => ({ ticketId })),
     seats: seat.map((each) => ({ seat: Number(each) })),
     ...(section !== undefined && { sectionNumber: Number(section) }),
+    ...(product !== undefined && { productNumber: Number(product) }),
   };
 }
 

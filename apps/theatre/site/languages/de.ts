@@ -1,6 +1,7 @@
 import { de as emailTexts } from "../../emails/texts/de.ts";
 import { de as afterSaleTexts } from "../after-sale/texts/de.ts";
 import type { Texts } from "../language.ts";
+import { de as productTexts } from "../products/texts/de.ts";
 
 export const de: Texts = {
   language: "Deutsch",
@@ -166,6 +167,7 @@ export const de: Texts = {
   refused: "Das ist bei dieser Vorstellung leider nicht möglich.",
   ...afterSaleTexts,
   ...emailTexts,
+  ...productTexts,
   codeApplied: "Ihr Code wurde auf die Plätze in Ihrem Warenkorb angewendet.",
   withCode: "Code {code}",
   codeSpent:

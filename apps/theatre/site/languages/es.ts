@@ -1,6 +1,7 @@
 import { es as emailTexts } from "../../emails/texts/es.ts";
 import { es as afterSaleTexts } from "../after-sale/texts/es.ts";
 import type { Texts } from "../language.ts";
+import { es as productTexts } from "../products/texts/es.ts";
 
 export const es: Texts = {
   language: "Español",
@@ -164,6 +165,7 @@ export const es: Texts = {
   refused: "Lo sentimos, no es posible para esta función.",
   ...afterSaleTexts,
   ...emailTexts,
+  ...productTexts,
   codeApplied: "Su código se ha aplicado a las localidades de su cesta.",
   withCode: "Código {code}",
   codeSpent:

@@ -1,6 +1,7 @@
 import { fr as emailTexts } from "../../emails/texts/fr.ts";
 import { fr as afterSaleTexts } from "../after-sale/texts/fr.ts";
 import type { Texts } from "../language.ts";
+import { fr as productTexts } from "../products/texts/fr.ts";
 
 export const fr: Texts = {
   language: "Français",
@@ -168,6 +169,7 @@ export const fr: Texts = {
   refused: "Ce n’est malheureusement pas possible pour cette représentation.",
   ...afterSaleTexts,
   ...emailTexts,
+  ...productTexts,
   codeApplied: "Votre code a été appliqué aux places de votre panier.",
   withCode: "Code {code}",
   codeSpent:

@@ -1,7 +1,9 @@
 import type { FastifyInstance } from "fastify";
+import { isPriceType } from "@lockstep/domain/ticketing/products/product";
 import type { ticketing } from "../../client/index.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Visit } from "../layout.ts";
+import { LOCAL, unlessRejected } from "../office.ts";
 import { complaintOf, type Contact, contactFields, contactIn, isComplete } from "../pages/contact.ts";
 import { answerProved } from "../proved-request.ts";
 import type { Performance } from "../programme.ts";
@@ -13,12 +15,33 @@ interface OfferRoute {
   readonly Body: URLSearchParams;
 }
 
-export type Offer = ticketing.OfferList["offers"][number];
+export type Offer = ticketing.OfferList["offers"][number] & {
+  /** Such as `Stalls A 12`, or the name of a product. */
+  readonly name: string;
+};
+
+/** Lists the tickets for a show that their holders offer. */
+export async function namedOffers(
+  { programme, staff }: Site,
+  { show, sections, products }: Performance,
+): Promise<Offer[]> {
+  const hasProducts = products.some(({ productNumber }) => !isPriceType(productNumber));
+  const named = (await programme.offers(show.showId)).map(async (offer) => {
+    const { ticketId, sectionNumber, seat, rowName = "", label = "" } = offer;
+    const ticket =
+      hasProducts && seat === undefined
+        ? await unlessRejected(staff.query("ticketing.ticket", { ticketId }, LOCAL), "UNKNOWN_TICKET")
+        : undefined;
+    const place = `${sections[sectionNumber - 1]?.name ?? ""} ${rowName} ${label}`.trim();
+    return { ...offer, name: ticket?.productName || place };
+  });
+  return Promise.all(named);
+}
 
 /** Form with the tickets that other guests offer. */
 export function offersForm(
   visit: Visit,
-  { show, sections, asset }: Performance,
+  { show, asset }: Performance,
   offers: readonly Offer[],
   contact: Contact,
 ): Html {
@@ -26,8 +49,7 @@ export function offersForm(
   return html`<form class="cart" method="post" action="/shows/${show.showId}/buy-offer">
     <h2>${language.say("fromGuests")}</h2>
     ${contactFields(visit, contact)}
-    ${offers.map(({ ticketId, price, sectionNumber, rowName = "", label = "" }) => {
-      const place = `${sections[sectionNumber - 1]!.name} ${rowName} ${label}`.trim();
+    ${offers.map(({ ticketId, price, name: place }) => {
       const amount = language.money(price, asset);
       const text = language.say("buyOffer", { place, amount });
       return html`<button class="quiet" name="offer" value="${ticketId}-${price}">${text}</button>`;

@@ -5,8 +5,12 @@ import { returnableUntil, returnFee } from "../after-sale/returns.ts";
 import { notice, type Page, paragraphs, type Visit } from "../layout.ts";
 import { inLanguage } from "../venue.ts";
 import { poster } from "./listings.ts";
-import { feeNote } from "./show.ts";
-import { kindsIn, type Performance, type Place, whenOf } from "../programme.ts";
+import { feeNote } from "./fee-note.ts";
+import { answerFields } from "../attendees/answers.ts";
+import { paymentWayFields, transferDeadline } from "../invoice-checkout.ts";
+import { cartLineButtons, cartLines } from "../products/cart-lines.ts";
+import { digestOf, formFor, type HeldLine } from "../products/held-lines.ts";
+import { kindName, kindsIn, type Performance, type Place, whenOf } from "../programme.ts";
 import { type Contact, contactFields, signedIn } from "./contact.ts";
 import type { CustomValues } from "@lockstep/domain/contract/contract";
 import type { Question } from "../questions.ts";
@@ -15,7 +19,16 @@ import type { Question } from "../questions.ts";
 export interface HeldPerformance {
   readonly hold: ticketing.HoldDetails;
   readonly performance: Performance;
+  /** Its places in the hall; none for a hold of products. */
   readonly places: readonly HeldPlace[];
+  readonly lines: readonly HeldLine[];
+}
+
+/** What a guest has typed into the cart. */
+export interface TypedCart {
+  readonly fields: URLSearchParams | undefined;
+  /** True for the whole form that was just sent, false for a draft. */
+  readonly isSent: boolean;
 }
 
 export interface HeldPlace extends Place {
@@ -28,6 +41,7 @@ interface CartDetails {
   readonly contact: Contact;
   /** Name and address in the fields, if the guest has typed any. */
   readonly typed: Contact | undefined;
+  readonly form?: TypedCart;
   readonly said: Html | undefined;
   readonly questions: readonly Question[];
   readonly answers: CustomValues;
@@ -50,6 +64,7 @@ export function cartPage(
   {
     contact,
     typed,
+    form = { fields: undefined, isSent: false },
     said,
     questions,
     answers,
@@ -76,6 +91,12 @@ export function cartPage(
     );
   const deposited = total - prepaid - dueAmount;
   const amount = money(dueAmount);
+  const payBy = dueAmount === 0 ? undefined : transferDeadline(visit, held);
+  const button =
+    dueAmount === 0 ? language.say("take") : language.say(takesMoney ? "pay" : "reserve", { amount });
+  const asksLater = held.some(({ lines }) =>
+    lines.some((line) => line.questions.some(({ isRequired }) => !isRequired)),
+  );
   return {
     title,
     body: html`
@@ -85,7 +106,8 @@ export function cartPage(
         ${DEFAULT_BUTTON}
         <input type="hidden" name="total" value="${total}" />
         <div>
-          ${held.map((one) => heldPart(visit, one))}
+          ${held.map((one) => heldPart(visit, one, form))}
+          ${asksLater && html`<p class="hint">${language.say("answerLater")}</p>`}
           ${
             held.some(hasKinds) &&
             html`<button class="quiet" formaction="/cart/guests" formnovalidate data-updates>
@@ -103,6 +125,7 @@ export function cartPage(
                 ${language.say("updatePrices")}
               </button>`
           }
+          ${payBy !== undefined && paymentWayFields(visit, form.fields, { takesMoney, payBy: language.moment(payBy, held[0]!.performance.timeZone) })}
           <div>
             ${feeLines(visit, held, total)}
             <p class="total"><span>${language.say("total")}</span> <b>${money(total)}</b></p>
@@ -119,7 +142,7 @@ export function cartPage(
           </div>
           ${termsOf(visit, held, total)}
           <button>
-            ${dueAmount === 0 ? language.say("take") : language.say(takesMoney ? "pay" : "reserve", { amount })}
+            ${payBy === undefined ? button : html`<span class="unless-transfer">${button}</span><span class="if-transfer">${language.say("orderOnInvoice", { amount })}</span>`}
           </button>
         </div>
       </form>
@@ -171,7 +194,10 @@ function termsOf({ venue, language, nowUs }: Visit, held: readonly HeldPerforman
 const hasKinds = ({ performance, places }: HeldPerformance): boolean =>
   places.some(({ category }) => kindsIn(performance, category).length > 1);
 
-function heldPart(visit: Visit, { hold, performance, places }: HeldPerformance): Html {
+function heldPart(visit: Visit, held: HeldPerformance, typed: TypedCart): Html {
+  const { hold, performance, places, lines } = held;
+  const hasProducts = hold.lines.length > 0;
+  const hasQuestions = performance.products.some(({ questions }) => questions.length > 0);
   const { language, nowUs } = visit;
   const { holdId, deadline, isExtended } = hold;
   const { show, asset } = performance;
@@ -187,17 +213,20 @@ function heldPart(visit: Visit, { hold, performance, places }: HeldPerformance):
     <div>
       <h2><a href="/shows/${show.showId}">${show.name}</a></h2>
       <p class="when">
-        ${when}<br />${performance.hall.name}${hold.code !== undefined && html`<br />${language.say("withCode", { code: hold.code })}`}
+        ${when}${!performance.isEvent && html`<br />${performance.hall.name}`}${hold.code !== undefined && html`<br />${language.say("withCode", { code: hold.code })}`}
       </p>
     </div>
     <input type="hidden" name="hold" value="${holdId}" />
+    ${(hasProducts || hasQuestions) && html`<input type="hidden" name="lines-${holdId}" value="${digestOf(hold)}" />`}
     <ul class="places">
+      ${hasProducts && cartLines(visit, held, typed)}
       ${places.map((place, at) => {
         const { category, price } = place;
         const name = language.place(place);
         const mayDrop = hold.seatCount > 1 && (hold.seats.length > 0 || at === places.length - 1);
         const chosen = hold.guests[at]?.priceType ?? 1;
         const kinds = kindsIn(performance, category, chosen);
+        const fields = answerFields(language, lines[at]!, formFor(hold, typed.fields), "all");
         return html`<li>
           <span>${name}</span>
           ${
@@ -208,15 +237,19 @@ function heldPart(visit: Visit, { hold, performance, places }: HeldPerformance):
               aria-label="${language.say("guestAt", { place: name })}"
             >
               ${kinds.map(
-                ({ priceType = 1, priceName = "" }) =>
-                  html`<option value="${priceType}" ${priceType === chosen && " selected"}>
-                    ${priceName === "" ? language.say("normalPrice") : priceName}
+                (kind) =>
+                  html`<option
+                    value="${kind.priceType ?? 1}"
+                    ${(kind.priceType ?? 1) === chosen && " selected"}
+                  >
+                    ${kindName(kind) || language.say("normalPrice")}
                   </option>`,
               )}
             </select>`
           }
           <span class="price">${price !== undefined && language.money(price, asset)}</span>
           ${mayDrop && html`<button class="quiet drop" formaction="/cart/drop/${holdId}" formnovalidate name="drop" value="${hold.seats[at]?.seat ?? hold.seatCount}" aria-label="${language.say("dropSeat", { place: name })}"></button>`}
+          ${fields.length > 0 && html`<div class="fields" role="group" aria-label="${name}">${fields}</div>`}
         </li>`;
       })}
     </ul>
@@ -225,6 +258,7 @@ function heldPart(visit: Visit, { hold, performance, places }: HeldPerformance):
       <span class="left" data-left="${leftS}" data-text="${language.say("timeLeft", { time: "#" })}"></span>
     </p>
     <p class="more">
+      ${hasProducts && cartLineButtons(visit, held)}
       ${
         !isExtended &&
         show.extensionUs > 0 &&

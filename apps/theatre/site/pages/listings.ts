@@ -1,7 +1,7 @@
 import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { Visit } from "../layout.ts";
 import type { Listing, Sale } from "../programme.ts";
-import type { ShowDate } from "../season.ts";
+import { daysOf, type ShowDate } from "../season.ts";
 
 /** Part of a long list. */
 export interface Paged<Entry> {
@@ -44,15 +44,18 @@ export function saleLabel({ language }: Visit, sale: Sale, timeZone: string): st
 export const isBookable = ({ phase, freeCount }: Sale): boolean => phase === "onSale" && freeCount > 0;
 
 /** Writes day and time: `Tue 2 Mar 19:30`. */
-function shortTime(
-  { language, nowUs }: Visit,
-  { startsAt, timeZone, isGiftCard }: ShowDate & Pick<Listing, "isGiftCard">,
-): Html {
+function shortTime({ language, nowUs }: Visit, date: ShowDate & Pick<Listing, "isGiftCard">): Html {
+  const { startsAt, endsAt, timeZone, isGiftCard } = date;
   if (startsAt === undefined) {
     return html`<span>${language.say(isGiftCard === true ? "giftCardUse" : "withoutDate")}</span>`;
   }
   const day = language.shortDay(startsAt, timeZone, startsAt - nowUs > NEAR_US);
   const instant = new Date(startsAt / 1_000).toISOString();
+  if (daysOf(date).length > 1) {
+    return html`<time datetime="${instant}"
+      ><b>${day} – ${language.shortDay(endsAt! - 1, timeZone)}</b></time
+    >`;
+  }
   return html`<time datetime="${instant}"><b>${day}</b> ${language.time(startsAt, timeZone)}</time>`;
 }
 

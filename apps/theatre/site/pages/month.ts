@@ -2,6 +2,7 @@ import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import type { Listing } from "../programme.ts";
+import { dayOf } from "../season.ts";
 import { isBookable, saleLabel } from "./listings.ts";
 import { programmeBar } from "./programme.ts";
 
@@ -60,7 +61,7 @@ function dayCell(visit: Visit, { day, listings, showCount }: MonthDay): Html {
   const entry = (listing: Listing): Html => {
     const { showId, name, startsAt, timeZone } = listing;
     return html`<a href="/shows/${showId}" class="${isBookable(listing) ? "open" : "shut"}"
-      ><b>${name}</b> ${language.time(startsAt!, timeZone)}
+      ><b>${name}</b> ${dayOf(startsAt!, timeZone) === day && language.time(startsAt!, timeZone)}
       <span>${saleLabel(visit, listing, timeZone)}</span></a
     >`;
   };

@@ -70,7 +70,7 @@ function card(visit: Visit, { name, dates, next }: Card): Html {
     <a href="${address}" tabindex="-1" aria-hidden="true">${poster(visit, first)}</a>
     <div>
       <h2><a href="${address}">${name}</a></h2>
-      <p class="when">${[...new Set(next.map(({ hallName }) => hallName))].join(" · ")}</p>
+      <p class="when">${[...new Set(next.map(({ hallName }) => hallName))].filter(Boolean).join(" · ")}</p>
     </div>
     ${dateList(visit, next)}
     ${dates.length > next.length && html`<a class="all" href="${address}">${all}</a>`}

@@ -1,12 +1,24 @@
 import type { ticketing } from "../../client/index.ts";
-import { priceRange } from "@lockstep/domain/ticketing/prices/shown-price";
 import { TimeZone } from "@lockstep/host/node/time-zone";
 import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import { notice, type Page, paragraphs, type Visit } from "../layout.ts";
 import { type Offer, offersForm } from "../other-ways/offers.ts";
-import { type Waiting, waitingForm } from "../other-ways/waiting-list.ts";
-import { kindsIn, type Listing, type Performance, priceOf, type Section, whenOf } from "../programme.ts";
+import { type WaitingChoice, waitingForm } from "../other-ways/waiting-list.ts";
+import { productOf } from "../products/catalogue.ts";
+import { type Exchanged, exchangeList } from "../products/exchange-list.ts";
+import { productFacts, productList } from "../products/product-list.ts";
+import {
+  kindName,
+  kindsIn,
+  type Listing,
+  type Performance,
+  priceOf,
+  priceRangeOf,
+  type Section,
+  whenOf,
+} from "../programme.ts";
 import { NO_CONTACT } from "./contact.ts";
+import { feeNote } from "./fee-note.ts";
 import { dateList, poster } from "./listings.ts";
 import { saleText } from "./programme.ts";
 import { colourOf, type DrawnSection, seatPlan } from "./seat-plan.ts";
@@ -17,6 +29,10 @@ export interface ShowPage {
   readonly others: { readonly next: readonly Listing[]; readonly count: number };
   /** Free places of each section, by its number. */
   readonly free: ReadonlyMap<number, number>;
+  /** Free seats and places of the hall. */
+  readonly freeSeatCount: number;
+  /** Fields of a form for products that was rejected. */
+  readonly typed: URLSearchParams;
   /** Sections on the plan; none until the visitor chooses a part of a large hall. */
   readonly drawn: readonly DrawnSection[];
   readonly picked: ReadonlySet<number>;
@@ -30,10 +46,12 @@ export interface ShowPage {
   readonly isTooLateToReserve: boolean;
   /** Tickets for which the guest wants other seats; usually none. */
   readonly exchangedIds: readonly string[];
+  /** The same tickets, if they are products. */
+  readonly exchangedProducts: Exchanged | undefined;
   /** Tickets that other guests offer. */
   readonly offers: readonly Offer[];
   /** Waiting list of a show that has too few seats for the guest, with the guest's place on it. */
-  readonly waiting: Waiting | undefined;
+  readonly waiting: WaitingChoice | undefined;
   /** Waiting room before the show, with the visitor's place in it. */
   readonly queue:
     | { readonly drawAt: number; readonly place: ticketing.QueuePlaceDetails | undefined }
@@ -48,10 +66,13 @@ export function showPage(visit: Visit, show: ShowPage): Page {
   const hasPicture = venue.pictureOf(name) !== undefined;
   const when = whenOf(language, performance);
   const isGiftCard = performance.isGiftCard === true;
+  const hasPriceTable = !isGiftCard && !performance.isEvent && show.exchangedProducts === undefined;
   const [lead, ...rest] = paragraphs(text);
   return {
     title: name,
-    description: `${when}, ${performance.hall.name}. ${text ?? ""}`.slice(0, 300).trim(),
+    description: `${[when, performance.hall.name].filter(Boolean).join(", ")}. ${text ?? ""}`
+      .slice(0, 300)
+      .trim(),
     picture: hasPicture ? `${origin}/shows/${showId}/picture` : undefined,
     ...(!isGiftCard && { facts: eventOf(visit, performance) }),
     refreshS: queue?.place === undefined ? undefined : 10,
@@ -65,7 +86,7 @@ export function showPage(visit: Visit, show: ShowPage): Page {
       ${said}
       ${isInCart && html`<p class="notice good"><a href="/cart">${language.say(isGiftCard ? "backToSeats" : "toCart")}</a></p>`}
       ${show.isReserved && html`<p class="notice good"><a href="/tickets">${language.say("toReservation")}</a></p>`}
-      <div class="booking">${!isGiftCard && priceTable(visit, performance)} ${saleOf(visit, show)}</div>
+      <div class="booking">${hasPriceTable && priceTable(visit, performance)} ${saleOf(visit, show)}</div>
       ${!performance.isOver && offers.length > 0 && offersForm(visit, performance, offers, waiting?.contact ?? NO_CONTACT)}
       ${!performance.isOver && !show.isTooLateToReserve && !isGiftCard && (phase === "onSale" || phase === "announced") && codeForm(visit, showId)}
       <div class="columns">
@@ -93,29 +114,38 @@ function otherDates(visit: Visit, { performance, others: { next, count } }: Show
   </section>`;
 }
 
-/** Returns the forms for choosing seats, or the reason why the show has none. */
+/** Returns the forms for choosing seats and products, or the reason why the show has none. */
 function saleOf(visit: Visit, show: ShowPage): Content {
   const { language } = visit;
-  const { performance, queue } = show;
-  const { phase, freeCount } = performance.show;
+  const { performance, queue, typed, waiting, exchangedProducts } = show;
+  const { phase } = performance.show;
   if (phase === "cancelled") return notice(language.say("cancelledLong"));
   if (performance.isOver) return html`<p class="state">${saleText(visit, performance)}</p>`;
   if (show.isTooLateToReserve) return notice(language.say("showBegun"));
-  if (phase === "onSale" && freeCount === 0 && show.waiting !== undefined && !show.isInCart) {
-    return html`<p class="state">${saleText(visit, performance)}</p>
-      ${waitingForm(visit, performance, show.waiting)}`;
-  }
-  if (phase === "paused" || phase === "closed" || freeCount === 0) {
-    return html`<p class="state">${saleText(visit, performance)}</p>`;
+  const state = html`<p class="state">${saleText(visit, performance)}</p>`;
+  if (phase === "paused" || phase === "closed") return [state, productList(visit, performance, typed, false)];
+  const list = phase === "onSale" && waiting !== undefined && waitingForm(visit, performance, waiting);
+  // What a voucher unlocks does not count as free.
+  const hasPlaces =
+    performance.show.freeCount > 0 ||
+    performance.products.some(({ status, freeCount = 0 }) => status === "onSale" && freeCount > 0);
+  if (!hasPlaces && exchangedProducts === undefined) {
+    return [state, productList(visit, performance, typed, false), !show.isInCart && list];
   }
   if (queue !== undefined) return waitingRoom(visit, performance, queue);
+  if (exchangedProducts !== undefined) return exchangeList(visit, performance, exchangedProducts);
   if (show.exchangedIds.length > 0) return exchangeForms(visit, show);
-  return html`
-    ${phase === "announced" && html`<p class="state">${saleText(visit, performance)}</p>`}
-    ${phase === "onSale" && show.waiting !== undefined && waitingForm(visit, performance, show.waiting)}
-    ${performance.isGiftCard === true ? giftCardForm(visit, show) : bestForm(visit, show)}
-    ${planForm(visit, show, { action: "hold", button: language.say("reservePicked") })}
-  `;
+  const seats = show.freeSeatCount > 0 && [
+    performance.isGiftCard === true ? giftCardForm(visit, show) : bestForm(visit, show),
+    planForm(visit, show, { action: "hold", button: language.say("reservePicked") }),
+  ];
+  const products = productList(visit, performance, typed, true);
+  const isHallFull = !performance.isEvent && seats === false;
+  return [
+    phase === "announced" && state,
+    isHallFull && html`<p class="state">${language.say("hallSeats")}: ${language.say("soldOut")}</p>`,
+    waiting?.lacksSeats === true ? [list, seats, products] : [seats, products, list],
+  ];
 }
 
 /** Returns the forms for choosing seats, or places of an area, in exchange for tickets. */
@@ -147,13 +177,24 @@ function priceTable(visit: Visit, performance: Performance): Html {
   const categories = [...new Set(prices.map(({ category }) => category))];
   const line = (category: number): Html[] => {
     const kinds = kindsIn(performance, category);
-    return kinds.map(({ priceType, priceName = "" }) => {
-      const amount = priceOf(performance, category, priceType);
-      const kind = kinds.length > 1 && (priceName === "" ? language.say("normalPrice") : priceName);
+    return kinds.map((listed) => {
+      const amount = priceOf(performance, category, listed.priceType);
+      const kind = kinds.length > 1 && (kindName(listed) || language.say("normalPrice"));
       const price = amount === 0 ? language.say("noCharge") : language.money(amount, performance.asset);
       return html`<span>${kind} <b>${price}</b></span> `;
     });
   };
+  const shown = new Set(
+    categories.flatMap((each) => kindsIn(performance, each)).map(({ priceType = 1 }) => priceType),
+  );
+  const terms = [...shown].map((priceType) => {
+    const product = productOf(performance, priceType);
+    const facts = product === undefined ? [] : productFacts(visit, performance, product);
+    return (
+      facts.length > 0 &&
+      html`<div class="kind"><b>${product!.name || language.say("normalPrice")}</b> ${facts}</div>`
+    );
+  });
   return html`<section class="box">
     <h2>${language.say("prices")}</h2>
     <ul class="prices">
@@ -168,16 +209,8 @@ function priceTable(visit: Visit, performance: Performance): Html {
           </li>`,
       )}
     </ul>
-    ${feeNote(visit, performance)}
+    ${terms} ${feeNote(visit, performance)}
   </section>`;
-}
-
-/** Names the booking fee in the prices of a show, if they have one. */
-export function feeNote({ language }: Visit, { show, asset }: Performance): Content {
-  const { feeAmount = 0, feePpm = 0 } = show;
-  const parts = [feeAmount > 0 && language.money(feeAmount, asset), feePpm > 0 && language.percent(feePpm)];
-  const fee = parts.filter((part) => part !== false).join(" + ");
-  return fee !== "" && html`<p class="hint">${language.say("feeNote", { fee })}</p>`;
 }
 
 const hasWheelchairs = (drawn: readonly DrawnSection[]): boolean =>
@@ -344,16 +377,17 @@ function eventOf({ venue, origin }: Visit, performance: Performance): object {
   const { show, hall, asset } = performance;
   const url = `${origin}/shows/${show.showId}`;
   const availability = show.phase === "announced" ? "PreOrder" : show.freeCount === 0 ? "SoldOut" : "InStock";
-  const { lowest, highest } = priceRange(show);
+  const { lowest, highest } = priceRangeOf(performance);
   return {
     "@context": "https://schema.org",
-    "@type": "TheaterEvent",
+    "@type": performance.isEvent ? "Event" : "TheaterEvent",
     name: show.name,
     url,
     ...(show.startsAt !== undefined && { startDate: isoOf(show.startsAt, performance.timeZone) }),
+    ...(show.endsAt !== undefined && { endDate: isoOf(show.endsAt, performance.timeZone) }),
     eventStatus: `https://schema.org/${show.phase === "cancelled" ? "EventCancelled" : "EventScheduled"}`,
     eventAttendanceMode: "https://schema.org/OfflineEventAttendanceMode",
-    location: { "@type": "Place", name: hall.name, address: venue.address ?? venue.name },
+    location: { "@type": "Place", name: hall.name || venue.name, address: venue.address ?? venue.name },
     organizer: { "@type": "Organization", name: venue.name, url: origin },
     ...(venue.pictureOf(show.name) !== undefined && { image: `${url}/picture` }),
     offers: {

@@ -2,7 +2,16 @@ import { PASSES_MAX } from "../../documents/printed-tickets.ts";
 import { renderSVG } from "uqr";
 import { Html, html } from "@lockstep/host/features/pages/html";
 import { notice, type Page, type Visit } from "../layout.ts";
-import { areGiftCards, isOwnTicket, type Purchases, type TicketsOfPerformance } from "../guest-tickets.ts";
+import {
+  areGiftCards,
+  type GuestTicket,
+  hasQuestions,
+  isOwnTicket,
+  type Purchases,
+  type TicketsOfPerformance,
+} from "../guest-tickets.ts";
+import { openingTexts } from "../products/catalogue.ts";
+import { type Performance, whenAndWhere } from "../programme.ts";
 import type { Reservation } from "../reservations.ts";
 import { signedIn } from "./contact.ts";
 import { reservedSeats } from "./reservation.ts";
@@ -36,25 +45,19 @@ export function ticketsPage(
         </p>`
       }
       ${all.map(({ performance, tickets }) => {
-        const { show, hall, asset } = performance;
-        const when = show.startsAt === undefined ? "" : language.moment(show.startsAt, performance.timeZone);
+        const { show, asset } = performance;
         return html`<section class="evening">
           <h2>${show.name}</h2>
-          <p class="when">${performance.isGiftCard === true ? visit.venue.name : `${when} · ${hall.name}`}</p>
-          ${show.phase === "cancelled" && notice(language.say("cancelledTicket"))}
+          <p class="when">
+            ${performance.isGiftCard === true ? visit.venue.name : whenAndWhere(language, performance)}
+          </p>
+          ${show.phase === "cancelled" && notice(language.about([performance]).say("cancelledTicket"))}
+          ${show.phase !== "cancelled" && tickets.some(hasQuestions) && html`<p class="files"><a class="button" href="/tickets/${show.showId}/answers">${language.say("attendees")}</a></p>`}
           <ul class="tickets">
-            ${tickets.map(({ place, price, feeAmount, kind, code, ticketId, orderId, isGiftCard }) =>
-              isGiftCard === true
-                ? giftCardPart(visit, code, language.money(price - feeAmount, asset))
-                : html`<li>
-                    <div role="img" aria-label="${language.say("codeOf", { place: language.place(place) })}">
-                      ${new Html(renderSVG(code, { ecc: "M" }))}
-                    </div>
-                    <b>${language.place(place)}</b>
-                    <span>${language.money(price, asset)} ${kind}</span>
-                    <small>${language.say("ticketNumber", { number: ticketId })}</small>
-                    ${orderId !== undefined && html`<span>${language.say("order", { number: orderId })}</span>`}
-                  </li>`,
+            ${tickets.map((ticket) =>
+              ticket.isGiftCard === true
+                ? giftCardPart(visit, ticket.code, language.money(ticket.price - ticket.feeAmount, asset))
+                : ticketCard(visit, performance, ticket, true),
             )}
           </ul>
           ${
@@ -76,6 +79,30 @@ export function ticketsPage(
       ${signedIn(visit, contact)}
     `,
   };
+}
+
+/** Shows a ticket with its code and its add-ons. @param isForBuyer false leaves out prices and the order */
+export function ticketCard(
+  { language }: Visit,
+  { asset, timeZone }: Performance,
+  ticket: GuestTicket,
+  isForBuyer: boolean,
+): Html {
+  const { place, kind, code, ticketId, orderId, attendeeName, addOns } = ticket;
+  const priceOf = ({ price }: GuestTicket): string => (isForBuyer ? language.money(price, asset) : "");
+  const timesOf = ({ openings }: GuestTicket): Html[] =>
+    openingTexts(language, timeZone, openings).map((text) => html`<small>${text}</small>`);
+  return html`<li>
+    <div role="img" aria-label="${language.say("codeOf", { place: language.place(place) })}">
+      ${new Html(renderSVG(code, { ecc: "M" }))}
+    </div>
+    <b>${language.place(place)}</b>
+    ${attendeeName !== "" && html`<b>${attendeeName}</b>`} ${timesOf(ticket)}
+    <span>${priceOf(ticket)} ${kind}</span>
+    ${addOns.map((addOn) => html`<span>+ ${[addOn.place.name, priceOf(addOn)].filter(Boolean).join(" · ")}</span> ${timesOf(addOn)}`)}
+    <small>${language.say("ticketNumber", { number: ticketId })}</small>
+    ${isForBuyer && orderId !== undefined && html`<span>${language.say("order", { number: orderId })}</span>`}
+  </li>`;
 }
 
 function giftCardPart({ language }: Visit, code: string, value: string): Html {
