@@ -1281,10 +1281,10 @@
       </group>
     </group>
   </sbe:message>
-  <sbe:message name="SetAnswers" id="2120" description="Replaces the answers for one ticket, or for one line of a hold. They are erased with the order, when the ticket is refunded or changes hands, and when the show leaves memory." sinceVersion="9" blockLength="18">
+  <sbe:message name="SetAnswers" id="2120" description="Replaces the answers for one ticket, or for one line of a hold. They are erased with the order, when the ticket is refunded or changes hands, and when the show leaves memory." sinceVersion="9" blockLength="20">
     <field name="ticketId" id="1" description="the ticket; absent before the purchase" type="idOptional" presence="optional"/>
     <field name="holdId" id="2" description="or a pending hold" type="idOptional" presence="optional"/>
-    <field name="lineNumber" id="3" description="position among the hold's lines, seats or places, from 1" type="u16Optional" presence="optional"/>
+    <field name="lineNumber" id="3" description="position among the hold's lines, seats or places, from 1" type="u32Optional" presence="optional"/>
     <group name="answers" id="4" description="answers to the questions of its product" dimensionType="groupSizeMax12" blockLength="2">
       <field name="questionNumber" id="1" description="the question of the product" type="u16"/>
       <data name="text" id="2" description="the answer; empty for none" type="utf8Max722"/>

@@ -1,4 +1,16 @@
-import { bool, group, id, optional, personal, since, u16, u53, u8, utf8 } from "../../contract/fields.ts";
+import {
+  bool,
+  group,
+  id,
+  optional,
+  personal,
+  since,
+  u16,
+  u32,
+  u53,
+  u8,
+  utf8,
+} from "../../contract/fields.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { emailAddress, guestName } from "../messages/personal-fields.ts";
 import {
@@ -47,7 +59,8 @@ export const attendeesPart = addedIn(PRODUCTS, {
       fields: {
         ticketId: optional(id("the ticket; absent before the purchase")),
         holdId: optional(id("or a pending hold")),
-        lineNumber: optional(u16("position among the hold's lines, seats or places, from 1")),
+        // It names the key of the answers, and encryption reads no shorter number than a u32.
+        lineNumber: optional(u32("position among the hold's lines, seats or places, from 1")),
         answers,
       },
     },
