@@ -202,7 +202,8 @@ function eventTextsOf(texts: Partial<Texts>): Partial<Texts> {
   return Object.fromEntries(
     names.map((name) => {
       const general = name.replace(/Event$/, "") as keyof Texts;
-      return [general, texts[name] ?? texts[general] ?? ENGLISH[name]];
+      const own = texts[general] === ENGLISH[general] ? undefined : texts[general];
+      return [general, texts[name] ?? own ?? ENGLISH[name]];
     }),
   );
 }

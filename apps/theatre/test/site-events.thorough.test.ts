@@ -6,7 +6,7 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import {
   DEVELOPMENT_KEY,
   startNodeInProcess,
@@ -43,6 +43,7 @@ let stripe: TestStripeServer;
 let office: Office;
 let outbox: EmailOutbox;
 let venue: SeasonVenue;
+let withoutAccount: string;
 let lastId = 0;
 
 beforeAll(async () => {
@@ -59,6 +60,10 @@ beforeAll(async () => {
   office = officeFor(node.gateway.app.cluster, { principalId: 1, roles: Role.Operator });
   outbox = new EmailOutbox(join(data, "outbox"));
   venue = await openVenue(office);
+  // The account cannot be removed again, so the cart without one is read first.
+  const early = new Buyer();
+  await early.submit(`/shows/${await play({ payLaterUs: DAY_US })}/hold`, { count: "1" });
+  withoutAccount = wordsOf(await early.cart("/cart/pay", { way: "transfer" }));
   await office.command("ticketing.set-bank-account", ACCOUNT);
 });
 afterAll(async () => {
@@ -300,7 +305,7 @@ describe("the page of an event", () => {
       quotas: [{ sectionNumber }],
     });
     expect(await buyer.read(`/shows/${showId}`)).toMatch(
-      /Early bird student ticket €10.00 .* Best available seats .* Parking €4.00/,
+      /Early bird student ticket €10.00 Best available seats .* Parking €4.00/,
     );
     await buyer.submit(`/shows/${showId}/hold`, { count: "1" });
     await buyer.choose(showId, { "count-9": "1" });
@@ -354,7 +359,7 @@ describe("the cart", () => {
     [{ [`addon-#-1-${SHIRT}`]: `${LARGE}` }, "The total is now €455.00."],
     [{ way: "transfer", company: "ACME" }, "Please enter the billing address of your company."],
     [{ way: "transfer", company: "ACME", address: "ü".repeat(250) }, "too long for our invoices"],
-  ])("paying with %j names the cause, and keeps what was typed", async (fields, reason) => {
+  ])("a checkout that is refused keeps what was typed, and names the cause (%$)", async (fields, reason) => {
     const [showId, buyer] = [await conference(), new Buyer()];
     await buyer.choose(showId, { [`count-${PASS}`]: "2" });
     const { holdId } = await buyer.hold();
@@ -493,20 +498,19 @@ describe("a bank transfer", () => {
   });
 
   test.each([
-    ["the show does not allow paying later", {}, true],
-    ["the show begins within a day", { payLaterUs: DAY_US, startsAt: nowUs() + 20 * HOUR_US }, true],
-    ["the venue has no bank account", { payLaterUs: DAY_US }, false],
-  ])("is neither offered nor accepted if %s", async (_, terms, hasAccount) => {
-    if (!hasAccount) {
-      await office.command("ticketing.set-bank-account", { iban: "", holder: "" });
-      onTestFinished(async () => void (await office.command("ticketing.set-bank-account", ACCOUNT)));
-    }
+    ["the show does not allow paying later", {}],
+    ["the show begins within a day", { payLaterUs: DAY_US, startsAt: nowUs() + 20 * HOUR_US }],
+  ])("is neither offered nor accepted if %s", async (_, terms) => {
     const buyer = new Buyer();
     await buyer.submit(`/shows/${await play(terms)}/hold`, { count: "1" });
-    await vi.waitFor(async () => expect(await buyer.read("/cart")).not.toContain("Bank transfer"), POLLING);
-    expect(wordsOf(await buyer.cart("/cart/pay", { way: "transfer" }))).toContain(
-      "cannot be paid by bank transfer",
-    );
+    const page = wordsOf(await buyer.cart("/cart/pay", { way: "transfer" }));
+    expect(page).toContain("cannot be paid by bank transfer");
+    expect(page).not.toContain("Payment method");
+  });
+
+  test("is neither offered nor accepted if the venue has no bank account", () => {
+    expect(withoutAccount).toContain("cannot be paid by bank transfer");
+    expect(withoutAccount).not.toContain("Payment method");
   });
 });
 
@@ -594,6 +598,9 @@ describe("after the sale", () => {
       await buyer.post(path, { ...fieldsOf(question, path), amount: `${amount}` });
     }
     expect(await validNames(order)).toEqual(["Pass", "Lunch"]);
+    expect((await office.query("ticketing.ticket", { ticketId: ids.other })).answers).toMatchObject([
+      { text: "Anything" },
+    ]);
     expect((await buyer.open(link!)).headers.location).toContain("attendeeLinkEnded");
   });
 
@@ -635,8 +642,8 @@ describe("after the sale", () => {
     );
   });
 
-  test("a pass stays on the page on the event's second day, and takes no new name once it is used", async () => {
-    const [showId, buyer] = [await conference({ startsAt: nowUs() - 25 * HOUR_US }), new Buyer()];
+  test("a pass is sold after the first day, and takes no new name once it is used", async () => {
+    const [showId, buyer] = [await conference({ startsAt: nowUs() - 20 * HOUR_US }), new Buyer()];
     await buyer.choose(showId, { [`count-${PASS}`]: "1" });
     const { ticketId } = (await buyer.pay({ "q-#-1-2": "Vegan" })).tickets[0]!;
     await office.command("ticketing.check-in", { ticketId });

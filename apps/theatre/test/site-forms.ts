@@ -22,7 +22,7 @@ export function fieldsOf(page: string, action: string): Record<string, string[]>
     if (name === undefined || isUnticked || /\sdisabled\b/.test(tag)) continue;
     const listed = options?.match(/<option[^>]*>/g) ?? [];
     const chosen = listed.find((option) => /\sselected\b/.test(option)) ?? listed[0] ?? tag;
-    (fields[name] ??= []).push(unescaped(text ?? attribute(chosen, "value") ?? ""));
+    (fields[name] ??= []).push(unescaped(text?.trim() ?? attribute(chosen, "value") ?? ""));
   }
   return fields;
 }
