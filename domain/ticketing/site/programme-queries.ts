@@ -1,5 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { priceRange } from "../prices/shown-price.ts";
+import { feeOf } from "../prices/tariff.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
 import { listed } from "../ticketing-queries.ts";
 import type { Office } from "../office/office.ts";
@@ -21,19 +22,18 @@ export class ProgrammeQueries {
       const show = this.office.catalogue.shows.get(showId);
       if (show === undefined) return [];
       const { listed: prices, fee } = show.tariff.lists[show.tariff.at(context.now)];
+      // Each add-on is a ticket with a fee of its own.
+      const withFee = ({ price }: { readonly price: number }): number => price + feeOf(price, fee);
       const ofProducts = advertised(show, context.now).map((product) => ({
         category: 0,
         price: requiredAddOnsOf(show, product.productNumber).reduce(
-          (sum, { price }) => sum + price,
-          product.price,
+          (sum, addOn) => sum + Math.max(1, addOn.countMin) * withFee(addOn),
+          withFee(product),
         ),
         priceType: product.productNumber,
       }));
-      const { lowest, highest } = priceRange({
-        prices: [...prices, ...ofProducts],
-        feeAmount: fee.amount,
-        feePpm: fee.ppm,
-      });
+      const inHall = prices.map((each) => ({ ...each, price: withFee(each) }));
+      const { lowest, highest } = priceRange({ prices: [...inHall, ...ofProducts] });
       const { onSaleAt, phase, freeCount } = listed(show, context.now);
       const { assetId } = show.terms;
       return [{ showId, assetId, onSaleAt, lowestPrice: lowest, isFree: highest === 0, phase, freeCount }];
