@@ -176,12 +176,13 @@ export class BillWriter {
       { text: language.say("billPaid"), amount: language.money(paid, asset) },
       { text: language.say("billDue"), amount: language.money(dueAmount, asset), isTotal: true },
     ];
+    const held = lines.every(({ productName }) => productName) ? "invoiceHeldEvent" : "invoiceHeld";
     const time = language.moment(payBy, lines[0]!.timeZone || this.#venue.timeZone);
     return {
       rows: paid > 0 ? balance : [],
       foot: [
         language.say("invoiceTransfer", { reference: referenceOf(paymentId) }),
-        payBy === 0 ? "" : language.say("invoiceHeld", { time }),
+        payBy === 0 ? "" : language.say(held, { time }),
         text,
       ].filter(Boolean),
       payment: code === undefined ? undefined : { code, caption: language.say("scanToPay") },

@@ -42,6 +42,7 @@ const WORDING: readonly (keyof Texts)[] = [
   "billDue",
   "invoiceTransfer",
   "invoiceHeld",
+  "invoiceHeldEvent",
   "accountHolder",
   "transferReference",
   "scanToPay",

@@ -18,8 +18,8 @@ import type { Order } from "../site/guest-orders.ts";
 const THREAD = new URL("document-thread.ts", import.meta.url);
 /** Most passes that Apple allows in a bundle. */
 export const PASSES_MAX = 10;
-/** Room for add-ons above the code of a printed ticket: lines, and characters in one. */
-const [ADD_ON_LINES_MAX, FACT_LINE_LENGTH] = [6, 44];
+/** Room for opening times and add-ons above the code of a printed ticket: lines, and characters in one. */
+const [LISTED_LINES_MAX, FACT_LINE_LENGTH] = [8, 44];
 
 /** Makes the PDF with a guest's tickets, in a worker thread. */
 export async function printTickets(
@@ -175,10 +175,11 @@ function factsOf(
   const taxes = [...Map.groupBy(taxed, ({ taxPpm }) => taxPpm)].map(([ppm, own]) =>
     language.say("ticketTaxValue", { amount: sumOf(own, "taxAmount"), rate: language.percent(ppm) }),
   );
+  const times = openings.length > 1 ? openingTexts(language, timeZone, openings) : [];
   const hasFee = all.some(({ feeAmount }) => feeAmount > 0);
   const facts: (readonly [keyof Texts, string])[] = [
-    ["openingTimes", openings.length > 1 ? openingTexts(language, timeZone, openings).join("\n") : ""],
-    ["addOns", addOnText(language, timeZone, addOns)],
+    ["openingTimes", times.join("\n")],
+    ["addOns", addOnText(language, timeZone, addOns, LISTED_LINES_MAX - times.length)],
     ["ticketPrice", `${sumOf(all, "price")}${discount}`],
     ["ticketKind", isPriceType(productNumber) ? kind || language.say("normalPrice") : ""],
     ["serviceFee", hasFee ? language.say("feeIncluded", { amount: sumOf(all, "feeAmount") }) : ""],
@@ -189,15 +190,20 @@ function factsOf(
 }
 
 /** Lists add-ons with their times. Many of them get fewer details, because the code must stay on the page. */
-function addOnText(language: Language, timeZone: string, addOns: readonly GuestTicket[]): string {
+function addOnText(
+  language: Language,
+  timeZone: string,
+  addOns: readonly GuestTicket[],
+  linesMax: number,
+): string {
   const groups = [...Map.groupBy(addOns, ({ place }) => place.name)].map(([name, own]) => ({
     name: own.length > 1 ? `${own.length} × ${name}` : name,
     times: openingTexts(language, timeZone, own[0]!.openings),
   }));
   const lines = groups.flatMap(({ name, times }) => [name, ...times]);
   const lineCount = lines.reduce((sum, line) => sum + Math.ceil(line.length / FACT_LINE_LENGTH), 0);
-  if (lineCount <= ADD_ON_LINES_MAX) return lines.join("\n");
+  if (lineCount <= linesMax) return lines.join("\n");
   const names = groups.map(({ name }) => name).join("; ");
-  const lengthMax = (ADD_ON_LINES_MAX - 1) * FACT_LINE_LENGTH;
+  const lengthMax = (linesMax - 1) * FACT_LINE_LENGTH;
   return names.length > lengthMax ? `${names.slice(0, lengthMax).toWellFormed()}…` : names;
 }

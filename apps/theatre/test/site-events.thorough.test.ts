@@ -212,6 +212,22 @@ describe("the page of an event", () => {
     expect(body).not.toMatch(/<all>|<tall>/);
   });
 
+  test("the programme names the same lowest price as the page, with the fee of an included add-on", async () => {
+    const [showId, buyer] = [await conference({ feeAmount: 1_00 }), new Buyer()];
+    expect(await buyer.read(`/shows/${showId}`)).toMatch(/Early bird .* €122.00/);
+    expect(await buyer.read(`/shows/${showId}/dates`)).toMatch(/ – .* from €122.00/);
+  });
+
+  test("speaks of an event in the visitor's language, also in the invoice's email", async () => {
+    const [showId, buyer] = [await conference(), new Buyer()];
+    await buyer.open(`/shows/${showId}?language=de`);
+    expect(wordsOf(await buyer.choose(showId, { [`count-${TEAM}`]: "3" }))).toContain(
+      "vor der Veranstaltung",
+    );
+    await buyer.cart("/cart/pay", { way: "transfer" });
+    expect((await buyer.email(/^Ihre Karten .* reserviert/)).text).toContain("3 × Team ticket");
+  });
+
   test("a code unlocks a product for its guest alone", async () => {
     const [showId, speaker, other] = [await conference(), new Buyer(), new Buyer()];
     await office.command("ticketing.create-voucher", { showId, code: "TALK", allocation: 1 });
@@ -451,6 +467,15 @@ describe("a bank transfer", () => {
     expect(await buyer.read(`/shows/${showId}`)).toContain("You have a reservation for this performance");
   });
 
+  test("after a failed card payment, the invoice goes to the address that the guest has corrected", async () => {
+    const [showId, buyer] = [await play({ payLaterUs: 3 * DAY_US }), new Buyer()];
+    await buyer.submit(`/shows/${showId}/hold`, { count: "2" });
+    const paymentId = (await buyer.cart("/cart/pay", { mail: "typo@example.org" })).replace("/payments/", "");
+    await office.command("ticketing.report-payment", { paymentId, outcome: "failed", reference: "" });
+    await buyer.cart("/cart/pay", { way: "transfer" });
+    expect((await buyer.email(/^Your seats .* are held/)).text).toContain("Please transfer €60.00");
+  });
+
   test("a guest cannot prolong a reservation with a second invoice", async () => {
     const [showId, buyer] = [await play({ payLaterUs: 3 * DAY_US }), new Buyer()];
     await buyer.submit(`/shows/${showId}/hold`, { count: "2" });
@@ -642,8 +667,8 @@ describe("after the sale", () => {
     );
   });
 
-  test("a pass is sold after the first day, and takes no new name once it is used", async () => {
-    const [showId, buyer] = [await conference({ startsAt: nowUs() - 20 * HOUR_US }), new Buyer()];
+  test("a pass is sold after the event has begun, and takes no new name once it is used", async () => {
+    const [showId, buyer] = [await conference({ startsAt: nowUs() - 3 * HOUR_US }), new Buyer()];
     await buyer.choose(showId, { [`count-${PASS}`]: "1" });
     const { ticketId } = (await buyer.pay({ "q-#-1-2": "Vegan" })).tickets[0]!;
     await office.command("ticketing.check-in", { ticketId });

@@ -24,12 +24,12 @@ export function cartLines(visit: Visit, held: HeldPerformance, typed: TypedCart)
     const option = optionIn(sent?.get(`option-${key}`) ?? null) ?? sectionNumber;
     const times = openingTexts(language, timeZone, openingsOf(performance, productNumber, sectionNumber));
     const title = tickets.length > 1 ? `${lineNumber}. ${name}` : name;
-    return html`<li class="line" role="group" aria-label="${title}">
-      <span><b>${title}</b>${times.length > 0 && html`<br /><small>${times.join(" · ")}</small>`}</span>
+    return html`<li class="line">
+      <span><b>${title}</b>${times.map((time) => html`<br /><small>${time}</small>`)}</span>
       <span class="price">${language.money(line.price, asset)}</span>
       ${tickets.length > 1 && html`<button class="quiet drop" formaction="/cart/guests" formnovalidate name="remove" value="${key}" aria-label="${language.say("dropSeat", { place: title })}"></button>`}
       ${addOns.map((addOn) => html`<p class="sum"><span>+ ${addOn.name}</span> ${language.money(addOn.price, asset)}</p>`)}
-      <div class="fields">
+      <div class="fields" role="group" aria-label="${title}">
         ${
           sectionNumber !== undefined &&
           html`<label>

@@ -2,7 +2,7 @@ import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { GuestTicket, TicketsOfPerformance } from "../guest-tickets.ts";
 import type { Visit } from "../layout.ts";
 import type { Performance } from "../programme.ts";
-import { addOnsFor, isPublic, listedProducts, type Product } from "./catalogue.ts";
+import { addOnsFor, isPublic, listedProducts, type Product, productOf } from "./catalogue.ts";
 import { optionList, priceText } from "./choice-fields.ts";
 import { productFacts } from "./product-list.ts";
 
@@ -43,6 +43,7 @@ export function exchangeList(visit: Visit, performance: Performance, exchanged: 
   };
   const forms = targetsOf(performance, exchanged).map(form);
   return html`<section class="products box" id="plan">
+    <h2>${language.say("exchange")}</h2>
     <p class="notice good">
       ${forms.length === 0 ? language.say("nothingToExchange") : language.say("exchangeProducts", { places })}
     </p>
@@ -58,10 +59,15 @@ function targetsOf(performance: Performance, { from, tickets }: Exchanged): Prod
   const isOwn = ({ productNumber }: Product): boolean =>
     isSameShow && tickets.every((ticket) => ticket.productNumber === productNumber);
   const parent = from.tickets.find(({ ticketId }) => ticketId === tickets[0]!.parentTicketId);
+  const isInPackage = tickets.some(
+    ({ productNumber }) => productOf(from.performance, productNumber)?.isRequired,
+  );
   const others =
     parent === undefined
       ? listedProducts(performance)
-      : addOnsFor(performance, parent.productNumber).filter((each) => isSameShow && isPublic(each));
+      : addOnsFor(performance, parent.productNumber).filter(
+          (each) => isSameShow && !isInPackage && !each.isRequired && isPublic(each),
+        );
   return [
     ...performance.products.filter((each) => isOwn(each) && each.options.length > 0),
     // A product that shares a full quota with the tickets has room once they have left it.

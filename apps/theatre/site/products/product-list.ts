@@ -118,7 +118,7 @@ export function productFacts({ language }: Visit, performance: Performance, prod
   ];
   const facts = [
     included.length > 0 && language.say("includes", { products: included.join(", ") }),
-    openingTexts(language, timeZone, openingsOf(performance, productNumber)).join(" · "),
+    ...openingTexts(language, timeZone, openingsOf(performance, productNumber)),
     limits.filter(Boolean).join(" "),
   ];
   return [

@@ -113,6 +113,7 @@ export const de: typeof en = {
     "Bitte überweisen Sie {amount} mit dem Verwendungszweck {reference}. Ihre Karten sind bis {time} reserviert.",
   payAtTheatreEvent:
     "Bitte zahlen Sie {amount} bis {time} an der Kasse. So lange reservieren wir Ihre Karten.",
+  invoiceHeldEvent: "Ihre Karten sind bis {time} reserviert.",
   mailHeldTitleEvent: "Ihre Karten für {show} sind bis {time} reserviert",
   mailHeldEvent:
     "Wir reservieren Ihre Karten bis {time}. Bitte schließen Sie Ihre Buchung bis dahin ab, sonst gehen sie wieder in den Verkauf.",

@@ -103,6 +103,7 @@ export const en = {
   payByTransferEvent:
     "Please transfer {amount} with the reference {reference}. Your tickets are reserved until {time}.",
   payAtTheatreEvent: "Please pay {amount} at the box office by {time}. We hold your tickets until then.",
+  invoiceHeldEvent: "Your tickets are reserved until {time}.",
   mailHeldTitleEvent: "Your tickets for {show} are held until {time}",
   mailHeldEvent:
     "We are holding your tickets until {time}. Please complete your booking by then, or they will go back on sale.",

@@ -103,6 +103,7 @@ export const es: typeof en = {
   payByTransferEvent:
     "Transfiera {amount} con la referencia {reference}. Sus entradas están reservadas hasta el {time}.",
   payAtTheatreEvent: "Pague {amount} en taquilla antes del {time}. Le guardamos las entradas hasta entonces.",
+  invoiceHeldEvent: "Sus entradas están reservadas hasta el {time}.",
   mailHeldTitleEvent: "Sus entradas para {show} están reservadas hasta el {time}",
   mailHeldEvent:
     "Le guardamos las entradas hasta el {time}. Complete su compra antes; si no, volverán a ponerse a la venta.",

@@ -114,6 +114,7 @@ export const fr: typeof en = {
     "Merci de virer {amount} avec la référence {reference}. Vos billets sont réservés jusqu’au {time}.",
   payAtTheatreEvent:
     "Merci de régler {amount} au guichet avant le {time}. Nous gardons vos billets jusque-là.",
+  invoiceHeldEvent: "Vos billets sont réservés jusqu’au {time}.",
   mailHeldTitleEvent: "Vos billets pour {show} sont réservés jusqu’au {time}",
   mailHeldEvent:
     "Nous gardons vos billets jusqu’au {time}. Merci de finaliser votre réservation d’ici là, sinon ils seront remis en vente.",
