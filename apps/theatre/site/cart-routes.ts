@@ -241,10 +241,9 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
         if (obstacle !== undefined) throw new CartComplaint(language.say(obstacle));
         await site.introduce(request, guest, contact);
         await writeInvoice(site, guest, held, contact, recipient);
-        for (const {
-          hold: { holdId },
-        } of held)
+        for (const holdId of idsOf(held)) {
           site.countHeld(request, await office.query("ticketing.hold", { holdId }));
+        }
         return await reply.redirect("/tickets?said=invoiced", 303);
       }
       await site.introduce(request, guest, contact);

@@ -318,8 +318,9 @@ export function whenOf(
   language: Language,
   { show: { startsAt, endsAt }, timeZone, isGiftCard, isEvent }: Performance,
 ): string {
-  if (isEvent && startsAt !== undefined && endsAt !== undefined)
+  if (isEvent && startsAt !== undefined && endsAt !== undefined) {
     return language.period(startsAt, endsAt, timeZone);
+  }
   if (startsAt !== undefined) return language.moment(startsAt, timeZone);
   return language.say(isGiftCard === true ? "giftCardUse" : "withoutDate");
 }

@@ -114,8 +114,9 @@ function faultOf(
   const { questionNumber, kind, label } = question;
   const text = textFor(answers, questionNumber);
   const values = { question: label };
-  if (text === "")
+  if (text === "") {
     return isDemanded(question, stored, demand) ? language.say("answerNeeded", values) : undefined;
+  }
   if (utf8Length(text) > ANSWER_BYTES_MAX) return language.say("answerTooLong", values);
   if (kind === "date" && !isDate(text)) return language.say("answerNoDate", values);
   const isUnlisted = kind === "choice" && !choicesOf(question, stored).map(plain).includes(plain(text));

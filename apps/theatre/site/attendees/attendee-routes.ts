@@ -49,8 +49,9 @@ export function attendeeRoutes(app: FastifyInstance, site: Site, links: Attendee
       const opened = await open(request);
       if (opened === undefined) return reply.redirect(gone, 303);
       const complaint = await storeAnswers(site, request, opened.held, demand);
-      if (complaint === undefined)
+      if (complaint === undefined) {
         return reply.redirect(`${site.visit(request).path}?said=answersSaved`, 303);
+      }
       return site.send(request, reply, opened.page({ said: notice(complaint), typed: request.body }));
     });
   }

@@ -27,8 +27,9 @@ export function productRoutes(app: FastifyInstance, site: Site): void {
       return reply.redirect(refused([["refused", lines ? "noProducts" : "COUNT_OUT_OF_RANGE"]]), 303);
     }
     const count = lines.reduce((sum, { ticketCount }) => sum + ticketCount, 0);
-    if (!(await site.mayHold(request, count)))
+    if (!(await site.mayHold(request, count))) {
       return reply.redirect(refused([["refused", "RATE_LIMITED"]]), 303);
+    }
     const guest = await guests.welcome(request, reply);
     return answerProved(site, request, reply, guest, {
       async act() {
