@@ -7,6 +7,7 @@ import { ticketRoutes } from "./documents/ticket-routes.ts";
 import { undeliveredEmails } from "./emails/undelivered-emails.ts";
 import { payments } from "./payments/payments-plugin.ts";
 import { bankRoutes } from "./staff/bank/bank-routes.ts";
+import { eventRoutes } from "./staff/event-routes.ts";
 import { moneyRoutes } from "./staff/money-routes.ts";
 import { invoiceRetention } from "./legacy/invoice-retention.ts";
 import { plainDataMigration } from "./legacy/plain-data-migration.ts";
@@ -23,4 +24,5 @@ export const plugins: readonly GatewayPlugin[] = [
   async (app) => void app.emailSections?.push(undeliveredEmails(app.cluster)),
   moneyRoutes,
   bankRoutes,
+  eventRoutes,
 ];

@@ -30,7 +30,18 @@ export function rowsIn(body: Row): readonly Row[] | undefined {
  * @param mayGoOn true if other pages may follow, with names in them
  */
 export function csvTable(columns: readonly string[], rows: readonly Row[], mayGoOn = false): string {
-  const text = `${columns.join(",")}\r\n${csvLines(columns, rows)}`;
+  return marked(`${columns.join(",")}\r\n${csvLines(columns, rows)}`, mayGoOn);
+}
+
+/** Makes a table whose headings are users' text too. They are its first line, and are encoded like any other cell. */
+export function csvOfCells(lines: readonly (readonly unknown[])[]): string {
+  return marked(
+    lines.map((cells) => `${cells.map((cell) => cellOf("", cell)).join(",")}\r\n`).join(""),
+    false,
+  );
+}
+
+function marked(text: string, mayGoOn: boolean): string {
   return mayGoOn || /[^\0-\x7f]/.test(text) ? `\uFEFF${text}` : text;
 }
 

@@ -3,7 +3,8 @@ import { type Disambiguation, notesOfZone, resolveInstant } from "@lockstep/cli/
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { disambiguation, printNotes } from "@lockstep/cli/input/zone-options";
 import { print } from "@lockstep/cli/output/terminal";
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
+import { LockstepError } from "../client/index.ts";
 
 interface AnnounceOptions {
   readonly like: number;
@@ -54,16 +55,33 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         "organiserAccountId",
         "commissionPpm",
       ] as const;
-      await client.command("ticketing.create-show", {
-        ...(Object.fromEntries(terms.map((term) => [term, like[term]])) as Pick<
-          typeof like,
-          (typeof terms)[number]
-        >),
-        showId,
-        name: options.name,
-        onSaleAt,
-        startsAt: begins?.atUs,
-      });
+      const { products } = await client
+        .query("ticketing.products", { showId: options.like })
+        .catch(withoutProducts);
+      if (like.chartId === 0 || products.some(({ price }) => price !== undefined)) {
+        // Only a repeat copies quotas and products, and it moves their times along with the beginning.
+        if (begins === undefined) {
+          throw new InvalidArgumentError(`show ${options.like} sells products, whose times need --begins`);
+        }
+        const dates = [{ showId, startsAt: begins.atUs }];
+        await client.command("ticketing.repeat-show", {
+          showId: options.like,
+          name: options.name,
+          onSaleAt,
+          dates,
+        });
+      } else {
+        await client.command("ticketing.create-show", {
+          ...(Object.fromEntries(terms.map((term) => [term, like[term]])) as Pick<
+            typeof like,
+            (typeof terms)[number]
+          >),
+          showId,
+          name: options.name,
+          onSaleAt,
+          startsAt: begins?.atUs,
+        });
+      }
       const at = new Date(onSaleAt / 1_000).toISOString();
       print(
         `show ${showId} is on sale from ${at} (position ${client.lastPosition}); an ambiguous time is resolved as "${options.disambiguation}"`,
@@ -74,4 +92,10 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         ...(begins?.notes ?? []),
       ]);
     });
+}
+
+/** A cluster whose active version has no products rejects the query. */
+function withoutProducts(error: unknown): { readonly products: readonly never[] } {
+  if (error instanceof LockstepError && error.code === "UNSUPPORTED") return { products: [] };
+  throw error;
 }

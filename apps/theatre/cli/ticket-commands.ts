@@ -79,8 +79,8 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const position = client.lastPosition;
       const first = BigInt(firstTicketId);
       const tickets = count === 1 ? `ticket ${first}` : `tickets ${first} to ${first + BigInt(count - 1)}`;
-      const seats = await seatsOf(client, first, count);
-      print(`${tickets}${seats ? `: seats ${seats}` : ""} (position ${position})`);
+      const places = await placesOf(client, first, count);
+      print(`${tickets}${places ? `: ${places}` : ""} (position ${position})`);
     });
 
   program
@@ -144,15 +144,18 @@ async function hold(
   });
 }
 
-/** Names the seats of consecutively numbered tickets, as `hold` prints them. */
-async function seatsOf(client: HttpClient, first: bigint, count: number): Promise<string> {
+/** Names the products of consecutively numbered tickets, or their seats as `hold` prints them. */
+async function placesOf(client: HttpClient, first: bigint, count: number): Promise<string> {
   const tickets = await Promise.all(
     Array.from({ length: count }, (_, nth) =>
       client.query("ticketing.ticket", { ticketId: String(first + BigInt(nth)) }),
     ),
   );
+  const products = tickets.flatMap(({ productName }) => productName || []);
+  if (products.length > 0) return products.join("; ");
   const { seatNames } = await termsOf(client, tickets[0]!.showId);
-  return seatNames.namesOf(tickets.flatMap(({ seat }) => seat ?? []));
+  const seats = await seatNames.namesOf(tickets.flatMap(({ seat }) => seat ?? []));
+  return seats && `seats ${seats}`;
 }
 
 async function termsOf(

@@ -9,6 +9,7 @@ import { TicketCodes } from "./ticket-codes.ts";
 interface Scan {
   readonly code: string;
   readonly showId?: number;
+  readonly sectionNumber?: number;
   readonly isLeaving?: boolean;
   readonly scannedAt?: number | string;
 }
@@ -31,6 +32,10 @@ const scanSchema = {
     properties: {
       code: { type: "string", maxLength: 200, description: "the text of the QR code" },
       showId: { type: "integer", description: "the show at this door; if absent, any show" },
+      sectionNumber: {
+        type: "integer",
+        description: "the quota that this door admits to, such as a workshop; if absent, the main door",
+      },
       isLeaving: { type: "boolean", description: "checks the guest out" },
       scannedAt: {
         anyOf: [{ type: "integer" }, { type: "string" }],
@@ -82,16 +87,16 @@ export const ticketRoutes: GatewayPlugin = async (app) => {
     "/v1/ticketing/scan",
     { schema: scanSchema, config: { access: "caller" } },
     async ({ principal, body, headers }) => {
-      const { code, showId, isLeaving = false, scannedAt } = body;
+      const { code, showId, sectionNumber, isLeaving = false, scannedAt } = body;
       const ticket = codes.read(code);
       if (ticket === undefined) {
         throw new Problem("OUT_OF_RANGE", "This is not a ticket code from this venue.");
       }
       const { ticketId, issue } = ticket;
-      const scan = { ticketId, issue, ...(showId === undefined ? {} : { showId }), scannedAt };
+      const scan = { ticketId, issue, ...(showId === undefined ? {} : { showId }), scannedAt, sectionNumber };
       const idempotencyKey = headers["idempotency-key"] as string | undefined;
       const reply = isLeaving
-        ? await cluster.send(principal, "ticketing.check-out", { ticketId }, idempotencyKey)
+        ? await cluster.send(principal, "ticketing.check-out", { ticketId, sectionNumber }, idempotencyKey)
         : await cluster.send(principal, "ticketing.check-in", scan, idempotencyKey);
       return reply.body;
     },

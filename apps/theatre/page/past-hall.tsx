@@ -5,8 +5,9 @@ import { client } from "@lockstep/web/page/session/session.ts";
 import { queryPast } from "@lockstep/web/page/time-machine/ask-past.ts";
 import { moment } from "@lockstep/web/page/time-machine/moment.ts";
 import type { PastStateProps, PastView } from "@lockstep/web/page/time-machine/past-view.ts";
-import { hallOf, seatsOf } from "./box-office/hall/hall.ts";
+import { hallOf, NO_HALL, seatsOf } from "./box-office/hall/hall.ts";
 import { SeatMap } from "./box-office/hall/seat-map.tsx";
+import { QuotaTable } from "./box-office/products/quota-table.tsx";
 import { ShowFeed, type ShowSummary } from "./box-office/show-feed.ts";
 import "./box-office/box-office.css";
 import { showingFailure, unlessRefused } from "@lockstep/web/page/session/failed-loads.ts";
@@ -17,7 +18,12 @@ const hall: Signal<ShowFeed | undefined> = signal();
 /** Halls in the time machine of an application that has one. */
 export const pastHall: PastView = {
   kind: "show",
-  choices: computed(() => shows.value.map(({ showId, name }) => ({ id: showId, label: `Hall of ${name}` }))),
+  choices: computed(() =>
+    shows.value.map(({ showId, chartId, name }) => ({
+      id: showId,
+      label: `${chartId === NO_HALL ? "Quotas" : "Hall"} of ${name}`,
+    })),
+  ),
   async loadChoices() {
     const list = await client.peek()?.query("ticketing.shows", {});
     if (list !== undefined) shows.value = list.shows;
@@ -27,7 +33,8 @@ export const pastHall: PastView = {
 
 function PastHall({ id, position }: PastStateProps): JSX.Element | null {
   useEffect(() => void showingFailure("the hall at this moment", loadHall(position, id)), [position, id]);
-  return hall.value === undefined ? null : <SeatMap feed={hall.value} />;
+  if (hall.value === undefined) return null;
+  return hall.value.hasHall ? <SeatMap feed={hall.value} /> : <QuotaTable feed={hall.value} />;
 }
 
 async function loadHall(position: number, showId: number): Promise<void> {
@@ -35,6 +42,7 @@ async function loadHall(position: number, showId: number): Promise<void> {
   try {
     const show = await queryPast(position, "ticketing.show", { showId });
     const built = new ShowFeed(show, await hallOf(from, show.chartId));
+    if (!built.hasHall) built.catalogue.value = await queryPast(position, "ticketing.products", { showId });
     await Promise.all(
       built.sections.map(async (section) => {
         const { number, seatCount } = section.section;

@@ -12,11 +12,16 @@ const FIELDS: Readonly<Partial<Record<string, string>>> = {
   plan: "seating plan",
   subject: "subject",
   text: "text",
+  description: "description",
+  label: "question",
+  choices: "list of choices",
 };
 
 /** Sentences in place of those that name the API's fields. */
 const STAFF_SENTENCES: Readonly<Partial<Record<string, string>>> = {
   NOT_EXTENDABLE: "This show gives a hold no more time. Sell the seats now, or reserve them for a guest.",
+  PRODUCT_IN_USE:
+    "This product has holds or tickets, so its quotas, its tax rate and whether it is an add-on must stay. Withdraw it and add another, or correct the rate under “Tax”.",
 };
 
 /** Returns the sentence of an error, without the field path and byte count that the gateway gives to developers. */

@@ -84,7 +84,12 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     }
     const { day = today(), hold: holdId } = request.query;
     if (holdId !== undefined) {
-      const terms = { holdId, day: today(), hasBankAccount: (await issuer()).bankAccount !== undefined };
+      const terms = {
+        holdId,
+        clock,
+        day: today(),
+        hasBankAccount: (await issuer()).bankAccount !== undefined,
+      };
       return sendPage(reply, "New invoice", await invoiceForm(officeOf(request), terms));
     }
     const facts = await moneyFacts(officeOf(request), clock, dayIn(day), hasHistory, bookkeeperOf(request));

@@ -10,8 +10,9 @@ const LATECOMERS_US = 1.5 * HOUR_US;
 export function nextShow(list: readonly ShowSummary[], nowUs: number): ShowSummary | undefined {
   const timeOf = ({ startsAt = Number.MAX_SAFE_INTEGER }: ShowSummary): number => startsAt;
   const isSelling = ({ phase, freeCount }: ShowSummary): boolean => phase === "onSale" && freeCount > 0;
+  const isOver = (show: ShowSummary): boolean => (show.endsAt ?? timeOf(show) + LATECOMERS_US) <= nowUs;
   const coming = list
-    .filter((show) => show.phase !== "cancelled" && timeOf(show) > nowUs - LATECOMERS_US)
+    .filter((show) => show.phase !== "cancelled" && !isOver(show))
     .toSorted((one, other) => timeOf(one) - timeOf(other) || one.freeCount - other.freeCount);
   // Tonight's show counts even if it is sold out, or its sale on the site has ended.
   return coming.find((show) => timeOf(show) < nowUs + DAY_US || isSelling(show)) ?? coming[0] ?? list[0];

@@ -46,7 +46,7 @@ export function useShowFeed(showId: number): ShowFeed | undefined {
 export function ShowChoice(): JSX.Element {
   return (
     <Choice
-      label="Show"
+      label={showFeed.value?.hasHall === false ? "Event" : "Show"}
       options={comingShows().map(
         (show) => [show.showId, titleOf(show) + (show.phase === "cancelled" ? " (cancelled)" : "")] as const,
       )}

@@ -7,8 +7,9 @@ import { client } from "@lockstep/web/page/session/session.ts";
 import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
 import { isOpen, place, writePlace } from "@lockstep/web/page/shell/shell.tsx";
 import { hallDateText } from "../hall-date.ts";
-import { type Hall, hallOf, knownHalls, type Seat, seatsOf, type Section } from "./hall/hall.ts";
+import { type Hall, hallOf, knownHalls, NO_HALL, type Seat, seatsOf, type Section } from "./hall/hall.ts";
 import { nextShow } from "./next-show.ts";
+import { type Catalogue, catalogueOf, NO_CATALOGUE } from "./products/catalogue.ts";
 import { type PriceType, priceTypesIn } from "./purchase/price-types.ts";
 
 /** Largest hall that is drawn at once; larger ones are drawn section by section. */
@@ -88,13 +89,25 @@ export class ShowFeed {
   readonly hall: Hall;
   readonly sections: readonly SectionFeed[];
   readonly isDrawnWhole: boolean;
+  /** As it was when the show was opened, unless `useFreshCatalogue` follows it. */
+  readonly catalogue: Signal<Catalogue>;
   private timer: ReturnType<typeof setInterval> | undefined;
 
-  constructor(show: ticketing.ShowDetails, hall: Hall) {
+  constructor(show: ticketing.ShowDetails, hall: Hall, catalogue: Catalogue = NO_CATALOGUE) {
+    this.catalogue = signal(catalogue);
     this.show = show;
     this.hall = hall;
     this.sections = hall.sections.map((section) => new SectionFeed(section));
     this.isDrawnWhole = hall.seatCount <= SEATS_AT_ONCE_MAX && hall.sections.length <= SECTIONS_AT_ONCE_MAX;
+  }
+
+  get hasHall(): boolean {
+    return this.show.chartId !== NO_HALL;
+  }
+
+  /** What the screens call it. */
+  get noun(): "show" | "event" {
+    return this.hasHall ? "show" : "event";
   }
 
   /** Reads the free places of all sections. Those that are followed know them better. */
@@ -167,7 +180,8 @@ export const zoneOf = ({ hall }: ShowFeed): string =>
 export function comingShows(): readonly ShowSummary[] {
   const yesterday = clusterNowUs() - DAY_US;
   return shows.value.filter(
-    ({ showId, startsAt = Infinity }) => startsAt > yesterday || showId === selectedShowId.value,
+    ({ showId, startsAt = Infinity, endsAt = startsAt }) =>
+      endsAt > yesterday || showId === selectedShowId.value,
   );
 }
 
@@ -249,9 +263,9 @@ export function openShow(from: LockstepClient, showId: number, onOpen: (feed: Sh
   let isWanted = true;
   void keepTrying(from, async () => {
     const show = await from.query("ticketing.show", { showId });
-    const hall = await hallOf(from, show.chartId);
+    const [hall, catalogue] = await Promise.all([hallOf(from, show.chartId), catalogueOf(from, showId)]);
     if (!isWanted) return;
-    const opened = new ShowFeed(show, hall);
+    const opened = new ShowFeed(show, hall, catalogue);
     onOpen(opened);
     opened.open(from);
   });

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { place } from "@lockstep/web/page/shell/shell.tsx";
+import { saveFile } from "../saved-file.ts";
 import { staffFetch } from "../staff-fetch.ts";
 import { counterGuest } from "../tickets/counter-guest.ts";
 import "../tickets/tickets.css";
@@ -24,7 +25,7 @@ export function MoneyScreen(): JSX.Element {
     const next = response.headers.get("location");
     if (next !== null) return load(screen, next);
     const file = /filename="(.+)"/.exec(response.headers.get("content-disposition") ?? "")?.[1];
-    if (file !== undefined) return save(file, await response.blob());
+    if (file !== undefined) return saveFile(file, await response.blob());
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
     if (screenOfAddress() !== screen) return; // A late answer must not pull the user back from another screen.
     const parts = page.querySelectorAll("#staff-page-style, .staff-page");
@@ -104,13 +105,4 @@ const screenOfAddress = (): string => location.hash.split("/", 1)[0]!;
 function pathOf(encoded: string): string {
   const rest = new URLSearchParams(`rest=${encoded}`).get("rest")!;
   return /^[/?]/.test(rest) && !rest.includes("..") ? ROOT + rest : ROOT;
-}
-
-function save(name: string, file: Blob): void {
-  const link = Object.assign(document.createElement("a"), {
-    href: URL.createObjectURL(file),
-    download: name,
-  });
-  link.click();
-  URL.revokeObjectURL(link.href);
 }

@@ -3,6 +3,13 @@ import { effect, type Signal, signal } from "@preact/signals";
 import type { Answer } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { place } from "@lockstep/web/page/shell/shell.tsx";
+import {
+  type Catalogue,
+  catalogueOf,
+  NO_CATALOGUE,
+  productIn,
+  type Question,
+} from "../box-office/products/catalogue.ts";
 import { refusalText } from "../refusal-text.ts";
 import { loadPastTitles, unless } from "./show-titles.ts";
 
@@ -28,7 +35,14 @@ export const isBusy: Signal<boolean> = signal(false);
 /** Number of actions so far. The search runs again after each. */
 export const changeCount: Signal<number> = signal(0);
 
+/** Catalogues of the shows for which the open order has valid tickets. */
+const catalogues: Signal<ReadonlyMap<number, Catalogue>> = signal(new Map());
+
 let lastLoad = 0;
+
+export function questionsOf({ showId, priceType }: LiveTicket): readonly Question[] {
+  return productIn(catalogues.value.get(showId) ?? NO_CATALOGUE, priceType)?.questions ?? [];
+}
 
 /** Opens the order that the address names, and loads it again when it changes. */
 export function followOrder(): () => void {
@@ -83,8 +97,15 @@ async function load(from: LockstepClient, orderId: string): Promise<void> {
     ]);
     const showIds = record?.timeline.flatMap(({ showId }) => showId ?? []) ?? [];
     await loadPastTitles(from, showIds);
+    const validIds = new Set(
+      live?.tickets.flatMap(({ showId, status }) => (status === "valid" ? showId : [])),
+    );
+    const loaded = await Promise.all(
+      Array.from(validIds, async (showId) => [showId, await catalogueOf(from, showId)] as const),
+    );
     const isKnown = live !== undefined || record !== undefined;
     if (nth === lastLoad) {
+      catalogues.value = new Map(loaded);
       opened.value = isKnown
         ? { orderId, live, record, payments: ledger?.payments ?? [] }
         : "There is no such order.";

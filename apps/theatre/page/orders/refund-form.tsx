@@ -5,6 +5,7 @@ import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { Tick } from "@lockstep/web/page/controls/tick.tsx";
 import type { LockstepClient } from "../../client/index.ts";
+import { familiesOf } from "../box-office/products/add-ons.ts";
 import { grouped } from "./grouped.ts";
 import { act, isBusy, type LiveTicket } from "./open-order.ts";
 import { ticketsText } from "./order-texts.ts";
@@ -31,6 +32,7 @@ export function RefundForm({ tickets, assetId, onEnd }: RefundFormProps): JSX.El
   const keptAmount = isVoided || fee.value.trim() === "" ? 0 : typedAmount(fee.value, assetId);
   const terms = { keptAmount: keptAmount ?? 0, isVoided };
   const quote = useRefundQuote(tickets, terms, assetId);
+  const addOns = familiesOf(tickets).flatMap((family) => family.slice(1));
   const button = {
     disabled: isBusy.value || keptAmount === undefined || !quote.isReady,
     onConfirm: () => void act((from) => refund(from, tickets, terms, assetId)).then(onEnd),
@@ -46,6 +48,9 @@ export function RefundForm({ tickets, assetId, onEnd }: RefundFormProps): JSX.El
           complaint={keptAmount === undefined ? "Enter an amount, such as 2.50." : undefined}
           {...typedInto(fee)}
         />
+      )}
+      {addOns.length > 0 && (
+        <p>Add-ons go with their ticket: {addOns.map(({ productName }) => productName).join("; ")}.</p>
       )}
       {tickets.some(({ isGift }) => isGift) && (
         <p class="warning">The refund for a gift goes to the person who paid.</p>
@@ -89,10 +94,11 @@ async function refund(
   try {
     for (const alike of grouped(
       tickets,
-      ({ showId, sectionNumber }) => `${showId} ${sectionNumber}`,
+      ({ showId, sectionNumber, productName }) =>
+        `${showId} ${productName === "" ? sectionNumber : "products"}`,
     ).values()) {
       if (await take(alike).catch(unless("NOT_ONE_PURCHASE"))) continue;
-      for (const ticket of alike) await take([ticket]);
+      for (const family of familiesOf(alike)) await take(family);
     }
   } catch (error) {
     // The clerk has to pay what was refunded before the refusal.

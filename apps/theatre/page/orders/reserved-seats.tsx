@@ -8,6 +8,9 @@ import { client } from "@lockstep/web/page/session/session.ts";
 import type { LockstepClient, ticketing } from "../../client/index.ts";
 import { SeatClicks } from "../box-office/hall/seat-clicks.ts";
 import { SeatMap } from "../box-office/hall/seat-map.tsx";
+import { namedRefusal } from "../box-office/products/catalogue.ts";
+import { ProductPicker } from "../box-office/products/product-picker.tsx";
+import { wantedLinesOf } from "../box-office/products/wanted-lines.ts";
 import { HeldPlaces } from "../box-office/purchase/held-places.tsx";
 import { useShowFeed } from "../box-office/show-choice.tsx";
 import { type ShowFeed, zoneOf } from "../box-office/show-feed.ts";
@@ -79,7 +82,8 @@ export function ReservedSeats({ order, reserved }: ReservedSeatsProps): JSX.Elem
       {isShown && <Deadline key={deadline} feed={feed} reserved={reserved} />}
       {isInvoiced ? (
         <p class="dim">
-          To change these seats, first <a href="#money">cancel the invoice</a>.
+          To change these {details?.lines.length ? "tickets" : "seats"}, first{" "}
+          <a href="#money">cancel the invoice</a>.
         </p>
       ) : (
         <div class="button-row">
@@ -98,7 +102,19 @@ export function ReservedSeats({ order, reserved }: ReservedSeatsProps): JSX.Elem
               Add seats before you remove any: once the deposit covers the price, the tickets are issued.
             </p>
           )}
-          {details.sectionNumber === undefined ? (
+          {details.lines.length > 0 ? (
+            <ProductPicker
+              feed={feed}
+              held={wantedLinesOf(feed.catalogue.value, details.lines)}
+              onSubmit={(lines) =>
+                change((from) =>
+                  from.command("ticketing.change-products", { holdId, lines }).catch((error: unknown) => {
+                    throw namedRefusal(error, feed.catalogue.peek());
+                  }),
+                )
+              }
+            />
+          ) : details.sectionNumber === undefined ? (
             <SeatMap
               feed={feed}
               picking={{ picked: clicks.picked, onPick: (seat) => void clicks.toggle(seat) }}
@@ -132,7 +148,7 @@ function Deadline({
       if (payBy === undefined) throw new Error("Enter the time by which the guest pays.");
       const { deadline } = await from.command("ticketing.reserve-hold", { holdId, payBy });
       until.value = hallTimeValue(deadline, zoneOf(feed));
-      return `The seats are reserved until ${deadlineText(showId, deadline)}${deadline < payBy ? ", when the show begins" : ""}.`;
+      return `The ${feed.hasHall ? "seats" : "tickets"} are reserved until ${deadlineText(showId, deadline)}${deadline < payBy ? `, when the ${feed.noun} begins` : ""}.`;
     });
   return (
     <div class="button-row">

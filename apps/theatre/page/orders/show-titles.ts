@@ -23,20 +23,22 @@ export function deadlineText(showId: number, deadline: number): string {
   return hallDateText(deadline, hallOf(showId)?.timeZone);
 }
 
-/** Names a ticket's place: `Stalls A 12`. The hall of a show that has left memory is unknown. */
+/** Names a ticket's place: `Stalls A 12`, or its product. The hall of a show that has left memory is unknown. */
 export function placeText(ticket: {
   readonly showId: number;
   readonly sectionNumber: number;
   readonly rowName: string;
   readonly label: string;
+  readonly productName?: string;
 }): string {
+  if (ticket.productName) return ticket.productName;
   const { showId, sectionNumber, rowName, label } = ticket;
   const section = hallOf(showId)?.sections[sectionNumber - 1]?.name ?? "";
   return `${section} ${rowName} ${label}`.trim() || "General admission";
 }
 
 const hallOf = (showId: number): Hall | undefined =>
-  knownHalls.value.get(shows.value.find((show) => show.showId === showId)?.chartId ?? 0);
+  knownHalls.value.get(shows.value.find((show) => show.showId === showId)?.chartId ?? -1);
 
 /** Loads the titles of those shows that have left memory. */
 export async function loadPastTitles(from: LockstepClient, showIds: readonly number[]): Promise<void> {

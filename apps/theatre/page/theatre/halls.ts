@@ -1,6 +1,6 @@
 import type { LockstepClient, ticketing } from "../../client/index.ts";
 import { type Signal, signal } from "@preact/signals";
-import { hallOf } from "../box-office/hall/hall.ts";
+import { hallOf, NO_HALL } from "../box-office/hall/hall.ts";
 
 export type HallEntry = ticketing.HallList["halls"][number];
 
@@ -11,7 +11,7 @@ export const GIFT_CARD_HALL = "Gift cards";
 export const halls: Signal<readonly HallEntry[]> = signal([]);
 export const areHallsListed: Signal<boolean> = signal(false);
 
-/** Lists the halls, and loads their time zones. */
+/** Lists the halls, and loads their time zones and that of the venue. */
 export async function loadHalls(from: LockstepClient): Promise<void> {
   const list: HallEntry[] = [];
   for (let isLast = false; !isLast;) {
@@ -20,7 +20,7 @@ export async function loadHalls(from: LockstepClient): Promise<void> {
     list.push(...page.halls);
     ({ isLast } = page);
   }
-  await Promise.all(list.map(({ chartId }) => hallOf(from, chartId)));
+  await Promise.all([...list.map(({ chartId }) => chartId), NO_HALL].map((chartId) => hallOf(from, chartId)));
   halls.value = list.filter(({ name }, at) => list.findLastIndex((other) => other.name === name) === at);
   areHallsListed.value = true;
 }

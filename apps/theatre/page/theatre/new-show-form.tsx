@@ -8,7 +8,7 @@ import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { Choice } from "@lockstep/web/page/controls/choice.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
-import { accountId, assets, isOperator } from "@lockstep/web/page/session/reference-data.ts";
+import { assets } from "@lockstep/web/page/session/reference-data.ts";
 import { isOnline } from "@lockstep/web/page/session/session.ts";
 import { act } from "../tickets/office.ts";
 import { hallDateText } from "../hall-date.ts";
@@ -16,7 +16,13 @@ import { readHallTime } from "../hall-time.ts";
 import { useEarnings } from "./earnings-fields.tsx";
 import { areHallsListed, categoriesOf, GIFT_CARD_HALL, halls } from "./halls.ts";
 import { hasMoreTerms, MoreTermsFields, readMoreTerms } from "./more-terms.tsx";
-import { announceShow, CURRENCIES, currencyNamed, knownCurrencies } from "./new-show.ts";
+import {
+  announceShow,
+  currencyNamed,
+  missingForOrganiser,
+  offeredCurrencies,
+  usualCurrency,
+} from "./new-show.ts";
 import { NORMAL_ROW, percentText, type PriceRow, readPercent, readPrices, rowsOf } from "./price-rows.ts";
 import { PriceTable } from "./price-table.tsx";
 
@@ -50,20 +56,16 @@ export function NewShowForm({ onAnnounced }: { readonly onAnnounced: () => void 
     tax.value = suggestedTax = percentText(like.taxPpm);
   }, [like]);
   if (hall === undefined) {
-    return <p>{areHallsListed.value ? "First create a hall under “Halls”." : "Loading…"}</p>;
+    return (
+      <p>
+        {areHallsListed.value ? "First create a hall under “Halls”. “New event” needs none." : "Loading…"}
+      </p>
+    );
   }
-  // Only operators create currencies and accounts.
-  const currencies = isOperator.value === false ? knownCurrencies() : CURRENCIES;
-  if (isOperator.value === false && (accountId.value === 0 || currencies.length === 0)) {
-    const missing =
-      accountId.value === 0
-        ? "open your account under “People”"
-        : "announce the first show, which sets the currency";
-    return <p>Ask an operator to {missing}. Then reload this page.</p>;
-  }
+  const missing = missingForOrganiser();
+  if (missing !== undefined) return <p>{missing}</p>;
   const { timeZone = "UTC" } = knownHalls.value.get(hall.chartId) ?? {};
-  const code =
-    chosenCode.value || (assets.value.get(like?.assetId ?? 0)?.code ?? knownCurrencies()[0] ?? "EUR");
+  const code = chosenCode.value || usualCurrency();
   const currency = currencyNamed(code);
   const categories = categoriesOf(hall);
   const submit = async (): Promise<void> => {
@@ -114,7 +116,7 @@ export function NewShowForm({ onAnnounced }: { readonly onAnnounced: () => void 
       <p class="dim">Times are in the hall’s time zone, {timeZone}.</p>
       <Choice
         label="Currency"
-        options={currencies.map((each) => [each, each] as const)}
+        options={offeredCurrencies().map((each) => [each, each] as const)}
         value={code}
         onChange={(each) => (chosenCode.value = each)}
       />

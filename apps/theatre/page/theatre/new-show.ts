@@ -6,6 +6,7 @@ import {
   loadReferenceData,
 } from "@lockstep/web/page/session/reference-data.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
+import { showFeed } from "../box-office/show-feed.ts";
 import type { Earnings } from "./earnings-fields.tsx";
 import type { MoreTerms } from "./more-terms.tsx";
 import { accountOf, venueAccount } from "./payees.ts";
@@ -26,6 +27,26 @@ export const CURRENCIES: readonly string[] = Intl.supportedValuesOf("currency");
 /** Lists the codes of the currencies that the cluster has. */
 export function knownCurrencies(): string[] {
   return Array.from(assets.value.values(), ({ code }) => code).filter((code) => CURRENCIES.includes(code));
+}
+
+/** Lists the currencies that a new show may have. Only operators create one. */
+export function offeredCurrencies(): readonly string[] {
+  return isOperator.value === false ? knownCurrencies() : CURRENCIES;
+}
+
+/** Returns the code of the currency that a form begins with: that of the selected show. */
+export function usualCurrency(): string {
+  return assets.value.get(showFeed.value?.show.assetId ?? 0)?.code ?? knownCurrencies()[0] ?? "EUR";
+}
+
+/** Says what an operator must do before an organiser can announce anything. @returns undefined if nothing */
+export function missingForOrganiser(): string | undefined {
+  if (isOperator.value !== false || (accountId.value !== 0 && knownCurrencies().length > 0)) return undefined;
+  const missing =
+    accountId.value === 0
+      ? "open your account under “People”"
+      : "announce the first show, which sets the currency";
+  return `Ask an operator to ${missing}. Then reload this page.`;
 }
 
 /** Returns a currency by its ISO code: that of the cluster, or one that the first show will create. */

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { picked, togglePicked } from "../box-office/hall/seat-status.ts";
 import { SeatMap } from "../box-office/hall/seat-map.tsx";
+import { LiveQuotaTable } from "../box-office/products/quota-table.tsx";
 import { ShowChoice, useSelectedShow } from "../box-office/show-choice.tsx";
 import { areShowsListed, shows } from "../box-office/show-feed.ts";
 import { chosenInto } from "@lockstep/web/page/controls/bound.ts";
@@ -28,6 +29,7 @@ import { SettingsForms } from "./settings-forms.tsx";
 const PARTS = {
   show: "Show",
   newShow: "New show",
+  newEvent: "New event",
   halls: "Halls",
   series: "Series",
   people: "People",
@@ -50,6 +52,7 @@ function openPart(name: keyof typeof PARTS): void {
 /** The reader of hall texts comes with the codecs of the box office, which no other screen needs. */
 const HallPreview = later(import("./hall-preview.tsx").then((preview) => preview.HallPreview));
 const HallGrid = later(import("./drawing/hall-grid.tsx").then((grid) => grid.HallGrid));
+const NewEventForm = later(import("./products/new-event-form.tsx").then((form) => form.NewEventForm));
 
 /** Screen of the organiser: halls, shows, series and staff. */
 export function TheatreScreen(): JSX.Element {
@@ -59,11 +62,10 @@ export function TheatreScreen(): JSX.Element {
     if (from === undefined) return;
     void keepTrying(from, async () => {
       await loadHalls(from);
-      // A new theatre begins with its hall, and then with its first show.
+      // A new theatre begins with its hall, and then with its first show. An event needs no hall.
+      if ((await from.query("ticketing.shows", {})).shows.length > 0 || part.peek() === "newEvent") return;
       if (halls.peek().length === 0) part.value = "halls";
-      else if ((await from.query("ticketing.shows", {})).shows.length === 0 && part.peek() === "show") {
-        part.value = "newShow";
-      }
+      else if (part.peek() === "show") part.value = "newShow";
     });
   }, [client.value]);
   // The counter shows the same signal.
@@ -77,7 +79,7 @@ export function TheatreScreen(): JSX.Element {
     () => void (answer.value?.isRefusal && result.current!.scrollIntoView({ block: "nearest" })),
     [answer.value],
   );
-  const parts = optionsOf(PARTS).filter(
+  const parts = optionsOf({ ...PARTS, ...(feed?.hasHall === false && { show: "Event" }) }).filter(
     ([name]) => !["people", "site", "settings"].includes(name) || isOperator.value !== false,
   );
   const isOfShow = part.value === "show";
@@ -96,10 +98,15 @@ export function TheatreScreen(): JSX.Element {
         </p>
         {isOfShow && shows.value.length > 0 && <ShowChoice />}
         {isOfShow && shows.value.length === 0 && (
-          <p>{areShowsListed.value ? "Announce the first show under “New show”." : "Loading…"}</p>
+          <p>
+            {areShowsListed.value
+              ? "Announce the first show under “New show”, or an event under “New event”."
+              : "Loading…"}
+          </p>
         )}
         {isOfShow && feed !== undefined && <ShowParts key={feed.show.showId} feed={feed} />}
         {part.value === "newShow" && <NewShowForm onAnnounced={() => openPart("show")} />}
+        {part.value === "newEvent" && <NewEventForm onAnnounced={() => openPart("show")} />}
         {part.value === "halls" && <HallForm />}
         {part.value === "series" && <SeriesForm />}
         {part.value === "people" && <PeopleForm />}
@@ -114,6 +121,8 @@ export function TheatreScreen(): JSX.Element {
           </>
         ) : part.value === "site" ? (
           <VenuePreview />
+        ) : feed?.hasHall === false ? (
+          <LiveQuotaTable feed={feed} revision={answer.value} />
         ) : (
           feed !== undefined && (
             <SeatMap feed={feed} picking={{ picked: picked.value, onPick: togglePicked }} />

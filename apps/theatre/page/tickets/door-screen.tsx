@@ -11,13 +11,18 @@ import { writePlace } from "@lockstep/web/page/shell/shell.tsx";
 import { ticketsText } from "../orders/order-texts.ts";
 import { canScan, followCamera } from "./camera.ts";
 import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
+import { NO_HALL } from "../box-office/hall/hall.ts";
+import { MAIN_DOOR } from "./door-entrances.ts";
 import { ANY_SHOW, isOnAnotherDay, offeredShows } from "./door-shows.ts";
-import { storeChosenShow } from "./door-storage.ts";
+import { storeChosenDoor, storeChosenShow } from "./door-storage.ts";
 import { followDoor, foreignShowIds } from "./door-sync.ts";
 import {
   answers,
+  chosenDoor,
   chosenShowId,
   direction,
+  entranceOfDoor,
+  entrancesByShow,
   listedCounts,
   note,
   scan,
@@ -54,6 +59,7 @@ export function DoorScreen(): JSX.Element {
       <section class="panel form-column scroll" aria-label="Door">
         <h1>Door</h1>
         <DoorShow />
+        <DoorEntrance />
         <Segments
           label="Direction"
           options={optionsOf({ in: "In", out: "Out" })}
@@ -80,12 +86,13 @@ export function DoorScreen(): JSX.Element {
         <GuestSearch />
       </section>
       <ol ref={verdicts} tabIndex={0} class="panel scans" aria-live="polite" aria-label="Scans">
-        {answers.value.map(({ isGood, text }, at) => (
+        {answers.value.map(({ isGood, text, addOns }, at) => (
           <li
             key={answers.value.length - at}
             class={isGood === undefined ? "" : isGood ? "buy" : "complaint"}
           >
             {text}
+            {addOns !== undefined && <small> With {addOns}</small>}
           </li>
         ))}
         {answers.value.length === 0 && <li class="no-scan dim">Results appear here.</li>}
@@ -100,7 +107,7 @@ function DoorShow(): JSX.Element {
   return (
     <>
       <Choice
-        label="Show"
+        label={show?.chartId === NO_HALL ? "Event" : "Show"}
         options={[
           ...offered.map((each) => [each.showId, titleOf(each)] as const),
           [ANY_SHOW, "any show today"],
@@ -115,6 +122,30 @@ function DoorShow(): JSX.Element {
         <p class="warning">This show is not on now, but on {beginningOf(show)}.</p>
       )}
     </>
+  );
+}
+
+/** Choice of the quota that this door admits to. A show that has none has only its main door. */
+function DoorEntrance(): JSX.Element | null {
+  const showId = showAtDoor();
+  const { quotas = [], doors = [] } = entrancesByShow.value.get(showId) ?? {};
+  const offered = quotas.filter(
+    ({ sectionNumber }) => doors.includes(sectionNumber) || sectionNumber === entranceOfDoor(),
+  );
+  if (offered.length === 0) return null;
+  return (
+    <Choice
+      label="Entrance"
+      options={[
+        [MAIN_DOOR, "Main door"],
+        ...offered.map(
+          ({ sectionNumber, name, opensAt }) =>
+            [sectionNumber, opensAt === undefined ? `${name} (desk)` : name] as const,
+        ),
+      ]}
+      value={entranceOfDoor()}
+      onChange={(sectionNumber) => storeChosenDoor((chosenDoor.value = { showId, sectionNumber }))}
+    />
   );
 }
 

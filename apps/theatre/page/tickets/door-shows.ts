@@ -9,22 +9,22 @@ export const ANY_SHOW = 0;
 /** Longest distance between now and a show of today: doors open hours earlier, and guests also arrive late. */
 const NEARBY_US = 12 * HOUR_US;
 
-export function isOnAnotherDay({ startsAt }: ShowSummary, nowUs: number): boolean {
-  return startsAt !== undefined && Math.abs(startsAt - nowUs) >= NEARBY_US;
+export function isOnAnotherDay(show: ShowSummary, nowUs: number): boolean {
+  return show.startsAt !== undefined && distanceOf(show, nowUs) >= NEARBY_US;
 }
 
 /** Lists the shows that are played within some hours of now, the nearest first. */
 export function nearbyShows(shows: readonly ShowSummary[], nowUs: number): ShowSummary[] {
-  const distanceOf = ({ startsAt = Infinity }: ShowSummary): number => Math.abs(startsAt - nowUs);
   return shows
-    .filter((show) => show.phase !== "cancelled" && distanceOf(show) < NEARBY_US)
-    .toSorted((one, other) => distanceOf(one) - distanceOf(other));
+    .filter((show) => show.phase !== "cancelled" && distanceOf(show, nowUs) < NEARBY_US)
+    .toSorted((one, other) => distanceOf(one, nowUs) - distanceOf(other, nowUs));
 }
 
 /** Lists the shows among which the usher chooses. */
 export function offeredShows(shows: readonly ShowSummary[], nowUs: number): ShowSummary[] {
   return shows.filter(
-    ({ phase, startsAt = Infinity }) => phase !== "cancelled" && startsAt > nowUs - 2 * NEARBY_US,
+    ({ phase, startsAt = Infinity, endsAt = startsAt }) =>
+      phase !== "cancelled" && endsAt > nowUs - 2 * NEARBY_US,
   );
 }
 
@@ -41,4 +41,9 @@ export function doorShowId(
   }
   const next = offered.find(({ startsAt = 0 }) => startsAt > nowUs);
   return (nearbyShows(shows, nowUs)[0] ?? next)?.showId ?? ANY_SHOW;
+}
+
+/** Returns the time until a show begins, or since it has ended; 0 while an event of several hours or days lasts. */
+function distanceOf({ startsAt = Infinity, endsAt = startsAt }: ShowSummary, nowUs: number): number {
+  return Math.max(0, startsAt - nowUs, nowUs - endsAt);
 }

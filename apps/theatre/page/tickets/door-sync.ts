@@ -4,16 +4,18 @@ import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { http } from "@lockstep/web/page/session/http.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import type { LockstepClient } from "../../client/index.ts";
-import { hallOf } from "../box-office/hall/hall.ts";
+import { hallOf, NO_HALL } from "../box-office/hall/hall.ts";
+import { type Catalogue, catalogueOf } from "../box-office/products/catalogue.ts";
 import { shows } from "../box-office/show-feed.ts";
 import { unless } from "../orders/show-titles.ts";
 import { canScan, loadReader } from "./camera.ts";
+import { type Entrances, entrancesOf } from "./door-entrances.ts";
 import { ticketsForDoor } from "./door-list.ts";
 import { nearbyShows, offeredShows } from "./door-shows.ts";
 import { storeChanges, type StoredDoor, storeDoor } from "./door-storage.ts";
 import { hasKeptScan } from "./kept-scans.ts";
 import { keepPageCopy } from "./page-copy.ts";
-import { list, listedCounts, restoreList, showsAtDoor, syncScans } from "./scans.ts";
+import { list, listedCounts, restoreList, showsAtDoor, syncScans, takeEntrances } from "./scans.ts";
 
 /** Interval at which the lists are loaded anew, for refunds and exchanges. */
 const LIST_MS = 300_000;
@@ -28,8 +30,12 @@ export function followDoor(): () => void {
   void restoreList();
   return effect(() => {
     const [from, showIds] = [client.value, listedShowIds()];
+    if (from === undefined || !isOnline.value) return undefined;
     // Without HTTPS, a browser neither checks signatures nor keeps pages.
-    if (from === undefined || !isOnline.value || !isSecureContext) return undefined;
+    if (!isSecureContext) {
+      for (const showId of showIds) void showingFailure("the entrances", loadEntrances(from, showId));
+      return undefined;
+    }
     const stop = new AbortController();
     const load = (): void => void showingFailure("the list for offline scans", loadLists(from, stop.signal));
     load();
@@ -40,7 +46,7 @@ export function followDoor(): () => void {
         {
           onEvent: ({ body }) => {
             if (hasKeptScan(body.ticketId)) return;
-            list.takeScan(body);
+            list.takeScan({ ...body, insideOf: body.insideOf.map(({ sectionNumber }) => sectionNumber) });
             storeChanges(list.changes());
           },
           onError: () => undefined, // An organiser may not follow the shows of others.
@@ -72,9 +78,10 @@ async function loadLists(from: LockstepClient, stop: AbortSignal): Promise<void>
   const included = list.changes().filter(({ ticketId }) => !hasKeptScan(ticketId));
   const lists: StoredDoor["lists"][number][] = [];
   for (const showId of listedShowIds()) {
-    const tickets = await ticketsForDoor(from, showId).catch(unless("FORBIDDEN"));
+    const [catalogue, entrances] = await loadEntrances(from, showId);
+    const tickets = await ticketsForDoor(from, showId, catalogue).catch(unless("FORBIDDEN"));
     if (tickets === undefined) foreignShowIds.value = new Set(foreignShowIds.peek()).add(showId);
-    else lists.push({ showId, tickets });
+    else lists.push({ showId, tickets, entrances });
   }
   const chartIds = new Set(shows.peek().map(({ chartId }) => chartId));
   const halls = await Promise.all(Array.from(chartIds, (chartId) => hallOf(from, chartId)));
@@ -87,4 +94,14 @@ async function loadLists(from: LockstepClient, stop: AbortSignal): Promise<void>
   if (canScan) await loadReader();
   await keepPageCopy();
   listedCounts.value = new Map(lists.map(({ showId, tickets }) => [showId, tickets.length]));
+}
+
+async function loadEntrances(from: LockstepClient, showId: number): Promise<[Catalogue, Entrances]> {
+  const catalogue = await catalogueOf(from, showId);
+  const entrances = entrancesOf(
+    catalogue,
+    shows.peek().find((show) => show.showId === showId)?.chartId !== NO_HALL,
+  );
+  takeEntrances(showId, entrances);
+  return [catalogue, entrances];
 }

@@ -5,6 +5,9 @@ import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { ActionButton, SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { searchable } from "@lockstep/domain/ticketing/orders/searchable";
+import { catalogueOf } from "../box-office/products/catalogue.ts";
+import { ticketsOf } from "./show-tickets.ts";
 import { placeText } from "../orders/show-titles.ts";
 import { claimsOf, CODE_LENGTH } from "./door-list.ts";
 import { direction, passByHand, scan, showsAtDoor } from "./scans.ts";
@@ -12,7 +15,12 @@ import { direction, passByHand, scan, showsAtDoor } from "./scans.ts";
 type GuestTicket = ticketingHistory.GuestTicketList["tickets"][number] & {
   readonly showId: number;
   readonly isInside: boolean;
+  readonly isAddOn: boolean;
 };
+
+type FoundTicket = Omit<GuestTicket, "isInside" | "isAddOn">;
+
+const ATTENDEES_MAX = 20;
 
 /** Finds the tickets of a guest without a code, and checks them in. */
 export function GuestSearch(): JSX.Element {
@@ -35,9 +43,12 @@ export function GuestSearch(): JSX.Element {
       const lists = await Promise.all(
         showIds.map((showId) => client.peek()!.query("ticketing.find-guests", { showId, text: name.peek() })),
       );
-      found.value = await Promise.all(
-        lists.flatMap(({ showId, tickets }) => tickets.map((ticket) => withPresence({ ...ticket, showId }))),
-      );
+      const buyers = lists.flatMap(({ showId, tickets }) => tickets.map((ticket) => ({ ...ticket, showId })));
+      const attendees = await Promise.all(showIds.map((showId) => findAttendees(showId, name.peek())));
+      const byId = new Map([...buyers, ...attendees.flat()].map((ticket) => [ticket.ticketId, ticket]));
+      // A ticket stands for its add-ons, as its code does.
+      const checked = await Promise.all(Array.from(byId.values(), withPresence));
+      found.value = checked.filter(({ isAddOn }) => !isAddOn);
       if (found.peek().length === 0) {
         said.value =
           "No valid ticket for this show matches. An unpaid reservation has none yet: ask the box office.";
@@ -76,7 +87,11 @@ export function GuestSearch(): JSX.Element {
                 {ticket.isInside && <b class="buy"> ✓ inside</b>}
               </span>
               <SmallButton
-                disabled={ticket.isInside === (direction.value === "in") || passing.value.includes(ticket)}
+                // Only the ticket office knows whether a product opens another day or door.
+                disabled={
+                  (ticket.productName === "" && ticket.isInside === (direction.value === "in")) ||
+                  passing.value.includes(ticket)
+                }
                 aria-label={`${action} ${ticket.name}, ${placeText(ticket)}`}
                 onClick={() => void pass(ticket).catch((error: Error) => (said.value = error.message))}
               >
@@ -90,8 +105,26 @@ export function GuestSearch(): JSX.Element {
   );
 }
 
+/** The history knows only buyers, so the names of attendees are looked up in the show's list of tickets. */
+async function findAttendees(showId: number, text: string): Promise<FoundTicket[]> {
+  const { products } = await catalogueOf(client.peek()!, showId);
+  if (!products.some(({ questions }) => questions.some(({ kind }) => kind === "name"))) return [];
+  const words = searchable(text).split(" ");
+  return (await ticketsOf(client.peek()!, showId))
+    .filter(
+      ({ status, guestName }) =>
+        status === "valid" && words.every((word) => searchable(guestName).includes(word)),
+    )
+    .slice(0, ATTENDEES_MAX)
+    .map((ticket) => ({ ...ticket, showId, name: ticket.guestName, orderId: ticket.orderId ?? "" }));
+}
+
 /** The history finds the tickets, and the ticket office knows who is in. */
-async function withPresence(ticket: Omit<GuestTicket, "isInside">): Promise<GuestTicket> {
-  const { isInside = false } = await client.peek()!.query("ticketing.ticket", { ticketId: ticket.ticketId });
-  return { ...ticket, isInside };
+async function withPresence(ticket: FoundTicket): Promise<GuestTicket> {
+  const {
+    isInside = false,
+    parentTicketId,
+    attendeeName,
+  } = await client.peek()!.query("ticketing.ticket", { ticketId: ticket.ticketId });
+  return { ...ticket, name: attendeeName || ticket.name, isInside, isAddOn: parentTicketId !== undefined };
 }

@@ -7,6 +7,8 @@ export interface KeptScan {
   readonly code: string;
   readonly isLeaving: boolean;
   readonly showId?: number;
+  /** The quota that the door admits to; absent at the main door. */
+  readonly sectionNumber?: number;
   /** Cluster time of the scan, in microseconds since 1970. */
   readonly scannedAt: number;
   /**
@@ -16,6 +18,8 @@ export interface KeptScan {
   readonly idempotencyKey?: string;
   /** Ticket of the code. Scans that an earlier release kept have none. */
   readonly ticketId?: string;
+  /** That ticket, or the add-on that the scan has used. */
+  readonly usedTicketId?: string;
 }
 
 /** Scan that the door has accepted, and the ticket office has not. */
@@ -32,7 +36,7 @@ const keptScans = (): KeptScan[] => JSON.parse(localStorage.getItem(STORED) ?? "
 
 /** True if the door knows more about a ticket than the ticket office does. */
 export function hasKeptScan(ticketId: string): boolean {
-  return keptScans().some((scan) => scan.ticketId === ticketId);
+  return keptScans().some((scan) => scan.ticketId === ticketId || scan.usedTicketId === ticketId);
 }
 
 /** Keeps a scan on this device, also over a reload, until `reportScans` has reported it. */
@@ -67,7 +71,13 @@ export async function reportScans(): Promise<{ count: number; conflicts: readonl
   return { count, conflicts };
 }
 
-async function report({ idempotencyKey, scannedAt, ticketId: _id, ...scan }: KeptScan): Promise<void> {
+async function report({
+  idempotencyKey,
+  scannedAt,
+  ticketId: _id,
+  usedTicketId: _used,
+  ...scan
+}: KeptScan): Promise<void> {
   const client = http.peek()!;
   try {
     await client.command("ticketing.scan", { ...scan, scannedAt }, { idempotencyKey });

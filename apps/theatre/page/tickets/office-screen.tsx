@@ -6,6 +6,9 @@ import { optionsOf, Segments } from "@lockstep/web/page/controls/segments.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { roles } from "@lockstep/web/page/session/reference-data.ts";
 import { SeatMap } from "../box-office/hall/seat-map.tsx";
+import { ProductPicker } from "../box-office/products/product-picker.tsx";
+import { LiveQuotaTable } from "../box-office/products/quota-table.tsx";
+import { mainProducts, type WantedLine } from "../box-office/products/wanted-lines.ts";
 import { ShowChoice, useSelectedShow } from "../box-office/show-choice.tsx";
 import type { ShowFeed } from "../box-office/show-feed.ts";
 import { CounterCards } from "../gift-cards/counter-cards.tsx";
@@ -14,7 +17,17 @@ import { SoldCards } from "../gift-cards/sold-cards.tsx";
 import { moneyLink } from "../money/money-link.ts";
 import { Today } from "../today/today.tsx";
 import { BestSeats, sectionNumber } from "./best-seats.tsx";
-import { act, answer, clicks, lastOrderId, offer, openSeat, restoreOffer, soldTickets } from "./office.ts";
+import {
+  act,
+  answer,
+  clicks,
+  holdProducts,
+  lastOrderId,
+  offer,
+  openSeat,
+  restoreOffer,
+  soldTickets,
+} from "./office.ts";
 import { OfficeTickets } from "./office-tickets.tsx";
 import { focusPayment, PaymentForm } from "./payment-form.tsx";
 import { UndoButton } from "./refund-buttons.tsx";
@@ -43,11 +56,11 @@ export function OfficeScreen(): JSX.Element {
         {feed !== undefined &&
           canSell &&
           (feed.show.phase === "cancelled" ? (
-            <p>This show is cancelled. Refund its remaining tickets under “Tickets”.</p>
+            <p>This {feed.noun} is cancelled. Refund its remaining tickets under “Tickets”.</p>
           ) : hold?.showId === feed.show.showId ? (
             <PaymentForm key={hold.holdId} feed={feed} hold={hold} />
           ) : (
-            <BestSeats feed={feed} onHeld={focusPayment} />
+            <NewSale key={feed.show.showId} feed={feed} />
           ))}
         <Result feed={feed} />
         {canSell && hasGiftCards && <CounterCards />}
@@ -58,6 +71,25 @@ export function OfficeScreen(): JSX.Element {
         {feed !== undefined && <Hall feed={feed} canSell={canSell} />}
       </section>
     </main>
+  );
+}
+
+function NewSale({ feed }: { readonly feed: ShowFeed }): JSX.Element {
+  const hasProducts = mainProducts(feed.catalogue.value).length > 0;
+  const hold = (lines: readonly WantedLine[]): Promise<void> =>
+    act(async () => {
+      await holdProducts(feed, lines);
+      focusPayment();
+      return "";
+    });
+  return (
+    <>
+      {feed.hasHall && <BestSeats feed={feed} onHeld={focusPayment} />}
+      {hasProducts && <ProductPicker feed={feed} onSubmit={hold} />}
+      {!feed.hasHall && !hasProducts && (
+        <p>This event sells nothing yet. Add products on the Theatre screen.</p>
+      )}
+    </>
   );
 }
 
@@ -74,14 +106,20 @@ function Hall({ feed, canSell }: { readonly feed: ShowFeed; readonly canSell: bo
       <div class="hall-head">
         <Segments
           label="View"
-          options={optionsOf(VIEWS)}
+          options={optionsOf({ ...VIEWS, ...(!feed.hasHall && { map: "Quotas" }) })}
           value={isList ? "list" : "map"}
           onChange={(chosen) => ([view.value, search.value] = [chosen, ""])}
         />
-        <TextField label="Find" placeholder="guest, seat or ticket" {...typedInto(search)} />
+        <TextField
+          label="Find"
+          placeholder={`guest, ${feed.hasHall ? "seat" : "product"} or ticket`}
+          {...typedInto(search)}
+        />
       </div>
       {isList ? (
         <OfficeTickets key={feed.show.showId} feed={feed} search={search.value} />
+      ) : !feed.hasHall ? (
+        <LiveQuotaTable feed={feed} revision={answer.value} />
       ) : (
         <SeatMap feed={feed} picking={canSell ? picking : undefined} section={sectionNumber} />
       )}

@@ -47,6 +47,10 @@ export function OfficeTickets({ feed, search }: OfficeTicketsProps): JSX.Element
     return words.every((word) => text.includes(word)) || namesOf(ticket).has(seat);
   });
   const valid = found.filter(({ status }) => status === "valid");
+  const addOns = Map.groupBy(
+    tickets.filter(({ status }) => status === "valid"),
+    ({ parentTicketId }) => parentTicketId,
+  );
   return (
     <div class="office-tickets">
       <PanelHead title={ticketsText(found.length)}>
@@ -62,13 +66,18 @@ export function OfficeTickets({ feed, search }: OfficeTicketsProps): JSX.Element
         )}
         <table class="door-list">
           <ColumnHeads
-            names={["Seat", "Guest", "Ticket"]}
+            names={[feed.hasHall ? "Seat" : "Product", "Guest", "Ticket"]}
             spoken={["Code", "Refund"]}
             isEmpty={found.length === 0}
           />
           <tbody>
             {found.slice(0, ROWS_MAX).map((ticket) => (
-              <TicketRow key={ticket.ticketId} ticket={ticket} feed={feed} />
+              <TicketRow
+                key={ticket.ticketId}
+                ticket={ticket}
+                addOns={addOns.get(ticket.ticketId) ?? []}
+                feed={feed}
+              />
             ))}
           </tbody>
         </table>
@@ -80,8 +89,9 @@ export function OfficeTickets({ feed, search }: OfficeTicketsProps): JSX.Element
   );
 }
 
-/** Names a ticket's place: `Stalls A 12`, or a standing area. */
-function placeOf({ sectionNumber, rowName, label }: OfficeTicket): string {
+/** Names a ticket's place: `Stalls A 12`, a standing area or a product. */
+function placeOf({ sectionNumber, rowName, label, productName }: OfficeTicket): string {
+  if (productName !== "") return productName;
   const section = showFeed.value?.hall.sections.find(({ number }) => number === sectionNumber);
   return `${section?.name ?? ""} ${rowName} ${label}`.trim();
 }
@@ -108,14 +118,20 @@ const textOf = (ticket: OfficeTicket): string =>
 
 interface TicketRowProps {
   readonly ticket: OfficeTicket;
+  readonly addOns: readonly OfficeTicket[];
   readonly feed: ShowFeed;
 }
 
-function TicketRow({ ticket, feed }: TicketRowProps): JSX.Element {
+function TicketRow({ ticket, addOns, feed }: TicketRowProps): JSX.Element {
   const { ticketId, isInside, status } = ticket;
   return (
     <tr data-status={status}>
-      <td>{placeOf(ticket)}</td>
+      <td class={ticket.productName && "product-name"}>
+        {placeOf(ticket)}
+        {ticket.parentTicketId !== undefined && (
+          <div class="dim">add-on to ticket {ticket.parentTicketId}</div>
+        )}
+      </td>
       <td>
         {ticket.orderId !== undefined && canOpenOrders() ? (
           <a href={`#orders/${ticket.orderId}`}>{guestOf(ticket)}</a>
@@ -131,7 +147,7 @@ function TicketRow({ ticket, feed }: TicketRowProps): JSX.Element {
       <td>{status === "valid" && <TicketCode ticket={printable(ticket)} />}</td>
       <td>
         {status === "valid" ? (
-          <RefundButton feed={feed} ticketId={ticketId} />
+          <RefundButton feed={feed} ticketId={ticketId} addOnIds={addOns.map((addOn) => addOn.ticketId)} />
         ) : (
           <span class="dim">refunded</span>
         )}

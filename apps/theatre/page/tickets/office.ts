@@ -11,6 +11,8 @@ import { ticketsText } from "../orders/order-texts.ts";
 import type { Guests } from "../box-office/purchase/held-places.tsx";
 import { moneyText } from "../box-office/purchase/money.ts";
 import { selectedShowId, showFeed, type ShowFeed } from "../box-office/show-feed.ts";
+import { namedRefusal } from "../box-office/products/catalogue.ts";
+import type { WantedLine } from "../box-office/products/wanted-lines.ts";
 import { SeatClicks } from "../box-office/hall/seat-clicks.ts";
 import { unless } from "../orders/show-titles.ts";
 import { counterGuest, keepCounterGuest } from "./counter-guest.ts";
@@ -90,6 +92,7 @@ async function holdSeats(indexes: readonly number[]): Promise<void> {
   if (indexes.length === 0) return release();
   const seats = indexes.map((seat) => ({ seat }));
   const isOfShow = hold?.showId === show.showId;
+  if (isOfShow && hold.lines.length > 0) throw new Error("Finish or release the products first.");
   if (isOfShow && hold.sectionNumber !== undefined) {
     throw new Error("Finish or release the general-admission tickets first.");
   }
@@ -107,6 +110,25 @@ export async function findPlaces(
 ): Promise<void> {
   const sections = hall.sections.map(({ number, capacity }) => ({ number, isArea: capacity > 0 }));
   await serve(await holdBestPlaces(client.peek()!, { ...ofVenue(show), ...party }, sections, sectionNumber));
+}
+
+/** Gives the guest at the window exactly these products. */
+export async function holdProducts(
+  { show, catalogue }: ShowFeed,
+  lines: readonly WantedLine[],
+): Promise<void> {
+  const [from, hold] = [client.peek()!, offer.peek()];
+  try {
+    const changed =
+      hold?.showId === show.showId
+        ? await from
+            .command("ticketing.change-products", { holdId: hold.holdId, lines })
+            .catch(unless(...HOLD_ENDED))
+        : undefined;
+    await serve(changed ?? (await from.command("ticketing.hold-products", { ...ofVenue(show), lines })));
+  } catch (error) {
+    throw namedRefusal(error, catalogue.peek());
+  }
 }
 
 /** Makes a hold that of the guest at the window, and releases any other that the guest had. */
@@ -146,7 +168,7 @@ export async function sell(
   buyer: Buyer,
   isByCard: boolean,
 ): Promise<string> {
-  const { holdId, showId, seats, seatCount, amount } = hold;
+  const { holdId, showId, seats, seatCount, lines, amount } = hold;
   const { firstTicketId, orderId } = await client
     .peek()!
     .command("ticketing.sell-hold", {
@@ -162,11 +184,23 @@ export async function sell(
   keepOffer(undefined);
   const trouble = orderId === undefined || buyer.mail === "" ? "" : await tellBuyer(orderId, buyer);
   lastOrderId.value = orderId;
-  const places = seats.length === 0 ? [ticketsText(seatCount)] : seats.map(({ seat }) => feed.nameOf(seat));
+  const products = Array.from(
+    Map.groupBy(lines, ({ productName }) => productName),
+    ([productName, { length }]) => `${length} × ${productName}`,
+  );
+  const places =
+    seats.length === 0
+      ? [products.join("; ") || ticketsText(seatCount)]
+      : seats.map(({ seat }) => feed.nameOf(seat));
   const area = feed.hall.sections.find(({ number }) => number === hold.sectionNumber);
   soldTickets.value = Array.from({ length: seatCount }, (_, nth) => {
     const ticketId = String(BigInt(firstTicketId) + BigInt(nth));
-    return { ticketId, showId, place: area?.name ?? places[nth]!, guest: buyer.name };
+    return {
+      ticketId,
+      showId,
+      place: lines[nth]?.productName ?? area?.name ?? places[nth]!,
+      guest: buyer.name,
+    };
   });
   const share = prepaidAmount === 0 ? "" : ` The gift card has paid ${moneyText(feed, prepaidAmount)}.`;
   return `Sold for ${moneyText(feed, amount)}: ${places.join(", ")}.${share}${trouble}`;
@@ -216,9 +250,13 @@ export async function release(): Promise<void> {
     .catch(unless(...HOLD_ENDED));
 }
 
-/** @returns instructions for returning the money */
-export async function refund(feed: ShowFeed, ticketId: string): Promise<string> {
-  const made = await client.peek()!.command("ticketing.refund-tickets", { ticketId, ticketCount: 1 });
+/** Refunds a ticket with its add-ons. @returns instructions for returning the money */
+export async function refund(feed: ShowFeed, ticketId: string, addOnIds: readonly string[]): Promise<string> {
+  const [from, tickets] = [client.peek()!, [ticketId, ...addOnIds].map((each) => ({ ticketId: each }))];
+  const made =
+    addOnIds.length === 0
+      ? await from.command("ticketing.refund-tickets", { ticketId, ticketCount: 1 })
+      : await from.command("ticketing.return-tickets", { tickets });
   return `Ticket ${ticketId}: ${refundText(partsOf(made), feed.show.assetId)}`;
 }
 

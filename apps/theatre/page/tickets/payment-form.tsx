@@ -3,11 +3,14 @@ import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { typedInto } from "@lockstep/web/page/controls/bound.ts";
-import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { ActionButton, SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { clusterNowUs, useClusterNow } from "@lockstep/web/page/session/cluster-clock.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { type PriceSplit, priceSplitOf } from "../../client/price-split.ts";
+import { useLineAnswers } from "../box-office/products/line-answers.tsx";
+import { ProductPicker } from "../box-office/products/product-picker.tsx";
+import { wantedLinesOf } from "../box-office/products/wanted-lines.ts";
 import { HeldPlaces } from "../box-office/purchase/held-places.tsx";
 import { QuestionInputs, useHoldQuestions } from "../box-office/purchase/hold-questions.tsx";
 import { moneyText } from "../box-office/purchase/money.ts";
@@ -17,7 +20,17 @@ import { moneyLink } from "../money/money-link.ts";
 import { type Buyer, complaintsAbout } from "../orders/buyer.ts";
 import { counterGuest, keepCounterGuest } from "./counter-guest.ts";
 import { HoldTerms } from "./hold-terms.tsx";
-import { act, chooseGuests, clicks, type Hold, release, reloadOffer, reserve, sell } from "./office.ts";
+import {
+  act,
+  chooseGuests,
+  clicks,
+  type Hold,
+  holdProducts,
+  release,
+  reloadOffer,
+  reserve,
+  sell,
+} from "./office.ts";
 
 const RESERVED_US = 3 * DAY_US;
 const BEFORE_VERSION_6 =
@@ -48,8 +61,22 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
   const { split, complaint } = useSplit(hold);
   const changeCount = useSignal(0);
   const typedCode = useSignal("");
+  /** Bars the payment until the form has the new price. */
+  const change = async (work: () => Promise<unknown>): Promise<void> => {
+    changeCount.value++;
+    await act(() => work().then(() => reloadOffer(hold)));
+    changeCount.value--;
+  };
+  const answers = useLineAnswers(feed, hold, change);
+  const isPicking = useSignal(false);
+  const held = hold.lines.length > 0 ? "tickets" : "seats";
   const isChanging =
-    clicks.isBusy || changeCount.value > 0 || questions.isChanged || typedCode.value.trim() !== "";
+    isPicking.value ||
+    answers.isChanged ||
+    clicks.isBusy ||
+    changeCount.value > 0 ||
+    questions.isChanged ||
+    typedCode.value.trim() !== "";
   const isBarred = !isOnline.value || leftUs <= 0 || isChanging || split === undefined;
   const form = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -58,12 +85,6 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
     // The clerk may have begun to type meanwhile.
     if (!(document.activeElement instanceof HTMLInputElement)) form.current!.querySelector("button")!.focus();
   }, [isBarred, isAwaited.value]);
-  /** Bars the payment until the form has the new price. */
-  const change = async (work: () => Promise<unknown>): Promise<void> => {
-    changeCount.value++;
-    await act(() => work().then(() => reloadOffer(hold)));
-    changeCount.value--;
-  };
   const dueAmount = split?.dueAmount ?? hold.amount;
   const isFinishing = useRef(false);
   /** Ignores a second press, whose rejection would hide that the first has sold the seats. */
@@ -83,6 +104,20 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
       <div class="offered-places">
         <HeldPlaces feed={feed} hold={hold} onChoose={(guests) => change(() => chooseGuests(hold, guests))} />
       </div>
+      {hold.lines.length > 0 && (
+        <p>
+          <SmallButton aria-expanded={isPicking.value} onClick={() => (isPicking.value = !isPicking.value)}>
+            {isPicking.value ? "Keep the products" : "Change the products…"}
+          </SmallButton>
+        </p>
+      )}
+      {isPicking.value && (
+        <ProductPicker
+          feed={feed}
+          held={wantedLinesOf(feed.catalogue.value, hold.lines)}
+          onSubmit={(lines) => change(() => holdProducts(feed, lines).then(() => (isPicking.value = false)))}
+        />
+      )}
       <p class="field">
         <span>Held for the guest</span>
         <b class="warning countdown">{countdownText(leftUs)}</b>
@@ -93,6 +128,7 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
         typed={typedCode}
         onChange={(work) => void change(() => work(client.peek()!))}
       />
+      {answers.form}
       <QuestionInputs questions={questions} onStore={() => void change(questions.store)} />
       {complaint !== undefined && (
         <p role="alert" class="complaint">
@@ -125,10 +161,10 @@ export function PaymentForm({ feed, hold }: PaymentProps): JSX.Element {
         />
       )}
       <ActionButton class="quiet" onClick={() => void act(() => release().then(() => ""))}>
-        Release seats
+        Release {held}
       </ActionButton>
       {!isBarred && hold.amount > 0 && (
-        <a href={moneyLink(`?hold=${hold.holdId}`)}>Create an invoice for these seats</a>
+        <a href={moneyLink(`?hold=${hold.holdId}`)}>Create an invoice for these {held}</a>
       )}
     </div>
   );
@@ -190,7 +226,8 @@ interface ReservationProps {
 }
 
 function ReservationForm({ feed, isBarred, onReserve }: ReservationProps): JSX.Element {
-  const suggestedUs = Math.min(clusterNowUs() + RESERVED_US, feed.show.startsAt ?? Infinity);
+  const { startsAt = Infinity, endsAt = startsAt } = feed.show;
+  const suggestedUs = Math.min(clusterNowUs() + RESERVED_US, startsAt > clusterNowUs() ? startsAt : endsAt);
   const until = useSignal(hallTimeValue(suggestedUs, zoneOf(feed)));
   return (
     <div class="form-column fold" role="form" aria-label="Reservation">

@@ -6,23 +6,29 @@ import type { ShowFeed } from "../box-office/show-feed.ts";
 import { type RefundedTicket, type RefundQuote, useRefundQuote } from "../orders/refund-quote.ts";
 import { act, refund, voidSale } from "./office.ts";
 
-/** Refunds one ticket. The first press shows the amount. */
+/** Refunds one ticket with its add-ons. The first press shows the amount. */
 export function RefundButton({
   feed,
   ticketId,
+  addOnIds,
 }: {
   readonly feed: ShowFeed;
   readonly ticketId: string;
+  readonly addOnIds: readonly string[];
 }): JSX.Element {
   const { showId, assetId } = feed.show;
   const isAsked = useSignal(false);
-  const quote = useRefundQuote(isAsked.value ? [{ ticketId, showId }] : [], {}, assetId);
+  const quote = useRefundQuote(
+    isAsked.value ? [ticketId, ...addOnIds].map((each) => ({ ticketId: each, showId })) : [],
+    {},
+    assetId,
+  );
   return (
     <div class="quoted" onClick={() => (isAsked.value = true)} onFocusOut={() => (isAsked.value = false)}>
       <ConfirmButton
-        text="Refund"
+        text={addOnIds.length === 0 ? "Refund" : "Refund with add-ons"}
         question="Refund it?"
-        onConfirm={() => quote.isReady && void act(() => refund(feed, ticketId))}
+        onConfirm={() => quote.isReady && void act(() => refund(feed, ticketId, addOnIds))}
       />
       {isAsked.value && <Quote quote={quote} />}
     </div>

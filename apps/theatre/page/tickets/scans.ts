@@ -4,16 +4,31 @@ import { ticketingRejections } from "@lockstep/domain/ticketing/messages/ticketi
 import { newIdempotencyKey } from "@lockstep/gateway/client/requests/credentials";
 import type { LockstepError, ticketing } from "../../client/index.ts";
 import { type Signal, signal } from "@preact/signals";
-import { knownHalls } from "../box-office/hall/hall.ts";
+import { type Hall, knownHalls, NO_HALL } from "../box-office/hall/hall.ts";
 import { beginningOf, shows } from "../box-office/show-feed.ts";
 import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
 import { http } from "@lockstep/web/page/session/http.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { isUnanswered } from "@lockstep/web/page/session/unanswered.ts";
 import { momentText } from "@lockstep/web/page/units/time.ts";
-import { claimsOf, type CodedTicket, DoorList, type DoorRefusal, type KnownTicket } from "./door-list.ts";
+import {
+  claimsOf,
+  type CodedTicket,
+  DoorList,
+  type DoorRefusal,
+  type KnownTicket,
+  NOT_LISTED,
+} from "./door-list.ts";
+import { type Entrances, MAIN_DOOR, type Passage } from "./door-entrances.ts";
 import { ANY_SHOW, doorShowId, isOnAnotherDay, nearbyShows } from "./door-shows.ts";
-import { storeChanges, storedChanges, storedChosenShow, storedDoor } from "./door-storage.ts";
+import {
+  type ChosenDoor,
+  storeChanges,
+  storedChanges,
+  storedChosenDoor,
+  storedChosenShow,
+  storedDoor,
+} from "./door-storage.ts";
 import { hasKeptScan, keepScan, type KeptScan, reportScans } from "./kept-scans.ts";
 
 type Scanned = ticketing.TicketScanned;
@@ -22,6 +37,8 @@ interface Answer {
   /** Undefined for a scan that has no verdict yet, and for news. */
   readonly isGood?: boolean;
   readonly text: string;
+  /** What else the guest has booked, such as a shirt to hand out. */
+  readonly addOns?: string;
 }
 
 const KEPT_MAX = 20;
@@ -33,6 +50,8 @@ const SCAN_TIMEOUT_MS = 3_000;
 export const direction: Signal<"in" | "out"> = signal("in");
 /** Show of this door; undefined until it is chosen. */
 export const chosenShowId: Signal<number | undefined> = signal(storedChosenShow());
+export const chosenDoor: Signal<ChosenDoor | undefined> = signal(storedChosenDoor());
+export const entrancesByShow: Signal<ReadonlyMap<number, Entrances>> = signal(new Map());
 /** Results, newest first. */
 export const answers: Signal<readonly Answer[]> = signal([]);
 /** The one list of this door. It has every verdict, of the ticket office or of the door alone. */
@@ -51,6 +70,16 @@ export function restoreList(): Promise<void> {
 
 export function showAtDoor(): number {
   return doorShowId(shows.value, chosenShowId.value, clusterNowUs());
+}
+
+/** Returns the quota that this door admits to, or `MAIN_DOOR`. */
+export function entranceOfDoor(): number {
+  return chosenDoor.value?.showId === showAtDoor() ? chosenDoor.value.sectionNumber : MAIN_DOOR;
+}
+
+export function takeEntrances(showId: number, entrances: Entrances): void {
+  list.takeEntrances(showId, entrances);
+  entrancesByShow.value = new Map(entrancesByShow.peek()).set(showId, entrances);
 }
 
 /** Lists the shows whose guests may come to this door. */
@@ -74,7 +103,8 @@ export async function scan(text: string): Promise<void> {
     // Until the shows are listed, the door would accept a ticket for any of them.
     if (shows.peek().length === 0) await inTime(showsListed());
     const showId = showAtDoor();
-    const request = { code, isLeaving, ...(showId === ANY_SHOW ? {} : { showId }) };
+    const passage = passageNow(isLeaving);
+    const request = { code, isLeaving, ...(showId === ANY_SHOW ? {} : { showId }), ...fieldsOf(passage) };
     const otherShowId = showId === ANY_SHOW && !isLeaving ? showOfAnotherDay(code) : undefined;
     if (otherShowId !== undefined) return { isGood: false, text: reasonText("OTHER_SHOW", otherShowId) };
     const coded = await list.read(code);
@@ -83,10 +113,21 @@ export async function scan(text: string): Promise<void> {
     // The ticket office would admit a ticket again whose offline scan it does not have yet.
     const mayAsk = isReachable && !(coded !== undefined && hasKeptScan(coded.ticketId));
     const asked = mayAsk ? http.peek()!.command("ticketing.scan", request, once) : undefined;
-    const scanned = asked && (await inTime(noted(asked as unknown as Promise<Scanned>, coded)));
-    return scanned === undefined ? scanAlone({ ...request, ...once }, coded) : welcome(scanned, isLeaving);
+    const scanned = asked && (await inTime(noted(asked as unknown as Promise<Scanned>, coded, passage)));
+    return scanned === undefined
+      ? scanAlone({ ...request, ...once }, coded)
+      : welcome(namedBy(scanned), isLeaving);
   });
 }
+
+const passageNow = (isLeaving: boolean): Passage => ({
+  door: entranceOfDoor(),
+  isLeaving,
+  nowUs: clusterNowUs(),
+});
+
+const fieldsOf = ({ door }: Passage): { sectionNumber?: number } =>
+  door === MAIN_DOOR ? {} : { sectionNumber: door };
 
 function showsListed(): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
@@ -101,13 +142,17 @@ function showOfAnotherDay(code: string): number | undefined {
 }
 
 /** Puts the ticket office's verdict into the list, also one that comes too late for the guest. */
-async function noted(asked: Promise<Scanned>, coded: CodedTicket | undefined): Promise<Scanned> {
+async function noted(
+  asked: Promise<Scanned>,
+  coded: CodedTicket | undefined,
+  passage: Passage,
+): Promise<Scanned> {
   try {
     const scanned = await asked;
-    if (!hasKeptScan(scanned.ticketId)) list.takeScan(scanned, coded?.issue);
+    if (!hasKeptScan(scanned.ticketId)) list.takeAnswer(scanned, coded, passage.door, passage.isLeaving);
     return scanned;
   } catch (error) {
-    if (coded !== undefined) list.takeRefusal(coded, refusalOf(error as LockstepError));
+    if (coded !== undefined) list.takeRefusal(coded, refusalOf(error as LockstepError), passage);
     throw error;
   } finally {
     storeChanges(list.changes());
@@ -138,10 +183,11 @@ export async function passByHand({ ticketId, showId }: Pick<Scanned, "ticketId" 
   const [from, isLeaving] = [client.peek()!, direction.peek() === "out"];
   await judge(async () => {
     await syncScans();
+    const passage = passageNow(isLeaving);
     const asked = isLeaving
-      ? from.command("ticketing.check-out", { ticketId })
-      : from.command("ticketing.check-in", { ticketId, showId });
-    return welcome(await noted(asked, list.get(ticketId)), isLeaving);
+      ? from.command("ticketing.check-out", { ticketId, ...fieldsOf(passage) })
+      : from.command("ticketing.check-in", { ticketId, showId, ...fieldsOf(passage) });
+    return welcome(namedBy(await noted(asked, list.get(ticketId), passage)), isLeaving);
   });
 }
 
@@ -164,11 +210,17 @@ function scanAlone(request: Omit<KeptScan, "scannedAt">, coded: CodedTicket | un
     return { isGood: false, text: reasonText("SHOW_CANCELLED", coded.showId) };
   }
   const scannedAt = Math.round(clusterNowUs());
-  const passed = list.pass(coded, request.showId ?? ANY_SHOW, request.isLeaving, scannedAt);
+  const passed = list.pass(
+    coded,
+    request.showId ?? ANY_SHOW,
+    request.isLeaving,
+    scannedAt,
+    request.sectionNumber,
+  );
   if ("code" in passed) return { isGood: false, text: reasonText(passed.code, passed.value) };
-  keepScan({ ...request, scannedAt, ticketId: coded.ticketId });
+  keepScan({ ...request, scannedAt, ticketId: coded.ticketId, usedTicketId: passed.ticketId });
   storeChanges(list.changes());
-  return welcome(passed, request.isLeaving);
+  return welcome({ ...passed, addOns: list.addOnsOf(passed.ticketId) }, request.isLeaving);
 }
 
 /** Reports the scans that the door has judged alone, and names each ticket that the ticket office would have refused. */
@@ -178,7 +230,12 @@ export async function syncScans(): Promise<void> {
   for (const { scan: kept, refusal } of conflicts) {
     const coded = await list.read(kept.code);
     const ticket = coded && list.get(coded.ticketId);
-    if (coded !== undefined) list.takeRefusal(coded, refusalOf(refusal));
+    if (coded !== undefined)
+      list.takeRefusal(coded, refusalOf(refusal), {
+        door: kept.sectionNumber ?? MAIN_DOOR,
+        isLeaving: kept.isLeaving,
+        nowUs: kept.scannedAt,
+      });
     const name = ticket === undefined ? "A ticket" : ticketText(ticket);
     const done = kept.isLeaving ? "checked out" : "admitted";
     note({ isGood: false, text: `Conflict: ${name} was ${done} offline. ${refusal.message}` });
@@ -191,7 +248,10 @@ async function restore(): Promise<void> {
   const door = isSecureContext ? await storedDoor() : undefined;
   if (door === undefined) return;
   await list.trust(door.publicKey);
-  for (const { showId, tickets } of door.lists) list.takeAll(showId, tickets);
+  for (const { showId, tickets, entrances } of door.lists) {
+    list.takeAll(showId, tickets);
+    if (entrances !== undefined) takeEntrances(showId, entrances);
+  }
   if (shows.peek().length === 0) shows.value = door.shows;
   listedCounts.value = new Map(door.lists.map(({ showId, tickets }) => [showId, tickets.length]));
   knownHalls.value = new Map([
@@ -200,32 +260,56 @@ async function restore(): Promise<void> {
   ]);
 }
 
-type NamedTicket = Pick<
+interface NamedTicket extends Pick<
   KnownTicket,
-  "showId" | "sectionNumber" | "rowName" | "label" | "priceName" | "ticketId"
->;
+  "showId" | "sectionNumber" | "rowName" | "label" | "priceName" | "ticketId" | "productName"
+> {
+  /** Only the ticket office knows it. */
+  readonly attendeeName?: string;
+  readonly addOns?: readonly Pick<KnownTicket, "productName">[];
+}
+
+/** The answer has one field for the long name of a price type and for a product, whose section is none of the hall's seats. */
+function namedBy({ productName, ...scanned }: Scanned): NamedTicket {
+  const isInHall = hallOfShow(scanned.showId)?.sections[scanned.sectionNumber - 1] !== undefined;
+  return isInHall ? { ...scanned, priceName: productName || scanned.priceName } : { ...scanned, productName };
+}
 
 function welcome(ticket: NamedTicket, isLeaving: boolean): Answer {
-  return { isGood: true, text: `${isLeaving ? "Goodbye" : "Welcome"}: ${ticketText(ticket)}` };
+  const addOns = ticket.addOns?.map(({ productName }) => productName).join(" · ") ?? "";
+  const text = `${isLeaving ? "Goodbye" : "Welcome"}: ${ticketText(ticket)}`;
+  return { isGood: true, text, ...(addOns !== "" && !isLeaving && { addOns }) };
 }
 
-/** Names a ticket by the place to which the usher sends the guest: `Stalls F 12 (child), ticket 7`. */
-function ticketText({ showId, sectionNumber, rowName, label, priceName, ticketId }: NamedTicket): string {
-  const hall = knownHalls.peek().get(shows.peek().find((show) => show.showId === showId)?.chartId ?? 0);
-  const parts = [hall?.sections[sectionNumber - 1]?.name, rowName, label, priceName && `(${priceName})`];
-  return [parts.filter(Boolean).join(" "), `ticket ${ticketId}`].filter(Boolean).join(", ");
+/** Names a ticket by the place to which the usher sends the guest: `Stalls F 12 (child), ticket 7`, or `Ann Lee, Pass, ticket 8`. */
+function ticketText(ticket: NamedTicket): string {
+  const { showId, sectionNumber, rowName, label, priceName, productName, attendeeName, ticketId } = ticket;
+  const parts = [
+    hallOfShow(showId)?.sections[sectionNumber - 1]?.name,
+    rowName,
+    label,
+    priceName && `(${priceName})`,
+  ];
+  return [attendeeName, productName || parts.filter(Boolean).join(" "), `ticket ${ticketId}`]
+    .filter(Boolean)
+    .join(", ");
 }
+
+const hallOfShow = (showId: number): Hall | undefined =>
+  knownHalls.peek().get(shows.peek().find((show) => show.showId === showId)?.chartId ?? NO_HALL);
 
 function refusedText(error: LockstepError): string {
   const { code, message } = error;
   // The gateway's sentence has the time in UTC.
-  if (code === "TICKET_INSIDE") return reasonText(code, refusalOf(error).value);
+  if (code === "TICKET_INSIDE" || code === "ENTRANCE_CLOSED") return reasonText(code, refusalOf(error).value);
   const isUnreadable = ["OUT_OF_RANGE", "INVALID_PARAMETER"].includes(code);
   return `Refused: ${isUnreadable ? "this is not a ticket code." : message}`;
 }
 
 /** Writes the verdict of the door's own list with the contract's sentence, because no gateway is reachable. */
 function reasonText(code: string, value: number | undefined): string {
+  if (code === NOT_LISTED)
+    return "Refused: this ticket is newer than the offline list. Check its add-ons by hand.";
   const [, rejection] = Object.entries(ticketingRejections).find(([name]) => upperSnake(name) === code) ?? [];
   if (rejection === undefined) return "Refused: this is not a ticket code.";
   const show = shows.peek().find(({ showId }) => showId === value);

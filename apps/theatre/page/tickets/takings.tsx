@@ -2,6 +2,7 @@ import { type Signal, signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { moneyText, priceColour } from "../box-office/purchase/money.ts";
+import { ownProducts } from "../box-office/products/catalogue.ts";
 import type { ShowFeed } from "../box-office/show-feed.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
@@ -12,6 +13,8 @@ import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 type Report = Reply<"ticketing.show-report">;
 
 const LOOK_MS = 5_000;
+/** Category under which the report lists products that take from quotas. */
+const NO_CATEGORY = 0;
 
 const report: Signal<Report | undefined> = signal();
 
@@ -37,9 +40,21 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
   const now = report.value;
   if (now?.showId !== showId) return null;
   const soldCount = now.sales.reduce((sum, { ticketCount }) => sum + ticketCount, 0);
-  const freeCount = feed.sections.reduce((sum, section) => sum + (section.freeCount.value ?? NaN), 0);
+  // The free places of quotas have no sum, because one ticket may take from several.
+  const freeCount = feed.sections.reduce(
+    (sum, section) => sum + (section.freeCount.value ?? NaN),
+    feed.hasHall ? 0 : NaN,
+  );
+  const products = ownProducts(feed.catalogue.value).map(({ productNumber, price = 0, name }) => ({
+    category: NO_CATEGORY,
+    priceType: productNumber,
+    price,
+    name,
+    priceName: "",
+  }));
+  const offered = [...prices, ...products];
   // A price that is no longer offered keeps its row, so that the rows give the total.
-  const rows = [...prices, ...now.sales.filter((sale) => !prices.some((each) => isSamePrice(each, sale)))];
+  const rows = [...offered, ...now.sales.filter((sale) => !offered.some((each) => isSamePrice(each, sale)))];
   const count = (value: number): string => value.toLocaleString("en");
   return (
     <section class="takings" aria-label="Takings">
@@ -47,14 +62,16 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
         <ColumnHeads names={["Price", "Sold", "Takings"]} />
         <tbody>
           {rows.map((row) => {
-            const { category, priceType = 1, priceName = "" } = row;
+            const { category, priceType = 1, priceName = "", name } = row;
             const sale = now.sales.find((each) => isSamePrice(each, row));
             return (
               <tr key={`${category} ${priceType}`}>
                 <td>
-                  <i class="price-mark" data-status="free" data-price={priceColour(category)} />
+                  {category !== NO_CATEGORY && (
+                    <i class="price-mark" data-status="free" data-price={priceColour(category)} />
+                  )}
                   {"price" in row ? moneyText(feed, row.price) : "Earlier price"}{" "}
-                  {bands.value.find((band) => band.category === category)?.name} {priceName}
+                  {bands.value.find((band) => band.category === category)?.name} {name || priceName}
                 </td>
                 <td>{count(sale?.ticketCount ?? 0)}</td>
                 <td>{moneyText(feed, sale?.paidAmount ?? 0)}</td>

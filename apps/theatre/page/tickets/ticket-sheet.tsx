@@ -1,7 +1,9 @@
 import { type JSX, render } from "preact";
+import type { ticketing } from "../../client/index.ts";
+import { productIn } from "../box-office/products/catalogue.ts";
 import { hallOf } from "../box-office/hall/hall.ts";
 import { moneyText } from "../box-office/purchase/money.ts";
-import { beginningOf, showFeed, shows } from "../box-office/show-feed.ts";
+import { beginningOf, showFeed, type ShowFeed, shows } from "../box-office/show-feed.ts";
 import { http } from "@lockstep/web/page/session/http.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { brand } from "@lockstep/web/page/shell/features.ts";
@@ -12,7 +14,7 @@ import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 export interface PrintableTicket {
   readonly ticketId: string;
   readonly showId: number;
-  /** `Stalls A 12`. */
+  /** `Stalls A 12`, or a product. */
   readonly place: string;
   /** Name of the guest; empty without one. */
   readonly guest: string;
@@ -58,7 +60,7 @@ export async function printTickets(tickets: readonly PrintableTicket[]): Promise
         show: show?.name ?? "",
         hall: hall?.name ?? "",
         when,
-        price: await priceOf(ticket),
+        ...(await detailsOf(ticket)),
         code: await codeOf(ticket.ticketId),
       };
     }),
@@ -78,17 +80,33 @@ export async function printSheet(sections: JSX.Element[]): Promise<void> {
   print();
 }
 
-/** Writes the price of a ticket with its price type, fee and tax. Empty if the caller may not see it. */
-async function priceOf({ ticketId, showId }: PrintableTicket): Promise<string> {
-  const [from, feed] = [client.peek()!, showFeed.peek()];
-  if (feed?.show.showId !== showId || !isOnline.peek()) return "";
-  const ticket = await showingFailure("the ticket’s price", from.query("ticketing.ticket", { ticketId }));
-  if (ticket?.priceType === undefined) return "";
-  const { price, priceType, feeAmount = 0, taxAmount = 0 } = ticket;
-  const { prices, taxPpm = 0 } = feed.show;
+/** Loads what only the ticket office knows of a ticket. Nothing without network, or if the caller may not see it. */
+async function detailsOf({
+  ticketId,
+  showId,
+  guest,
+}: PrintableTicket): Promise<Pick<PrintedTicket, "guest" | "price" | "note">> {
+  const asked = isOnline.peek() ? client.peek()!.query("ticketing.ticket", { ticketId }) : undefined;
+  const ticket = asked && (await showingFailure("the ticket’s price", asked));
+  const feed = showFeed.peek();
+  return {
+    guest: ticket?.attendeeName || guest,
+    price: ticket !== undefined && feed?.show.showId === showId ? priceText(feed, ticket) : "",
+    note: ticket?.parentTicketId === undefined ? "" : `, an add-on to ticket ${ticket.parentTicketId}`,
+  };
+}
+
+/** Writes the price of a ticket with its price type, fee and tax. */
+function priceText(
+  feed: ShowFeed,
+  { price, priceType, feeAmount = 0, taxAmount = 0 }: ticketing.TicketDetails,
+): string {
+  if (priceType === undefined) return "";
+  const taxPpm = productIn(feed.catalogue.peek(), priceType)?.taxPpm ?? feed.show.taxPpm ?? 0;
+  const listed = feed.show.prices.find((each) => (each.priceType ?? 1) === priceType);
   const parts = [
     moneyText(feed, price),
-    prices.find((listed) => (listed.priceType ?? 1) === priceType)?.priceName,
+    listed?.name || listed?.priceName,
     feeAmount > 0 && `fee ${moneyText(feed, feeAmount)} included`,
     taxAmount > 0 && `tax ${moneyText(feed, taxAmount)} (${taxPpm / 10_000} %) included`,
   ];
@@ -100,6 +118,8 @@ interface PrintedTicket extends PrintableTicket {
   readonly hall: string;
   readonly when: string;
   readonly price: string;
+  /** Follows the ticket's number. */
+  readonly note: string;
   readonly code: Code;
 }
 
@@ -117,7 +137,7 @@ export function printedGiftCard(code: Code, value: string): JSX.Element {
   );
 }
 
-function Ticket({ ticketId, show, hall, when, place, price, guest, code }: PrintedTicket): JSX.Element {
+function Ticket({ ticketId, show, hall, when, place, price, note, guest, code }: PrintedTicket): JSX.Element {
   if (code.isGiftCard === true) return printedGiftCard(code, price);
   return (
     <section key={ticketId}>
@@ -129,7 +149,10 @@ function Ticket({ ticketId, show, hall, when, place, price, guest, code }: Print
         <h3>{place}</h3>
         <p>{price}</p>
         <p>{guest}</p>
-        <p>Ticket {ticketId}</p>
+        <p>
+          Ticket {ticketId}
+          {note}
+        </p>
         <code>{code.code}</code>
       </div>
     </section>

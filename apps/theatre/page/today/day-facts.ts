@@ -31,7 +31,10 @@ const PAUSED: Fact = {
 export async function loadDayFacts(from: Client): Promise<DayFacts> {
   const nowUs = clusterNowUs();
   const dated = shows.peek().filter(({ startsAt, phase }) => startsAt !== undefined && phase !== "cancelled");
-  const today = dated.filter((show) => dayOf(show, show.startsAt!) === dayOf(show, nowUs));
+  const today = dated.filter((show) => {
+    const { startsAt = 0, endsAt = startsAt } = show;
+    return dayOf(show, Math.max(startsAt, Math.min(endsAt, nowUs))) === dayOf(show, nowUs);
+  });
   const listed =
     today.length > 0
       ? today.slice(-SHOWS_MAX)

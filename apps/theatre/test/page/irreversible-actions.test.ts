@@ -27,6 +27,7 @@ const WITHOUT_QUESTION = `
   ticketing: assign-seats build-chart change-capacity change-prices change-sale choose-price-types create-show
     create-voucher hold-best-available hold-places hold-seats name-price-bands open-queue release-hold repeat-show scan
     sell-hold set-time-zone store-series set-bank-account set-return-policy set-venue-payee
+    set-quota set-product hold-products change-products set-answers
     set-custom-fields set-site-text upload-site-picture reset-site-item`;
 
 /** Forms of the pages without scripts that cannot be undone, by the end of their address. */

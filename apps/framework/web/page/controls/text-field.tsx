@@ -9,7 +9,7 @@ interface TextFieldProps {
   readonly unit?: string;
   /** Description of a mistake in the value. */
   readonly complaint?: string | undefined;
-  readonly type?: "text" | "password" | "datetime-local";
+  readonly type?: "text" | "password" | "date" | "datetime-local";
   readonly inputMode?: "decimal" | "text";
   readonly autoComplete?: string;
   /** Explains an empty field. */

@@ -1,5 +1,6 @@
 import type { LockstepClient, ticketing } from "../../../client/index.ts";
 import { type Signal, signal } from "@preact/signals";
+import { staffFetch } from "../../staff-fetch.ts";
 
 export interface Seat {
   /** Index in the chart, from 0, by which commands name the seat. */
@@ -37,6 +38,9 @@ export interface Hall {
   readonly sections: readonly Section[];
 }
 
+/** Chart of an event that sells only products. It has no sections, and the venue's time zone. */
+export const NO_HALL = 0;
+
 /** Halls loaded so far, by chart. */
 export const knownHalls: Signal<ReadonlyMap<number, Hall>> = signal(new Map());
 
@@ -46,8 +50,7 @@ const sectionSeats = new Map<string, Promise<readonly Seat[]>>();
 /** Loads a hall. A sealed chart never changes, so each is loaded once. */
 export function hallOf(client: LockstepClient, chartId: number): Promise<Hall> {
   return remember(halls, chartId, async () => {
-    const chart = await client.query("ticketing.chart", { chartId });
-    const hall = { ...chart, sections: chart.sections.map(sectionOf) };
+    const hall = chartId === NO_HALL ? await noHall() : await loadHall(client, chartId);
     knownHalls.value = new Map([...knownHalls.peek(), [chartId, hall]]);
     return hall;
   });
@@ -79,6 +82,19 @@ export function rowsOf(seats: readonly Seat[]): ReadonlyMap<string, readonly Sea
     rows.getOrInsert(seat.rowName, []).push(seat);
   }
   return rows;
+}
+
+async function loadHall(client: LockstepClient, chartId: number): Promise<Hall> {
+  const chart = await client.query("ticketing.chart", { chartId });
+  return { ...chart, sections: chart.sections.map(sectionOf) };
+}
+
+/** The public site shows such an event by the venue's clock, so staff must not enter it by their own. */
+async function noHall(): Promise<Hall> {
+  const response = await staffFetch("/staff/time-zone", "application/json");
+  if (!response.ok) throw new Error(`The venue’s time zone could not be loaded (status ${response.status}).`);
+  const { timeZone } = (await response.json()) as { readonly timeZone: string };
+  return { chartId: NO_HALL, name: "", timeZone, seatCount: 0, focalX: 0, focalY: 0, sections: [] };
 }
 
 function sectionOf(section: ticketing.ChartDetails["sections"][number], at: number): Section {

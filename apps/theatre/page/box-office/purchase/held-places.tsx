@@ -5,6 +5,7 @@ import { useRef } from "preact/hooks";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { NORMAL_PRICE } from "./price-types.ts";
 import { ticketsText } from "../../orders/order-texts.ts";
+import { familiesOf } from "../products/add-ons.ts";
 import { moneyText } from "./money.ts";
 import type { ShowFeed } from "../show-feed.ts";
 import { PlainChoice } from "@lockstep/web/page/controls/choice.tsx";
@@ -28,7 +29,33 @@ interface Place {
 /**
  * The places of a hold with their prices, and a choice of guests where children and others have prices of their own.
  */
-export function HeldPlaces({ feed, hold, onChoose }: HeldPlacesProps): JSX.Element {
+export function HeldPlaces(props: HeldPlacesProps): JSX.Element {
+  return props.hold.lines.length > 0 ? <HeldProducts {...props} /> : <PlacesInHall {...props} />;
+}
+
+function HeldProducts({ feed, hold }: HeldPlacesProps): JSX.Element {
+  const lines = hold.lines.map((line, at) => ({
+    ...line,
+    ticketId: String(at + 1),
+    parentTicketId: line.parentLineNumber?.toString(),
+  }));
+  return (
+    <table>
+      <tbody>
+        {familiesOf(lines)
+          .flat()
+          .map(({ ticketId, parentTicketId, productName, price }) => (
+            <tr key={ticketId}>
+              <td class={`product-name ${parentTicketId === undefined ? "" : "add-on"}`}>{productName}</td>
+              <td>{moneyText(feed, price)}</td>
+            </tr>
+          ))}
+      </tbody>
+    </table>
+  );
+}
+
+function PlacesInHall({ feed, hold, onChoose }: HeldPlacesProps): JSX.Element {
   const places = placesOf(feed, hold);
   // Keeps the choice until the hold includes it, because the next choice may come before that.
   const chosen: Signal<Guests | undefined> = useSignal(undefined);

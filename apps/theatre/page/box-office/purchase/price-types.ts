@@ -14,8 +14,8 @@ export interface PriceType {
 export function priceTypesIn({ prices }: ShowDetails, category: number): readonly PriceType[] {
   return prices
     .filter((price) => price.category === category)
-    .map(({ priceType = NORMAL_PRICE, priceName = "" }) => {
+    .map(({ priceType = NORMAL_PRICE, priceName = "", name }) => {
       const unnamed = priceType === NORMAL_PRICE ? "Full price" : `price ${priceType}`;
-      return { priceType, name: priceName === "" ? unnamed : priceName };
+      return { priceType, name: name || priceName || unnamed };
     });
 }

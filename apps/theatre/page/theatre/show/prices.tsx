@@ -50,7 +50,9 @@ export function Prices({ feed }: { readonly feed: ShowFeed }): JSX.Element {
             <li key={step.fromUs}>
               From {hallDateText(step.fromUs!, zoneOf(feed))}:{" "}
               {step.prices
-                .map(({ price, priceName = "" }) => `${moneyText(feed, price)} ${priceName}`.trim())
+                .map(({ price, priceName = "", name }) =>
+                  `${moneyText(feed, price)} ${name || priceName}`.trim(),
+                )
                 .join(", ")}
             </li>
           ))}

@@ -44,7 +44,7 @@ export function Sale({ feed }: { readonly feed: ShowFeed }): JSX.Element {
           <ConfirmButton text="Close the sale" question="Close?" onConfirm={() => void change("close")} />
         )}
         <ConfirmButton
-          text="Cancel the show"
+          text={`Cancel the ${feed.noun}`}
           question="Refund all tickets?"
           onConfirm={() => void cancel()}
         />
@@ -87,6 +87,9 @@ function Times({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       <TextField label="Begins" type="datetime-local" {...typedInto(begins)} />
       <TextField label="On sale from" type="datetime-local" {...typedInto(onSale)} />
       <TextField label="Sale ends" type="datetime-local" {...typedInto(ends)} />
+      {feed.catalogue.value.quotas.some(({ opensAt }) => opensAt !== undefined) && (
+        <p class="dim">A new beginning moves the opening times of all quotas along.</p>
+      )}
       {changed.some(([field]) => field === "startsAt") ? (
         <ConfirmButton
           look={ActionButton}

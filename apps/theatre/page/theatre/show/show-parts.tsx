@@ -16,11 +16,17 @@ import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { earnerOf, mayRun } from "../payees.ts";
 import { BandNames } from "./band-names.tsx";
+import { later } from "@lockstep/web/page/controls/later.tsx";
+
+const Quotas = later(import("../products/quotas.tsx").then((part) => part.Quotas));
+const Products = later(import("../products/products.tsx").then((part) => part.Products));
+const Attendees = later(import("../products/attendees.tsx").then((part) => part.Attendees));
 
 /** Lists everything that an organiser changes for one show. */
 export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
-  if (feed.show.phase === "cancelled") return <p>This show is cancelled.</p>;
-  if (!mayRun(feed.show)) return <p>This show is not yours. Announce your own under “New show”.</p>;
+  if (feed.show.phase === "cancelled") return <p>This {feed.noun} is cancelled.</p>;
+  if (!mayRun(feed.show))
+    return <p>{`This ${feed.noun} is not yours. Announce your own under “New ${feed.noun}”.`}</p>;
   return (
     <>
       <Earner feed={feed} />
@@ -33,11 +39,21 @@ export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       <Fold title="More dates">
         <Dates feed={feed} />
       </Fold>
-      <Fold title="Prices">
-        <Prices feed={feed} />
+      {feed.hasHall && (
+        <>
+          <Fold title="Prices">
+            <Prices feed={feed} />
+          </Fold>
+          <Fold title="Band names">
+            <BandNames feed={feed} />
+          </Fold>
+        </>
+      )}
+      <Fold title="Quotas">
+        <Quotas feed={feed} />
       </Fold>
-      <Fold title="Band names">
-        <BandNames feed={feed} />
+      <Fold title="Products">
+        <Products feed={feed} />
       </Fold>
       <Fold title="Tax">
         <Tax feed={feed} />
@@ -45,11 +61,16 @@ export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       <Fold title="Codes">
         <Codes feed={feed} />
       </Fold>
-      <Fold title="Reserved seats">
-        <SeatUses feed={feed} />
-      </Fold>
+      {feed.hasHall && (
+        <Fold title="Reserved seats">
+          <SeatUses feed={feed} />
+        </Fold>
+      )}
       <Fold title="Waiting room">
         <WaitingRoom feed={feed} />
+      </Fold>
+      <Fold title="Attendees">
+        <Attendees feed={feed} />
       </Fold>
       <Fold title="Email all guests">
         <Letter feed={feed} />
