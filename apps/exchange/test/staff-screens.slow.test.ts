@@ -51,6 +51,8 @@ describe.skipIf(!hasBrowser)("the staff's page of a theatre that shares its node
     const state = page.getByRole("region", { name: "State at this position" });
     await state.getByLabel("View", { exact: true }).selectOption("Hall of A Midsummer Night's Dream");
     await state.locator(".plan-scroll").waitFor();
+    await state.getByLabel("View", { exact: true }).selectOption("Quotas of Stagecraft Conference");
+    await state.getByRole("group", { name: "Places by quota" }).waitFor();
     await state.getByLabel("View", { exact: true }).selectOption("BTC-USD order book");
     await state.getByRole("list", { name: "Offers" }).waitFor();
     expect(await state.locator(".plan-scroll").count()).toBe(0);

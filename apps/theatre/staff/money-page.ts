@@ -68,7 +68,7 @@ export function moneyPage(facts: MoneyFacts): Html {
       <h2>Invoices</h2>
       ${staffTable(
         "Unpaid invoices",
-        ["Invoice", "For", "Amount", "Due", "Reference", "Seats held until", "Action"],
+        ["Invoice", "For", "Amount", "Due", "Reference", "Held until", "Action"],
         invoices.map(
           ({
             paymentId,
@@ -96,7 +96,7 @@ export function moneyPage(facts: MoneyFacts): Html {
         ),
         "No unpaid invoices.",
       )}
-      <p class="dim">To create an invoice, find its seats on the Box office screen.</p>
+      <p class="dim">To create an invoice, hold its seats or products on the Box office screen.</p>
     </section>
     ${reservationSection(facts)}
     <div class="panels">
@@ -157,7 +157,7 @@ function reservationSection({ reservations = [], assets, clock }: MoneyFacts): H
   ]);
   return html`<section>
     <h2>Reservations without an invoice</h2>
-    ${staffTable("Unpaid reservations", ["Order", "For", "Due", "Seats held until"], rows)}
+    ${staffTable("Unpaid reservations", ["Order", "For", "Due", "Held until"], rows)}
   </section>`;
 }
 

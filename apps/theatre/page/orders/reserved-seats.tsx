@@ -9,6 +9,7 @@ import type { LockstepClient, ticketing } from "../../client/index.ts";
 import { SeatClicks } from "../box-office/hall/seat-clicks.ts";
 import { SeatMap } from "../box-office/hall/seat-map.tsx";
 import { namedRefusal } from "../box-office/products/catalogue.ts";
+import { useLineAnswers } from "../box-office/products/line-answers.tsx";
 import { ProductPicker } from "../box-office/products/product-picker.tsx";
 import { wantedLinesOf } from "../box-office/products/wanted-lines.ts";
 import { HeldPlaces } from "../box-office/purchase/held-places.tsx";
@@ -79,6 +80,7 @@ export function ReservedSeats({ order, reserved }: ReservedSeatsProps): JSX.Elem
           }
         />
       )}
+      {isShown && <Answers feed={feed} hold={details} onStore={change} />}
       {isShown && <Deadline key={deadline} feed={feed} reserved={reserved} />}
       {isInvoiced ? (
         <p class="dim">
@@ -132,6 +134,17 @@ export function ReservedSeats({ order, reserved }: ReservedSeatsProps): JSX.Elem
       )}
     </div>
   );
+}
+
+interface AnswersProps {
+  readonly feed: ShowFeed;
+  readonly hold: ticketing.HoldDetails;
+  readonly onStore: (work: () => Promise<void>) => Promise<void>;
+}
+
+/** Answers change no price, so an invoice does not fix them. */
+function Answers({ feed, hold, onStore }: AnswersProps): JSX.Element | null {
+  return useLineAnswers(feed, hold, onStore).form;
 }
 
 /** Gives the guest more or less time to pay. */

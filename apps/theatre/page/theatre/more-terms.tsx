@@ -1,11 +1,11 @@
-import { type Asset, readTypedAmount } from "../../client/index.ts";
+import type { Asset } from "../../client/index.ts";
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { Tick } from "@lockstep/web/page/controls/tick.tsx";
-import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
+import { typedPrice } from "./products/typed-terms.ts";
 
 /** Terms of a show that most theatres leave as they are. */
 export interface MoreTerms {
@@ -45,22 +45,28 @@ export function MoreTermsFields({ currency }: { readonly currency: string }): JS
 
 /** Reads the fields. @returns a sentence about the first mistake, if there is one */
 export function readMoreTerms(currency: Asset): MoreTerms | string {
-  if (!/^[1-9]\d{0,3}$/.test(seatsMax.peek().trim())) {
-    return "The ticket limit is a number, such as 10.";
-  }
-  if (!/^\d{0,2}$/.test(payLaterDays.peek().trim())) {
-    return "The days to pay by bank transfer are a number below 100, such as 14.";
-  }
   try {
     return {
-      feeAmount: readTyped(fee.peek().trim() || "0", (decimal) => readTypedAmount(currency, decimal)),
-      accountSeatsMax: Number(seatsMax.peek()),
+      feeAmount: typedPrice("The booking fee", fee.peek().trim() || "0", currency),
+      accountSeatsMax: readTicketLimit(seatsMax.peek()),
       proofUs: needsProof.peek() ? PROOF_US : 0,
-      payLaterUs: Number(payLaterDays.peek()) * DAY_US,
+      payLaterUs: readPayLater(payLaterDays.peek()),
     };
   } catch (error) {
-    return `The booking fee ${(error as Error).message}.`;
+    return (error as Error).message;
   }
+}
+
+/** @throws RangeError */
+export function readTicketLimit(text: string): number {
+  if (/^[1-9]\d{0,3}$/.test(text.trim())) return Number(text);
+  throw new RangeError("The ticket limit is a number, such as 10.");
+}
+
+/** Reads a number of days. @returns microseconds; 0 for an empty text @throws RangeError */
+export function readPayLater(text: string): number {
+  if (/^\d{0,2}$/.test(text.trim())) return Number(text) * DAY_US;
+  throw new RangeError("The days to pay by bank transfer are a number below 100, such as 14.");
 }
 
 /** True if a field differs from the usual terms. The form for the next show keeps it, and shows it. */

@@ -1,6 +1,7 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
+import { NO_HALL } from "../box-office/hall/hall.ts";
 import { comingShows, titleOf } from "../box-office/show-feed.ts";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
@@ -57,6 +58,7 @@ export function SeriesForm(): JSX.Element {
         <fieldset class="plain-list">
           <legend>Shows in one hall</legend>
           {comingShows()
+            .filter(({ chartId }) => chartId !== NO_HALL)
             .filter(({ phase }) => phase !== "cancelled")
             .map((show) => (
               <label key={show.showId} class="check">

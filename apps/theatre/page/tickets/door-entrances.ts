@@ -86,8 +86,9 @@ export function isInsideOf({ ticket, quotas }: Entry): boolean {
 export function passed({ ticket, quotas }: Entry, isLeaving: boolean): KnownTicket {
   const { insideOf = [] } = ticket;
   // The main door uses only the first open quota, so that the door of a second one still admits.
-  if (!isLeaving)
+  if (!isLeaving) {
     return { ...ticket, isInside: true, insideOf: [...new Set([...insideOf, ...quotas.slice(0, 1)])] };
+  }
   const left = quotas.length === 0 ? [] : insideOf.filter((each) => !quotas.includes(each));
   return { ...ticket, isInside: left.length > 0, insideOf: left };
 }

@@ -104,6 +104,7 @@ export function DoorScreen(): JSX.Element {
 function DoorShow(): JSX.Element {
   const [showId, offered] = [showAtDoor(), offeredShows(shows.value, clusterNowUs())];
   const show = offered.find((each) => each.showId === showId);
+  const noun = show?.chartId === NO_HALL ? "event" : "show";
   return (
     <>
       <Choice
@@ -116,10 +117,12 @@ function DoorShow(): JSX.Element {
         onChange={(chosen) => storeChosenShow((chosenShowId.value = chosen))}
       />
       {foreignShowIds.value.has(showId) && (
-        <p class="warning">This show is not yours. Choose one of your own.</p>
+        <p class="warning">{`This ${noun} is not yours. Choose one of your own.`}</p>
       )}
       {show !== undefined && isOnAnotherDay(show, clusterNowUs()) && (
-        <p class="warning">This show is not on now, but on {beginningOf(show)}.</p>
+        <p class="warning">
+          This {noun} is not on now, but on {beginningOf(show)}.
+        </p>
       )}
     </>
   );

@@ -40,7 +40,9 @@ export function OfficeTickets({ feed, search }: OfficeTicketsProps): JSX.Element
   }, [isOnline.value, answer.value]);
   const tickets = loaded.value;
   if (tickets === undefined) return <p class="empty">Loading the tickets…</p>;
-  if (tickets === "refused") return <p class="empty">Only this show’s organiser can see its tickets.</p>;
+  if (tickets === "refused") {
+    return <p class="empty">Only this {feed.noun}’s organiser can see its tickets.</p>;
+  }
   const [words, seat] = [searchable(search).split(" "), seatKey(search)];
   const found = tickets.filter((ticket) => {
     const text = searchable(textOf(ticket));

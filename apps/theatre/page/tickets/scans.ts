@@ -230,12 +230,13 @@ export async function syncScans(): Promise<void> {
   for (const { scan: kept, refusal } of conflicts) {
     const coded = await list.read(kept.code);
     const ticket = coded && list.get(coded.ticketId);
-    if (coded !== undefined)
+    if (coded !== undefined) {
       list.takeRefusal(coded, refusalOf(refusal), {
         door: kept.sectionNumber ?? MAIN_DOOR,
         isLeaving: kept.isLeaving,
         nowUs: kept.scannedAt,
       });
+    }
     const name = ticket === undefined ? "A ticket" : ticketText(ticket);
     const done = kept.isLeaving ? "checked out" : "admitted";
     note({ isGood: false, text: `Conflict: ${name} was ${done} offline. ${refusal.message}` });
@@ -308,8 +309,9 @@ function refusedText(error: LockstepError): string {
 
 /** Writes the verdict of the door's own list with the contract's sentence, because no gateway is reachable. */
 function reasonText(code: string, value: number | undefined): string {
-  if (code === NOT_LISTED)
+  if (code === NOT_LISTED) {
     return "Refused: this ticket is newer than the offline list. Check its add-ons by hand.";
+  }
   const [, rejection] = Object.entries(ticketingRejections).find(([name]) => upperSnake(name) === code) ?? [];
   if (rejection === undefined) return "Refused: this is not a ticket code.";
   const show = shows.peek().find(({ showId }) => showId === value);

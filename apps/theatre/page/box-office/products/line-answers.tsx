@@ -35,7 +35,7 @@ export function useLineAnswers(
     if (product === undefined || product.questions.length === 0) return [];
     const [lineNumber, key] = [nth + 1, `${nth} ${productNumber}`];
     const stored = hold.lineAnswers.find((line) => line.lineNumber === lineNumber)?.answers ?? [];
-    const { productName = nameOf(product), parentLineNumber } = hold.lines[nth] ?? {};
+    const { productName = nameOf(product), parentLineNumber } = hold.lines.at(nth) ?? {};
     const legend = `${productName}, ${parentLineNumber === undefined ? `ticket ${lineNumber}` : `for ticket ${parentLineNumber}`}`;
     return {
       lineNumber,
@@ -52,8 +52,9 @@ export function useLineAnswers(
       lineNumber,
       answers: readAnswers(questions, draft, stored),
     }));
-    for (const line of read)
+    for (const line of read) {
       await client.peek()!.command("ticketing.set-answers", { holdId: hold.holdId, ...line });
+    }
   };
   if (lines.length === 0) return { form: null, isChanged: false };
   const form = (

@@ -103,8 +103,9 @@ function LineFields({ feed, line, onChange, onRemove }: LineFieldsProps): JSX.El
   const catalogue = feed.catalogue.value;
   const product = productIn(catalogue, line.productNumber)!;
   const type = (text: string): void => {
-    if (/^\d{0,3}$/.test(text) && Number(text) <= seatsPerHoldMax)
+    if (/^\d{0,3}$/.test(text) && Number(text) <= seatsPerHoldMax) {
       onChange({ ...line, ticketCount: Number(text) });
+    }
   };
   const offered = addOnsFor(catalogue, line.productNumber);
   const chosenOf = ({ productNumber }: Product): WantedProduct[] =>

@@ -46,7 +46,9 @@ function HeldProducts({ feed, hold }: HeldPlacesProps): JSX.Element {
           .flat()
           .map(({ ticketId, parentTicketId, productName, price }) => (
             <tr key={ticketId}>
-              <td class={`product-name ${parentTicketId === undefined ? "" : "add-on"}`}>{productName}</td>
+              <td class={`product-name ${parentTicketId === undefined ? "" : "add-on"}`}>
+                <span>{productName}</span>
+              </td>
               <td>{moneyText(feed, price)}</td>
             </tr>
           ))}

@@ -10,17 +10,16 @@ import type { ShowFeed } from "../../box-office/show-feed.ts";
 import { saveFile } from "../../saved-file.ts";
 import { staffFetch } from "../../staff-fetch.ts";
 import { act } from "../../tickets/office.ts";
-import { type Code, codeOf, pictureOf, printSheet } from "../../tickets/ticket-sheet.tsx";
+import { type Code, pictureOf, printSheet } from "../../tickets/ticket-sheet.tsx";
 import { type Badge, badgesOf } from "./badges.ts";
 
 /** Exports the attendees of a show, and prints their badges. */
 export function Attendees({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const { showId, name: title } = feed.show;
-  const [only, progress] = [useSignal(""), useSignal("")];
+  const only = useSignal("");
   const download = (): Promise<void> =>
     act(async () => {
-      const response = await staffFetch(`/staff/shows/${showId}/attendees`, "text/csv, application/json");
-      if (!response.ok) throw new Error(`The attendees could not be loaded (status ${response.status}).`);
+      const response = await fetchOfShow(showId, "attendees", "text/csv, application/json");
       saveFile(`attendees-${showId}.csv`, await response.blob());
       return "The file has personal data. Delete it when you no longer need it.";
     });
@@ -30,18 +29,16 @@ export function Attendees({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       const badges = badgesOf(await allAttendees(client.peek()!, showId), feed.catalogue.peek()).filter(
         ({ name, company, product }) => searchable(`${name} ${company} ${product}`).includes(wanted),
       );
-      if (badges.length === 0)
+      if (badges.length === 0) {
         throw new Error(wanted === "" ? "No tickets are sold yet." : "No attendee matches.");
-      const sections = [];
-      try {
-        // One at a time, because thousands at once would exceed the caller's rate limit.
-        for (const badge of badges) {
-          progress.value = `Preparing badge ${sections.length + 1} of ${badges.length}…`;
-          sections.push(printedBadge(title, badge, await codeOf(badge.ticketId)));
-        }
-      } finally {
-        progress.value = "";
       }
+      const [codes, { renderSVG }] = await Promise.all([codesOf(showId), import("uqr")]);
+      const sections = badges.flatMap((badge) => {
+        const code = codes.get(badge.ticketId); // A ticket may have been refunded meanwhile.
+        return code === undefined
+          ? []
+          : printedBadge(title, badge, { code, svg: renderSVG(code, { ecc: "M" }) });
+      });
       await printSheet(sections);
       return "";
     });
@@ -58,12 +55,29 @@ export function Attendees({ feed }: { readonly feed: ShowFeed }): JSX.Element {
           Print badges
         </ActionButton>
         <p class="dim">
-          {progress.value ||
-            "A badge shows the name, the answer to the first text question, and the ticket’s code, which admits."}
+          A badge shows the name, the answer to the first text question, and the ticket’s code, which admits.
         </p>
       </form>
     </>
   );
+}
+
+/** Loads the codes of a show's tickets, by their ids. */
+async function codesOf(showId: number): Promise<Map<string, string>> {
+  const codes = new Map<string, string>();
+  for (let path: string | undefined = "codes"; path !== undefined;) {
+    const response = await fetchOfShow(showId, path, "application/json");
+    const page = (await response.json()) as { readonly codes: [string, string][]; readonly after?: string };
+    for (const [ticketId, code] of page.codes) codes.set(ticketId, code);
+    path = page.after && `codes?after=${page.after}`;
+  }
+  return codes;
+}
+
+async function fetchOfShow(showId: number, path: string, accept: string): Promise<Response> {
+  const response = await staffFetch(`/staff/shows/${showId}/${path}`, accept);
+  if (!response.ok) throw new Error(`The attendees could not be loaded (status ${response.status}).`);
+  return response;
 }
 
 function printedBadge(title: string, { ticketId, name, company, product }: Badge, code: Code): JSX.Element {

@@ -86,7 +86,7 @@ function readOwnTerms(draft: ProductDraft, asset: Asset): Omit<ProductTerms, "de
     throw new RangeError("Choose a quota from which the product takes its places.");
   }
   if (quotas.length > quotasPerProductMax) {
-    throw new RangeError(`A product can always take from ${quotasPerProductMax} quotas at most.`);
+    throw new RangeError(`A product can take a place from each of ${quotasPerProductMax} quotas at most.`);
   }
   return {
     name,

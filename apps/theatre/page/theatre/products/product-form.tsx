@@ -108,8 +108,11 @@ export function ProductForm({ feed, product, onClose }: ProductFormProps): JSX.E
           )}
           {others.length > 0 && (
             <Choice
-              label="On sale when sold out or ended"
-              options={[[0, "does not wait"], ...namesOf(others)]}
+              label="Goes on sale"
+              options={[
+                [0, "without waiting"],
+                ...namesOf(others).map(([number, name]) => [number, `after ${name} is gone`] as const),
+              ]}
               value={afterProductNumber}
               onChange={(chosen) => change({ afterProductNumber: chosen })}
             />

@@ -28,7 +28,7 @@ export function QuestionFields({ questions, onChange }: QuestionFieldsProps): JS
     onChange([...questions, { kind: "text", label: "", choices: "", isRequired: false }]);
   return (
     <>
-      {questions.map(({ label, kind, choices, isRequired = false }, at) => (
+      {questions.map(({ label, kind, choices, isRequired }, at) => (
         <fieldset key={at} class="form-column">
           <legend>Question {at + 1}</legend>
           <TextField label="Question" value={label} onInput={(text) => change(at, { label: text })} />

@@ -61,13 +61,13 @@ const OF_DAYS = [OPENS, CLOSES, DAY_PLACES, PASS, EARLY, EARLY_PLACES, DAY_TICKE
 export const TEMPLATES: Readonly<Record<TemplateName, Template>> = {
   conference: {
     title: "Conference",
-    summary: "A pass opens every day, and asks for the attendee’s name and company.",
+    summary: "A pass admits on all days, and asks for the attendee’s name and company.",
     fields: [...OF_DAYS, WORKSHOP, WORKSHOP_PLACES, SHIRT, SHIRT_STOCK],
     plan: conference,
   },
   festival: {
     title: "Festival",
-    summary: "A pass opens every day. A day may end after midnight.",
+    summary: "A pass admits on all days. A day may end after midnight.",
     fields: [...OF_DAYS, CAMPING, PITCHES],
     plan: festival,
   },

@@ -4,6 +4,7 @@ import { ProductionForm } from "../site/site-forms.tsx";
 import { Codes } from "./codes.tsx";
 import { Dates } from "./dates.tsx";
 import { Letter } from "./letter.tsx";
+import { Limits } from "./limits.tsx";
 import { Prices } from "./prices.tsx";
 import { Sale } from "./sale.tsx";
 import { SeatUses } from "./seat-uses.tsx";
@@ -25,8 +26,9 @@ const Attendees = later(import("../products/attendees.tsx").then((part) => part.
 /** Lists everything that an organiser changes for one show. */
 export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   if (feed.show.phase === "cancelled") return <p>This {feed.noun} is cancelled.</p>;
-  if (!mayRun(feed.show))
+  if (!mayRun(feed.show)) {
     return <p>{`This ${feed.noun} is not yours. Announce your own under “New ${feed.noun}”.`}</p>;
+  }
   return (
     <>
       <Earner feed={feed} />
@@ -54,6 +56,9 @@ export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       </Fold>
       <Fold title="Products">
         <Products feed={feed} />
+      </Fold>
+      <Fold title="Limits">
+        <Limits feed={feed} />
       </Fold>
       <Fold title="Tax">
         <Tax feed={feed} />
