@@ -9,8 +9,8 @@ import { hallOf } from "../box-office/hall/hall.ts";
 import { selectedShowId } from "../box-office/show-feed.ts";
 import { money } from "../orders/order-texts.ts";
 import { ANYWHERE } from "../box-office/hall/seat-map.tsx";
-import { act, chooseGuests, findPlaces, offer, reloadOffer } from "../tickets/office.ts";
-import { giftCards, useCardShows } from "./gift-cards.ts";
+import { act, chooseGuests, findPlaces, holdLines, offer, reloadOffer } from "../tickets/office.ts";
+import { type CardShow, giftCards, useCardShows } from "./gift-cards.ts";
 
 /** Starts the sale of a gift card, and looks up a balance. */
 export function CounterCards(): JSX.Element {
@@ -33,6 +33,17 @@ export function CounterCards(): JSX.Element {
         )}
         <div class="button-row">
           {cardShows?.flatMap((show) =>
+            show.products.map(({ productNumber, price = 0 }) => (
+              <SmallButton
+                key={`${show.showId} ${productNumber}`}
+                disabled={isServing}
+                onClick={() => void act(() => holdProductCard(show, productNumber))}
+              >
+                Sell {money(price, show.assetId)}
+              </SmallButton>
+            )),
+          )}
+          {cardShows?.flatMap((show) =>
             show.prices.map(({ category, price, priceType = 1 }) => (
               <SmallButton
                 key={`${show.showId} ${category} ${priceType}`}
@@ -54,6 +65,13 @@ export function CounterCards(): JSX.Element {
 }
 
 /** Holds one card, which the guest then pays for like a ticket. */
+async function holdProductCard(show: CardShow, productNumber: number): Promise<string> {
+  await holdLines(show, [{ productNumber, ticketCount: 1, addOns: [] }]);
+  selectedShowId.value = show.showId;
+  return "";
+}
+
+/** The same for a card that is a price type. */
 async function holdCard(show: ticketing.ShowDetails, category: number, priceType: number): Promise<string> {
   const hall = await hallOf(client.peek()!, show.chartId);
   const sectionNumber = hall.sections.find((section) => section.category === category)?.number ?? ANYWHERE;

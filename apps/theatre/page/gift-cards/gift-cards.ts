@@ -12,6 +12,11 @@ export interface SoldCard {
   readonly code: string;
 }
 
+/** A show that sells cards: its products, or the price types of the hall that an earlier release has built for it. */
+export interface CardShow extends ticketing.ShowDetails {
+  readonly products: ticketing.ProductList["products"];
+}
+
 /** The requests of `extensions/gift-cards.ts` that the screens use. An application may lack the extension, so the page cannot import it. */
 interface GiftCardsApi {
   readonly commands: {
@@ -54,15 +59,15 @@ export function useHasGiftCards(): boolean {
  * @param revision loads them again when it changes
  * @returns undefined while they are loading, and until version 2 of the extension is active
  */
-export function useCardShows(revision: number = 0): readonly ticketing.ShowDetails[] | undefined {
-  const found = useSignal<readonly ticketing.ShowDetails[] | undefined>(undefined);
+export function useCardShows(revision: number = 0): readonly CardShow[] | undefined {
+  const found = useSignal<readonly CardShow[] | undefined>(undefined);
   useEffect(() => {
     if (isOnline.value) loadCardShows().then((list) => (found.value = list), console.warn);
   }, [isOnline.value, shows.value, revision]);
   return found.value;
 }
 
-async function loadCardShows(): Promise<ticketing.ShowDetails[] | undefined> {
+async function loadCardShows(): Promise<CardShow[] | undefined> {
   const list = await giftCards()
     .query("gift-cards.card-shows", {})
     .catch(unless("UNSUPPORTED", "INVALID_MESSAGE", "NOT_FOUND"));
@@ -70,5 +75,12 @@ async function loadCardShows(): Promise<ticketing.ShowDetails[] | undefined> {
   const all = list.shows.map(({ showId }) =>
     client.peek()!.query("ticketing.show", { showId }).catch(unless("UNKNOWN_SHOW")),
   );
-  return (await Promise.all(all)).flatMap((show) => (show?.phase === "onSale" ? show : []));
+  const selling = (await Promise.all(all)).flatMap((show) => (show?.phase === "onSale" ? show : []));
+  return Promise.all(
+    selling.map(async (show) => {
+      const { products = [] } =
+        show.chartId === 0 ? await client.peek()!.query("ticketing.products", { showId: show.showId }) : {};
+      return { ...show, products: products.filter(({ status }) => status === "onSale") };
+    }),
+  );
 }

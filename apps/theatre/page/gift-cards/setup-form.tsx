@@ -9,13 +9,12 @@ import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { type Asset, readTypedAmount } from "../../client/index.ts";
 import { showFeed } from "../box-office/show-feed.ts";
 import { money } from "../orders/order-texts.ts";
-import { GIFT_CARD_HALL, halls, loadHalls } from "../theatre/halls.ts";
 import { venueAccount } from "../theatre/payees.ts";
-import { ROWS_MAX } from "../theatre/price-rows.ts";
 import { act } from "../tickets/office.ts";
 import { giftCards, useCardShows } from "./gift-cards.ts";
+import { generalAdmissionPlacesMax } from "@lockstep/domain/ticketing/ticketing-limits";
 
-const HALL = { name: GIFT_CARD_HALL, plan: "Gift card, 50000 places" };
+const VALUES_MAX = 20;
 
 /** Puts gift cards on sale, in the currency of the selected show and for the theatre's account. */
 export function GiftCardSetup(): JSX.Element | null {
@@ -46,7 +45,7 @@ export function GiftCardSetup(): JSX.Element | null {
         </>
       ) : (
         <p>
-          They are on sale as the show “{present.name}”. Change its prices or close its sale under “Show”.
+          They are on sale as the products of “{present.name}”. Change them or close their sale under “Show”.
         </p>
       )}
     </form>
@@ -67,8 +66,8 @@ function readValues(text: string, asset: Asset): number[] {
         });
       }
     });
-  if (values.length === 0 || values.length > ROWS_MAX || values.includes(0)) {
-    throw new Error(`Enter 1 to ${ROWS_MAX} values above zero, such as 25; 50; 100.`);
+  if (values.length === 0 || values.length > VALUES_MAX || values.includes(0)) {
+    throw new Error(`Enter 1 to ${VALUES_MAX} values above zero, such as 25; 50; 100.`);
   }
   return [...new Set(values)].toSorted((one, other) => one - other);
 }
@@ -76,25 +75,27 @@ function readValues(text: string, asset: Asset): number[] {
 async function announceCards(assetId: number, values: readonly number[]): Promise<void> {
   const from = client.peek()!;
   const payeeAccountId = await venueAccount(from);
-  await loadHalls(from);
-  const chartId = 1 + Math.max(0, ...halls.peek().map((hall) => hall.chartId));
-  await from.command("ticketing.build-chart", { chartId, ...HALL });
-  await loadHalls(from);
   const { showId } = await from.query("ticketing.next-show-id", {});
-  const prices = values.map((price, nth) => ({
-    category: 1,
-    price,
-    priceType: nth + 1,
-    priceName: money(price, assetId),
-  }));
   await from.command("ticketing.create-show", {
     showId,
-    chartId,
     assetId,
     payeeAccountId,
     name: "Gift card",
     accountSeatsMax: 200,
-    prices,
   });
+  // Before it has products, so that nobody buys one that is no card.
   await giftCards().command("gift-cards.sell-cards-as", { showId });
+  const { sectionNumber } = await from.command("ticketing.set-quota", {
+    showId,
+    name: "Gift cards",
+    capacity: generalAdmissionPlacesMax,
+  });
+  for (const price of values) {
+    await from.command("ticketing.set-product", {
+      showId,
+      price,
+      name: `Gift card ${money(price, assetId)}`,
+      quotas: [{ sectionNumber }],
+    });
+  }
 }

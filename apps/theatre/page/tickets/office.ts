@@ -117,18 +117,23 @@ export async function holdProducts(
   { show, catalogue }: ShowFeed,
   lines: readonly WantedLine[],
 ): Promise<void> {
-  const [from, hold] = [client.peek()!, offer.peek()];
   try {
-    const changed =
-      hold?.showId === show.showId
-        ? await from
-            .command("ticketing.change-products", { holdId: hold.holdId, lines })
-            .catch(unless(...HOLD_ENDED))
-        : undefined;
-    await serve(changed ?? (await from.command("ticketing.hold-products", { ...ofVenue(show), lines })));
+    await holdLines(show, lines);
   } catch (error) {
     throw namedRefusal(error, catalogue.peek());
   }
+}
+
+/** The same for a show that the screen has not loaded, whose rejections name no product. */
+export async function holdLines(show: ticketing.ShowDetails, lines: readonly WantedLine[]): Promise<void> {
+  const [from, hold] = [client.peek()!, offer.peek()];
+  const changed =
+    hold?.showId === show.showId
+      ? await from
+          .command("ticketing.change-products", { holdId: hold.holdId, lines })
+          .catch(unless(...HOLD_ENDED))
+      : undefined;
+  await serve(changed ?? (await from.command("ticketing.hold-products", { ...ofVenue(show), lines })));
 }
 
 /** Makes a hold that of the guest at the window, and releases any other that the guest had. */

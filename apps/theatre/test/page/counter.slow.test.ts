@@ -84,9 +84,9 @@ describe.skipIf(!hasBrowser)("the counter in production", () => {
     await enter("Values", "ten");
     await reads("Separate values with semicolons");
     await enter("Values", "50; 12,50");
-    await reads("They are on sale as the show “Gift card”");
-    expect(await office.query("ticketing.show", { showId: 2 })).toMatchObject({
-      prices: [{ price: 12_50 }, { price: 50_00 }],
+    await reads("They are on sale as the products of “Gift card”");
+    expect(await office.query("ticketing.products", { showId: 2 })).toMatchObject({
+      products: [{ price: 12_50 }, { price: 50_00 }],
     });
     await page.close();
   });
