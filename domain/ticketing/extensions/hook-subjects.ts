@@ -1,9 +1,10 @@
 import { noSeat, type Show } from "../halls/show.ts";
-import { categoryOf, officePrice, type PriceTerms, productAt } from "../prices/seat-price.ts";
+import { categoryOf, officePrice, type PriceTerms } from "../prices/seat-price.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import type { Place, ShowFacts } from "./theatre-hooks.ts";
 import { noSection } from "../holds/places.ts";
 import type { Line } from "../products/product.ts";
+import { productAt } from "../holds/hold.ts";
 
 /** Seats of a hold, or its number of places in a general-admission area. */
 export interface HeldPlaces {

@@ -5,6 +5,7 @@ import type { LockstepApi } from "../lockstep-api.ts";
 import { isFinal, isTransient, leavesDoubt, LockstepError, outcomeUnknown } from "../lockstep-error.ts";
 import { whyNoAnswer } from "./no-answer.ts";
 import type { CommandOptions, QueryOptions, Requester } from "./requester.ts";
+import { outgoingFetch } from "./outgoing.ts";
 
 /** Longest wait for an answer. A working node reports a time-out sooner; a paused one does not answer. */
 const ANSWER_MS_MAX = 8_000;
@@ -20,6 +21,8 @@ export interface CsvPage {
   readonly text: string;
   /** Begins the next page; absent after the last one. */
   readonly cursor?: string | undefined;
+  /** Fields that ask for the next page, also of a list without cursors; absent after the last one. */
+  readonly next?: Readonly<Record<string, string>> | undefined;
 }
 
 /** Sends a cluster one HTTP request at a time, for scripts with few requests that keep no connection open. */
@@ -89,13 +92,13 @@ export class HttpClient<A extends Api = LockstepApi> implements Requester<A> {
     path: Path,
     fields: FieldsOf<A["queries"][Path]>,
   ): AsyncGenerator<string, void> {
-    let cursor: string | undefined;
+    let next: CsvPage["next"];
     do {
-      const page = await this.csv(path, { ...fields, ...(cursor === undefined ? {} : { cursor }) });
+      const page = await this.csv(path, { ...fields, ...next });
       // Only the first page keeps its line of names.
-      yield cursor === undefined ? page.text : page.text.slice(page.text.indexOf("\r\n") + 2);
-      ({ cursor } = page);
-    } while (cursor !== undefined);
+      yield next === undefined ? page.text : page.text.slice(page.text.indexOf("\r\n") + 2);
+      next = page.next ?? (page.cursor === undefined ? undefined : { cursor: page.cursor });
+    } while (next !== undefined);
   }
 
   async #request<Reply>(parts: HttpRequest): Promise<Reply> {
@@ -138,7 +141,7 @@ export class HttpClient<A extends Api = LockstepApi> implements Requester<A> {
     let response: Response;
     let body: Record<string, unknown>;
     try {
-      response = await fetch(url + parts.path, { method: parts.method, headers, signal, ...content });
+      response = await outgoingFetch(url + parts.path, { method: parts.method, headers, signal, ...content });
       body = await bodyOf(url, response);
     } catch (error) {
       throw error instanceof LockstepError ? error : await whyNoAnswer(url, isCommand, error as Error);
@@ -173,7 +176,12 @@ async function bodyOf(url: string, response: Response): Promise<Record<string, u
   if (type.includes("json")) return (await response.json()) as Record<string, unknown>;
   if (type.startsWith("text/csv")) {
     const text = WITH_MARK.decode(await response.arrayBuffer());
-    return { text, cursor: headers.get("x-cursor") ?? undefined };
+    const next = headers.get("x-next-page");
+    return {
+      text,
+      cursor: headers.get("x-cursor") ?? undefined,
+      ...(next !== null && { next: Object.fromEntries(new URLSearchParams(next)) }),
+    };
   }
   const answer = `it answers ${status} with ${type}`;
   if (status >= 500 || status === 429) throw new Error(answer);
