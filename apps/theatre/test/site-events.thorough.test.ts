@@ -23,6 +23,7 @@ import {
   EARLY,
   GO,
   LARGE,
+  LUNCHES,
   PASS,
   RUST,
   SHIRT,
@@ -560,6 +561,36 @@ describe("after the sale", () => {
     expect(calendar).toMatch(/DTSTART:\d+T090000Z\s+DTEND:\d+T170000Z.*DESCRIPTION:Pass/s);
   });
 
+  test("a printed ticket with a dozen add-ons still has one page", async () => {
+    const [showId, buyer] = [await conference({ feeAmount: 1_00 }), new Buyer()];
+    const fields: Record<string, string> = { [`count-${PASS}`]: "1" };
+    for (let nth = 1; nth <= 12; nth++) {
+      const name = `Guided tour ${nth} through the machine rooms of the old power station`;
+      const terms = {
+        name,
+        price: 1_00,
+        quotas: [{ sectionNumber: LUNCHES }],
+        needs: [{ productNumber: PASS }],
+      };
+      const { productNumber } = await office.command("ticketing.set-product", { showId, ...terms });
+      fields[`addon-${PASS}-${productNumber}`] = "1";
+    }
+    await buyer.choose(showId, fields);
+    expect(
+      (await buyer.pay({ "q-#-1-1": "Maximiliane ".repeat(8), "q-#-1-2": "Vegan" })).tickets,
+    ).toHaveLength(14);
+    expect((await buyer.open("/tickets.pdf")).body.match(/\/Type \/Page\b/g)).toHaveLength(1);
+  });
+
+  test("a cancelled event is called one, and its attendees' links end", async () => {
+    const { showId, buyer } = await twoPasses();
+    const [link] = linksIn((await buyer.open(`/tickets/${showId}/answers`)).body);
+    await office.command("ticketing.cancel-show", { showId });
+    await buyer.email(/^Cancelled: DevConf/);
+    expect(await buyer.read("/tickets")).toContain("This event has been cancelled.");
+    expect((await buyer.open(link!)).headers.location).toContain("attendeeLinkEnded");
+  });
+
   test("an attendee's link shows and answers one ticket, and the buyer's older page does not undo that", async () => {
     const { showId, buyer, ids } = await twoPasses();
     const path = `/tickets/${showId}/answers`;
@@ -655,6 +686,22 @@ describe("after the sale", () => {
       showId: second,
       productName: "Adult, Slot 2",
     });
+  });
+
+  test("a dearer ticket is paid by card, and keeps its add-ons and answers", async () => {
+    const [showId, buyer] = [await conference(), new Buyer()];
+    await buyer.choose(showId, { [`count-${EARLY}`]: "1" });
+    const order = await buyer.pay({ "q-#-1-1": "Ann", "q-#-1-2": "Vegan" });
+    const { ticketId: ticket } = order.tickets[0]!;
+    const exchange = { ticket, product: `${PASS}`, difference: `${100_00}` };
+    const paymentId = (await buyer.post(`/shows/${showId}/exchange`, exchange)).replace("/payments/", "");
+    expect((await buyer.open("/cart")).statusCode).toBeLessThan(400);
+    await office.command("ticketing.report-payment", {
+      paymentId,
+      outcome: "captured",
+      reference: paymentId,
+    });
+    expect(await buyer.read("/tickets")).toMatch(/Pass Ann .* €200.00 \+ Lunch/);
   });
 
   test("a ticket that is offered for resale is named by its product", async () => {
