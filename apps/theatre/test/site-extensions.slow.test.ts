@@ -84,7 +84,7 @@ test("a guest answers at checkout, sees the new price before paying it, and staf
   expect(tickets.map((ticket) => ticket.customFields)).toEqual([customFields, customFields]);
   const csv = async (): Promise<string> =>
     (await api("/v1/ticketing/sold-tickets?showId=1&format=csv")).text();
-  await expect.poll(csv).toContain(",Ann Lee,1234,'=1+1,true,byTrain,\r\n");
+  await expect.poll(csv).toContain(",Ann Lee,1234,'=1+1,true,byTrain,,\r\n");
   expect(await csv()).toContain(",customFields.memberNumber,customFields.diet,");
 
   const ticket = tickets[0]!.ticketId;
