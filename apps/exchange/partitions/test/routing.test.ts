@@ -203,7 +203,8 @@ describe("no request has a default route", () => {
       reached.set(path, partitions.filter(({ submits }, at) => submits.length > before[at]!).length);
     }
     expect(reached.get("ticketing.forget-guest")).toBe(2);
-    const placed = ["ticketing.encrypt-plain-data", "ticketing.create-refund-file"]; // Their lists name the partition.
+    // Their lists, or one of their optional fields, name the partition.
+    const placed = ["ticketing.encrypt-plain-data", "ticketing.create-refund-file", "ticketing.set-answers"];
     expect([...reached].filter(([path, count]) => count === 1 && !placed.includes(path))).toEqual([]);
   });
 });
