@@ -3,3 +3,4 @@ export { DemoFooter } from "./demo/demo-footer.tsx";
 export { forgetDoorAtSignOut } from "./tickets/door-storage.ts";
 export { followBrand } from "./venue-brand.ts";
 export { describeMailEffect } from "./mail-effects.ts";
+export * from "./screen-loaders.ts";
