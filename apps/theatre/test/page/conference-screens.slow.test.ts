@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { Signer } from "@lockstep/gateway/client/requests/credentials";
 import { command, DEVELOPMENT_KEY, query, request } from "@lockstep/test-kit/processes/node-request";
-import { stopProcesses } from "@lockstep/test-kit/processes/program";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { violations } from "../../../framework/web/test/accessibility.ts";
@@ -13,7 +13,11 @@ describe.skipIf(!hasBrowser)("a conference on the staff's screens", () => {
   let page: Page;
   let code = "";
   beforeAll(async () => {
-    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", ["--no-demo"]);
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", [
+      "--no-demo",
+      "--site",
+      makeDirectory(),
+    ]);
   });
   afterAll(async () => {
     await theatre.close();
@@ -37,7 +41,7 @@ describe.skipIf(!hasBrowser)("a conference on the staff's screens", () => {
   }
   async function open(screen: string): Promise<void> {
     // Far from the venue, whose clock counts.
-    page = await theatre.open(screen, { timezoneId: "Pacific/Kiritimati" });
+    page = await theatre.open(screen, { address: `${theatre.url}/staff/`, timezoneId: "Pacific/Kiritimati" });
     page.setDefaultTimeout(30_000);
     await page.evaluate("print = () => undefined"); // There is no printer.
   }
@@ -246,7 +250,7 @@ describe.skipIf(!hasBrowser)("a conference on the staff's screens", () => {
   test("sold products keep their quotas, and their tax is corrected by product", async () => {
     await open("theatre");
     await unfold("Quotas");
-    await press("Edit the quota Saturday");
+    await press("Edit the quota Lunches");
     await fill({ Capacity: "1" });
     await press("Save the quota");
     await reads("The capacity cannot be below the 3 held and sold places.");
