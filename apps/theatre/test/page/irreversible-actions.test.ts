@@ -49,7 +49,7 @@ const CONFIRMED_FORMS = [
 /** The other forms. Purchases, returns and exchanges have a page of their own that names the price. */
 const OTHER_FORMS = `/bank /assignment /balances /invoices /hold /code /queue /release/:id /extend/:id /guests /pay /send /sign-out /offer
   /withdraw /withdraw-links /return /exchange /gift /gifts/* /buy-offer /series/:seriesId /join-list /leave-list /answers
-  /sepa-files /drop/:id /refunds/:orderId /refund-accounts/:id`;
+  /sepa-files /products /drop/:id /refunds/:orderId /refund-accounts/:id`;
 
 test("every command of the web UI asks a question first, or is known to need none", () => {
   expectQuestions(new URL("../../page/", import.meta.url), QUESTIONS, WITHOUT_QUESTION);
