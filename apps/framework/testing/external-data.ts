@@ -8,5 +8,5 @@ export function externalData(path: string): string {
 
 /** Says why a test skips, and where to get its data. */
 export function missingData(path: string): string {
-  return `no test data in ${path}: see docs/internals/testing.md#external-test-data`;
+  return `no test data in ${path}: see apps/framework/testing/README.md#external-test-data`;
 }

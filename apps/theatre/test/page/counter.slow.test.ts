@@ -73,7 +73,7 @@ describe.skipIf(!hasBrowser)("the counter in production", () => {
       .getByRole("region", { name: "Gift cards sold" })
       .getByText(/^\w{4}(-\w{4}){3}$/)
       .innerText();
-    await page.getByRole("combobox", { name: "Show" }).selectOption("1");
+    await page.getByRole("combobox", { name: "Event" }).selectOption("1");
     return code;
   }
 
