@@ -193,6 +193,25 @@ describe("holding products", () => {
     }));
 });
 
+test("an extra beside seats is neither the show's lowest price nor a free place, and admits nobody", () =>
+  inTheatre([], ({ given, when, ask }) => {
+    const availability = (): unknown => ask(ann, "Availability", { shows: [{ showId: 7 }] }).reply;
+    const before = availability();
+    given(operator, "SetQuota", { showId: 7, name: "Car park", capacity: 500 });
+    const flags = { isStaffOnly: false, isRequired: false, isWithdrawn: false };
+    given(operator, "SetProduct", {
+      ...flags,
+      showId: 7,
+      name: "Parking",
+      price: 1_00,
+      quotas: sections(FLOOR + 1),
+    });
+    expect(availability()).toEqual(before);
+    given(ann, "HoldProducts", { showId: 7, accountId: 2, lines: [line(9)] });
+    given(ann, "BuyHold", { holdId: 1 });
+    when(operator, "CheckIn", { ticketId: 1 }).expectRejection("WrongEntrance");
+  }));
+
 describe("setting up", () => {
   const choice = { ...nameQuestion, kind: QuestionKind.Choice, label: "Diet", choices: "Vegan\n\nVegan " };
 

@@ -5,6 +5,7 @@ import { isPriceType } from "../products/product.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import type { Ticket } from "../tickets/ticket.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
+import { isAdmission } from "../products/availability.ts";
 
 /*
  * A product's ticket admits one person to each of its quotas that has opening times, and its code also stands for its add-ons.
@@ -94,9 +95,7 @@ function findEntry(
   if (scanned.parentId !== 0) return new Rejection(RejectionCode.WrongEntrance);
 
   const areas = areasOf(scanned).filter((area) => show.admitsTo(area));
-  const isInHall = areasOf(scanned).some((area) => show.quotaAt(area) === undefined);
-  const hasNoEntrances = show.plan.sectionCount === 0 && show.quotas.every(({ opensAt }) => opensAt === 0);
-  return areas.length > 0 || isInHall || hasNoEntrances
+  return isAdmission(show, areasOf(scanned))
     ? { ticket: scanned, areas }
     : new Rejection(RejectionCode.WrongEntrance);
 }

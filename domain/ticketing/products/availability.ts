@@ -35,11 +35,18 @@ export function freeCountOf(
   return Math.min(options.length === 0 ? Infinity : inOptions, ...quotas.map(freeOf));
 }
 
-/** Lists the products that a programme advertises: no add-ons, and nothing that the public cannot buy, now or later. */
+/** True if a place in these areas gets its holder in. In an event without a hall and without opening times, any does. */
+export function isAdmission(show: Show, areas: readonly number[]): boolean {
+  const hasNoEntrances = show.plan.sectionCount === 0 && show.quotas.every(({ opensAt }) => opensAt === 0);
+  return hasNoEntrances || areas.some((area) => show.admitsTo(area) || show.quotaAt(area) === undefined);
+}
+
+/** Lists the products whose price and free places a programme names: admissions that the public can buy, now or later. */
 export function advertised(show: Show, now: number): Product[] {
   return [...show.products.values()].filter((product) => {
     const { productNumber, isStaffOnly, allocation } = product;
     if (isPriceType(productNumber) || isAddOn(product) || isStaffOnly || allocation !== 0) return false;
+    if (!isAdmission(show, [...product.quotas, ...product.options])) return false;
     const status = statusOf(show, product, now);
     return status !== ProductStatus.Ended && status !== ProductStatus.Withdrawn;
   });
