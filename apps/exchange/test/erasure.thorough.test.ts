@@ -292,6 +292,16 @@ async function liveAsGuest({ send, staff, bank }: Venue): Promise<() => Promise<
   const { orderId } = await send("ticketing.buy-hold", { holdId });
   await send("ticketing.change-order", { orderId, ...guest });
   await send("ticketing.send-tickets-again", { mail: guest.mail });
+  // The demo's conference. Her first ticket is named in the cart, and her second one later.
+  const passes = await send("ticketing.hold-products", {
+    showId: 99,
+    accountId,
+    lines: [{ productNumber: 9, ticketCount: 2 }],
+  });
+  const answers = [{ questionNumber: 1, text: guest.name }];
+  await send("ticketing.set-answers", { holdId: passes.holdId, lineNumber: 1, answers });
+  const bought = await send("ticketing.buy-hold", { holdId: passes.holdId });
+  await send("ticketing.set-answers", { ticketId: String(Number(bought.firstTicketId) + 1), answers });
 
   const { payeeAccountId } = await staff.query("ticketing.show", { showId: 1 });
   const hold = async (): Promise<string> =>

@@ -52,7 +52,7 @@ test("it has the ticket office's tables", () => {
           "Shows",
           grouped(ticketingLimits.showsMax),
           "`LIMIT_REACHED`",
-          "45 days after it starts, or after a day if room is scarce. Its series, vouchers, queue, payments and orders go with it",
+          "45 days after it starts or its last quota closes, or after a day if room is scarce. Its series, vouchers, queue, payments and orders go with it",
         ],
         ["Tickets", grouped(ticketingLimits.ticketsMax), "`LIMIT_REACHED`", "With its show"],
         [

@@ -322,12 +322,27 @@ describe("setting up", () => {
 });
 
 describe("after the sale", () => {
+  test("an invoice and a reservation follow the date of the chosen option", () =>
+    atConference((conference, { when, after }) => {
+      const [sundayAt, payBy] = [conference.startsAt + 24 * HOUR_US, conference.startsAt + 500 * HOUR_US];
+      conference.hold(cat, { ...day(SUNDAY), addOns: [shirt] });
+      when(operator, "WriteInvoice", { holdId: 1, payBy, recipient: "Acme" }).expect("DocumentIssued", {
+        payBy: sundayAt,
+        lines: [{ productName: "Day ticket, Sunday", startsAt: sundayAt }, { startsAt: conference.startsAt }],
+      });
+      after("125h");
+      conference.hold(cat, day(SUNDAY));
+      when(operator, "ReserveHold", { holdId: 2, payBy }).expect("HoldExtended", {
+        deadline: sundayAt + 10 * HOUR_US,
+      });
+    }));
+
   test("an invoice and its credit note have a line for each product, at its tax rate", () =>
     atConference((conference, { when, given, ask, now }) => {
       conference.hold(cat, line(PASS, 2, shirt));
       const [passes, shirts] = [
         { productName: "Pass", taxPpm: 70_000 },
-        { productName: "T-shirt", taxPpm: 190_000 },
+        { productName: "T-shirt, S", taxPpm: 190_000 },
       ];
       when(operator, "WriteInvoice", { holdId: 1, payBy: now + HOUR_US, recipient: "Acme" }).expect(
         "InvoiceDetails",

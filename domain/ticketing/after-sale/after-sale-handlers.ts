@@ -256,10 +256,10 @@ export class AfterSaleHandlers {
     events.charged(charge, show, context);
     events.paidBack(show, repayment, context);
     this.office.invoiceHandlers.credit(
-      receipts.changed(show, [proceeds], [ticket.priceType], true, context),
+      receipts.changed(show, [proceeds], [ticket.choice], true, context),
       context,
     );
-    receipts.changed(show, [[charge]], [ticket.priceType], false, context);
+    receipts.changed(show, [[charge]], [ticket.choice], false, context);
     this.transfer(ticketId, buyer, orderId, charge.amount, context);
     emailHandlers.newCodes([ticketId], context);
     return true;

@@ -31,8 +31,8 @@ export function settleExchange(
   const { accounts, tickets, charges, money, events, receipts, invoiceHandlers } = office;
   const { ticketIds, show: from } = selected;
   const before = ticketIds.map((id) => charges.of(id));
-  const formerProducts = ticketIds.map((id) => tickets.known(id).priceType);
-  const products = formerProducts.map((former) => wanted.line?.productNumber ?? former);
+  const formerProducts = ticketIds.map((id) => tickets.known(id).choice);
+  const products = formerProducts.map((former) => wanted.line ?? former);
   const { booked, paidBack } = rebook(before, differences, { ...source, orderId: 0 });
   const surcharge = { ...source, amount: Math.max(0, difference) };
   // The new show refunds the booking fees if it is cancelled, so they move to it.
@@ -64,7 +64,9 @@ export function settleExchange(
     if (repayment !== undefined) events.paidBack(wanted.show, repayment, context);
     if (
       from === wanted.show &&
-      differences.every((one, nth) => one === 0 && products[nth] === formerProducts[nth])
+      differences.every(
+        (one, nth) => one === 0 && products[nth].productNumber === formerProducts[nth].productNumber,
+      )
     ) {
       return;
     }

@@ -254,6 +254,7 @@ export class InvoiceHandlers {
         taxPpm,
         taxAmount,
         productName,
+        beginsAt,
       } = line;
       return {
         ...note,
@@ -265,6 +266,7 @@ export class InvoiceHandlers {
         taxPpm,
         taxAmount,
         productName,
+        beginsAt,
       };
     });
     return [...credits, ...added];
@@ -278,17 +280,18 @@ function partsOf(hold: Hold): PaidPlaces["parts"] {
   const tickets = (show.products.size === 0 ? [] : productNumbers).map((productNumber, nth) => {
     const seat = seats.at(nth) ?? noSeat;
     return {
-      ...bookedAs(show, productNumber),
+      ...bookedAs(show, hold.note.lines.at(nth) ?? { productNumber, area: hold.area }),
       amount: seatPrice(hold, nth, seat),
       fee: seatFee(hold, nth, seat),
     };
   });
   return groupByBooking(tickets).map((own) => {
-    const [{ productName, taxPpm }] = own;
+    const [{ productName, beginsAt, taxPpm }] = own;
     const sumOf = (part: (ticket: (typeof own)[number]) => number): number =>
       own.reduce((sum, ticket) => sum + part(ticket), 0);
     return {
       productName,
+      beginsAt,
       taxPpm,
       placeCount: own.length,
       amount: sumOf(({ amount }) => amount),

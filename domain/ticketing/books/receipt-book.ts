@@ -15,6 +15,7 @@ import type { Purchase } from "../tickets/till.ts";
 import type { RefundResult } from "../tickets/ticket-refunds.ts";
 import type { Repayment } from "../payments/ticket-money.ts";
 import { bookedAs, type Booking, groupByBooking } from "../products/product-names.ts";
+import type { ProductChoice } from "../products/product.ts";
 
 type Payer = Pick<Charge, "accountId" | "orderId">;
 
@@ -63,13 +64,13 @@ export class ReceiptBook {
 
     const lines = refunded.map(({ ticketId, charges = [] }) => {
       const ticket = tickets.known(ticketId);
-      const { taxPpm, productName } = bookedAs(show, ticket.priceType);
+      const { taxPpm, ...named } = bookedAs(show, ticket.choice);
       const tax = taxIn(ticket.priceWithoutFee, taxPpm) - taxIn(earnedWith(ticket), taxPpm);
       return {
         charges,
         tax,
         taxPpm,
-        productName,
+        ...named,
         kept: ticket.keptAmount,
         fee: repayment.fee === 0 ? 0 : ticket.fee,
       };
@@ -83,7 +84,7 @@ export class ReceiptBook {
     for (const { shares, kept } of receipts) this.issueShares(show, shares, true, kept, context);
 
     const credits = groupByBooking(lines).flatMap((own) => {
-      const [{ taxPpm, productName }] = own;
+      const [{ taxPpm, productName, beginsAt }] = own;
       const byOrder = Map.groupBy(this.divideRefund(own, repayment, context), ({ payer }) => payer.orderId);
       return Array.from(byOrder, ([orderId, shares]) => {
         const [feeAmount, taxAmount] = [totalOf(shares, "fee"), totalOf(shares, "tax")];
@@ -92,7 +93,7 @@ export class ReceiptBook {
           placeCount: own.length,
           amount: totalOf(shares, "amount") + feeAmount,
         };
-        return { ...line, orderId, feeAmount, taxPpm, taxAmount, productName };
+        return { ...line, orderId, feeAmount, taxPpm, taxAmount, productName, beginsAt };
       });
     });
     this.office.invoiceHandlers.credit(credits, context);
@@ -171,17 +172,17 @@ export class ReceiptBook {
    * other has the new ones. So the receipts of each show and tax rate have the same sums as its tickets.
    *
    * @param charges charges of each ticket, without booking fees
-   * @param productNumbers product of each ticket
+   * @param choices product of each ticket
    * @returns the same amounts as lines of credit notes
    */
   changed(
     show: Show,
     charges: readonly (readonly Charge[])[],
-    productNumbers: readonly number[],
+    choices: readonly ProductChoice[],
     isRefund: boolean,
     context: Context,
   ): OrderCredit[] {
-    const lines = charges.map((ofTicket, nth) => ({ ofTicket, ...bookedAs(show, productNumbers[nth]) }));
+    const lines = charges.map((ofTicket, nth) => ({ ofTicket, ...bookedAs(show, choices[nth]) }));
     return groupByBooking(lines).flatMap((own) =>
       this.changedAlike(
         show,
@@ -196,7 +197,7 @@ export class ReceiptBook {
   private changedAlike(
     show: Show,
     charges: readonly (readonly Charge[])[],
-    { taxPpm, productName }: Booking,
+    { taxPpm, productName, beginsAt }: Booking,
     isRefund: boolean,
     context: Context,
   ): OrderCredit[] {
@@ -219,7 +220,14 @@ export class ReceiptBook {
         context,
       );
     }
-    const line = { showId: show.terms.id, feeAmount: 0, taxPpm, productName, isReplacement: !isRefund };
+    const line = {
+      showId: show.terms.id,
+      feeAmount: 0,
+      taxPpm,
+      productName,
+      beginsAt,
+      isReplacement: !isRefund,
+    };
     return Array.from(new Set(all.map(({ orderId }) => orderId)), (orderId) => {
       const isOwn = (charge: Charge): boolean => charge.orderId === orderId;
       return {

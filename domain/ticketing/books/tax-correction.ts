@@ -43,16 +43,16 @@ export class TaxCorrection {
       return context.reject(RejectionCode.LimitReached, correctedTicketsMax);
     }
     const earned = sold
-      .map((ticket) => ({ charges: this.earnedWith(ticket), priceType: ticket.priceType }))
+      .map((ticket) => ({ charges: this.earnedWith(ticket), choice: ticket.choice }))
       .filter(({ charges }) => charges.length > 0);
     new encoders.TaxCorrected().reply(context).set({ showId, taxPpm, ticketCount: earned.length });
-    const credited = earned.flatMap(({ charges, priceType }) =>
-      receipts.changed(show, [charges], [priceType], true, context),
+    const credited = earned.flatMap(({ charges, choice }) =>
+      receipts.changed(show, [charges], [choice], true, context),
     );
     if (productNumber === undefined) show.terms = { ...show.terms, taxPpm };
     else show.setProduct({ ...show.productOf(productNumber), taxPpm });
-    const charged = earned.flatMap(({ charges, priceType }) =>
-      receipts.changed(show, [charges], [priceType], false, context),
+    const charged = earned.flatMap(({ charges, choice }) =>
+      receipts.changed(show, [charges], [choice], false, context),
     );
     invoiceHandlers.credit([...sumByOrder(credited), ...sumByOrder(charged)], context);
     events.sale(show, context);

@@ -124,7 +124,8 @@ export class DocumentIssuer {
 
   private lineOf(line: CreditLine, isCredit: boolean): Document["lines"][number] {
     const show = this.office.shows.get(line.showId);
-    const { name = "", startsAt = 0 } = show?.terms ?? {};
+    const name = show?.terms.name ?? "";
+    const startsAt = line.beginsAt || (show?.terms.startsAt ?? 0);
     return {
       ...line,
       isCredit,

@@ -3,6 +3,7 @@ import type { Show } from "../halls/show.ts";
 import { encoders } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import type { Hold } from "./hold.ts";
+import { unpaidUntil } from "../products/entry-times.ts";
 
 /** Limits and moves the deadlines of pending holds. */
 export class HoldDeadlines {
@@ -22,7 +23,7 @@ export class HoldDeadlines {
    */
   lastUntil(hold: Hold, wanted: number, _context: Context): number {
     const { payments } = this.office;
-    const { startsAt } = hold.show.terms;
+    const startsAt = unpaidUntil(hold, hold.placedAt);
     const isShort = hold.isByOffice && !hold.isReserved;
     if (wanted <= startsAt || hold.placedAt >= startsAt || isShort) return wanted;
     return payments.isAuthorised(hold.id) ? wanted : startsAt;

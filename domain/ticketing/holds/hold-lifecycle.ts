@@ -37,6 +37,7 @@ import { type Hold, HoldExtension } from "./hold.ts";
 import { WHOLE_SUBSCRIPTIONS } from "../ticketing-versions.ts";
 import { checkLines, checkRoom } from "../products/line-checks.ts";
 import type { Line } from "../products/product.ts";
+import { unpaidUntil } from "../products/entry-times.ts";
 
 /** What every request for a new hold has, beside its places. */
 export interface HoldRequest {
@@ -271,7 +272,8 @@ export class HoldLifecycle {
     const pending = checks.pending(holdId, context);
     if (pending instanceof Rejection) return pending;
     const { hold, show, buyer } = pending;
-    const { payLaterUs, startsAt } = show.terms;
+    const { payLaterUs } = show.terms;
+    const startsAt = unpaidUntil(hold, context.now);
     if (!buyer.isForVenue && payLaterUs === 0) return new Rejection(RejectionCode.NotExtendable);
     if (!buyer.isForVenue && hold.isReserved) {
       return new Rejection(RejectionCode.HoldAlreadyExtended, hold.deadline);

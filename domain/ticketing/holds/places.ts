@@ -1,4 +1,4 @@
-import type { Line } from "../products/product.ts";
+import type { Line, ProductChoice } from "../products/product.ts";
 
 /** Marks a missing section: the hold has seats, or the request names no section. */
 export const noSection = -1;
@@ -17,7 +17,7 @@ export interface Places {
 /** The seats, and the areas, whose availability a command has changed. */
 export interface ChangedPlaces extends Pick<Places, "area" | "seats"> {
   /** If there are any, all their areas stand in place of `area`. */
-  readonly lines: readonly Pick<Line, "productNumber" | "area">[];
+  readonly lines: readonly ProductChoice[];
 }
 
 const noSeats = new Int32Array(0);

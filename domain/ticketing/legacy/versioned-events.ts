@@ -18,6 +18,7 @@ import type { Repayment } from "../payments/ticket-money.ts";
 import type { Show } from "../halls/show.ts";
 import { publishRefundThroughHolder } from "./account-money.ts";
 import { sharesWithFeesFirst } from "./before-ledger.ts";
+import type { ProductChoice } from "../products/product.ts";
 
 export class VersionedEvents extends OfficeEvents {
   override guest(accountId: number, holdId: number | undefined, name: string, context: Context): void {
@@ -50,11 +51,11 @@ export class VersionedReceiptBook extends ReceiptBook {
   override changed(
     show: Show,
     charges: readonly (readonly Charge[])[],
-    productNumbers: readonly number[],
+    choices: readonly ProductChoice[],
     isRefund: boolean,
     context: Context,
   ): OrderCredit[] {
-    return context.version < BOOKS ? [] : super.changed(show, charges, productNumbers, isRefund, context);
+    return context.version < BOOKS ? [] : super.changed(show, charges, choices, isRefund, context);
   }
 
   protected override divideRefund(

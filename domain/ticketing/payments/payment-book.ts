@@ -35,6 +35,7 @@ import { lineFields } from "../products/product.ts";
 /** Tickets of one product on an invoice. */
 const partFields = {
   productName: text,
+  beginsAt: number,
   placeCount: number,
   amount: number,
   feeAmount: number,
@@ -102,6 +103,8 @@ const creditFields = {
   taxPpm: number,
   taxAmount: number,
   productName: since(PRODUCTS, text, ""),
+  /** Date of the product; 0 for that of the show. */
+  beginsAt: since(PRODUCTS, number, 0),
 };
 
 export type CreditLine = Omit<StateOf<typeof creditFields>, "noteNumber" | "issuedAt" | "isReplacement"> & {
@@ -114,7 +117,9 @@ export function invoiceLinesOf({
   places,
 }: Pick<Payment, "places">): (CreditLine & { readonly holdId: number })[] {
   return places.flatMap((each) =>
-    each.parts.length === 0 ? { ...each, productName: "" } : each.parts.map((part) => ({ ...each, ...part })),
+    each.parts.length === 0
+      ? { ...each, productName: "", beginsAt: 0 }
+      : each.parts.map((part) => ({ ...each, ...part })),
   );
 }
 

@@ -1,6 +1,6 @@
 import type { Show } from "../halls/show.ts";
 import { ProductStatus } from "../ticketing-messages.ts";
-import { isAddOn, isPriceType, type Line, type Product } from "./product.ts";
+import { isAddOn, isPriceType, type Product, type ProductChoice } from "./product.ts";
 
 /** Places by area that a request is about to take. */
 export type WantedCounts = ReadonlyMap<number, number>;
@@ -60,11 +60,7 @@ export function requiredAddOnsOf(show: Show, productNumber: number): Product[] {
 }
 
 /** True if the chosen option, such as a time slot, has closed. */
-export function isMissed(
-  show: Show,
-  { productNumber, area }: Pick<Line, "productNumber" | "area">,
-  now: number,
-): boolean {
+export function isMissed(show: Show, { productNumber, area }: ProductChoice, now: number): boolean {
   return hasClosed(show, area, now) && !show.productOf(productNumber).quotas.includes(area);
 }
 

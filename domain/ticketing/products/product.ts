@@ -77,6 +77,9 @@ export const lineFields = {
 };
 export type Line = Readonly<StateOf<typeof lineFields>>;
 
+/** A product with the area that a line or ticket names. */
+export type ProductChoice = Pick<Line, "productNumber" | "area">;
+
 export function isPriceType(productNumber: number): boolean {
   return productNumber <= priceTypesMax;
 }

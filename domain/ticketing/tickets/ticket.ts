@@ -4,6 +4,7 @@ import { nameOf, View } from "../office/view.ts";
 import { RefundWay, TicketStatus } from "../ticketing-messages.ts";
 import type { TicketPage } from "./ticket-table.ts";
 import { MINUTE_US } from "../../contract/values/wall-clock.ts";
+import type { ProductChoice } from "../products/product.ts";
 
 /** Bits of `TicketPage.flags`. */
 export const TicketFlag = {
@@ -118,6 +119,10 @@ export class Ticket extends View {
 
   set priceType(priceType: number) {
     this.#page.priceType[this.row] = priceType;
+  }
+
+  get choice(): ProductChoice {
+    return { productNumber: this.priceType, area: this.section };
   }
 
   /** For an add-on, the ticket that it belongs to; otherwise 0. */
