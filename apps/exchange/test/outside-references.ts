@@ -47,7 +47,7 @@ export const OTHER_IDENTIFIERS: Readonly<Record<string, string>> = {
     holdId holder iban keyNumber label language layoutId ledgerId mail mailId mapping name orderId organiserAccountId part
     payeeAccountId payer paymentId plan postcode prepaidAccountId priceName production purpose reason recipient refundId rowName
     rowNumber seatNames sectionNumber seriesId showId street subject sumId targetId text ticketId timeZone toAccountId town traits
-    twinId`,
+    twinId afterProductNumber choices description lineNumber productNumber questionNumber`,
   wallet: "accountId holdId name toAccountId",
   webhooks: "bodies channel key url webhookId",
 };
