@@ -54,6 +54,32 @@ describe("in a CSV file", () => {
     );
   });
 
+  test.each([
+    ["Note", "4,5,31.10", "32.10"],
+    ["Note", "4,5.00,31.10", "32.10"],
+    ["Note", "4,5,310", "32"],
+    ["Note", "4,5,31.10", "32.10,Paid late"],
+    ["Branch,Desk", "4,5,600,31.10", "32.10"],
+    ["Fee", "4,5,31.10", "32.10"],
+  ])("nor does it where the bank leaves out an empty %s: %s", (last, moved, other) => {
+    expect(
+      read(`Date,Name,Purpose,Amount,${last}`, `2027-01-07,Ann,Seats ${moved}`, `2027-01-08,Bo,a,${other}`),
+    ).toMatch(/^Line 2: .* may be the amount/);
+  });
+
+  test.each([
+    ["Note", "Paid late"],
+    ["Note", "2027"],
+    ["Fee", "0.35"],
+    ["Original amount", "34.00"],
+    ["Check number", "1042"],
+    ["Value date", "08.01.27"],
+  ])("a last column %s may have %s in one row alone", (last, value) => {
+    expect(
+      read(`Date,Name,Purpose,Amount,${last}`, `2027-01-07,Ann,a,31.10,${value}`, "2027-01-08,Bo,b,-2.00"),
+    ).toEqual(expect.arrayContaining(["Ann 31.1", "Bo -2"]));
+  });
+
   test("a cell may have several lines, and later rows keep their numbers", () => {
     const { lines } = statementOf(
       [
@@ -96,6 +122,61 @@ describe("in a CSV file", () => {
       "Ann 5",
       "Bo 1",
     ]);
+  });
+});
+
+describe("in a CSV file with sections", () => {
+  const HEADER = "Date;Name;Purpose;Amount";
+  const [ANN, ZED] = ["7.1.2027;Ann;a;11,00", "9.1.2027;Zed;b;45,00"];
+  function booked(...file: string[]): string[] | string {
+    const { lines, problem } = statementOf(file.join("\n"));
+    return problem ?? lines.filter(({ kind }) => kind !== "pending").map(({ payer }) => payer);
+  }
+
+  test.each([
+    ["Pending transactions (1)", "Posted transactions"],
+    ["PENDING;;;", "Transactions;;;"],
+    ["Vorgemerkte Umsätze am 09.01.2027", "Gebuchte Umsätze"],
+    ["Vorgemerkte und noch nicht gebuchte Umsätze", "Umsätze"],
+    ["Opérations à venir", "Opérations comptabilisées"],
+    ["Movimientos pendientes", "Movimientos contabilizados"],
+    ["Movimenti non contabilizzati", "Movimenti contabilizzati"],
+    ["Nog niet verwerkte transacties", "Verwerkte transacties"],
+    ["Reserverade belopp", "Bokförda transaktioner"],
+    ["Ventende posteringer", "Bogførte posteringer"],
+    ["Reserverte transaksjoner", "Bokførte transaksjoner"],
+    ["Katevaraukset", "Tilitapahtumat"],
+  ])("the rows under %j are pending, wherever they stand", (pending, other) => {
+    expect([
+      booked(pending, HEADER, ZED, "", other, HEADER, ANN),
+      booked(other, HEADER, ANN, "", pending, HEADER, ZED),
+      booked(HEADER, pending, ZED, other, ANN),
+      booked(HEADER, ANN, pending, ZED, HEADER, ZED),
+    ]).toEqual([["Ann"], ["Ann"], ["Ann"], ["Ann"]]);
+  });
+
+  test.each([
+    "Vorgemerkte und noch nicht gebuchte Umsätze sind nicht Bestandteil dieser Übersicht.",
+    "Pending transactions are not included",
+    "Booked and pending transactions",
+    "Vorgemerkte Umsätze;-45,00",
+    "Pending transactions: 45.00 EUR",
+    "Reserved Seating Ltd",
+  ])("%j begins no section", (remark) => {
+    expect(booked(remark, HEADER, ANN)).toEqual(["Ann"]);
+  });
+
+  test.each([
+    "9.1.2027;1,00;Booked;Booked transactions",
+    "9.1.2027;;;Booked transactions",
+    `9.1.2027;1,00;Cy;"a\nBooked transactions\nb"`,
+    "9.1.2027;1,00;Cy;a\n\nBooked transactions",
+  ])("a payer's %j ends no section", (row) => {
+    expect(booked("Pending", "Date;Amount;Name;Purpose", row, "9.1.2027;45,00;Zed;b")).toEqual([]);
+  });
+
+  test("a payer's purpose begins no section", () => {
+    expect(booked(HEADER, "7.1.2027;Cy;Pending transactions;1,00", ANN)).toEqual(["Cy", "Ann"]);
   });
 });
 
@@ -198,6 +279,7 @@ const LAYOUTS = [
   "Date Name Purpose Amount",
   "Date Name Purpose Amount Balance",
   "Date Name Purpose Amount Note",
+  "Date Name Purpose Amount Currency Note Tag",
   "Date Amount Name Purpose",
   "Date Name Amount Purpose",
   "Date Purpose Debit Credit Name",
@@ -226,7 +308,11 @@ function drawCsv(random: Random, quoted: (cell: string, separator: string) => st
   );
   let balance = 100_000;
   const rows = [names, ...payments.map((payment) => cellsOf(payment, (balance += payment.cents)))];
-  const lines = rows.map((cells) => cells.map((cell) => quoted(cell, separator)).join(separator));
+  // Some banks leave out the empty cells at the end of a row.
+  const isShortened = random.chance(0.5);
+  const lines = rows
+    .map((cells) => (isShortened ? cells.slice(0, cells.findLastIndex(Boolean) + 1) : cells))
+    .map((cells) => cells.map((cell) => quoted(cell, separator)).join(separator));
   return [payments, lines.join(random.pick(["\n", "\r\n", "\r"]))];
 }
 

@@ -87,6 +87,12 @@ export const BATCH_TYPE: RegExp = /\b(batch|bulk|collective|sammel|sammler|verza
 
 /** Names of amounts that are not the booked one. */
 export const OTHER_AMOUNT: RegExp = /balance|saldo|solde|origin|ursprung|foreign|fremd|fee\b|gebuhr/;
+/** Names of columns that may have numbers. */
+export const NUMBER_NAME: RegExp =
+  /amount|betrag|montant|import[eo]|bedrag|bel[oø][bp]|rate|kurs|koers|taux|cambio|tax|vat\b|mwst|steuer|gross|brut|charge|number|nummer|numero|\b(id|nr|no|che(ck|que))\b/;
+/** Names of columns for remarks, which most rows leave empty. */
+export const NOTE_NAME: RegExp =
+  /^(not(es?|as?|iz(en)?|ities?|at|ering)|comm?ent|kommentar|bemerkung|anmerkung|remar[kq]|opmerking|observa|info|[ck]ategor)/;
 /** Whole names of a column with the bank's fee for the row. */
 export const FEE_NAME: RegExp = /^(fees?|gebuhr(en)?|frais|comision|commissione|kosten)( \(?[a-z]{3}\)?)?$/;
 /** Names of amounts from which the fee is already deducted. */
@@ -100,6 +106,25 @@ export const BOOKED_MARK: RegExp =
   /^((umsatz )?gebucht|book(ed)?|complete(d)?|cleared|posted|settled|executed|geboekt|verwerkt|comptabilisee?|contabilizado|contabilizzato|bokford)$/;
 export const PENDING_MARK: RegExp =
   /^((umsatz )?vorgemerkt|offen|pending|pdng|processing|unbooked|uncleared|reserved|reservation|reserviert|declined|reverted|cancell?ed|failed|storniert|en attente|en cours|a venir|pendiente|in behandeling|gereserveerd|non contabilizzato|in attesa|reserver(a[dt]|e?t)|preliminar|ventende|afventer|katevaraus|not (yet )?booked|(noch )?nicht gebucht|ausstehend|authori[sz]ed|on hold)$/;
+
+// A section has a title such as "Vorgemerkte Umsätze" or "Opérations comptabilisées".
+const BOOKED_WORD =
+  "gebuchte?[nr]?|booked|posted|cleared|settled|completed|processed|geboekte?|verwerkte?|comptabilisee?s?|conta(?:bilizad[oa]s?|bilizzat[aeio]|bili)|bokford[at]?|bo[gk]ført?e?|kirjat(?:tu|ut)|bokadar|bokaðar";
+const PENDING_WORD =
+  "vorgemerkte?[nr]?|vormerk(?:ung(?:en)?|posten|umsa?e?tze)|(?:ausstehend|offen|reserviert|ungebucht|schwebend|autorisiert|geplant|anstehend)e?[nr]?|reservierungen|in bearbeitung|pending|processing|upcoming|scheduled|un(?:booked|cleared|posted|settled)|reserved|reservations|authori[sz](?:ed|ations)|on hold|en attente|en cours|a venir|pendientes?|retenid[oa]s|retenciones|in (?:attesa|sospeso|corso)|da contabilizzare|prenotat[aeio]|in (?:behandeling|afwachting)|gereserveerde?|reserveringen|reserver(?:a[dt]e?|ede|e?te?|inger)|reserva(?:tion|sjon)er|preliminara?|(?:af)?ventende|vantande|kommande|kommende|(?:kate)?varau(?:s|kset)|odottavat|kirjaamattomat|obokaðar";
+export const PENDING_TITLE: RegExp = new RegExp(
+  `(?<![^ ])(?:${PENDING_WORD}|(?:not(?: yet)?|nicht|non(?: encore| ancora)?|pas encore|no|sin|niet|ej|inte|ikke|ikkje|ei) (?:${BOOKED_WORD}))(?![^ ])`,
+  "gu",
+);
+export const BOOKED_TITLE: RegExp = new RegExp(`(?<![^ ])(?:${BOOKED_WORD})(?![^ ])`, "gu");
+export const TRANSACTIONS_WORD: RegExp =
+  /(umsa?e?tze|buchungen|zahlungen|transa[ck]t?(ion(s|en|er)?|ies|sjoner|ciones)|betalin[gk]e[nr]|betalningar|tapahtumat)$|^(posten|auftrage|payments|transfers|items|entries|activity|operations?|mouvements|ecritures|paiements|virements|movimientos|operaciones|pagos|movimenti|operazioni|transazioni|pagamenti|mutaties|boekingen|posteringer|poster|belopp|bel[oø][bp]|bevægelser|maksut|færslur)$/;
+export const TITLE_FILLER: RegExp =
+  /^(and|und|et|y|e|en|och|og|ja|noch|nog|aun|annu|endnu|enna|bereits|your|ihre|vos|recent|history|account|card|list[ae]?|de[rs]?)$/;
+/** Makes a remark about the file of what would be a title. */
+export const REMARK_WORD: RegExp =
+  /^(not?|none|without|nicht|nein|keine?|ohne|non|pas|sans|hors|aucune?|sin|senza|nessun[ao]?|niet|nee|geen|zonder|ej|inte|inga|utan|ikke|ingen|uden|uten|nej|nei|ei|ilman|yes|total[ei]?|summe|saldo|solde|balance|kontostand)$|^(in[ck]l|ex[ck]l|escl|einschl|enthalt)/;
+
 /** Types of transactions that usually mean money out. They only raise a doubt: the venue may collect direct debits itself. */
 export const OUTGOING_HINT: RegExp =
   /^(sent|send|paid( out)?|(money|transfer|payment) (out|sent)|outflow|outbound|expense|direct debit|(sepa-|folge|basis)?lastschrift|abbuchung|auszahlung|ausgabe|gesendet|prelevement|virement emis|envoye|adeudo|enviado|incasso|uscita)$/;

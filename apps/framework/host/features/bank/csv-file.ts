@@ -119,7 +119,9 @@ class TableReader {
     const undirected: Row[] = []; // Only a total may be.
     const read = amounts.map((each) => {
       const { row } = each;
-      const content = row.cells.join("\n");
+      // A booked row keeps its id when its pending twin is gone from the next file.
+      const cells = this.table.pendingLines.has(row.line) ? ["pending", ...row.cells] : row.cells;
+      const content = cells.join("\n");
       const nth = (counts.get(content) ?? 0) + 1;
       counts.set(content, nth);
       account = this.details.ownAccountOf(row) || account;
@@ -129,7 +131,7 @@ class TableReader {
       const direction = this.directionOf(each, isSigned);
       if (direction === undefined && !isPending) undirected.push(row);
       const line: StatementLine = {
-        id: idOf([...row.cells, `${nth}`]),
+        id: idOf([...cells, `${nth}`]),
         kind: isPending ? "pending" : (direction ?? "outgoing"),
         statement: statements.get(account)!,
         references: {},
@@ -359,6 +361,7 @@ class TableReader {
   }
 
   private isPending(row: Row): boolean {
+    if (this.table.pendingLines.has(row.line)) return true;
     const { columns, bookedMark } = this.mapping;
     const status = plain(this.cell(row, "status"));
     const isUndated = this.isUndated(row);
@@ -519,7 +522,10 @@ function signed(cell: string, mark: DecimalMark): bigint | undefined {
 }
 
 const tooWide = (row: Row): BankFileError =>
-  fault(row, "The row has more columns than the header. Export the file from the bank again.");
+  fault(
+    row,
+    "The row has more columns than the header. Delete the separator in its text, or download the statement as camt.053.",
+  );
 
 const fault = ({ line }: Row, problem: string): BankFileError =>
   new BankFileError(`Line ${line}: ${problem}`);

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { BankFileError, ROWS_MAX, tooManyRows } from "./bank-entry.ts";
 import { COLUMN_NAMES, plain } from "./bank-words.ts";
 import { indexAfterLine, type Quoting, readRows, type Row, rowsIn } from "./csv-rows.ts";
+import { sectionsIn } from "./pending-sections.ts";
 import { writtenAmount } from "./written-amount.ts";
 
 export interface Table {
@@ -10,8 +11,10 @@ export interface Table {
   readonly separator: string;
   readonly names: readonly string[];
   readonly rows: readonly Row[];
-  /** Rows above the header, and its repetitions in files that were joined. */
+  /** Rows above the header, its repetitions, and the titles of sections. */
   readonly headings: readonly Row[];
+  /** Lines of the rows under a title such as "Pending transactions". */
+  readonly pendingLines: ReadonlySet<number>;
 }
 
 const SEPARATORS = [";", ",", "\t", "|"];
@@ -44,8 +47,10 @@ export function tableIn(text: string, rowsMax: number = ROWS_MAX): Table {
   if (above.length + below.length > rowsMax + 1) throw tooManyRows();
   const headerText = header?.join();
   const isHeader = ({ cells }: Row): boolean => cells[0] === header?.[0] && cells.join() === headerText;
-  const headings = [...above.filter((row) => !isHeader(row)), ...below.filter(isHeader)];
-  return { layoutId, separator, names, rows: below.filter((row) => !isHeader(row)), headings };
+  const { titles, pendingLines } = sectionsIn([...above, ...below], isHeader);
+  const isHeading = (row: Row): boolean => isHeader(row) || titles.has(row);
+  const headings = [...above.filter((row) => !isHeader(row)), ...below.filter(isHeading)];
+  return { layoutId, separator, names, rows: below.filter((row) => !isHeading(row)), headings, pendingLines };
 }
 
 interface Header {

@@ -1,6 +1,7 @@
 // A payer's quotation marks and separators can move the cells of a table, so that a row has another row's amount, or a number of
 // the payer's choice. Such a file is refused. The text alone cannot tell which reading is the bank's.
 import { BankFileError } from "./bank-entry.ts";
+import { FEE_NAME, NOTE_NAME, NUMBER_NAME, OTHER_AMOUNT, plain } from "./bank-words.ts";
 import type { ColumnMapping } from "./column-mapping.ts";
 import type { Row } from "./csv-rows.ts";
 import type { Table } from "./csv-table.ts";
@@ -9,6 +10,11 @@ import { isUnbookedMark, isWrittenDay } from "./written-days.ts";
 
 type Cells = readonly string[];
 type Joined = NonNullable<Row["joined"]>;
+
+interface SpareColumn {
+  readonly at: number;
+  readonly kind: "numbers" | "notes" | "other";
+}
 
 const OTHER_FORMAT = "download the statement as camt.053.";
 
@@ -37,6 +43,12 @@ export function checkCells(table: Table, { columns }: ColumnMapping, isEntry: (r
         `Line ${line}: The row has more columns than the others. Delete the separator in its text, or ${OTHER_FORMAT}`,
       );
     }
+    const moved = shape.movedAmountOf(row);
+    if (moved !== undefined) {
+      throw new BankFileError(
+        `Line ${line}: "${row.cells[moved]}" in the column "${table.names[moved]}" may be the amount. Delete the separator in the text before it, or ${OTHER_FORMAT}`,
+      );
+    }
   }
 }
 
@@ -50,6 +62,11 @@ class RowShape {
   private readonly width: number;
   /** True if the amount stands between the texts that a payer writes. */
   private readonly isAmountEnclosed: boolean;
+  private readonly transactions: ReadonlySet<Row>;
+  /** Columns behind the amount into which a separator may move it. None if the bank writes every empty cell. */
+  private readonly spare: readonly SpareColumn[];
+  /** True if a narrowest transaction has an amount without decimals. */
+  private readonly hasWholeAmounts: boolean;
 
   constructor(
     private readonly table: Table,
@@ -70,6 +87,12 @@ class RowShape {
         .length ?? Math.max(this.namedWidth, narrowestFirst.find(isTransaction)?.cells.length ?? 0);
     this.isAmountEnclosed =
       payer !== undefined && purpose !== undefined && payer < this.money[0]! !== purpose < this.money[0]!;
+    const transactions = rows.filter(isTransaction);
+    this.transactions = new Set(transactions);
+    this.spare = this.spareColumnsOf(transactions);
+    this.hasWholeAmounts = transactions.some(
+      ({ cells }) => cells.length <= this.width && !this.money.some((at) => hasDecimals(cells[at] ?? "")),
+    );
   }
 
   /** True if the first line of a row is a whole row by itself, and a later one is a transaction. */
@@ -116,6 +139,43 @@ class RowShape {
     );
   }
 
+  /**
+   * Finds the column to which a separator may have moved the amount of a row that is not too wide, because its bank leaves out
+   * the empty cells at the end.
+   */
+  movedAmountOf(row: Row): number | undefined {
+    if (!this.transactions.has(row)) return undefined;
+    const { cells } = row;
+    const isWhole = !this.money.some((at) => hasDecimals(cells[at] ?? ""));
+    return this.spare.find(({ at, kind }) => {
+      const cell = cells[at] ?? "";
+      if (!isAmount(cell) || isWrittenDay(cell)) return false;
+      const isInReach =
+        cells.length > this.width && at - Math.max(...this.money) <= cells.length - this.width;
+      if (!hasDecimals(cell)) return kind !== "numbers" && isInReach && this.hasWholeAmounts;
+      if (kind === "numbers") return at >= this.width && isWhole && !this.hasWholeAmounts;
+      return isInReach || kind === "notes";
+    })?.at;
+  }
+
+  private spareColumnsOf(transactions: readonly Row[]): SpareColumn[] {
+    const first = Math.min(...this.money);
+    const hasTextBefore = first > Number(this.date < first);
+    const writesEmptyCells =
+      this.width >= this.namedWidth && transactions.some(({ cells }) => cells[this.namedWidth - 1] === "");
+    if (!hasTextBefore || writesEmptyCells) return [];
+    return this.table.names.flatMap((written, at): SpareColumn[] => {
+      if (at <= first || this.money.includes(at)) return [];
+      const name = plain(written);
+      if (NOTE_NAME.test(name)) return [{ at, kind: "notes" }];
+      const hasNumbers =
+        at === this.columns.balance ||
+        [NUMBER_NAME, OTHER_AMOUNT, FEE_NAME].some((each) => each.test(name)) ||
+        transactions.every(({ cells }) => isAmount(cells[at] ?? ""));
+      return [{ at, kind: hasNumbers ? "numbers" : "other" }];
+    });
+  }
+
   /** A bank that quotes even a date quotes all texts. */
   private isAllQuoted({ lines, isEscaped }: Joined): boolean {
     const written = lines[0]!.split(this.table.separator);
@@ -156,4 +216,5 @@ class RowShape {
   }
 }
 
+const hasDecimals = (amount: string): boolean => /[.,]\d\d?(?!\d)/.test(amount);
 const isAmount = (cell: string): boolean => writtenAmount(cell) !== undefined;
