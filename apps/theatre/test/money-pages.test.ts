@@ -100,6 +100,18 @@ test("a clerk uploads the bank's file, which pays invoices and lists other trans
   const page = (await open("/staff/money")).body;
   expect(page).not.toContain(referenceOf(paymentId));
   expect(page).toContain(referenceOf(other.paymentId));
+
+  // Only a clerk who has seen the warning books a statement of another account.
+  await client.command("ticketing.set-bank-account", { iban: "DE02120300000000202051", holder: "Theatre" });
+  const foreign = `Auftragskonto;Buchungstag;Verwendungszweck;Betrag;Währung
+DE89370400440532013000;05.01.2027;${referenceOf(other.paymentId)};${(other.amount / 100).toFixed(2)};USD`;
+  const statusOf = async (): Promise<string> =>
+    (await client.query("ticketing.payment", { paymentId: other.paymentId })).status;
+  const refusal = await submit("/staff/money/bank", { file: new Blob([foreign]) }, "application/json");
+  expect([refusal.statusCode, refusal.body]).toEqual([400, expect.stringContaining("not the account")]);
+  expect(await statusOf()).not.toBe("bought");
+  await submit("/staff/money/bank", { statement: Buffer.from(foreign).toString("base64") });
+  expect(await statusOf()).toBe("bought");
 });
 
 test.each(["text/html", "application/json"])(

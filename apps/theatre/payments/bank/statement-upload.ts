@@ -32,6 +32,8 @@ type Asset = accounts.AssetList["assets"][number];
 
 export interface StatementTask extends Upload {
   readonly isPreview: boolean;
+  /** True if the file comes from a preview, which has warned of another account. */
+  readonly wasPreviewed?: boolean;
   readonly assets: readonly Asset[];
   readonly nowUs: number;
 }
@@ -93,6 +95,13 @@ class OfficeUpload {
       this.loadInvoice(id),
     );
     const { iban } = await office.query("ticketing.venue-settings", {});
+    const otherAccount =
+      iban === "" ? undefined : this.statement.accounts?.find((each) => !mayBeOf(iban, each))?.name;
+    if (otherAccount !== undefined && !this.task.isPreview && this.task.wasPreviewed !== true) {
+      throw new BankFileError(
+        `This statement is of ${otherAccount}, which is not the account in your settings. To book it anyway, upload it on the Accounting screen.`,
+      );
+    }
     for (const upload of this.uploadsOf(iban, await this.defaultAsset())) await this.book(upload);
 
     const resultOf = (line: StatementLine): Result =>
@@ -106,8 +115,7 @@ class OfficeUpload {
         .slice(0, OTHERS_LISTED_MAX)
         .map(described),
       counts: Object.fromEntries(Array.from(byStatus, ([status, { length }]) => [status, length])),
-      otherAccount:
-        iban === "" ? undefined : this.statement.accounts?.find((each) => !mayBeOf(iban, each))?.name,
+      otherAccount,
     };
   }
 

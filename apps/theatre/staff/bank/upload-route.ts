@@ -32,6 +32,7 @@ export async function handleUpload(
     bytes,
     layouts: { ...stored, ...(edited && { [edited.layoutId]: edited.corrections }) },
     isPreview: isUnseen || textOf(body, "step") === "preview",
+    wasPreviewed: !body.has("file"),
     assets: await allAssets(office),
     nowUs: Date.now() * 1_000,
   };
@@ -43,7 +44,7 @@ export async function handleUpload(
         await thread.run(UPLOADER, "reportStatement", task, caller),
         task.isPreview,
       );
-  const { problem, transfers, others, skipped, totals } = statement;
+  const { problem, transfers, others, skipped, totals, otherAccount } = statement;
   const isPreview = task.isPreview || problem !== undefined;
   const isProgram = request.headers.accept === "application/json";
   if (problem !== undefined && isProgram) throw new Problem("INVALID_PARAMETER", problem);
@@ -53,7 +54,7 @@ export async function handleUpload(
   if (isCorrected && isSettled && stored !== undefined) {
     await office.command("ticketing.store-bank-layout", { layoutId: edited.layoutId, mapping });
   }
-  if (isProgram) return reply.send({ transfers, others, skipped, totals });
+  if (isProgram) return reply.send({ transfers, others, skipped, totals, otherAccount });
   void reply.code(problem === undefined ? 200 : 400);
   if (!mayRead(request)) return sendBankPage(reply, html`<p>${problem ?? "Done."}</p>`);
   if (!isPreview) return sendBankPage(reply, bookedPage(statement));
