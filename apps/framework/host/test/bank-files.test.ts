@@ -228,7 +228,7 @@ test.each([
     "incoming",
   ],
   [
-    "Päivä;Määrä;Viite\n4.1.2027;10,00;a\n4.1.2027;-20,00;b",
+    "Nap;Összeg;Közlemény\n4.1.2027;10,00;a\n4.1.2027;-20,00;b",
     /no column with amounts/,
     { columns: { amount: 1 } },
     "outgoing",
@@ -708,4 +708,30 @@ describe("the name of a month", () => {
   test("marks the column of dates", () => {
     expect(read("Quand;Montant\n16. déc. 2026;1,00")).toEqual(["incoming 1"]);
   });
+});
+
+test.each([
+  "Data;Ordinante;Causale;Importo",
+  "Data;Nome;Causale;Importo",
+  "Datum;Avsändare;Meddelande;Belopp",
+  "Dato;Afsender;Tekst;Beløb",
+  "Kirjauspäivä;Saaja/Maksaja;Viesti;Määrä",
+])("the columns %s need no question", (header) => {
+  const bytes = Buffer.from(`${header}\n7.1.2027;Anna;Lear;31,10`);
+  expect(readStatement({ bytes, layouts: {} })).toMatchObject({
+    problem: undefined,
+    lines: [{ kind: "incoming", payer: "Anna", purpose: "Lear", decimal: "31.1" }],
+  });
+});
+
+test.each([
+  ["Do., 7. Januar 2027", "2027-01-07"],
+  ["Thursday, January 7, 2027", "2027-01-07"],
+  ["torsdag den 7. januar 2027", "2027-01-07"],
+  ["torstaina 7. tammikuuta 2027", "2027-01-07"],
+  ["mar. 19/01/2027", "2027-01-19"],
+  ["Mar 7, 2026", "2026-03-07"],
+  ["32.01.2027", "32.01.2027"],
+])("the date %s is read as %s", (written, day) => {
+  expect(dayReader([written], undefined, "2027-01-31")(written)).toBe(day);
 });

@@ -31,11 +31,11 @@ export const COLUMN_NAMES: Readonly<Record<ColumnRole, readonly RegExp[]>> = {
     /^(soll|lastschrift$|belastung|ausgang|ausgabe|debit(?!or| card)|debet|paid out|money out|withdrawal|out$|cargo|debe$|uscite|dare$|addebit|af$|amount out$|betrag soll)/,
   ],
   amount: [
-    /^(betrag|umsatz\b(?![ _-]?id$)|buchungsbetrag|amount|transaction amount|montant|importe|importo|bedrag|transactiebedrag|belopp|bel[oø]b|bel[oø]p)/,
+    /^(betrag|umsatz\b(?![ _-]?id$)|buchungsbetrag|amount|transaction amount|montant|importe|importo|bedrag|transactiebedrag|belopp|bel[oø]b|bel[oø]p|(raha)?maara|upphæð)/,
   ],
   date: [
-    /^(buchungs(tag|datum)|buchung$|booking|post(ing)? date|posted|completed date|boekdatum|bokf|date (de )?compta|data contabile)/,
-    /^(datum|date|fecha|data|dato|(transaction|txn|trans) date|transactiedatum)/,
+    /^(buchungs(tag|datum)|buchung$|booking|post(ing)? date|posted|completed date|boekdatum|bokf|date (de )?compta|data contabile|kirjauspaiva)/,
+    /^(datum|date|fecha|data|dato|(transaction|txn|trans) date|transactiedatum|paivamaara|maksupaiva|dagsetning)/,
     /^(valuta|wertstellung|value date)/,
   ],
   payer: [
@@ -69,11 +69,13 @@ export const DETAIL_NAMES: Readonly<
   >
 > = {
   ownAccount: /^((iban )?auftrag(s|geber)konto|iban\/bban|rekening|own (account|iban))$/,
-  name: /^(name|naam|merchant|handelaar)$/,
+  // Not in COLUMN_NAMES: a mapped payer or purpose is part of the fingerprints that earlier uploads have stored.
+  name: /^(name|naam|merchant|handelaar|nome|nominativo|ordinante|mittente|controparte|remitente|emetteur|donneur d['’]ordre|absender|afzender|namn|navn|nafn|nimi|avsandare|a[fv]sender|betal(are|er)|(saaja ?\/ ?)?maksaja|maksaja ?\/ ?saaja)$/,
   counterparty: /^(counter ?(party|account) name|naam tegenpartij|name zahlungsbeteiligter)$/,
   payee: /^((zahlungs)?empfanger(in)?|begue?nstigter|(payee|beneficiary|recipient)( name)?)$/,
   payeeIban: /^(payee|beneficiary|recipient)('s)? (iban|account)$/,
-  remark: /^(message for payee|transaktionsbeschreibung|description)$/,
+  remark:
+    /^(message for payee|transaktionsbeschreibung|description|meddelande|meddelelse|melding|besked|beskriv(ning|else)|forklaring|tekst|viesti|skyring)$/,
   endToEnd:
     /^(end[ _-]?to[ _-]?end[ _-]?(id|referen(ce|z))?|kundenreferenz( \(end-to-end\))?|transactiereferentie)$/,
   paymentFile: /^(sammlerreferenz|batch[ _-]?(id|reference))$/,

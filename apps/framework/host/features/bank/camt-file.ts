@@ -54,9 +54,8 @@ interface Booking {
 /** Reads an ISO 20022 account report, statement or notification. @throws BankFileError */
 export function rowsInCamt(text: string): Rows {
   checkOutline(text);
-  const fault = XMLValidator.validate(text.trimStart());
-  if (fault !== true) {
-    throw new BankFileError(`This is not a complete XML file: line ${fault.err.line}: ${fault.err.msg}`);
+  if (XMLValidator.validate(text.trimStart()) !== true) {
+    throw new BankFileError("This is not a complete XML file: it is cut off or damaged. Download it again.");
   }
   const documents = at(new XMLParser(PARSER_OPTIONS).parse(text) as Node, "Document");
   const lists = MESSAGES.flatMap(([format, ...path]) =>

@@ -4,6 +4,7 @@ import {
   COLUMN_NAMES,
   CREDIT_MARK,
   DEBIT_MARK,
+  DETAIL_NAMES,
   OTHER_AMOUNT,
   OUTGOING_HINT,
   PENDING_MARK,
@@ -126,7 +127,10 @@ function isDirection({ name, values }: Column): boolean {
   if (marks.length === distinct.length) return marks.join() !== "-"; // A dash alone fills an empty column.
   return (
     marks.some((mark) => mark.length > 1 && DEBIT_MARK.test(mark)) ||
-    (PAIR.test(name) && distinct.length <= 2 && !/\d/.test(distinct.join()))
+    (PAIR.test(name) &&
+      !DETAIL_NAMES.name.test(plain(name)) &&
+      distinct.length <= 2 &&
+      !/\d/.test(distinct.join()))
   );
 }
 
@@ -159,7 +163,10 @@ function doubtAboutDirection({ rows }: Table, all: readonly Column[], columns: C
   for (const { at, name, role } of all) {
     const values = [...new Set(unsigned.map(({ cells }) => cells[at] ?? "").filter(Boolean))];
     const isUnused = !Object.values(columns).includes(at);
-    const isUnexplained = isUnused && role === undefined && !ABOUT_PARTIES.test(plain(name));
+    const isKnown = [ABOUT_PARTIES, DETAIL_NAMES.name, DETAIL_NAMES.remark].some((each) =>
+      each.test(plain(name)),
+    );
+    const isUnexplained = isUnused && role === undefined && !isKnown;
     const areLabels = values.length <= LABELS_MAX && values.every((value) => LABEL.test(value));
     const isOutgoing = (value: string): boolean =>
       OUTGOING_HINT.test(value) || (isUnused && value.length > 1 && DEBIT_MARK.test(value));

@@ -1,3 +1,4 @@
+import { isDay } from "@lockstep/domain/bank/days";
 import { BankFileError } from "./bank-entry.ts";
 import { PENDING_MARK, plain } from "./bank-words.ts";
 import { DATE_ORDERS, type DateOrder } from "./column-mapping.ts";
@@ -17,6 +18,7 @@ const CERTAIN = [
   new RegExp(String.raw`^20(?<year>\d\d)${GAP}${MONTH}${GAP}${DAY}(?!\d)`, "iu"),
 ];
 const EITHER_ORDER = new RegExp(String.raw`^(?<first>\d\d?)[-/](?<second>\d\d?)[-/]${YEAR}`);
+const WEEKDAY = /^([\p{L}\p{M}]{2,15})[\s.,]{1,3}(?:(?:den|der|le|the|d\.) )?(.*)/u;
 const FORMS = [...CERTAIN, EITHER_ORDER];
 
 /** True if a text begins like a date. */
@@ -37,11 +39,10 @@ export function dayReader(
   given: DateOrder | undefined,
   lastDay: string,
 ): (written: string) => string {
-  const hasDayAs = (part: string): boolean =>
-    all.some((each) => Number(EITHER_ORDER.exec(each)?.groups?.[part]) > 12);
+  const hasDayAs = (part: string): boolean => all.some((each) => Number(partsOf(each)?.[part]) > 12);
   const shown = given ?? (hasDayAs("first") ? "dayFirst" : hasDayAs("second") ? "monthFirst" : undefined);
   if (shown !== undefined) return readerOf(shown);
-  const ambiguous = all.filter((each) => EITHER_ORDER.test(each));
+  const ambiguous = all.filter((each) => partsOf(each)?.first !== undefined);
   const possible = DATE_ORDERS.filter((order) =>
     ambiguous.map(readerOf(order)).every((day) => day <= lastDay),
   );
@@ -60,12 +61,21 @@ function readerOf(order: DateOrder | undefined): (written: string) => string {
     }
     const { day = order === "dayFirst" ? first : second, month = order === "dayFirst" ? second : first } =
       parts;
-    return `20${year}-${month!.padStart(2, "0")}-${day!.padStart(2, "0")}`;
+    const read = `20${year}-${month!.padStart(2, "0")}-${day!.padStart(2, "0")}`;
+    return isDay(read) ? read : written;
   };
 }
 
 /** Divides a date, and writes its month as a number. */
 function partsOf(written: string): Partial<Record<string, string>> | undefined {
+  const [, word, rest] = WEEKDAY.exec(written) ?? [];
+  // The Spanish `mar` is a Tuesday if a whole date follows.
+  return (
+    (word !== undefined && isWeekday(plain(word)) ? datePartsOf(rest!) : undefined) ?? datePartsOf(written)
+  );
+}
+
+function datePartsOf(written: string): Partial<Record<string, string>> | undefined {
   for (const form of FORMS) {
     const parts = form.exec(written)?.groups;
     if (parts === undefined) continue;
@@ -74,6 +84,17 @@ function partsOf(written: string): Partial<Record<string, string>> | undefined {
     return month ? { ...parts, month: `${month}` } : undefined;
   }
   return undefined;
+}
+
+let weekdays: readonly string[] | undefined;
+
+/** True for the name of a weekday or its beginning, after `plain`. Before a date, Finnish adds `na`. */
+function isWeekday(word: string): boolean {
+  weekdays ??= LOCALES.flatMap((locale) => {
+    const format = new Intl.DateTimeFormat(locale, { weekday: "long", timeZone: "UTC" });
+    return Array.from({ length: 7 }, (_, nth) => plain(format.format(Date.UTC(2027, 0, nth + 1))));
+  });
+  return weekdays.some((name) => name.startsWith(word) || word === `${name}na`);
 }
 
 let months: Map<string, number> | undefined;
