@@ -5,6 +5,7 @@ export const theatreDetails: RequestDetails = {
   "ticketing.build-chart": [
     "The ticket office centres the rows, and treats the seats nearest the stage as the best. To give your own coordinates, use" +
       " `create-chart`, `add-section` and `add-seats`, and finish with `seal-chart`.",
+    "In a plan, a seat's label is a number, and its marks are in lower case. For labels such as `12A` or `12 bis`, use `add-seats`, which takes any.",
     "A number of places may be written `1,200`, `1.200`, `1'200` or `1 200`.",
   ],
   "ticketing.change-capacity": ["It cannot go below the number of places that are held or sold."],

@@ -208,7 +208,7 @@ export const APPLIED_VOUCHERS = 9;
 export const NO_LATE_RESERVATIONS = 9;
 /** A changed reservation becomes tickets if nothing is left to pay. Otherwise its buyer gets an email. */
 export const SETTLED_CHANGES = 9;
-/** A seating plan with a seat such as `12A` or `12 bis` is rejected, instead of being read as a range. */
+/** A seating plan with a seat such as `12A`, `13C` or `12 bis`, or a row without its colon, is rejected by that line. `A a C` are three rows. */
 export const LETTERED_SEATS = 9;
 /** A difference to the bank that a clerk's entry has caused has its time, from which the venue's day follows. */
 export const DIFFERENCE_TIMES = 9;

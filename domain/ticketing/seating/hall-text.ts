@@ -21,11 +21,14 @@ import {
 } from "../ticketing-versions.ts";
 import {
   hasLetteredSeat,
+  isPairOfRows,
   isSpreadsheetLabel,
   isTotal,
+  listsSeats,
   mentionsCategory,
   withAisles,
   withKnownWords,
+  withRowRanges,
 } from "./hall-words.ts";
 import { numberIn, readSectionLine } from "./section-line.ts";
 
@@ -103,10 +106,11 @@ class HallReader {
 
   /** Finds a section without rows. Such a section is usually a row without its colon. @returns its line */
   emptySectionAt(): number | undefined {
-    return this.lines.find((_line, nth) => {
-      const section = this.sections[nth];
-      return "rows" in section && section.rows.length === 0;
-    });
+    const nth = this.sections.findIndex((section) => "rows" in section && section.rows.length === 0);
+    if (nth < 0) return undefined;
+    // Such a row also leaves the section above it empty.
+    const isNext = this.version >= LETTERED_SEATS && listsSeats(this.sections.at(nth + 1)?.name ?? "");
+    return this.lines[isNext ? nth + 1 : nth];
   }
 
   private readSection(line: string, at: number): boolean {
@@ -115,6 +119,7 @@ class HallReader {
     if (this.version >= HALL_TEXT_CATEGORIES && mentionsCategory(section.name)) return false;
     const { name, category, capacity } = section;
     if (this.version >= SPREADSHEET_LINES && capacity !== undefined && isTotal(name)) return false;
+    if (this.version >= LETTERED_SEATS && /\d;[ ;]*\d/.test(name)) return false;
     this.category = category;
     this.rows = capacity === undefined ? [] : undefined;
     this.sections.push(
@@ -130,8 +135,10 @@ class HallReader {
     if (this.version >= HALL_TEXT_CATEGORIES && (mentionsCategory(named) || idleCategory.test(text))) {
       return false;
     }
-    const names = readRowNames(named, this.seatsLeft, this.version);
+    const ranged = this.version >= LETTERED_SEATS ? withRowRanges(named) : named;
+    const names = readRowNames(ranged, this.seatsLeft, this.version);
     if (names === undefined) return false;
+    if (this.version >= LETTERED_SEATS && names.some(isPairOfRows)) return false;
     if (this.version >= SPREADSHEET_LINES && names.some(isSpreadsheetLabel)) return false;
     const seatsMax = Math.floor(this.seatsLeft / names.length);
     const isNumberAlone = this.version >= HALL_TEXT_WORDS && /^\s*(?!1\s*$)\d+\s*$/.test(text);

@@ -7,6 +7,9 @@ const rowWord = /(?<=^|, ?)(?:rows?|reihen?|rangées?|filas?) (?=\S)/giu;
 const rangeOfNumbers = /(?<=\d) ?(?:to|bis|à|a|\.{2,3}|…) ?(?=\d)/gi;
 const rangeMark = /^(?:to|bis|à|a|[-\u2010-\u2015\u2212.…])$/i;
 const rangeOfRows = / (?<=\b(?:[a-z]|\d+) )(?:to|bis|à) (?=(?:[a-z]|\d+) ?(?:,|$))/gi;
+/** `Filas A a C`, `A al C`, `A..C`. */
+const otherRangeOfRows =
+  /(?<=(?:^|[ ,])(?:[a-z]|\d{1,4}))(?: (?:al?|a la|hasta|through) | ?(?:\.{2,3}|…) ?)(?=(?:[a-z]|\d+) ?(?:,|$))/gi;
 /** Row that was copied from a spreadsheet, with a seat in each cell. */
 const cells = /^([^\t:]+)\t+(?=\d)/;
 
@@ -44,12 +47,30 @@ export function withKnownWords(line: string): string {
   return plain.slice(0, colon).replaceAll(rowWord, "").replaceAll(rangeOfRows, "-") + seats;
 }
 
+/** Writes the ranges that `withKnownWords` leaves in the names of rows with a dash. */
+export const withRowRanges = (names: string): string => names.replaceAll(otherRangeOfRows, "-");
+
+/** True if a row's name is two names, such as `A y B`. */
+export const isPairOfRows = (name: string): boolean =>
+  /^(?:\p{L}|\d+)(?: (?:and|und|et|y) | ?[&;] ?)(?:\p{L}|\d+)$/iu.test(name);
+
+/** True if a section's name may be a row that lacks its colon, such as `A;1;2;3`. */
+export const listsSeats = (name: string): boolean => /\d(?:[ ;,]+|[-\u2010-\u2015])\d/.test(name);
+
+/** True if a row has a seat whose label is no number, such as `12A`, `13C` or `12 bis`. Marks, as in `7c`, are in lower case. */
+export function hasLetteredSeat(line: string): boolean {
+  const seats = line.slice(line.search(line.includes(":") ? /:/ : /\t/) + 1);
+  const hasLetters = seats
+    .matchAll(/(?<=\d)(\p{L}+)(\d?)/gu)
+    .some(([, letters, digit]) => !(digit === "" ? /^[wcrhx]+$/ : rangeMark).test(letters));
+  return hasLetters || /\d ?(?:bis|ter)(?!\s*\d)(?!\p{L})/iu.test(seats) || hasDoubtfulRange(seats);
+}
+
 /**
  * True if a row has a word for "to" that may be part of a seat's name, as in `12A 14`, `11 A12` or the French `11 12 bis 13`.
  * The time is proportional to the line's length.
  */
-export function hasLetteredSeat(line: string): boolean {
-  const seats = line.slice(line.search(line.includes(":") ? /:/ : /\t/) + 1);
+function hasDoubtfulRange(seats: string): boolean {
   // Numbers, words and other signs, each with the blanks before it.
   const parts = seats.split(/(\d+|\p{L}+|\S)/u);
   const isNumber = (at: number): boolean => /^\d/.test(parts[at] ?? "");

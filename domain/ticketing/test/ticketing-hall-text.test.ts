@@ -259,6 +259,30 @@ test.each([
   expect(readHallText(`Stalls\n${row}`, 8)).toBeInstanceOf(Array);
 });
 
+test.each(["A\t11\t12\t13C\t14H", "A: 9W 7c", "A y B: 1-4", "B;1;2;3\nC: 1-4"])(
+  "%j, which made other seats or rows than it means, is rejected since version 9",
+  (row) => {
+    expect(readHallText(`Stalls\nZ: 1-4\n${row}`)).toMatchObject({ value: 3 });
+    expect(readHallText(`Stalls\nZ: 1-4\n${row}`, 8)).toBeInstanceOf(Array);
+  },
+);
+
+test.each(["Filas A a C", "Filas A a B, C", "A al C", "A..C"])(
+  "%s are three rows since version 9",
+  (rows) => {
+    expect(readHallText(`Patio\n${rows}: 1 a 10`)).toEqual(readHallText("Patio\nA-C: 1-10"));
+    expect(readHallText(`Patio\n${rows}: 1 a 10`, 8)).not.toEqual(readHallText("Patio\nA-C: 1-10"));
+  },
+);
+
+test.each(["A;1;2;3;;4", "A 1-20", "A,1,2,3"])(
+  "the row %j is blamed, not its section, since version 9",
+  (row) => {
+    expect(readHallText(`Stalls\n${row}`)).toMatchObject({ value: 2 });
+    expect(readHallText(`Stalls\n${row}`, 8)).toMatchObject({ value: 1 });
+  },
+);
+
 test.each(["1 a 3 4 a 12", "1 A 12", "1 à 12", "1to12", "1 bis 11 12", "1 bis 3, 4-12", "1\tbis\t12"])(
   "%j stays a range",
   (seats) => {
