@@ -1,5 +1,6 @@
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "../catalog.ts";
+import { listsOf, type ReplyList } from "../requests/reply-lists.ts";
 import type { FieldForms } from "./field-forms.ts";
 
 type Row = Readonly<Record<string, unknown>>;
@@ -16,12 +17,6 @@ const DECIMAL = /^-\d+(\.\d+)?$/;
 const MOMENT = /^(time|begins|until)Us$|AtUs$/;
 
 const CUSTOM = "customFields.";
-
-/** Returns the rows of an answer: its only list of objects; `undefined` when it has none, or several. */
-export function rowsIn(body: Row): readonly Row[] | undefined {
-  const lists = Object.values(body).filter((value): value is Row[] => Array.isArray(value));
-  return lists.length === 1 && lists[0].every((row) => typeof row === "object") ? lists[0] : undefined;
-}
 
 /**
  * Makes a whole table, or a page of one. A table with letters beyond ASCII begins with a byte-order mark, by which
@@ -91,14 +86,18 @@ function isText(field: FieldDefinition): boolean {
 }
 
 /**
- * Lists the columns of a query's table, also when it has no rows; `undefined` when its answer has no list, or several.
+ * Lists the columns of a query's table, also when it has no rows; `undefined` when its answer has no list.
  *
  * @param forms other forms of fields; those that were asked for have a column each, behind the field's own
+ * @param list one of the answer's lists, in place of the usual one
  */
-export function columnsOf({ replies }: RequestEntry, forms?: FieldForms): readonly string[] | undefined {
-  const groups = Object.values(replies[0].definition.fields).filter((field) => field.kind === "group");
-  if (replies.length !== 1 || groups.length !== 1) return undefined;
-  const [{ fields }] = groups;
+export function columnsOf(
+  entry: RequestEntry,
+  forms?: FieldForms,
+  list: ReplyList | undefined = listsOf(entry).at(0),
+): readonly string[] | undefined {
+  if (list === undefined) return undefined;
+  const { fields } = list;
   const others = forms?.describe(fields, "reply") ?? [];
   return Object.entries(fields).flatMap(([name, definition]) =>
     "format" in definition

@@ -3,11 +3,12 @@ import { HISTORY_HEADER, POSITION_HEADER } from "./answer-headers.ts";
 import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Catalog, RequestEntry } from "../catalog.ts";
 import { Outcome } from "../cluster-port.ts";
-import { columnsOf, csvTable, hasNames, rowsIn } from "./csv.ts";
+import { columnsOf, csvTable, hasNames } from "./csv.ts";
 import { type Fields, hasOtherForms, readForms } from "./field-forms.ts";
 import { andThen } from "../requests/awaitable.ts";
 import { checkComplete } from "../requests/complete-rows.ts";
 import { nextPageOf } from "../requests/next-page.ts";
+import { listsOf, rowsIn } from "../requests/reply-lists.ts";
 import { checkIdempotencyKey } from "../requests/idempotency.ts";
 import { redirectToLeader } from "./leader-redirect.ts";
 import { LOG_HEADER, parseLogId } from "../requests/log-id.ts";
@@ -215,15 +216,15 @@ function parseFormat(format: unknown = "json"): "json" | "csv" {
 function sendTable(reply: FastifyReply, entry: RequestEntry, body: Readonly<Record<string, unknown>>): void {
   const { request, server } = reply;
   const { translation } = request;
-  const rows = rowsIn(translation?.answer(body, true) ?? body);
   const columns = columnsOf(
     entry,
     translation?.isPlain === true ? undefined : translation && server.fieldForms,
   );
-  if (rows === undefined || columns === undefined) {
+  if (columns === undefined) {
     const detail = `${entry.name} does not return a list of rows: omit format=csv.`;
     return sendProblem(reply, new Problem("INVALID_PARAMETER", detail, { field: "format", value: "csv" }));
   }
+  const rows = rowsIn(translation?.answer(body, true) ?? body, listsOf(entry)[0]);
   checkComplete(body, Number((request.query as Fields)["fromUs"] ?? 0));
   const next = nextPageOf(entry, request.query as Fields, body);
   if (next !== undefined) reply.header("x-next-page", new URLSearchParams(next).toString());

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { csvTable, rowsIn } from "../http/csv.ts";
+import { csvTable } from "../http/csv.ts";
 
 test("a spreadsheet gets what is in a row as it is, and runs none of it", () => {
   const rows = [
@@ -23,12 +23,6 @@ test("a table with letters beyond ASCII begins with the mark by which spreadshee
   expect(csvTable(["name"], [{ name: "Zoë" }])).toBe("\uFEFFname\r\nZoë\r\n");
   expect(csvTable(["name"], [{ name: "Zoe" }])).toBe("name\r\nZoe\r\n");
   expect(csvTable(["name"], [{ name: "Zoe" }], true)).toMatch(/^\uFEFF/);
-});
-
-test("the rows of an answer are its only list", () => {
-  expect(rowsIn({ marketId: 1, trades: [{ tradeId: "1" }] })).toEqual([{ tradeId: "1" }]);
-  expect(rowsIn({ bids: [], offers: [] })).toBeUndefined();
-  expect(rowsIn({ marketId: 1 })).toBeUndefined();
 });
 
 test.each(["Ann;=1+1;", "Ann; @SUM(A1)", 'Ann;"+1', "Ann\t=1", "Ann\n-1+1", "Ann\r\n=1", ";＝1", " =1"])(

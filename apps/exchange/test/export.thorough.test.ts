@@ -1,6 +1,7 @@
 import { Catalog } from "@lockstep/gateway/catalog";
 import { columnsOf } from "@lockstep/gateway/http/csv";
-import { nextPageOf, rowsMaxOf } from "@lockstep/gateway/requests/next-page";
+import { nextPageOf } from "@lockstep/gateway/requests/next-page";
+import { listsOf, type ReplyList } from "@lockstep/gateway/requests/reply-lists";
 import { allProtocolsOf } from "@lockstep/host/application";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { lockstep, makeDirectory } from "@lockstep/test-kit/processes/program";
@@ -24,10 +25,10 @@ const send = async (path: string, fields: object): Promise<Readonly<Record<strin
   (await node.gateway.app.cluster.send(OPERATOR, path, fields)).body;
 
 /** @returns the rows of both formats */
-async function exported(path: string, fields: object = {}): Promise<string[]> {
+async function exported(path: string, fields: object = {}, ...options: string[]): Promise<string[]> {
   const [csv, json] = [
-    await lockstep("export", path, JSON.stringify(fields), "--data", data),
-    await lockstep("export", path, JSON.stringify(fields), "--data", data, "--json-lines"),
+    await lockstep("export", path, JSON.stringify(fields), "--data", data, ...options),
+    await lockstep("export", path, JSON.stringify(fields), "--data", data, "--json-lines", ...options),
   ];
   expect(csv.stderr + json.stderr).toBe("");
   const rows = json.stdout.split("\n").slice(0, -1);
@@ -38,11 +39,18 @@ async function exported(path: string, fields: object = {}): Promise<string[]> {
 
 test("every list is exported, unless its service rejects the example", async () => {
   const failures: string[] = [];
-  for (const { service, name, example = {} } of lists) {
+  for (const entry of lists) {
+    const { service, name, example } = entry;
+    const others = listsOf(entry)
+      .slice(1)
+      .map((list) => ["--list", list.name]);
     const query = [`${service}.${name}`, JSON.stringify(example), "--data", data];
-    for (const format of [[], ["--json-lines"]]) {
+    for (const format of [[], ["--json-lines"], ...others]) {
       const { code, stderr } = await lockstep("export", ...query, ...format);
-      if (code !== 0 && stderr !== (await lockstep("ask", ...query)).stderr) {
+      if (
+        code !== 0 &&
+        stderr.replace(/^.*--list takes.*\n/, "") !== (await lockstep("ask", ...query)).stderr
+      ) {
         failures.push(`${name}: ${stderr}`);
       }
     }
@@ -55,15 +63,29 @@ test("every list with pages says how to ask for the next one", () => {
     const isPaged = Object.keys(entry.fields).some((name) =>
       /^(after|before|skip|offset|cursor|pageSize)/.test(name),
     );
-    const group = Object.values(entry.replies[0]!.definition.fields).find(({ kind }) => kind === "group")!;
-    const row = Object.fromEntries(
-      Object.keys((group as { fields: object }).fields).map((name) => [name, 7]),
-    );
-    const full = { rows: Array(rowsMaxOf(entry)).fill(row), cursor: "7", nextBeforeId: 7, isLast: false };
-    return isPaged && !(Object.keys(nextPageOf(entry, {}, full) ?? {})[0]! in entry.fields);
+    const pages = listsOf(entry).map(({ name, fields, entriesMax }) => [
+      name,
+      Array(entriesMax).fill(Object.fromEntries(Object.keys(fields).map((field) => [field, 7]))),
+    ]);
+    const ends = { cursor: "7", nextBeforeId: 7, nextDay: "2027-01-07", nextNumber: 7, isLast: false };
+    const full = { ...Object.fromEntries(pages), ...ends };
+    const goesOn = (list: ReplyList): boolean => {
+      try {
+        return Object.keys(nextPageOf(entry, {}, full, list) ?? {})[0]! in entry.fields;
+      } catch (error) {
+        if (!String(error).includes("lack rows")) throw error;
+        return false;
+      }
+    };
+    return isPaged && !listsOf(entry).some(goesOn);
   });
   // The first lists one change of prices, and the second as many values as it is asked for.
   expect(withoutNext.map(({ name }) => name)).toEqual(["next-prices", "worth"]);
+});
+
+test("pages that would begin again end with an error", () => {
+  const entry = lists.find(({ name }) => name === "bank-entries")!;
+  expect(() => nextPageOf(entry, {}, { nextDay: "", nextNumber: 7 })).toThrow("would lack rows");
 });
 
 test("orders are exported beyond the largest page", async () => {
@@ -85,4 +107,31 @@ test("lists without cursors are exported beyond their first page", async () => {
   await send("ticketing.build-chart", { chartId: 77, name: "Arena", plan: "Stalls\nA-J: 1-60" });
   expect(await exported("section-seats", { chartId: 77, sectionNumber: 1 })).toHaveLength(600);
   expect(await exported("assets", { pageSize: 1 })).toEqual(await exported("assets"));
+});
+
+test("of a reply with several lists, the first is exported unless another is named", async () => {
+  const query = ["export", "tickets-of-show", '{"showId": 1}', "--data", data];
+  const { stdout, stderr } = await lockstep(...query);
+  expect([stdout, stderr]).toEqual([
+    expect.stringMatching(/ticketId,accountId/),
+    expect.stringContaining("tickets, entrances"),
+  ]);
+  expect((await lockstep(...query, "--list", "entrances")).stdout).toMatch(/^ticketId,sectionNumber/);
+  expect((await lockstep(...query, "--list", "seats")).stderr).toContain("there are: tickets, entrances");
+});
+
+test("a later list is exported beyond its first page, and the first one only once", async () => {
+  const texts = { invoices: [], bookedOn: "2026-01-05", payer: "Ann", purpose: "Gift", iban: "", holder: "" };
+  for (let nth = 1; nth <= 60; nth++) {
+    await send("ticketing.record-transfer", {
+      transferId: `${nth}`,
+      contentId: `${nth}`,
+      assetId: 1,
+      amount: nth,
+      ...texts,
+    });
+  }
+  expect(await exported("bank-entries", {}, "--list", "entries")).toHaveLength(60);
+  expect(await exported("bank-reconciliation", {}, "--list", "differences")).toHaveLength(60);
+  expect(await exported("bank-reconciliation", {}, "--list", "currencies")).toHaveLength(1);
 });

@@ -7,9 +7,10 @@ import { LogReader } from "@lockstep/cluster/log/log-reader";
 import { batchAt } from "@lockstep/cluster/time-travel/past";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { Catalog } from "@lockstep/gateway/catalog";
-import { columnsOf, rowsIn } from "@lockstep/gateway/http/csv";
+import { columnsOf, csvTable } from "@lockstep/gateway/http/csv";
 import { checkComplete } from "@lockstep/gateway/requests/complete-rows";
 import { nextPageOf, rowsMaxOf } from "@lockstep/gateway/requests/next-page";
+import { listsOf, rowsIn } from "@lockstep/gateway/requests/reply-lists";
 import { allProtocolsOf, type Application } from "@lockstep/host/application";
 import { reachOfRows } from "@lockstep/host/history/rows/carried-rows";
 import {
@@ -34,6 +35,7 @@ import { print, printError } from "../../output/terminal.ts";
 interface ExportOptions {
   readonly from?: number;
   readonly to?: number;
+  readonly list?: string;
   readonly jsonLines?: true;
 }
 
@@ -57,6 +59,7 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
     .argument("[json]", "its fields as JSON; lockstep contract lists them", "{}")
     .option("--from <time>", "earliest time: 2026-01-31, or 2026-01-31T09:30:00Z", momentOf)
     .option("--to <time>", "time before which the rows end", momentOf)
+    .option("--list <name>", "which list to write, if the reply has several")
     .option("--json-lines", "print a line of JSON for each row, with times in microseconds")
     .action((name: string, json: string, options: ExportOptions) => exportRows(cluster, name, json, options));
 
@@ -97,10 +100,14 @@ async function exportRows(
   cluster: NamedCluster,
   name: string,
   json: string,
-  { from, to, jsonLines }: ExportOptions,
+  { from, to, list: listName, jsonLines }: ExportOptions,
 ): Promise<void> {
   const entry = requestNamed(new Catalog(allProtocolsOf(cluster.application)).requests, "query", name);
-  if (columnsOf(entry) === undefined) throw new Error(`${name} does not return a list of rows`);
+  const lists = listsOf(entry);
+  if (lists.length === 0) throw new Error(`${name} does not return a list of rows: use lockstep ask ${name}`);
+  const names = lists.map((each) => each.name).join(", ");
+  const list = lists.find((each) => each.name === (listName ?? each.name));
+  if (list === undefined) throw new Error(`${name} has no list ${listName}; there are: ${names}`);
   if (from !== undefined && to !== undefined && from >= to) throw new Error("--to is not later than --from");
   const fields = parseFields(entry, json);
   const known = (entry.schema as { readonly properties?: object }).properties ?? {};
@@ -109,12 +116,21 @@ async function exportRows(
   if (to !== undefined) fields["toUs"] = to;
   const client = await cluster.gatewayClient<Api>();
   const path = pathOf(entry);
-  if (jsonLines === undefined) return writeTable(client, path, fields);
-  for (;;) {
+  if (listName === undefined && lists.length > 1) {
+    printError(`writing ${list.name}; --list takes one of: ${names}`);
+  }
+  if (jsonLines === undefined && list === lists[0]) return writeTable(client, path, fields);
+  const columns = columnsOf(entry, undefined, list)!;
+  for (let isFirst = true; ; isFirst = false) {
     const body = (await client.query(path, fields)) as Row;
     checkComplete(body, Number(fields["fromUs"] ?? 0));
-    await write((rowsIn(body) ?? []).map((row) => `${JSON.stringify(row)}\n`).join(""));
-    const next = nextPageOf(entry, fields, body);
+    const [rows, next] = [rowsIn(body, list), nextPageOf(entry, fields, body, list)];
+    if (jsonLines === true) {
+      await write(rows.map((row) => `${JSON.stringify(row)}\n`).join(""));
+    } else {
+      const table = csvTable(columns, rows, next !== undefined);
+      await write(isFirst ? table : table.slice(table.indexOf("\r\n") + 2));
+    }
     if (next === undefined) return;
     Object.assign(fields, next);
   }
