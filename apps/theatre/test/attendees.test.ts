@@ -96,6 +96,19 @@ describe("the door", () => {
       when(operator, "CheckIn", { ticketId: 1 }).expect("TicketScanned", { isInside: true });
     }));
 
+  test("a second scan on the second day is not refused with the time of the first day", () =>
+    atConference((conference, scenario) => {
+      conference.buy(line(PASS));
+      const scan = (): ReturnType<typeof scenario.when> =>
+        scenario.when(operator, "CheckIn", { ticketId: 1 });
+      scenario.after("102h");
+      scan().expect("TicketScanned");
+      scan().expectRejection("TicketInside", scenario.now);
+      scenario.after("24h");
+      scan().expect("TicketScanned");
+      expect(scan().expectRejection("TicketInside").reply).not.toHaveProperty("value", expect.any(Number));
+    }));
+
   test("the main door admits no add-on, and no ticket for another day", () =>
     atConference((conference, { when, after }) => {
       conference.buy(line(PASS, 1, workshop), { ...line(DAY), sectionNumber: SUNDAY });

@@ -51,7 +51,9 @@ export class DoorHandlers {
     const first = used.enteredAt;
     if (isInsideOf(tickets, entry)) {
       if (time < first) used.enteredAt = time;
-      return context.reject(RejectionCode.TicketInside, Math.min(first, time));
+      // Only the first scan has a stored time. On a second day, the usher would take it for that of today's entry.
+      const hasOneEntry = tickets.insideOf(used.id).length <= 1;
+      return context.reject(RejectionCode.TicketInside, hasOneEntry ? Math.min(first, time) : undefined);
     }
 
     checkIn(tickets, entry);

@@ -217,8 +217,11 @@ export class DoorList {
     if (door !== MAIN_DOOR && !this.#listed.has(coded.ticketId)) return { code: NOT_LISTED };
     const entry = this.#entryOf({ ...ticket, issue: coded.issue }, { door, isLeaving, nowUs });
     if ("code" in entry) return entry;
-    const { enteredAt = nowUs } = entry.ticket;
-    if (!isLeaving && isInsideOf(entry)) return { code: "TICKET_INSIDE", value: enteredAt };
+    const { enteredAt = nowUs, insideOf = [] } = entry.ticket;
+    if (!isLeaving && isInsideOf(entry)) {
+      // With several entries, the time may be that of another day.
+      return { code: "TICKET_INSIDE", ...(insideOf.length <= 1 && { value: enteredAt }) };
+    }
     if (isLeaving && !isInsideOf(entry)) return { code: "TICKET_NOT_INSIDE" };
     const used = { ...passed(entry, isLeaving), enteredAt };
     this.take([used]);

@@ -10,6 +10,19 @@ test("a door offers the quotas that admit and the desks, but none that only coun
     expect(entrancesOf(catalogueOf(conference), false).doors).toEqual([SATURDAY, SUNDAY, SMALL, LARGE, RUST]);
   }));
 
+test("offline, a second scan on the second day is not refused with the time of the first day", () =>
+  atConference((conference) => {
+    const list = doorOf(conference);
+    const [saturday, sunday] = [conference.startsAt + 2 * HOUR_US, conference.startsAt + 25 * HOUR_US];
+    const verdicts = [saturday, saturday + 1, sunday, sunday + 1].map((nowUs) =>
+      list.pass(coded(1), showId, false, nowUs),
+    );
+    expect(verdicts.filter((verdict) => "code" in verdict)).toEqual([
+      { code: "TICKET_INSIDE", value: saturday },
+      { code: "TICKET_INSIDE" },
+    ]);
+  }));
+
 test("the ticket office's verdicts count offline for their day and door alone, and leave no name on the device", () =>
   atConference((conference) => {
     const list = doorOf(conference);
