@@ -89,6 +89,23 @@ export function inTheatre(
   );
 }
 
+/** Number of the product that `addParking` adds. */
+export const PARKING = 9;
+
+/** Gives a show a product, which takes a place from a quota of its own. */
+export function addParking({ given }: Scenario, showId: number): void {
+  const reply = given(operator, "SetQuota", { showId, name: "Car park", capacity: 10 });
+  const { sectionNumber } = reply as unknown as { sectionNumber: number };
+  const flags = { isStaffOnly: false, isRequired: false, isWithdrawn: false };
+  given(operator, "SetProduct", {
+    showId,
+    name: "Parking",
+    price: 400,
+    ...flags,
+    quotas: [{ sectionNumber }],
+  });
+}
+
 /** Lets requests leave out lists and texts, as JSON may. */
 function withEmptyFields(scenario: Scenario): Scenario {
   const requests: Contract["queries"] = { ...ticketingContract.commands, ...ticketingContract.queries };

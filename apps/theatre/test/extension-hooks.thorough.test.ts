@@ -5,6 +5,7 @@ import { ascii, defineExtension, u53 } from "@lockstep/host/extension";
 import { describe, expect, test } from "vitest";
 import { theatre } from "../feature.ts";
 import {
+  addParking,
   ann,
   ben,
   cat,
@@ -12,12 +13,14 @@ import {
   inTheatre,
   named,
   operator,
+  PARKING,
   type Scenario,
   seatsOf,
   ticketsOf,
 } from "./extended-office.ts";
 import { hooksOf } from "./hooked-commands.ts";
 import {
+  HoldStatus,
   PaymentOutcome,
   PaymentStatus,
   PaymentWay,
@@ -34,7 +37,10 @@ const probe = defineExtension(theatre, {
       handle: ({ armed }, { state }) => void (state.armed = armed),
     },
   },
-  events: { Called: { fields: { call: ascii(40, "hook and reason") } } },
+  events: {
+    Called: { fields: { call: ascii(40, "hook and reason") } },
+    Reported: { fields: { hold: ascii(40, "id and status") } },
+  },
   rejections: { NotForYou: "not for you" },
   ...(Object.fromEntries(
     theatre.extensible!.hooks.map((hook) => [
@@ -48,6 +54,10 @@ const probe = defineExtension(theatre, {
       },
     ]),
   ) as object),
+  afterHold({ holdId, status }, { state, publish }) {
+    publish("Reported", { hold: `${holdId} ${status}` });
+    if (state.armed === "afterHold throws") throw new Error("broken");
+  },
 });
 
 type Request = readonly [caller: typeof operator, command: string, fields: object];
@@ -60,6 +70,12 @@ const callsIn = ({ events }: Outcome): string[] => [
     ),
   ),
 ];
+const statusNames = new Map<number, string>([
+  [HoldStatus.Pending, "pending"],
+  [HoldStatus.Posted, "bought"],
+  [HoldStatus.Voided, "released"],
+  [HoldStatus.TimedOut, "expired"],
+]);
 const holding = (reason: string): string[] => [`ticketPrice ${reason}`, `beforeHold ${reason}`];
 const of = { showId: 7, accountId: 2 };
 
@@ -132,6 +148,10 @@ const withSeries = ({ given }: Scenario): unknown =>
   given(operator, "StoreSeries", { seriesId: 1, name: "All", shows: [{ showId: 7 }, { showId: 8 }] });
 const standing = ({ given }: Scenario): unknown =>
   given(ann, "HoldPlaces", { ...of, sectionNumber: FLOOR, seatCount: 2 });
+const withProduct = (scenario: Scenario): void => addParking(scenario, 7);
+const parking = (ticketCount: number): object => ({
+  lines: [{ productNumber: PARKING, ticketCount, addOns: [] }],
+});
 const nothing = (): void => undefined;
 const captured: Request = [
   operator,
@@ -191,6 +211,13 @@ const ways: readonly (readonly [
     withSeries,
     [ann, "HoldSeries", { seriesId: 1, accountId: 2, sectionNumber: FLOOR, seatCount: 1 }],
     holding("subscription"),
+  ],
+  ["products", withProduct, [ann, "HoldProducts", { ...of, ...parking(1) }], holding("hold")],
+  [
+    "more products",
+    (scenario) => [withProduct(scenario), scenario.given(ann, "HoldProducts", { ...of, ...parking(1) })],
+    [ann, "ChangeProducts", { holdId: 1, ...parking(2) }],
+    holding("change"),
   ],
   ["more seats", held, [ann, "ExchangeHold", { holdId: 1, seats: seatsOf(0, 1, 2) }], holding("change")],
   ["fewer seats", held, [ann, "ExchangeHold", { holdId: 1, seatCount: 1 }], holding("change")],
@@ -356,6 +383,17 @@ describe.each(ways)("%s", (_way, prepare, request, calls) => {
     );
 
   test("calls its hooks", () => play("", ({ when }) => expect(callsIn(when(...request))).toEqual(calls)));
+
+  test("reports each change of a hold to afterHold, and stands if that throws", () => {
+    play("", ({ when }) => {
+      const events = when(...request).events as unknown as Record<string, string>[];
+      const ofKind = (name: string): typeof events => events.filter(({ template }) => template === name);
+      expect(ofKind("Reported").map(({ hold }) => hold)).toEqual(
+        ofKind("HoldChanged").map(({ holdId, status }) => `${holdId} ${statusNames.get(Number(status))}`),
+      );
+    });
+    play("afterHold throws", ({ when }) => expect(callsIn(when(...request))).toEqual(calls));
+  });
 
   const hooks = [...new Set(calls.map((call) => call.split(" ")[0]!))];
   const hasMoney = request === captured || /Transfer$|Bank/.test(request[1]); // A rejection then causes a refund.

@@ -7,12 +7,13 @@ const REFUND: readonly Hook[] = ["beforeRefund", "afterRefund"];
 const each = (hooks: readonly Hook[], names: string): [string, readonly Hook[]][] =>
   names.split(/\s+/).map((name) => [name, hooks]);
 
-/** Hooks that each command and timer of the ticket office calls for its own work. */
+/** Hooks that each command and timer of the ticket office calls for its own work. `afterHold` follows any change of a hold instead. */
 export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
   ...each(
     HOLD,
     "HoldSeats HoldBestAvailable HoldPlaces HoldSeries ExchangeHold ChoosePriceTypes SetCustomFields WaiveFee ApplyVoucher",
   ),
+  ...each(HOLD, "HoldProducts ChangeProducts"),
   ...each(["afterSale"], "BuyHold BuyHolds PayOrder"),
   ...each(["prepaidAccount", "afterSale"], "SellHold"),
   // If the account pays everything, `afterSale` follows.
@@ -35,6 +36,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
     SetVenuePayee SetSiteText UploadSitePicture ResetSiteItem CorrectTax
     ReversePayment CreateRefundFile DiscardRefundFile DocumentsGoOn RecordBankBalance AcceptBankGap BankTextsExpire
+    SetQuota SetProduct SetAnswers ProductsChange
     SetRefundAccount SetBankAccount SetReturnPolicy NamePriceBands PaymentReminder FileRefund CancelOrder PrepaidGoesBack
     RetentionEnds ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn MailsGoOn PaymentsGoOn PaymentCheckDue`,
   ),
@@ -42,7 +44,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
 
 /** Commands and timers after which the waiting list may get seats, through the hooks of a hold. */
 export const offering: readonly string[] =
-  "JoinWaitingList CancelOrder ReleaseHold ExchangeHold RefundTickets ReturnTickets VoidSale ExchangeTickets ReportPayment ChangeSale ChangeShow ChangeCapacity AssignSeats HoldEnds OffersGoOn".split(
+  "JoinWaitingList CancelOrder ReleaseHold ExchangeHold RefundTickets ReturnTickets VoidSale ExchangeTickets ReportPayment ChangeSale ChangeShow ChangeCapacity AssignSeats HoldEnds OffersGoOn ChangeProducts SetQuota SetProduct ProductsChange".split(
     " ",
   );
 

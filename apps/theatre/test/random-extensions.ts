@@ -12,7 +12,17 @@ import { ticketingRequests } from "../../../domain/ticketing/test/any-ticketing-
 import type { BoxOfficeHost } from "../../../domain/ticketing/test/ticketing-host.ts";
 import { theatre } from "../feature.ts";
 import { randomAnswers, randomExtension } from "../testing/workloads/random-extension.ts";
-import { ann, ben, cat, inTheatre, named, operator, type Scenario } from "./extended-office.ts";
+import {
+  addParking,
+  ann,
+  ben,
+  cat,
+  inTheatre,
+  named,
+  operator,
+  PARKING,
+  type Scenario,
+} from "./extended-office.ts";
 import { hooksOf, laterHooksOf, offering } from "./hooked-commands.ts";
 import { isDue, totalOf } from "@lockstep/domain/ticketing/ledger/ledger-payment";
 import type { BoxOffice } from "@lockstep/domain/ticketing/office/box-office";
@@ -75,6 +85,7 @@ const NOT_ATOMIC = ["CheckIn", "HoldSeries", "WriteInvoice"];
 const SEQUELS: Readonly<Partial<Record<string, readonly (readonly string[])[]>>> = {
   WriteInvoice: [["PayOrder"], ["RecordTransfer", "AssignTransfer"], IN_JOURNAL, []],
   OfferTicket: [["BuyOffer"]],
+  HoldProducts: [["ChangeProducts"], []],
 };
 
 type Fields = Record<string, unknown> & { readonly template: string };
@@ -103,6 +114,7 @@ export function playRandomExtensions(
         discountPpm: 90_000,
         shows: [{ showId: 7 }, { showId: 8 }],
       });
+      for (const showId of [7, 8]) addParking(scenario, showId);
       for (let nth = 0; nth < commandCount; nth++) {
         if (random.chance(0.03)) books.enter(scenario.after(random.pick(["3s", "11m"])).events as Fields[]);
         if (nth === Math.floor(commandCount * 0.8)) scenario.remove("one");
@@ -149,7 +161,7 @@ function draw({ now }: Scenario, ticketing: Ticketing, name: string, random: Ran
     string,
     unknown
   >;
-  const { offers, payments } = ticketing.office;
+  const { holds, offers, payments } = ticketing.office;
   const first = random.below(22);
   const [ticketId = 1, price = 1] = offers.size === 0 ? [] : random.pick([...offers]);
   const usual: Record<string, unknown> = {
@@ -168,6 +180,10 @@ function draw({ now }: Scenario, ticketing: Ticketing, name: string, random: Ran
     ...(name === "HoldPlaces" ? { sectionNumber: 3 } : { sectionNumber: undefined }),
     ...(name === "OfferTicket" && { price: 1 }),
     ...(name === "BuyOffer" && { ticketId, price }),
+    ...(name.endsWith("Products") && {
+      lines: [{ productNumber: PARKING, ticketCount: random.between(1, 2), addOns: [] }],
+    }),
+    ...(name === "ChangeProducts" && { holdId: Math.max(1, holds.lastId) }),
     ...settling(ticketing, now, random)[name],
   };
   const { fields: declared } = (
