@@ -32,8 +32,9 @@ export async function openConference(
     }),
   );
   const quotas = { Saturday: earlyBirds + passes, Sunday: earlyBirds + passes, "Early birds": earlyBirds };
-  for (const [name, capacity] of Object.entries(quotas))
+  for (const [name, capacity] of Object.entries(quotas)) {
     done(await office.setQuota({ showId, name, capacity }));
+  }
 
   const flags = { isStaffOnly: false, isRequired: false, isWithdrawn: false };
   const terms = { ...flags, showId, price: PRICE, options: [], needs: [], questions: [], description: "" };

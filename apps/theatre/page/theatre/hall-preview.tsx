@@ -6,6 +6,7 @@ import type { JSX } from "preact";
 import type { Seat, Section } from "../box-office/hall/hall.ts";
 import { SeatMap } from "../box-office/hall/seat-map.tsx";
 import { ShowFeed } from "../box-office/show-feed.ts";
+import { hasLetteredSeat } from "@lockstep/domain/ticketing/seating/hall-words";
 
 type PlannedSection = HallPlan["sections"][number];
 
@@ -17,8 +18,10 @@ export function HallPreview({ plan }: { readonly plan: string }): JSX.Element {
     const text = plan.split(/\r?\n/)[line - 1] ?? "";
     return (
       <p class="empty complaint" role="status">
-        Line {line} cannot be read: “{text.trim()}”. A row has a colon after its name, as in “A: 1-20”. The
-        name has at most 8 letters, and an accented letter counts as two.
+        Line {line} cannot be read: “{text.trim()}”.{" "}
+        {hasLetteredSeat(text)
+          ? "Seats have numbers here, with marks such as 9w in lower case. For other labels, use the command add-seats."
+          : "A row has a colon after its name, as in “A: 1-20”. The name has at most 8 letters, and an accented letter counts as two."}
       </p>
     );
   }
