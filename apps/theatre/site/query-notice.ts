@@ -27,6 +27,7 @@ const NOTICES = {
   seatNotDropped: false,
   attendeeLinkEnded: false,
   exchangeOneKind: false,
+  minimumKept: false,
   answersSaved: true,
   invoiced: true,
   accountSaved: true,

@@ -660,6 +660,39 @@ describe("after the sale", () => {
     expect((await buyer.open(link!)).headers.location).toContain("attendeeLinkEnded");
   });
 
+  test("no return or exchange leaves a group below its minimum, but all of it may go", async () => {
+    const [showId, buyer] = [await conference(), new Buyer()];
+    const terms = { showId, price: 5_00, options: [{ sectionNumber: RUST }, { sectionNumber: GO }] };
+    const { productNumber: group } = await office.command("ticketing.set-product", {
+      ...terms,
+      name: "Group",
+      countMin: 3,
+    });
+    const { productNumber: single } = await office.command("ticketing.set-product", {
+      ...terms,
+      name: "Single",
+    });
+    await buyer.choose(showId, { [`count-${group}`]: "4", [`option-${group}`]: `${RUST}` });
+    const order = await buyer.pay();
+    const ids = order.tickets.map(({ ticketId }) => ticketId);
+    const giveBack = (ticket: string[]): Promise<string> =>
+      buyer.post(`/tickets/${showId}/return`, { ticket, amount: `${ticket.length * 5_00}` });
+    const exchange = (product: number): Promise<string> =>
+      buyer.post(`/shows/${showId}/exchange`, {
+        ticket: ids[1]!,
+        product: `${product}`,
+        section: `${GO}`,
+        difference: "0",
+      });
+    expect(await giveBack(ids.slice(0, 2))).toContain("only in a minimum number");
+    await giveBack(ids.slice(0, 1));
+    expect(await exchange(single)).toContain("only in a minimum number");
+    await exchange(group);
+    expect(await validNames(order)).toEqual(["Group, Go", "Group, Rust", "Group, Rust"]);
+    await giveBack(ids.slice(1));
+    expect(await validNames(order)).toEqual([]);
+  });
+
   test("a shirt is exchanged for another size", async () => {
     const { showId, buyer, order, ids } = await twoPasses();
     const list = `/shows/${showId}?ticket=${ids.shirt}`;

@@ -3,7 +3,8 @@ import { RejectedError } from "@lockstep/gateway/problem";
 import type { Venue } from "../venue.ts";
 import { type Office, unlessInactive } from "../office.ts";
 import type { Performance } from "../programme.ts";
-import type { GuestTicket } from "../guest-tickets.ts";
+import { type GuestTicket, type TicketsOfPerformance, withAddOns } from "../guest-tickets.ts";
+import { productOf } from "../products/catalogue.ts";
 
 /** Returns the time until which guests may give back tickets for a show; undefined if it has passed. */
 export function returnableUntil(
@@ -38,6 +39,26 @@ export function obstacleToReturn(
     ({ exchangeNoticeMinutes = Infinity }) => exchangeNoticeMinutes * MINUTE_US <= noticeUs,
   );
   return isLate ? "exchangedLate" : obstacleToExchange(tickets);
+}
+
+/** Refuses to leave an order, or for add-ons a ticket, with some of a product but fewer than its minimum, which earned the price. */
+export function obstacleToLeaving(
+  { performance, tickets }: TicketsOfPerformance,
+  leaving: readonly GuestTicket[],
+): "minimumKept" | undefined {
+  const groupOf = ({ orderId = "", parentTicketId = "", productNumber }: GuestTicket): string =>
+    `${orderId} ${parentTicketId} ${productNumber}`;
+  const leavingIds = new Set(leaving.map(({ ticketId }) => ticketId));
+  const kept = Map.groupBy(
+    withAddOns(tickets).filter(({ ticketId }) => !leavingIds.has(ticketId)),
+    groupOf,
+  );
+  const isShort = leaving.some(
+    (ticket) =>
+      (kept.get(groupOf(ticket))?.length ?? Infinity) <
+      (productOf(performance, ticket.productNumber)?.countMin ?? 0),
+  );
+  return isShort ? "minimumKept" : undefined;
 }
 
 /** Returns the amount that the venue keeps of each ticket, in minor units. */

@@ -18,6 +18,7 @@ import { type Gifts, revisionOf } from "./gifts.ts";
 import {
   isChangeable,
   obstacleToExchange,
+  obstacleToLeaving,
   obstacleToReturn,
   refundFor,
   returnableUntil,
@@ -116,7 +117,7 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
   const obstacleToRefund = ({ held, tickets }: Choice): string | undefined =>
     returnableUntil(site.venue, held.performance, site.nowUs) === undefined
       ? "returnsClosed"
-      : obstacleToReturn(site.venue, tickets);
+      : (obstacleToReturn(site.venue, tickets) ?? obstacleToLeaving(held, tickets));
   change("return", async (choice, { body }) => {
     const { held, tickets, ticketIds } = choice;
     const obstacle = obstacleToRefund(choice);

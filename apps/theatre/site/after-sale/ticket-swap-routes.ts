@@ -14,7 +14,7 @@ import { refusalQuery } from "../refusals.ts";
 import { FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
 import { confirmPage } from "./ticket-swap-page.ts";
-import { isChangeable, obstacleToExchange } from "./returns.ts";
+import { isChangeable, obstacleToExchange, obstacleToLeaving } from "./returns.ts";
 import type { Guest } from "../guests.ts";
 
 interface ExchangeRoute {
@@ -29,7 +29,7 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
 
   /** Finds the tickets of a swap, and their holder. @returns the page that refuses, unless the visitor may exchange them all */
   async function ticketsIn(
-    request: FastifyRequest,
+    request: FastifyRequest<ExchangeRoute>,
     swap: SwapRequest,
   ): Promise<{ readonly guest: Guest; readonly held: readonly GuestTicket[] } | string> {
     const { performances } = await purchasesOf(site, request);
@@ -42,8 +42,19 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
     if (performances.some((one) => named(one).length > 0 && !isChangeable(one.performance, site.nowUs))) {
       return "/tickets?said=showBegun";
     }
+    const { productNumber } = placesOf(swap);
+    // With another seat or option, a ticket stays in its group.
+    const leaving = (one: TicketsOfPerformance): GuestTicket[] =>
+      named(one).filter(
+        (ticket) =>
+          one.performance.show.showId !== Number(request.params.showId) ||
+          (productNumber !== undefined && productNumber !== ticket.productNumber),
+      );
     const obstacle =
-      held.length === 0 || held.length < new Set(swap.ticket).size ? "ticketGone" : obstacleToExchange(held);
+      held.length === 0 || held.length < new Set(swap.ticket).size
+        ? "ticketGone"
+        : (obstacleToExchange(held) ??
+          performances.map((one) => obstacleToLeaving(one, leaving(one))).find(Boolean));
     return obstacle === undefined
       ? { guest: await guests.ownerOf(held[0]!.accountId), held }
       : `/tickets?said=${obstacle}`;

@@ -60,6 +60,8 @@ export const de: typeof en = {
   exchangeProducts: "Wählen Sie, was Sie im Tausch gegen {places} möchten.",
   nothingToExchange: "Hier gibt es nichts, wogegen sich diese Karten tauschen lassen.",
   exchangeOneKind: "Bitte tauschen Sie Sitzplätze, andere Karten und Extras getrennt um.",
+  minimumKept:
+    "Diese Karten gibt es nur ab einer Mindestanzahl. Bitte behalten Sie mindestens so viele, oder geben Sie alle zurück oder tauschen Sie alle um.",
   addOnsGoAlong:
     "Extras gehen mit ihrer Karte. Um nur ein Extra zurückzugeben, wählen Sie es ohne seine Karte aus.",
   paymentWay: "Zahlungsart",

@@ -55,6 +55,8 @@ export const en = {
   exchangeProducts: "Choose what you would like in exchange for {places}.",
   nothingToExchange: "There is nothing here that these tickets can be exchanged for.",
   exchangeOneKind: "Please exchange seats, other tickets and extras separately.",
+  minimumKept:
+    "These tickets are sold only in a minimum number. Please keep at least that many, or return or exchange them all.",
   addOnsGoAlong: "Extras go with their ticket. To return only an extra, select it without its ticket.",
   paymentWay: "Payment method",
   wayBoxOffice: "At the box office",

@@ -56,6 +56,8 @@ export const es: typeof en = {
   exchangeProducts: "Elija lo que desea a cambio de {places}.",
   nothingToExchange: "Aquí no hay nada por lo que cambiar estas entradas.",
   exchangeOneKind: "Cambie por separado las localidades, las demás entradas y los extras.",
+  minimumKept:
+    "Estas entradas solo se venden a partir de una cantidad mínima. Conserve al menos esa cantidad, o devuélvalas o cámbielas todas.",
   addOnsGoAlong: "Los extras van con su entrada. Para devolver solo un extra, selecciónelo sin su entrada.",
   paymentWay: "Forma de pago",
   wayBoxOffice: "En taquilla",

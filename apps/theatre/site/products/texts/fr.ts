@@ -60,6 +60,8 @@ export const fr: typeof en = {
   exchangeProducts: "Choisissez ce que vous souhaitez en échange de {places}.",
   nothingToExchange: "Ces billets ne peuvent être échangés contre rien ici.",
   exchangeOneKind: "Veuillez échanger séparément les places, les autres billets et les suppléments.",
+  minimumKept:
+    "Ces billets ne sont vendus qu’à partir d’un nombre minimum. Veuillez en garder au moins autant, ou tous les rendre ou les échanger.",
   addOnsGoAlong:
     "Les suppléments suivent leur billet. Pour ne rendre qu’un supplément, sélectionnez-le sans son billet.",
   paymentWay: "Mode de paiement",
