@@ -1,5 +1,5 @@
 import type { Asset } from "../../client/index.ts";
-import { signal } from "@preact/signals";
+import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { typedInto } from "@lockstep/web/page/controls/bound.ts";
@@ -18,11 +18,17 @@ export interface MoreTerms {
 /** Time for which a guest's proof of being a person counts. */
 const PROOF_US = 3_600_000_000;
 
-const [fee, seatsMax, payLaterDays] = [signal(""), signal("10"), signal("")];
+const [showFee, seatsMax, payLaterDays] = [signal(""), signal("10"), signal("")];
 const needsProof = signal(false);
 
+interface MoreTermsProps {
+  readonly currency: string;
+  /** Replaces the fee that one show hands on to the next. */
+  readonly fee?: Signal<string>;
+}
+
 /** Fields for the booking fee and the limits of a sale. */
-export function MoreTermsFields({ currency }: { readonly currency: string }): JSX.Element {
+export function MoreTermsFields({ currency, fee = showFee }: MoreTermsProps): JSX.Element {
   return (
     <>
       <TextField
@@ -44,10 +50,10 @@ export function MoreTermsFields({ currency }: { readonly currency: string }): JS
 }
 
 /** Reads the fields. @returns a sentence about the first mistake, if there is one */
-export function readMoreTerms(currency: Asset): MoreTerms | string {
+export function readMoreTerms(currency: Asset, fee: Signal<string> = showFee): MoreTerms | string {
   try {
     return {
-      feeAmount: typedPrice("The booking fee", fee.peek().trim() || "0", currency),
+      feeAmount: readFee(fee.peek(), currency),
       accountSeatsMax: readTicketLimit(seatsMax.peek()),
       proofUs: needsProof.peek() ? PROOF_US : 0,
       payLaterUs: readPayLater(payLaterDays.peek()),
@@ -55,6 +61,11 @@ export function readMoreTerms(currency: Asset): MoreTerms | string {
   } catch (error) {
     return (error as Error).message;
   }
+}
+
+/** @returns minor units; 0 for an empty text @throws RangeError */
+export function readFee(text: string, currency: Asset): number {
+  return typedPrice("The booking fee", text.trim() || "0", currency);
 }
 
 /** @throws RangeError */
@@ -70,5 +81,5 @@ export function readPayLater(text: string): number {
 }
 
 /** True if a field differs from the usual terms. The form for the next show keeps it, and shows it. */
-export const hasMoreTerms = (): boolean =>
+export const hasMoreTerms = (fee: Signal<string> = showFee): boolean =>
   fee.value !== "" || seatsMax.value !== "10" || payLaterDays.value !== "" || needsProof.value;

@@ -42,7 +42,7 @@ export function NewShowForm({ onAnnounced }: { readonly onAnnounced: () => void 
     halls.value.find(({ chartId }) => chartId === chosenChartId.value) ??
     halls.value.findLast((each) => each.name !== GIFT_CARD_HALL) ??
     halls.value.at(-1);
-  const [isUnusual] = useState(hasMoreTerms);
+  const [isUnusual] = useState(() => hasMoreTerms());
   const { fields: earningsFields, read: readEarnings } = useEarnings();
   const like = showFeed.value?.show;
   useEffect(() => {

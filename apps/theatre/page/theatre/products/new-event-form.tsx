@@ -28,12 +28,13 @@ import { type EventPlan, FilledForm, type TemplateName, TEMPLATES } from "./temp
 import { typedName } from "./typed-terms.ts";
 
 const [name, onSale, tax, chosenCode] = [signal(""), signal(""), signal(""), signal("")];
+const fee: Signal<string> = signal("");
 const templateName: Signal<TemplateName> = signal("conference");
 const texts: Signal<Readonly<Record<string, string>>> = signal({});
 
 /** Form that announces an event without a hall, with the quotas and products of a template. */
 export function NewEventForm({ onAnnounced }: { readonly onAnnounced: () => void }): JSX.Element {
-  const [isUnusual] = useState(hasMoreTerms);
+  const [isUnusual] = useState(() => hasMoreTerms(fee));
   const { fields: earningsFields, read: readEarnings } = useEarnings();
   const complaint = useSignal("");
   const timeZone = knownHalls.value.get(NO_HALL)?.timeZone;
@@ -54,7 +55,7 @@ export function NewEventForm({ onAnnounced }: { readonly onAnnounced: () => void
     };
     const plan = template.plan(form);
     const onSaleAt = chosenHallTime(onSale.peek(), timeZone) ?? clusterNowUs();
-    const [taxPpm, terms, earnings] = [readPercent(tax.peek()), readMoreTerms(currency), readEarnings()];
+    const [taxPpm, terms, earnings] = [readPercent(tax.peek()), readMoreTerms(currency, fee), readEarnings()];
     if (taxPpm === undefined || taxPpm > 1_000_000) {
       throw new RangeError("The tax is a percentage up to 100, such as 7 or 5.5.");
     }
@@ -78,7 +79,7 @@ export function NewEventForm({ onAnnounced }: { readonly onAnnounced: () => void
       } finally {
         // The event exists either way, and a second submission would make another.
         selectedShowId.value = showId;
-        [name.value, texts.value] = ["", {}];
+        [name.value, fee.value, texts.value] = ["", "", {}];
         onAnnounced();
       }
       return `${show.name} is announced for ${hallDateText(plan.startsAt, timeZone)}. Change it under “Quotas” and “Products”.`;
@@ -126,7 +127,7 @@ export function NewEventForm({ onAnnounced }: { readonly onAnnounced: () => void
       <details class="fold" open={isUnusual}>
         <summary>Fee and limits</summary>
         <div class="form-column">
-          <MoreTermsFields currency={code} />
+          <MoreTermsFields currency={code} fee={fee} />
         </div>
       </details>
       {complaint.value !== "" && (

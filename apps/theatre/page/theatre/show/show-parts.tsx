@@ -3,6 +3,7 @@ import type { ShowFeed } from "../../box-office/show-feed.ts";
 import { ProductionForm } from "../site/site-forms.tsx";
 import { Codes } from "./codes.tsx";
 import { Dates } from "./dates.tsx";
+import { Fee } from "./fee.tsx";
 import { Letter } from "./letter.tsx";
 import { Limits } from "./limits.tsx";
 import { Prices } from "./prices.tsx";
@@ -57,6 +58,11 @@ export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       <Fold title="Products">
         <Products feed={feed} />
       </Fold>
+      {!feed.hasHall && (
+        <Fold title="Booking fee">
+          <Fee feed={feed} />
+        </Fold>
+      )}
       <Fold title="Limits">
         <Limits feed={feed} />
       </Fold>
