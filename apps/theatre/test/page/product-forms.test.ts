@@ -9,6 +9,7 @@ import {
 } from "../../page/box-office/products/catalogue.ts";
 import { newLine, wantedLinesOf } from "../../page/box-office/products/wanted-lines.ts";
 import { hallTimeValue } from "../../page/hall-time.ts";
+import { movedName } from "../../page/theatre/products/opening-times.ts";
 import { type ProductDraft, productDraftOf, readProduct } from "../../page/theatre/products/product-draft.ts";
 import { readQuota } from "../../page/theatre/products/quota-draft.ts";
 import {
@@ -118,6 +119,16 @@ test.each([
   expect(() => readQuota({ name: "XL", capacity: "5", opens: "", closes: "", ...texts }, zone)).toThrow(
     sentence,
   );
+});
+
+test.each([
+  ["18:00", "10:00"],
+  ["Saturday", "Sunday"],
+  ["Workshop", "Workshop"],
+  ["19:00", "19:00"],
+])("a quota “%s” that moves from Saturday 18:00 to Sunday 10:00 is called “%s”", (name, moved) => {
+  const [opensAt, movedTo] = [Date.UTC(2027, 2, 27, 17) * 1_000, Date.UTC(2027, 2, 28, 8) * 1_000];
+  expect(movedName({ name, opensAt }, movedTo, zone)).toBe(moved);
 });
 
 describe("a product's form", () => {

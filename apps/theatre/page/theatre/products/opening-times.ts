@@ -9,6 +9,13 @@ export interface Opening {
 
 const DAYS_MAX = 31;
 
+type Naming = (time: Temporal.ZonedDateTime) => string;
+
+const slotName: Naming = (time) => time.toPlainTime().toString({ smallestUnit: "minute" });
+const weekdayName: Naming = (time) => time.toLocaleString("en-GB", { weekday: "long" });
+const dateName: Naming = (time) =>
+  time.toLocaleString("en-GB", { weekday: "long", day: "numeric", month: "long" });
+
 /**
  * Divides an event into days. Each opens and closes at the same time of day, also across a change of the clocks. A day that
  * closes after midnight, as a festival's does, keeps the name of its evening.
@@ -23,9 +30,9 @@ export function daysBetween(opensAt: number, closesAt: number, timeZone: string)
   if (dayCount > DAYS_MAX) {
     throw new RangeError(`A template has up to ${DAYS_MAX} days, and these dates span ${dayCount}.`);
   }
-  const style = { weekday: "long", ...(dayCount > 7 && { day: "numeric", month: "long" }) } as const;
+  const dayName = dayCount > 7 ? dateName : weekdayName;
   return Array.from({ length: dayCount }, (_, days) => ({
-    name: first.add({ days }).toLocaleString("en-GB", style as Intl.DateTimeFormatOptions),
+    name: dayName(first.add({ days })),
     opensAt: microsecondsOf(first.add({ days })),
     closesAt: microsecondsOf(last.subtract({ days: dayCount - 1 - days })),
   }));
@@ -48,12 +55,22 @@ export function slotsBetween(
   }
   return Array.from({ length: slotCount }, (_, nth) => {
     const from = opensAt + nth * slotUs;
-    const name = zoned(from, timeZone).toPlainTime().toString({ smallestUnit: "minute" });
+    const name = slotName(zoned(from, timeZone));
     return { name, opensAt: from, closesAt: Math.min(from + slotUs, closesAt) };
   });
 }
 
+/** Names a quota that now opens at `movedTo`. Only a name that states the time or day of its opening changes. */
+export function movedName(
+  { name, opensAt }: Omit<Opening, "closesAt">,
+  movedTo: number,
+  timeZone: string,
+): string {
+  const naming = [slotName, weekdayName, dateName].find((each) => each(zoned(opensAt, timeZone)) === name);
+  return naming?.(zoned(movedTo, timeZone)) ?? name;
+}
+
 const zoned = (timeUs: number, timeZone: string): Temporal.ZonedDateTime =>
-  Temporal.Instant.fromEpochMilliseconds(timeUs / 1_000).toZonedDateTimeISO(timeZone);
+  Temporal.Instant.fromEpochMilliseconds(Math.floor(timeUs / 1_000)).toZonedDateTimeISO(timeZone);
 
 const microsecondsOf = ({ epochMilliseconds }: Temporal.ZonedDateTime): number => epochMilliseconds * 1_000;

@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { catalogueOf } from "../../box-office/products/catalogue.ts";
 import { type ShowFeed, zoneOf } from "../../box-office/show-feed.ts";
 import { submitted } from "@lockstep/web/page/controls/bound.ts";
 import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
@@ -7,6 +8,7 @@ import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { act } from "../../tickets/office.ts";
 import { chosenHallTime } from "../../hall-time.ts";
+import { renameMovedQuotas } from "../products/moved-quotas.ts";
 
 /** Form that announces a show on more dates, with the same seats, prices and terms. */
 export function Dates({ feed }: { readonly feed: ShowFeed }): JSX.Element {
@@ -27,8 +29,15 @@ export function Dates({ feed }: { readonly feed: ShowFeed }): JSX.Element {
         showId: first + at,
         startsAt: chosenHallTime(text, zoneOf(feed))!,
       }));
+      const before = await catalogueOf(client.peek()!, showId);
       await client.peek()!.command("ticketing.repeat-show", { showId, dates });
       typed.value = [""];
+      await renameMovedQuotas(
+        client.peek()!,
+        before,
+        dates.map((date) => date.showId),
+        zoneOf(feed),
+      );
       return `${name} has ${dates.length === 1 ? "one more date" : `${dates.length} more dates`}.`;
     });
   return (

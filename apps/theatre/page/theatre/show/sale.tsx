@@ -1,6 +1,7 @@
 import type { ticketing } from "../../../client/index.ts";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { catalogueOf } from "../../box-office/products/catalogue.ts";
 import { type ShowFeed, zoneOf } from "../../box-office/show-feed.ts";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
@@ -10,6 +11,7 @@ import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { act } from "../../tickets/office.ts";
 import { hallTimeValue, chosenHallTime } from "../../hall-time.ts";
 import { hallDateText } from "../../hall-date.ts";
+import { renameMovedQuotas } from "../products/moved-quotas.ts";
 
 const SALE_TEXTS: Readonly<Record<ticketing.SaleSwitch, string>> = {
   open: "The sale has resumed.",
@@ -76,9 +78,11 @@ function Times({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       const changes = Object.fromEntries(
         changed.map(([field, text]) => [field, chosenHallTime(text, timeZone) ?? 0]),
       );
+      const before = await catalogueOf(client.peek()!, showId);
       await client.peek()!.command("ticketing.change-show", { showId, ...changes });
       const moved = changes["startsAt"];
       if (moved === undefined) return `The times of ${name} are saved.`;
+      await renameMovedQuotas(client.peek()!, before, [showId], timeZone);
       const date = moved === 0 ? "has no date now" : `now begins ${hallDateText(moved, timeZone)}`;
       return `${name} ${date}. All tickets stay valid, and their guests get an email.`;
     });
