@@ -5,11 +5,11 @@ import { type Performance, whenOf } from "../site/programme.ts";
 import type { Reservation } from "../site/reservations.ts";
 import type { EmailLine, EmailSection } from "./email-page.ts";
 
-export function showSection(language: Language, performance: Performance): EmailSection {
+export function showSection(language: Language, performance: Performance, startsAt?: number): EmailSection {
   const { show, hall, isGiftCard, isEvent } = performance;
   return {
     title: show.name,
-    facts: [whenOf(language, performance), ...(isGiftCard === true || isEvent ? [] : [hall.name])],
+    facts: [whenOf(language, performance, startsAt), ...(isGiftCard === true || isEvent ? [] : [hall.name])],
     lines: [],
   };
 }
@@ -53,8 +53,8 @@ export function reservedSections(
   { order, request, transfer, holds }: Reservation,
   namesOrders = false,
 ): EmailSection[] {
-  return holds.map(({ performance, seatCount: count, amount, places, code }) => {
-    const section = showSection(language, performance);
+  return holds.map(({ performance, startsAt, seatCount: count, amount, places, code }) => {
+    const section = showSection(language, performance, startsAt);
     const facts = namesOrders
       ? [language.say("order", { number: order.orderId }), request, ...(transfer?.text.split("\n") ?? [])]
       : [];

@@ -38,6 +38,8 @@ export interface GuestTicket extends Pick<
   readonly addOns: readonly GuestTicket[];
   /** Times at which it admits, without those of its add-ons. */
   readonly openings: readonly Opening[];
+  /** Its first opening, or else the start of its show, or for an add-on of its ticket; undefined without a date. */
+  readonly startsAt: number | undefined;
   readonly questions: readonly ProductQuestion[];
   readonly answers: readonly Answer[];
   /** Empty if unknown. */
@@ -173,7 +175,10 @@ async function byPerformance(site: Site, owned: readonly OwnedTicket[]): Promise
       );
       const tickets = (byParent.get("") ?? []).map((ticket) => ({
         ...ticket,
-        addOns: byParent.get(ticket.ticketId) ?? [],
+        addOns: (byParent.get(ticket.ticketId) ?? []).map((addOn) => ({
+          ...addOn,
+          startsAt: addOn.openings[0]?.opensAt ?? ticket.startsAt,
+        })),
       }));
       return { performance, tickets };
     }),
@@ -208,6 +213,7 @@ async function describe(site: Site, performance: Performance, ticket: OwnedTicke
       : await site.programme.placeOf(performance, seat);
   const cardCode =
     performance.show.startsAt === undefined ? await site.giftCards.codeOf(ticketId) : undefined;
+  const openings = openingsOf(performance, priceType, sectionNumber);
   return {
     ...ticket,
     place,
@@ -217,7 +223,8 @@ async function describe(site: Site, performance: Performance, ticket: OwnedTicke
     kind: listed === undefined ? "" : kindName(listed),
     productNumber: priceType,
     addOns: [],
-    openings: openingsOf(performance, priceType, sectionNumber),
+    openings,
+    startsAt: openings[0]?.opensAt ?? performance.show.startsAt,
     questions,
     answers,
     attendeeName,

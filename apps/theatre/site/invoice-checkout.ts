@@ -7,6 +7,7 @@ import type { Visit } from "./layout.ts";
 import { unlessInactive, unlessUnknown } from "./office.ts";
 import type { HeldPerformance } from "./pages/cart.ts";
 import { type Contact, textOf } from "./pages/contact.ts";
+import { startOfLines } from "./products/catalogue.ts";
 import type { Site } from "./site.ts";
 
 /** A transfer shows in the next day's statement at the earliest. */
@@ -19,7 +20,10 @@ export function transferDeadline(
   { venue, nowUs }: Visit,
   held: readonly HeldPerformance[],
 ): number | undefined {
-  const shows = held.map(({ performance }) => performance.show);
+  const shows = held.map(({ performance, hold }) => ({
+    ...performance.show,
+    startsAt: startOfLines(performance, hold.lines),
+  }));
   const isOffered = shows.every(
     ({ payLaterUs, startsAt = Infinity, payeeAccountId }) =>
       payLaterUs !== undefined &&

@@ -313,11 +313,13 @@ export class Programme {
   }
 }
 
-/** Writes the date and time of a show, or what stands in their place. */
+/** Writes the date and time of a show, or what stands in their place. @param ownStartsAt of tickets, which may admit later */
 export function whenOf(
   language: Language,
   { show: { startsAt, endsAt }, timeZone, isGiftCard, isEvent }: Performance,
+  ownStartsAt?: number,
 ): string {
+  if (ownStartsAt !== undefined && ownStartsAt !== startsAt) return language.moment(ownStartsAt, timeZone);
   if (isEvent && startsAt !== undefined && endsAt !== undefined) {
     return language.period(startsAt, endsAt, timeZone);
   }

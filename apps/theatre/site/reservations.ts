@@ -1,6 +1,7 @@
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import type { Order } from "./guest-orders.ts";
 import type { Language } from "./language.ts";
+import { startOfLines } from "./products/catalogue.ts";
 import { ticketCountOf } from "./products/held-lines.ts";
 import type { Performance } from "./programme.ts";
 import type { Site } from "./site.ts";
@@ -20,6 +21,8 @@ export interface Reservation {
 
 type ReservedHold = Order["holds"][number] & {
   readonly performance: Performance;
+  /** Time from which the first of its tickets admits; undefined without a date. */
+  readonly startsAt: number | undefined;
   /** Names of the seats, of the general-admission area, or of the products. */
   readonly places: readonly string[];
   /** Voucher that the price has. */
@@ -77,20 +80,22 @@ export function reservedHolds(site: Site, language: Language, { holds }: Order):
 }
 
 async function describe(site: Site, language: Language, hold: Order["holds"][number]): Promise<ReservedHold> {
-  const performance = await site.programme.performance(hold.showId);
   const { seats, sectionNumber, code, lines } = await site.staff.query("ticketing.hold", {
     holdId: hold.holdId,
   });
+  const performance = await site.programme.performanceWith(hold.showId, lines);
+  const startsAt = startOfLines(performance, lines);
   if (lines.length > 0) {
     const byName = [...Map.groupBy(lines, ({ productName }) => productName)];
     const places = byName.map(([name, { length }]) => `${length} × ${name}`);
-    return { ...hold, seatCount: ticketCountOf({ ...hold, lines }), performance, code, places };
+    return { ...hold, seatCount: ticketCountOf({ ...hold, lines }), performance, startsAt, code, places };
   }
   const area = performance.sections.find(({ number }) => number === sectionNumber);
   const places = await Promise.all(seats.map(({ seat }) => site.programme.placeOf(performance, seat)));
   return {
     ...hold,
     performance,
+    startsAt,
     code,
     places: (area === undefined ? places : [area]).map((one) => language.place(one)),
   };

@@ -757,3 +757,78 @@ describe("after the sale", () => {
     expect(wordsOf(page)).toContain("has been used at the door");
   });
 });
+
+describe("a ticket for a later match", () => {
+  const matchAt = (Math.floor(nowUs() / DAY_US) + 100) * DAY_US + 12 * HOUR_US;
+  const matchDay = new RegExp(
+    `${new Date(matchAt / 1_000).getUTCDate()} ${new Date(matchAt / 1_000).toLocaleString("en", { month: "short", timeZone: "UTC" })}`,
+  );
+
+  /** Announces a season whose first match (option 1) begins with it. Each ticket (9) comes with a scarf. */
+  async function season(startsAt: number): Promise<number> {
+    const [showId, { assetId, payeeAccountId }] = [++lastId, venue];
+    await office.command("ticketing.create-show", {
+      showId,
+      assetId,
+      payeeAccountId,
+      startsAt,
+      name: "Season",
+      payLaterUs: 14 * DAY_US,
+    });
+    for (const [name, opensAt] of [
+      ["First", startsAt],
+      ["Later", matchAt],
+      ["Last", matchAt + 7 * DAY_US],
+    ] as const) {
+      await office.command("ticketing.set-quota", {
+        showId,
+        name,
+        capacity: 9,
+        opensAt,
+        closesAt: opensAt + 5 * HOUR_US,
+      });
+    }
+    await office.command("ticketing.set-quota", { showId, name: "Scarves", capacity: 9 });
+    const options = [1, 2, 3].map((sectionNumber) => ({ sectionNumber }));
+    await office.command("ticketing.set-product", { showId, name: "Match", price: 20_00, options });
+    const scarf = {
+      name: "Scarf",
+      price: 5_00,
+      quotas: [{ sectionNumber: 4 }],
+      needs: [{ productNumber: 9 }],
+    };
+    await office.command("ticketing.set-product", { showId, ...scarf, isRequired: true });
+    return showId;
+  }
+
+  test("has its own date and deadlines in a season that has begun", async () => {
+    const [showId, buyer] = [await season(nowUs() - HOUR_US), new Buyer()];
+    const buy = async (option: string): Promise<[cart: string, ticket: string]> => [
+      wordsOf(await buyer.choose(showId, { "count-9": "1", "option-9": option })),
+      (await buyer.pay()).tickets[0]!.ticketId,
+    ];
+    const [[firstCart, first], [laterCart, later]] = [await buy("1"), await buy("2")];
+    expect(firstCart).toContain("cannot be returned");
+    expect(firstCart).not.toContain("Bank transfer");
+    expect(laterCart).toMatch(
+      /Bank transfer.* You can return tickets|You can return tickets.* Bank transfer/,
+    );
+    expect(laterCart).toMatch(matchDay);
+    const exchange = (ticket: string, section: number): ReturnType<Buyer["open"]> =>
+      buyer.open(`/shows/${showId}/exchange?ticket=${ticket}&product=9&section=${section}`);
+    expect((await exchange(first, 2)).headers.location).toContain("showBegun");
+    expect((await exchange(later, 3)).body).toContain("The price is the same.");
+    const giveBack = (ticket: string): Promise<string> =>
+      buyer.post(`/tickets/${showId}/return`, { ticket, amount: `${25_00}` });
+    expect(await giveBack(first)).toContain("Returns have closed");
+    await giveBack(later);
+    expect((await office.query("ticketing.ticket", { ticketId: later })).status).toBe("refunded");
+  });
+
+  test("is reserved under its own date", async () => {
+    const [showId, buyer] = [await season(nowUs() + 20 * DAY_US), new Buyer()];
+    await buyer.choose(showId, { "count-9": "1", "option-9": "2" });
+    expect(wordsOf(await buyer.cart("/cart/pay", { way: "transfer" }))).toMatch(matchDay);
+    expect((await buyer.email(/are held/)).text).toMatch(matchDay);
+  });
+});

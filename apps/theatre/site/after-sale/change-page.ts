@@ -5,14 +5,14 @@ import type { Page, Visit } from "../layout.ts";
 import { type Paged, pager } from "../pages/listings.ts";
 import { productOf } from "../products/catalogue.ts";
 import type { Performance } from "../programme.ts";
-import { obstacleToExchange, obstacleToReturn } from "./returns.ts";
+import { obstacleToExchange, obstacleToReturn, startOf } from "./returns.ts";
 
 interface ChangePage {
   readonly held: TicketsOfPerformance;
   readonly said: Html | undefined;
-  /** Time until which the guest may give tickets back; undefined if that has passed, infinite without a date. */
+  /** Next deadline for giving a ticket back; undefined if all have passed, infinite without a date. */
   readonly returnableUntil: number | undefined;
-  /** False when the show has begun: the guest can no longer exchange or offer tickets. */
+  /** False when the show has begun: the guest can no longer offer tickets. */
   readonly isChangeable: boolean;
   /** Amount that the venue keeps of each returned ticket, in minor units. */
   readonly fee: number;
@@ -25,7 +25,7 @@ interface ChangePage {
 }
 
 /** Page on which a guest gives back, exchanges, passes on or offers the tickets for a show. */
-export function changePage({ language, venue }: Visit, change: ChangePage): Page {
+export function changePage({ language, venue, nowUs }: Visit, change: ChangePage): Page {
   const { held, said, returnableUntil, isChangeable, fee, offeredIds } = change;
   const { performance, tickets } = held;
   const { show, asset, timeZone } = performance;
@@ -37,7 +37,11 @@ export function changePage({ language, venue }: Visit, change: ChangePage): Page
   const obstacle = tickets.every((ticket) => obstacleToReturn(venue, [ticket]))
     ? obstacleToReturn(venue, tickets)
     : undefined;
-  const isExchangeable = isChangeable && tickets.some((ticket) => obstacleToExchange([ticket]) === undefined);
+  const exchangeableIds = new Set(
+    withAddOns(tickets)
+      .filter((ticket) => startOf([ticket]) > nowUs && obstacleToExchange([ticket]) === undefined)
+      .map(({ ticketId }) => ticketId),
+  );
   const hasOrders = new Set(tickets.map(({ orderId }) => orderId)).size > 1;
   const line = ({
     ticketId,
@@ -59,7 +63,7 @@ export function changePage({ language, venue }: Visit, change: ChangePage): Page
     const box = html`<input type="checkbox" name="ticket" value="${ticketId}" ${!isAddOn && "checked"} />`;
     return html`<li ${isAddOn && html`class="add-on"`}>
       ${isRequired ? html`<span>${name}</span>` : html`<label>${box} ${name}</label>`}
-      ${isExchangeable && options.length > 1 && html`<a href="/shows/${show.showId}?ticket=${ticketId}#plan" aria-label="${language.say("changeOption")}: ${name}">${language.say("changeOption")}</a>`}
+      ${exchangeableIds.has(ticketId) && options.length > 1 && html`<a href="/shows/${show.showId}?ticket=${ticketId}#plan" aria-label="${language.say("changeOption")}: ${name}">${language.say("changeOption")}</a>`}
       <span>${language.money(price, asset)}</span>
     </li>`;
   };
@@ -91,7 +95,7 @@ export function changePage({ language, venue }: Visit, change: ChangePage): Page
           obstacle === undefined &&
           action("return", terms(returnableUntil).filter(Boolean).join(" "), language.say("giveBack"))
         }
-        ${isExchangeable && action("exchange", language.say("exchangeText"), language.say("exchange"))}
+        ${exchangeableIds.size > 0 && action("exchange", language.say("exchangeText"), language.say("exchange"))}
         ${action("gift", language.say("passOnText"), language.say("passOn"))}
         ${change.mayWithdrawLinks && action("withdraw-links", language.say("withdrawLinksText"), language.say("withdrawLinks"))}
         ${isChangeable && change.mayOffer && tickets.some(({ price, addOns }) => price > 0 && addOns.length === 0) && action("offer", language.say("offerText"), language.say("offer"))}
@@ -167,9 +171,10 @@ export function giftPage(
   { language, path }: Visit,
   { show, timeZone }: Performance,
   count: number,
+  startsAt: number | undefined,
   contact: Content,
 ): Page {
-  const when = show.startsAt === undefined ? "" : language.moment(show.startsAt, timeZone);
+  const when = startsAt === undefined ? "" : language.moment(startsAt, timeZone);
   return {
     title: language.say("giftFor"),
     body: html`<form class="cart" method="post" action="${path}">

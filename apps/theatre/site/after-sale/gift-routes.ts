@@ -4,6 +4,7 @@ import { notice } from "../layout.ts";
 import { complaintOf, contactFields, contactIn, isComplete, NO_CONTACT } from "../pages/contact.ts";
 import { GUEST_FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
+import { startOfLines } from "../products/catalogue.ts";
 import { giftPage } from "./change-page.ts";
 import { type Gift, type Gifts, revisionOf } from "./gifts.ts";
 import { unlessRejected } from "../office.ts";
@@ -53,7 +54,15 @@ export function giftRoutes(app: FastifyInstance, site: Site, gifts: Gifts): void
       contactFields(visit, contact),
     ];
     const count = tickets.filter(({ parentTicketId }) => parentTicketId === undefined).length;
-    return site.send(request, reply, giftPage(visit, performance, count, fields));
+    const lines = tickets.map(({ priceType = 1, sectionNumber }) => ({
+      productNumber: priceType,
+      sectionNumber,
+    }));
+    return site.send(
+      request,
+      reply,
+      giftPage(visit, performance, count, startOfLines(performance, lines), fields),
+    );
   }
 
   app.get<GiftRoute>("/gifts/*", PAGE, (request, reply) => sendGift(request, reply));

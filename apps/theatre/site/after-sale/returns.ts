@@ -6,18 +6,23 @@ import type { Performance } from "../programme.ts";
 import { type GuestTicket, type TicketsOfPerformance, withAddOns } from "../guest-tickets.ts";
 import { productOf } from "../products/catalogue.ts";
 
-/** Returns the time until which guests may give back tickets for a show; undefined if it has passed. */
+/** Returns the time at which the first of some tickets admits; infinite without a date. */
+export const startOf = (tickets: readonly GuestTicket[]): number =>
+  Math.min(...tickets.map(({ startsAt = Infinity }) => startsAt));
+
+/** Returns the time until which guests may give back tickets that admit from `startsAt`; undefined if it has passed. */
 export function returnableUntil(
   { returns }: Venue,
   { show }: Performance,
+  startsAt: number | undefined,
   nowUs: number,
 ): number | undefined {
   if (returns === false || show.phase === "cancelled") return undefined;
-  const until = (show.startsAt ?? Infinity) - returns.untilHours * HOUR_US;
+  const until = (startsAt ?? Infinity) - returns.untilHours * HOUR_US;
   return until > nowUs ? until : undefined;
 }
 
-/** True if guests may still exchange or offer their tickets for a show: until it begins, or an event ends. */
+/** True if guests may still reserve or offer tickets for a show: until it begins, or an event ends. */
 export const isChangeable = ({ show, isEvent }: Performance, nowUs: number): boolean =>
   ((isEvent ? show.endsAt : undefined) ?? show.startsAt ?? Infinity) > nowUs;
 

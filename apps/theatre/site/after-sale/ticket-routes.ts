@@ -23,6 +23,7 @@ import {
   refundFor,
   returnableUntil,
   returnFee,
+  startOf,
   takeBack,
 } from "./returns.ts";
 import { sayingOf } from "../refusals.ts";
@@ -79,12 +80,16 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     const { offers } = await site.staff.query("ticketing.offers", { showId });
     const { revision } = await site.staff.query("ticketing.ticket", { ticketId: ticketIds[0]! });
     const visit = site.visit(request, [held.performance]);
+    const deadlines = withAddOns(held.tickets).flatMap(
+      (ticket) =>
+        returnableUntil(site.venue, held.performance, startOf(withAddOns([ticket])), site.nowUs) ?? [],
+    );
     const page = changePage(visit, {
       held,
       mayOffer: site.takesMoney,
       mayWithdrawLinks: revision !== undefined,
       said: noticeFromQuery(site, request, [held.performance]),
-      returnableUntil: returnableUntil(site.venue, held.performance, site.nowUs),
+      returnableUntil: deadlines.length === 0 ? undefined : Math.min(...deadlines),
       isChangeable: isChangeable(held.performance, site.nowUs),
       fee: returnFee(site.venue, held.performance),
       offeredIds: new Set(offers.map(({ ticketId }) => ticketId).filter((id) => ticketIds.includes(id))),
@@ -115,7 +120,7 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
   const withTickets = (path: string, ticketIds: readonly string[]): string =>
     `${path}?${ticketIds.map((ticketId) => `ticket=${ticketId}`).join("&")}`;
   const obstacleToRefund = ({ held, tickets }: Choice): string | undefined =>
-    returnableUntil(site.venue, held.performance, site.nowUs) === undefined
+    returnableUntil(site.venue, held.performance, startOf(tickets), site.nowUs) === undefined
       ? "returnsClosed"
       : (obstacleToReturn(site.venue, tickets) ?? obstacleToLeaving(held, tickets));
   change("return", async (choice, { body }) => {

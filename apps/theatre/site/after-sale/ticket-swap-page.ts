@@ -5,6 +5,8 @@ import type { Performance } from "../programme.ts";
 interface Exchange {
   /** Evening of the new places. */
   readonly performance: Performance;
+  /** Time from which they admit; undefined without a date. */
+  readonly startsAt: number | undefined;
   /** Present places, such as `Stalls A 12`. */
   readonly old: readonly string[];
   /** New seats; none in an area that is sold by the head. */
@@ -22,10 +24,9 @@ interface Exchange {
 
 /** Page on which a guest reads the difference in price, and then confirms the exchange. */
 export function confirmPage({ language }: Visit, exchange: Exchange): Page {
-  const { performance, old, places, section, fields, difference, said } = exchange;
+  const { performance, startsAt, old, places, section, fields, difference, said } = exchange;
   const { show, asset, timeZone } = performance;
-  const when =
-    show.startsAt === undefined ? language.say("withoutDate") : language.moment(show.startsAt, timeZone);
+  const when = startsAt === undefined ? language.say("withoutDate") : language.moment(startsAt, timeZone);
   const amount = language.money(Math.abs(difference), asset);
   const [sentence, button] =
     difference > 0

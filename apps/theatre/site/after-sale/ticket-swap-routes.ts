@@ -8,13 +8,13 @@ import {
 } from "../guest-tickets.ts";
 import { notice } from "../layout.ts";
 import { isPriceType } from "@lockstep/domain/ticketing/products/product";
-import { isPublic, nameWithOption, productOf } from "../products/catalogue.ts";
+import { isPublic, nameWithOption, productOf, startOfLines } from "../products/catalogue.ts";
 import { answerProved } from "../proved-request.ts";
 import { refusalQuery } from "../refusals.ts";
 import { FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
 import { confirmPage } from "./ticket-swap-page.ts";
-import { isChangeable, obstacleToExchange, obstacleToLeaving } from "./returns.ts";
+import { obstacleToExchange, obstacleToLeaving, startOf } from "./returns.ts";
 import type { Guest } from "../guests.ts";
 
 interface ExchangeRoute {
@@ -39,9 +39,7 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
         (ticket) => isOwnTicket(performance, ticket) && swap.ticket.includes(ticket.ticketId),
       );
     const held = performances.flatMap(named);
-    if (performances.some((one) => named(one).length > 0 && !isChangeable(one.performance, site.nowUs))) {
-      return "/tickets?said=showBegun";
-    }
+    if (startOf(held) <= site.nowUs) return "/tickets?said=showBegun";
     const { productNumber } = placesOf(swap);
     // With another seat or option, a ticket stays in its group.
     const leaving = (one: TicketsOfPerformance): GuestTicket[] =>
@@ -86,6 +84,7 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
 
       const page = confirmPage(visit, {
         performance,
+        startsAt: startOfLines(performance, [{ productNumber, sectionNumber }]),
         old: held.map(({ place }) => visit.language.place(place)),
         places: await Promise.all(
           swap.seat.map(async (seat) =>

@@ -9,6 +9,7 @@ import { feeNote } from "./fee-note.ts";
 import { answerFields } from "../attendees/answers.ts";
 import { paymentWayFields, transferDeadline } from "../invoice-checkout.ts";
 import { cartLineButtons, cartLines } from "../products/cart-lines.ts";
+import { startOfLines } from "../products/catalogue.ts";
 import { digestOf, formFor, type HeldLine } from "../products/held-lines.ts";
 import { kindName, kindsIn, type Performance, type Place, whenOf } from "../programme.ts";
 import { type Contact, contactFields, signedIn } from "./contact.ts";
@@ -166,8 +167,8 @@ function feeLines(visit: Visit, held: readonly HeldPerformance[], total: number)
 /** States whether the tickets can be returned, and the venue's own terms. */
 function termsOf({ venue, language, nowUs }: Visit, held: readonly HeldPerformance[], total: number): Html {
   const tickets = held.filter(({ performance }) => performance.isGiftCard !== true);
-  const returns = tickets.map(({ performance }) => {
-    const until = returnableUntil(venue, performance, nowUs);
+  const returns = tickets.map(({ performance, hold }) => {
+    const until = returnableUntil(venue, performance, startOfLines(performance, hold.lines), nowUs);
     if (until === undefined || venue.returns === false) return language.say("noReturns");
     const fee = returnFee(venue, performance);
     const values = { count: venue.returns.untilHours, fee: language.money(fee, performance.asset) };
@@ -207,7 +208,7 @@ function heldPart(visit: Visit, held: HeldPerformance, typed: TypedCart): Html {
       ? language.say("heldUntil", { time: language.time(deadline, timeZone) })
       : language.say("heldUntilDay", { time: language.moment(deadline, timeZone) });
   const leftS = Math.max(0, Math.floor((deadline - nowUs) / 1_000_000));
-  const when = whenOf(language, performance);
+  const when = whenOf(language, performance, startOfLines(performance, hold.lines));
   return html`<div class="box held">
     ${poster(visit, show)}
     <div>

@@ -73,6 +73,23 @@ export function openingsOf(catalogue: Catalogue, productNumber: number, sectionN
     .toSorted((one, other) => one.opensAt - other.opensAt);
 }
 
+/**
+ * Returns the time at which the first of some lines admits; undefined without a date. One without opening times begins with
+ * its show, but such an add-on with its ticket.
+ */
+export function startOfLines(
+  performance: Performance,
+  lines: readonly { readonly productNumber: number; readonly sectionNumber?: number | undefined }[],
+): number | undefined {
+  const { startsAt } = performance.show;
+  const starts = lines.flatMap(({ productNumber, sectionNumber }) => {
+    const product = productOf(performance, productNumber);
+    const otherwise = product !== undefined && isAddOn(product) ? undefined : startsAt;
+    return openingsOf(performance, productNumber, sectionNumber)[0]?.opensAt ?? otherwise ?? [];
+  });
+  return starts.length === 0 ? startsAt : Math.min(...starts);
+}
+
 /** Returns the time from the first opening to the last closing; undefined without any. */
 export function spanOf(openings: readonly Opening[]): Omit<Opening, "name"> | undefined {
   if (openings.length === 0) return undefined;
