@@ -65,7 +65,7 @@ describe("a template", () => {
     };
     expect(plan("conference", { ...days, ...extras }).products).toMatchObject([
       { name: "Early bird", quotas: sections(1, 2, 3) },
-      { name: "Pass" },
+      { name: "Pass", afterProductNumber: 9 },
       {
         price: 0,
         quotas: sections(4),

@@ -193,12 +193,13 @@ function addTickets(
 ): Record<"passes" | "tickets", { productNumber: number }[]> {
   const capacity = form.count(DAY_PLACES);
   const days = openings.map((day) => plan.quota({ ...day, capacity }));
-  const passes = [];
+  const passes: { productNumber: number }[] = [];
   if (form.has(EARLY)) {
     const quotas = [...days, plan.quota({ name: "Early birds", capacity: form.count(EARLY_PLACES) })];
     passes.push(plan.product({ name: "Early bird", price: form.price(EARLY), quotas, questions }));
   }
-  passes.push(plan.product({ name: "Pass", price: form.price(PASS), quotas: days, questions }));
+  const after = passes[0] && { afterProductNumber: passes[0].productNumber };
+  passes.push(plan.product({ name: "Pass", price: form.price(PASS), quotas: days, questions, ...after }));
   const dayTickets = form.has(DAY_TICKET)
     ? [plan.product({ name: "Day ticket", price: form.price(DAY_TICKET), options: days, questions })]
     : [];
