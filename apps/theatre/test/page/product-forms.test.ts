@@ -9,6 +9,7 @@ import {
 } from "../../page/box-office/products/catalogue.ts";
 import { newLine, wantedLinesOf } from "../../page/box-office/products/wanted-lines.ts";
 import { hallTimeValue } from "../../page/hall-time.ts";
+import { nameSizePx } from "../../page/theatre/products/badges.ts";
 import { movedName } from "../../page/theatre/products/opening-times.ts";
 import { type ProductDraft, productDraftOf, readProduct } from "../../page/theatre/products/product-draft.ts";
 import { readQuota } from "../../page/theatre/products/quota-draft.ts";
@@ -190,6 +191,11 @@ describe("a product's form", () => {
     [{ questions: [question("name", "First"), question("name", "Last")] }, "Make “Last” a text."],
     [{ questions: [question("choice", "Diet", "vegan\n\nvegan")] }, "“Diet” needs two or more choices"],
   ])("refuses %o", (typed, sentence) => expect(() => read(typed)).toThrow(sentence));
+});
+
+test("a badge prints a long name smaller", () => {
+  const names = ["Ann Lee", "María-José Ñúñez de la Santísima Trinidad y O’Brien", "x".repeat(500)];
+  expect(names.map(nameSizePx)).toEqual([22, 15, 10]);
 });
 
 describe("the counter", () => {

@@ -11,7 +11,7 @@ import { saveFile } from "../../saved-file.ts";
 import { staffFetch } from "../../staff-fetch.ts";
 import { act } from "../../tickets/office.ts";
 import { type Code, pictureOf, printSheet } from "../../tickets/ticket-sheet.tsx";
-import { type Badge, badgesOf } from "./badges.ts";
+import { type Badge, badgesOf, nameSizePx } from "./badges.ts";
 
 /** Exports the attendees of a show, and prints their badges. */
 export function Attendees({ feed }: { readonly feed: ShowFeed }): JSX.Element {
@@ -85,7 +85,7 @@ function printedBadge(title: string, { ticketId, name, company, product }: Badge
     <section key={ticketId} class="badge">
       <div>
         <p>{title}</p>
-        <h2>{name}</h2>
+        <h2 style={{ fontSize: `${nameSizePx(name)}px` }}>{name}</h2>
         <h3>{company}</h3>
         <p>
           {product} · ticket {ticketId}

@@ -11,6 +11,11 @@ export interface Badge {
   readonly product: string;
 }
 
+/** Chooses the type size of a name, so that it fits beside the code in about the height of two lines of a short one. */
+export function nameSizePx({ length }: string): number {
+  return length <= 24 ? 22 : Math.max(10, Math.floor(22 * Math.sqrt(24 / length)));
+}
+
 /** Makes a badge for each ticket but add-ons, in the order of the names, and those without one last. */
 export function badgesOf(attendees: readonly Attendee[], catalogue: Catalogue): Badge[] {
   return attendees
