@@ -182,6 +182,7 @@ describe("a product's form", () => {
   test.each<[Partial<ProductDraft>, string]>([
     [{ price: "free" }, "The price must be"],
     [{ quotas: [] }, "Choose a quota"],
+    [{ options: [1, 2] }, "A quota is ticked under both"],
     [{ tax: "190" }, "a percentage up to 100"],
     [{ countMin: "5", countMax: "4" }, "The minimum is above the maximum."],
     [{ allocation: "0" }, "The allocation must be between 1 and 255."],

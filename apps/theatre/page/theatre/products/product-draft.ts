@@ -85,6 +85,11 @@ function readOwnTerms(draft: ProductDraft, asset: Asset): Omit<ProductTerms, "de
   if (quotas.length + options.length === 0) {
     throw new RangeError("Choose a quota from which the product takes its places.");
   }
+  if (quotas.some((each) => options.includes(each))) {
+    throw new RangeError(
+      "A quota is ticked under both “Takes a place from each of” and “The buyer chooses one of”. Untick one.",
+    );
+  }
   if (quotas.length > quotasPerProductMax) {
     throw new RangeError(`A product can take a place from each of ${quotasPerProductMax} quotas at most.`);
   }

@@ -67,8 +67,6 @@ export function ProductForm({ feed, product, onClose }: ProductFormProps): JSX.E
   const parents = others.filter((each) => !isAddOn(each));
   const namesOf = (list: readonly Product[]): (readonly [number, string])[] =>
     list.map(({ productNumber, name }) => [productNumber, name]);
-  const without = (list: readonly number[], taken: readonly number[]): number[] =>
-    list.filter((each) => !taken.includes(each));
   const per = needs.length > 0 ? "ticket" : "order";
   return (
     <EntryForm noun="product" save={save} onClose={onClose}>
@@ -89,13 +87,13 @@ export function ProductForm({ feed, product, onClose }: ProductFormProps): JSX.E
             legend="Takes a place from each of"
             choices={quotaNames}
             chosen={quotas}
-            onChange={(chosen) => change({ quotas: chosen, options: without(options, chosen) })}
+            onChange={(chosen) => change({ quotas: chosen })}
           />
           <Several
             legend="The buyer chooses one of"
             choices={quotaNames}
             chosen={options}
-            onChange={(chosen) => change({ options: chosen, quotas: without(quotas, chosen) })}
+            onChange={(chosen) => change({ options: chosen })}
           />
           <Several
             legend="Is an add-on to"
