@@ -3,20 +3,26 @@ import { RejectedError } from "@lockstep/gateway/problem";
 import type { Venue } from "../venue.ts";
 import { type Office, unlessInactive } from "../office.ts";
 import type { Performance } from "../programme.ts";
-import type { GuestTicket } from "../guest-tickets.ts";
+import { type GuestTicket, type TicketsOfPerformance, withAddOns } from "../guest-tickets.ts";
+import { productOf } from "../products/catalogue.ts";
 
-/** Returns the time until which guests may give back tickets for a show; undefined if it has passed. */
+/** Returns the time at which the first of some tickets admits; infinite without a date. */
+export const startOf = (tickets: readonly GuestTicket[]): number =>
+  Math.min(...tickets.map(({ startsAt = Infinity }) => startsAt));
+
+/** Returns the time until which guests may give back tickets that admit from `startsAt`; undefined if it has passed. */
 export function returnableUntil(
   { returns }: Venue,
   { show }: Performance,
+  startsAt: number | undefined,
   nowUs: number,
 ): number | undefined {
   if (returns === false || show.phase === "cancelled") return undefined;
-  const until = (show.startsAt ?? Infinity) - returns.untilHours * HOUR_US;
+  const until = (startsAt ?? Infinity) - returns.untilHours * HOUR_US;
   return until > nowUs ? until : undefined;
 }
 
-/** True if guests may still exchange or offer their tickets for a show: until it begins, or an event ends. */
+/** True if guests may still reserve or offer tickets for a show: until it begins, or an event ends. */
 export const isChangeable = ({ show, isEvent }: Performance, nowUs: number): boolean =>
   ((isEvent ? show.endsAt : undefined) ?? show.startsAt ?? Infinity) > nowUs;
 
@@ -38,6 +44,26 @@ export function obstacleToReturn(
     ({ exchangeNoticeMinutes = Infinity }) => exchangeNoticeMinutes * MINUTE_US <= noticeUs,
   );
   return isLate ? "exchangedLate" : obstacleToExchange(tickets);
+}
+
+/** Refuses to leave an order, or for add-ons a ticket, with some of a product but fewer than its minimum, which earned the price. */
+export function obstacleToLeaving(
+  { performance, tickets }: TicketsOfPerformance,
+  leaving: readonly GuestTicket[],
+): "minimumKept" | undefined {
+  const groupOf = ({ orderId = "", parentTicketId = "", productNumber }: GuestTicket): string =>
+    `${orderId} ${parentTicketId} ${productNumber}`;
+  const leavingIds = new Set(leaving.map(({ ticketId }) => ticketId));
+  const kept = Map.groupBy(
+    withAddOns(tickets).filter(({ ticketId }) => !leavingIds.has(ticketId)),
+    groupOf,
+  );
+  const isShort = leaving.some(
+    (ticket) =>
+      (kept.get(groupOf(ticket))?.length ?? Infinity) <
+      (productOf(performance, ticket.productNumber)?.countMin ?? 0),
+  );
+  return isShort ? "minimumKept" : undefined;
 }
 
 /** Returns the amount that the venue keeps of each ticket, in minor units. */

@@ -8,13 +8,13 @@ import {
 } from "../guest-tickets.ts";
 import { notice } from "../layout.ts";
 import { isPriceType } from "@lockstep/domain/ticketing/products/product";
-import { isPublic, nameWithOption, productOf } from "../products/catalogue.ts";
+import { isPublic, nameWithOption, productOf, startOfLines } from "../products/catalogue.ts";
 import { answerProved } from "../proved-request.ts";
 import { refusalQuery } from "../refusals.ts";
 import { FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
 import { confirmPage } from "./ticket-swap-page.ts";
-import { isChangeable, obstacleToExchange } from "./returns.ts";
+import { obstacleToExchange, obstacleToLeaving, startOf } from "./returns.ts";
 import type { Guest } from "../guests.ts";
 
 interface ExchangeRoute {
@@ -29,7 +29,7 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
 
   /** Finds the tickets of a swap, and their holder. @returns the page that refuses, unless the visitor may exchange them all */
   async function ticketsIn(
-    request: FastifyRequest,
+    request: FastifyRequest<ExchangeRoute>,
     swap: SwapRequest,
   ): Promise<{ readonly guest: Guest; readonly held: readonly GuestTicket[] } | string> {
     const { performances } = await purchasesOf(site, request);
@@ -39,11 +39,20 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
         (ticket) => isOwnTicket(performance, ticket) && swap.ticket.includes(ticket.ticketId),
       );
     const held = performances.flatMap(named);
-    if (performances.some((one) => named(one).length > 0 && !isChangeable(one.performance, site.nowUs))) {
-      return "/tickets?said=showBegun";
-    }
+    if (startOf(held) <= site.nowUs) return "/tickets?said=showBegun";
+    const { productNumber } = placesOf(swap);
+    // With another seat or option, a ticket stays in its group.
+    const leaving = (one: TicketsOfPerformance): GuestTicket[] =>
+      named(one).filter(
+        (ticket) =>
+          one.performance.show.showId !== Number(request.params.showId) ||
+          (productNumber !== undefined && productNumber !== ticket.productNumber),
+      );
     const obstacle =
-      held.length === 0 || held.length < new Set(swap.ticket).size ? "ticketGone" : obstacleToExchange(held);
+      held.length === 0 || held.length < new Set(swap.ticket).size
+        ? "ticketGone"
+        : (obstacleToExchange(held) ??
+          performances.map((one) => obstacleToLeaving(one, leaving(one))).find(Boolean));
     return obstacle === undefined
       ? { guest: await guests.ownerOf(held[0]!.accountId), held }
       : `/tickets?said=${obstacle}`;
@@ -75,6 +84,7 @@ export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
 
       const page = confirmPage(visit, {
         performance,
+        startsAt: startOfLines(performance, [{ productNumber, sectionNumber }]),
         old: held.map(({ place }) => visit.language.place(place)),
         places: await Promise.all(
           swap.seat.map(async (seat) =>

@@ -9,6 +9,8 @@ import {
 } from "../../page/box-office/products/catalogue.ts";
 import { newLine, wantedLinesOf } from "../../page/box-office/products/wanted-lines.ts";
 import { hallTimeValue } from "../../page/hall-time.ts";
+import { nameSizePx } from "../../page/theatre/products/badges.ts";
+import { movedName } from "../../page/theatre/products/opening-times.ts";
 import { type ProductDraft, productDraftOf, readProduct } from "../../page/theatre/products/product-draft.ts";
 import { readQuota } from "../../page/theatre/products/quota-draft.ts";
 import {
@@ -64,7 +66,7 @@ describe("a template", () => {
     };
     expect(plan("conference", { ...days, ...extras }).products).toMatchObject([
       { name: "Early bird", quotas: sections(1, 2, 3) },
-      { name: "Pass" },
+      { name: "Pass", afterProductNumber: 9 },
       {
         price: 0,
         quotas: sections(4),
@@ -120,6 +122,16 @@ test.each([
   );
 });
 
+test.each([
+  ["18:00", "10:00"],
+  ["Saturday", "Sunday"],
+  ["Workshop", "Workshop"],
+  ["19:00", "19:00"],
+])("a quota “%s” that moves from Saturday 18:00 to Sunday 10:00 is called “%s”", (name, moved) => {
+  const [opensAt, movedTo] = [Date.UTC(2027, 2, 27, 17) * 1_000, Date.UTC(2027, 2, 28, 8) * 1_000];
+  expect(movedName({ name, opensAt }, movedTo, zone)).toBe(moved);
+});
+
 describe("a product's form", () => {
   const read = (typed: Partial<ProductDraft>) =>
     readProduct(
@@ -170,6 +182,7 @@ describe("a product's form", () => {
   test.each<[Partial<ProductDraft>, string]>([
     [{ price: "free" }, "The price must be"],
     [{ quotas: [] }, "Choose a quota"],
+    [{ options: [1, 2] }, "A quota is ticked under both"],
     [{ tax: "190" }, "a percentage up to 100"],
     [{ countMin: "5", countMax: "4" }, "The minimum is above the maximum."],
     [{ allocation: "0" }, "The allocation must be between 1 and 255."],
@@ -179,6 +192,11 @@ describe("a product's form", () => {
     [{ questions: [question("name", "First"), question("name", "Last")] }, "Make “Last” a text."],
     [{ questions: [question("choice", "Diet", "vegan\n\nvegan")] }, "“Diet” needs two or more choices"],
   ])("refuses %o", (typed, sentence) => expect(() => read(typed)).toThrow(sentence));
+});
+
+test("a badge prints a long name smaller", () => {
+  const names = ["Ann Lee", "María-José Ñúñez de la Santísima Trinidad y O’Brien", "x".repeat(500)];
+  expect(names.map(nameSizePx)).toEqual([22, 15, 10]);
 });
 
 describe("the counter", () => {
