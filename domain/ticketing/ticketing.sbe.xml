@@ -2503,7 +2503,7 @@
       <field name="seat" id="14" description="index of the seat in the chart; absent in a general-admission area" type="u32Optional" presence="optional"/>
       <field name="rowName" id="15" description="name of the row; empty in a general-admission area" type="text8"/>
       <field name="label" id="16" description="name of the seat; empty in a general-admission area" type="text8"/>
-      <field name="exchangeNoticeMinutes" id="17" description="shortest time before a show at which the ticket was exchanged for another show (minutes)" type="u32Optional" presence="optional" sinceVersion="9"/>
+      <field name="exchangeNoticeMinutes" id="17" description="shortest time before a show at which the ticket was exchanged for another date (minutes)" type="u32Optional" presence="optional" sinceVersion="9"/>
       <field name="voucherCode" id="18" description="code of the voucher that has discounted it" type="text24Optional" presence="optional" sinceVersion="9"/>
       <field name="parentTicketId" id="19" description="for an add-on, the ticket that it belongs to" type="idOptional" presence="optional" sinceVersion="9"/>
       <group name="answers" id="20" description="answers to the questions of its product" dimensionType="groupSizeMax12" blockLength="2" sinceVersion="9">

@@ -407,6 +407,18 @@ describe("after the sale", () => {
       expect(conference.free).toEqual([5, 5, 2, 2, 1, 2]);
     }));
 
+  test("an exchange for a later day remembers how late it was, and one for another size does not", () =>
+    atConference((conference, { given, ask, after }) => {
+      conference.buy({ ...day(SATURDAY), addOns: [shirt] });
+      after("99h");
+      given(ann, "ExchangeTickets", { showId, tickets: ticketsOf(1), sectionNumber: SUNDAY });
+      given(ann, "ExchangeTickets", { showId, tickets: ticketsOf(2), sectionNumber: LARGE });
+      const { tickets } = ask(ann, "Order", { orderId: 1 }).reply as unknown as {
+        tickets: { exchangeNoticeMinutes?: number }[];
+      };
+      expect(tickets.map(({ exchangeNoticeMinutes }) => exchangeNoticeMinutes)).toEqual([60, undefined]);
+    }));
+
   test("a cancelled show refunds every line", () =>
     atConference((conference, { given, ask }) => {
       conference.buy(line(PASS, 2, shirt, workshop));

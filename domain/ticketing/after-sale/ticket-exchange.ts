@@ -33,6 +33,7 @@ import { EXCHANGE_NOTICES } from "../ticketing-versions.ts";
 import type { Ticket } from "../tickets/ticket.ts";
 import { checkRoom } from "../products/line-checks.ts";
 import { checkProductExchange, haveSameQuestions } from "../products/product-exchange.ts";
+import { beginningOf } from "../products/entry-times.ts";
 
 /**
  * Exchanges tickets for other places in one step. The old places are given up only if the new ones are
@@ -395,6 +396,7 @@ export class TicketExchange {
       records.notePrice(ticketId, officePrice, price);
       offers.delete(ticketId); // The offer was for the old place.
       ticketCosts.exchange(ticketId, price + ticket.fee - ticket.price);
+      const formerStart = beginningOf(selected.show, ticket.choice);
       const productNumber = wanted.line?.productNumber ?? ticket.priceType;
       if (!haveSameQuestions(selected.show.productOf(ticket.priceType), show.productOf(productNumber))) {
         this.office.answers.eraseTicket(ticketId, context);
@@ -407,7 +409,10 @@ export class TicketExchange {
       ticket.priceList = priceList;
       if (endsExemption) ticket.isByOffice = false;
       tickets.replaceCode(ticketId);
-      if (show !== selected.show) this.leaveShow(ticket, selected.show, context);
+      if (show !== selected.show) this.leaveShow(ticket, selected.show);
+      if (show !== selected.show || beginningOf(show, ticket.choice) !== formerStart) {
+        leaveDate(ticket, selected.show, formerStart, context);
+      }
     }
     this.occupy(selected);
     events.seats(show, placesOfTickets(tickets, selected.ticketIds), context);
@@ -437,13 +442,17 @@ export class TicketExchange {
     hooks.sold("exchange", show, selected.ticketIds, difference, context);
   }
 
-  /** Notes what a ticket takes along to another show: the use of a voucher, and how late it has left. */
-  private leaveShow(ticket: Ticket, from: Show, { now, version }: Context): void {
-    const { vouchers, terms, phase } = from;
+  /** Notes that a ticket takes the use of a voucher along to another show. */
+  private leaveShow(ticket: Ticket, from: Show): void {
+    const { vouchers } = from;
     const customerId = from.customerOf(ticket.accountId);
     vouchers.keep(customerId);
     if (this.office.tickets.voucherCodes.has(ticket.id)) vouchers.countGone(customerId);
-    const hasDeadline = terms.startsAt !== 0 && phase !== SalePhase.Cancelled;
-    if (hasDeadline && version >= EXCHANGE_NOTICES) ticket.noteExchange(terms.startsAt - now);
   }
+}
+
+/** Notes how late a ticket has left its date, so that a later one does not open its closed return again. */
+function leaveDate(ticket: Ticket, { phase }: Show, startsAt: number, { now, version }: Context): void {
+  const hasDeadline = startsAt !== 0 && phase !== SalePhase.Cancelled;
+  if (hasDeadline && version >= EXCHANGE_NOTICES) ticket.noteExchange(startsAt - now);
 }

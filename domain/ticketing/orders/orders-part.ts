@@ -275,7 +275,7 @@ export const ordersPart = addedIn(ORDERS, {
             EXCHANGE_NOTICES,
             optional(
               u32(
-                "shortest time before a show at which the ticket was exchanged for another show",
+                "shortest time before a show at which the ticket was exchanged for another date",
                 "minutes",
               ),
             ),

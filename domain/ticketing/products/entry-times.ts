@@ -20,6 +20,10 @@ export function entryTimesOf(
   };
 }
 
+export function beginningOf(show: Show, choice: ProductChoice): number {
+  return entryTimesOf(show, choice)?.beginsAt ?? show.terms.startsAt;
+}
+
 /** Returns the time at which unpaid places are free again: when the first of them begins or, if it has begun by `now`, when it ends. */
 export function unpaidUntil({ show, note }: Hold, now: number): number {
   if (note.lines.length === 0) return show.terms.startsAt;
