@@ -19,7 +19,7 @@ const COUNTED = {
   /** All of these come from `nextId`. */
   withdrawalId: ["depositId", "destinationId", "batchId", "differenceId", "debtId"],
   holdId: [],
-  ticketId: ["firstTicketId"],
+  ticketId: ["firstTicketId", "parentTicketId"],
   issue: [],
   paymentId: ["invoicePaymentId"],
   refundId: ["fileId", "payoutId"],
@@ -34,6 +34,7 @@ const NOT_COUNTED =
   "clientId clientOrderId  connectionId groupId keyId sessionId principalId ownerPrincipalId clerkPrincipalId chartId " +
   "letterheadId entryId twinId sumId contentId bankId " +
   "keyNumber " + // It names a personal key only within one erasure.
+  "productNumber afterProductNumber questionNumber entranceNumber lineNumber parentLineNumber " + // Within a show or a hold.
   "targetId bookingId nextNumber nextBeforeId " + // Any of the counted ids, and cursors.
   "sectionNumber showId showSectionId seriesId marketId assetId baseAssetId quoteAssetId transferId layoutId";
 

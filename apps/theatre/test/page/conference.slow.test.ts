@@ -283,7 +283,7 @@ describe.skipIf(!hasBrowser)("a company at a conference of two days, on three no
       lines: [
         { productName: "Pass", placeCount: 10, amount: 1995_00, taxPpm: 70_000, taxAmount: 130_50 },
         { productName: "Workshop", placeCount: 9, amount: 449_10, taxPpm: 70_000, taxAmount: 29_34 },
-        { productName: "T-shirt", placeCount: 10, amount: 199_90, taxPpm: 190_000, taxAmount: 31_90 },
+        { productName: "T-shirt, M", placeCount: 10, amount: 199_90, taxPpm: 190_000, taxAmount: 31_90 },
       ].map((line) => ({ ...line, isCredit: false })),
     });
     expect(await ask(`${document}&noteNumber=1`)).toMatchObject({
@@ -291,7 +291,7 @@ describe.skipIf(!hasBrowser)("a company at a conference of two days, on three no
       lines: [
         { productName: "Pass", placeCount: 1, amount: 199_50, taxPpm: 70_000, taxAmount: 13_05 },
         { productName: "Workshop", placeCount: 1, amount: 49_90, taxPpm: 70_000, taxAmount: 3_26 },
-        { productName: "T-shirt", placeCount: 1, amount: 19_99, taxPpm: 190_000, taxAmount: 3_19 },
+        { productName: "T-shirt, M", placeCount: 1, amount: 19_99, taxPpm: 190_000, taxAmount: 3_19 },
       ].map((line) => ({ ...line, isCredit: true })),
     });
   });
