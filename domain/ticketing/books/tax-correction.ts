@@ -3,7 +3,7 @@ import type { OrderCredit } from "../payments/payment-book.ts";
 import { type Charge, divide } from "../payments/ticket-charges.ts";
 import { earnedWith } from "../shows/takings.ts";
 import { correctedTicketsMax } from "../ticketing-limits.ts";
-import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
 import type { Ticket } from "../tickets/ticket.ts";
 import { showsTax } from "../products/product.ts";
@@ -26,9 +26,8 @@ export class TaxCorrection {
   onCorrectTax(command: Decoder<"CorrectTax">, context: Context): void {
     const { showId, taxPpm, productNumber } = command.toObject();
     const { tickets, permissions, receipts, invoiceHandlers, events } = this.office;
-    const show = permissions.findOwn(showId, context);
+    const show = permissions.findUncancelled(showId, context);
     if (show === undefined) return;
-    if (show.phase === SalePhase.Cancelled) return context.reject(RejectionCode.ShowCancelled, showId);
     if (taxPpm > million) return context.reject(RejectionCode.PriceOutOfRange, taxPpm);
     const isKnown =
       productNumber === undefined || show.products.has(productNumber) || show.tariff.has(productNumber);

@@ -8,7 +8,6 @@ import { UNPAID_SEATS_RETURN } from "../ticketing-versions.ts";
 import { readPartyLines, type WaitingParty } from "./waiting-list.ts";
 import type { Office } from "../office/office.ts";
 import type { HoldResult } from "../holds/hold-lifecycle.ts";
-import { checkLines } from "../products/line-checks.ts";
 
 /** Shortest time for which an offer lasts, whatever the show's hold duration is. */
 const offerUs = 3_600_000_000;
@@ -155,11 +154,8 @@ export class WaitingListHandlers {
 
 /** Checks that a party could hold its product if enough places were free. */
 function checkProductParty(show: Show, party: WaitingParty, { now }: Context): Rejection | undefined {
-  const lines = readPartyLines(show, party);
-  const buyer = { accountId: party.accountId, isForVenue: false };
-  const rejection =
-    lines instanceof Rejection ? lines : checkLines(show, buyer, lines, lines, { now, roles: 0 });
-  return rejection?.code === RejectionCode.ProductSoldOut ? undefined : rejection;
+  const lines = readPartyLines(show, party, now);
+  return lines instanceof Rejection && lines.code !== RejectionCode.ProductSoldOut ? lines : undefined;
 }
 
 /** True if the show has begun, and its quotas have closed. The window then sells all free seats. */

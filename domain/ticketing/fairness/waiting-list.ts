@@ -2,8 +2,9 @@ import { number, since, type StateOf } from "../../contract/services/state/store
 import { PRODUCTS } from "../ticketing-versions.ts";
 import type { Show } from "../halls/show.ts";
 import type { Line } from "../products/product.ts";
+import { checkLines } from "../products/line-checks.ts";
 import { readLines } from "../products/lines.ts";
-import type { Rejection } from "../../contract/rejection.ts";
+import { Rejection } from "../../contract/rejection.ts";
 
 /** Party that waits for seats. */
 export const partyFields = {
@@ -19,13 +20,17 @@ export const partyFields = {
 };
 export type WaitingParty = Readonly<StateOf<typeof partyFields>>;
 
+/** Returns the lines of a party that waits for a product, if it could hold them itself now. */
 export function readPartyLines(
   show: Show,
-  { productNumber, sectionNumber, seatCount }: WaitingParty,
+  { accountId, productNumber, sectionNumber, seatCount }: WaitingParty,
+  now: number,
 ): Line[] | Rejection {
-  return readLines(show, [
+  const lines = readLines(show, [
     { productNumber, sectionNumber: sectionNumber || undefined, ticketCount: seatCount, addOns: [] },
   ]);
+  if (lines instanceof Rejection) return lines;
+  return checkLines(show, { accountId, isForVenue: false }, lines, lines, { now, roles: 0 }) ?? lines;
 }
 
 /** Parties by account, in the order in which they joined. */

@@ -479,13 +479,9 @@ export class HoldLifecycle {
 
 /** The party gets what it could hold itself, whoever has freed the places. */
 function linesForParty(show: Show, party: WaitingParty, context: Context): Places | Rejection {
-  const lines = readPartyLines(show, party);
-  if (lines instanceof Rejection) return lines;
-  const buyer = { accountId: party.accountId, isForVenue: false };
-  const rejection = checkLines(show, buyer, lines, lines, { now: context.now, roles: 0 });
-  return rejection?.code === RejectionCode.ProductSoldOut
-    ? new Rejection(RejectionCode.SoldOut)
-    : (rejection ?? linePlaces(lines));
+  const lines = readPartyLines(show, party, context.now);
+  if (!(lines instanceof Rejection)) return linePlaces(lines);
+  return lines.code === RejectionCode.ProductSoldOut ? new Rejection(RejectionCode.SoldOut) : lines;
 }
 
 function findBest(

@@ -2,7 +2,7 @@ import type { Accounts } from "../../accounts/accounts.ts";
 import { type Context, Role } from "../../contract/context.ts";
 import { Rejection } from "../../contract/rejection.ts";
 import type { Show } from "../halls/show.ts";
-import { RejectionCode } from "../ticketing-messages.ts";
+import { RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 
 /** The account that gets seats, with the caller's rights in this request. */
@@ -25,6 +25,14 @@ export class Permissions {
     if (!this.mayRun(show, context)) context.reject(RejectionCode.Forbidden);
     else if (show === undefined) context.reject(RejectionCode.UnknownShow, showId);
     else return show;
+    return undefined;
+  }
+
+  /** Finds a show that the caller may run and that is not cancelled; otherwise rejects the command. */
+  findUncancelled(showId: number, context: Context): Show | undefined {
+    const show = this.findOwn(showId, context);
+    if (show?.phase !== SalePhase.Cancelled) return show;
+    context.reject(RejectionCode.ShowCancelled, showId);
     return undefined;
   }
 

@@ -25,9 +25,7 @@ export function checkProductExchange(
   const lines = moving.map(() => line);
   const product = show.productOf(line.productNumber);
   // A ticket for a slot that has passed is used up.
-  const missed = moving.find(({ priceType, section }) =>
-    isMissed(from, { productNumber: priceType, area: section }, context.now),
-  );
+  const missed = moving.find(({ choice }) => isMissed(from, choice, context.now));
   if (missed !== undefined && !isStaff(buyer, context)) {
     return new Rejection(RejectionCode.TicketUsed, missed.id);
   }

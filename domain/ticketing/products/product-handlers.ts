@@ -5,7 +5,7 @@ import { areaPlaces } from "../holds/places.ts";
 import type { Office } from "../office/office.ts";
 import { feeOf, priceTypesMax } from "../prices/tariff.ts";
 import { generalAdmissionPlacesMax, quotasMax } from "../ticketing-limits.ts";
-import { type Decoder, encoders, type Message, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import { type Decoder, encoders, type Message, RejectionCode } from "../ticketing-messages.ts";
 import { freeCountOf, statusOf } from "./availability.ts";
 import { isLocked } from "./line-checks.ts";
 import { isPriceType, type Product, showsTax } from "./product.ts";
@@ -34,7 +34,7 @@ export class ProductHandlers {
   onSetQuota(command: Decoder<"SetQuota">, context: Context): void {
     const { catalogue, events, showArchive } = this.office;
     const given = command.toObject();
-    const show = this.find(given.showId, context);
+    const show = this.office.permissions.findUncancelled(given.showId, context);
     if (show === undefined) return;
     const {
       showId,
@@ -59,7 +59,7 @@ export class ProductHandlers {
 
   onSetProduct(command: Decoder<"SetProduct">, context: Context): void {
     const given = command.toObject();
-    const show = this.find(given.showId, context);
+    const show = this.office.permissions.findUncancelled(given.showId, context);
     if (show === undefined) return;
     const product = readProduct(show, given, context.now);
     if (product instanceof Rejection) return reject(product, context);
@@ -158,13 +158,6 @@ export class ProductHandlers {
       tickets.of("showId", showId).some(({ priceType }) => priceType === productNumber) ||
       paidFor.some(({ lines }) => lines.some((line) => line.productNumber === productNumber))
     );
-  }
-
-  private find(showId: number, context: Context): Show | undefined {
-    const show = this.office.permissions.findOwn(showId, context);
-    if (show?.phase !== SalePhase.Cancelled) return show;
-    context.reject(RejectionCode.ShowCancelled, showId);
-    return undefined;
   }
 }
 

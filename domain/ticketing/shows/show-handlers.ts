@@ -112,7 +112,7 @@ export class ShowHandlers {
   onRepeatShow(command: Decoder<"RepeatShow">, context: Context): void {
     const { showArchive, catalogue, events } = this.office;
     const request = command.toObject();
-    const show = this.find(request.showId, context);
+    const show = this.office.permissions.findUncancelled(request.showId, context);
     if (show === undefined) return;
     for (let date = 0; date < request.dates.length; date++) showArchive.makeRoom(context);
     const repeated = repeatShow(catalogue, show, request, context);
@@ -132,7 +132,7 @@ export class ShowHandlers {
   /** Changes the phase of a sale. @returns the show, whose seats may have become free during a pause */
   changeSale({ showId, sale }: Decoder<"ChangeSale">, context: Context): Show | undefined {
     const { catalogue, showArchive } = this.office;
-    const show = this.find(showId, context);
+    const show = this.office.permissions.findUncancelled(showId, context);
     if (show === undefined) return undefined;
     const rejection = catalogue.changeSale(showId, sale, context);
     if (rejection && context.version >= REJECTED_SHOW_CHANGES) return reject(rejection, context);
@@ -144,7 +144,7 @@ export class ShowHandlers {
   /** Changes the terms of a show. @returns the show, whose sale may continue */
   change(command: Decoder<"ChangeShow">, context: Context): Show | undefined {
     const { showId, name, ...given } = command.toObject();
-    const show = this.find(showId, context);
+    const show = this.office.permissions.findUncancelled(showId, context);
     if (show === undefined) return undefined;
     const before = show.terms;
     const moved = context.version >= MOVED_SHOWS ? movedEnd(before, withoutAbsent(given), context) : {};
@@ -187,7 +187,7 @@ export class ShowHandlers {
 
   onChangePrices(command: Decoder<"ChangePrices">, context: Context): void {
     const { showId, fromUs = context.now, feeAmount, feePpm, prices } = command.toObject();
-    const show = this.find(showId, context);
+    const show = this.office.permissions.findUncancelled(showId, context);
     if (show === undefined) return;
     const { lists } = show.tariff;
     const { fee } = lists[show.tariff.at(context.now)];
@@ -209,7 +209,7 @@ export class ShowHandlers {
     { showId, sectionNumber, capacity }: Decoder<"ChangeCapacity">,
     context: Context,
   ): Show | undefined {
-    const show = this.find(showId, context);
+    const show = this.office.permissions.findUncancelled(showId, context);
     if (show === undefined) return undefined;
     const area = sectionNumber - 1;
     if (!show.isArea(area)) {
@@ -228,7 +228,7 @@ export class ShowHandlers {
 
   assignSeats(command: Decoder<"AssignSeats">, context: Context): Show | undefined {
     const { showId, seatUse, allocation = 0, seats: given, seatNames } = command.toObject();
-    const show = this.find(showId, context);
+    const show = this.office.permissions.findUncancelled(showId, context);
     if (show === undefined) return undefined;
     const named = parseSeatNames(show.plan.chart, seatNames, context.version);
     if (named instanceof Rejection) return reject(named, context);
@@ -256,7 +256,7 @@ export class ShowHandlers {
    */
   onCancelShow({ showId }: Decoder<"CancelShow">, context: Context): void {
     const { emailHandlers, hooks, invoiceHandlers, showArchive } = this.office;
-    const show = this.find(showId, context);
+    const show = this.office.permissions.findUncancelled(showId, context);
     if (show === undefined) return;
     const refusal = hooks.approveCancellation(show, context);
     if (refusal !== undefined) return reject(refusal, context);
@@ -311,14 +311,6 @@ export class ShowHandlers {
     if (context.version < PLANNED_ENDS) return;
     if (saleEndsAt === 0) new encoders.SaleEnds().cancel(context, id);
     else new encoders.SaleEnds().schedule(context, saleEndsAt, id);
-  }
-
-  /** Finds a show that the caller may run and that is not cancelled; otherwise rejects the command. */
-  private find(showId: number, context: Context): Show | undefined {
-    const show = this.office.permissions.findOwn(showId, context);
-    if (show?.phase !== SalePhase.Cancelled) return show;
-    context.reject(RejectionCode.ShowCancelled, showId);
-    return undefined;
   }
 
   private answer(rejection: Rejection | undefined, showId: number, context: Context): void {

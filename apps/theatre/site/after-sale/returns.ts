@@ -10,7 +10,7 @@ import { productOf } from "../products/catalogue.ts";
 export const startOf = (tickets: readonly GuestTicket[]): number =>
   Math.min(...tickets.map(({ startsAt = Infinity }) => startsAt));
 
-/** Returns the time until which guests may give back tickets that admit from `startsAt`; undefined if it has passed. */
+/** Returns the time until which guests may return tickets that admit from `startsAt`; undefined if it has passed. */
 export function returnableUntil(
   { returns }: Venue,
   { show }: Performance,
