@@ -78,7 +78,8 @@ export class EventLists implements OwnList {
 
   /** Reads the events before a cursor, newest first. */
   *newest(key: number, before: EventCursor = LAST): Iterable<KeptEvent> {
-    for (const event of this.newestGathered(key)) if (isAfter(before, event)) yield event;
+    const { view, cells, at } = this.findGathered(key, (event) => !isAfter(before, event));
+    for (let nth = at - 1; nth >= 0; nth--) yield eventAt(view, 8 * cells[nth]);
     const range = { from: [this.channel, key], to: [this.channel, key, before.position, before.step] };
     for (const { value } of this.events.range({ ...range, isReverse: true })) {
       for (const event of backwards(viewOf(value))) if (isAfter(before, event)) yield event;
@@ -91,6 +92,12 @@ export class EventLists implements OwnList {
 
   /** Reads the events after a cursor, oldest first. */
   *oldest(key: number, after: EventCursor = { position: 0, step: 0 }): Iterable<KeptEvent> {
+    const { view, cells, at } = this.findGathered(key, (event) => isAfter(event, after));
+    if (at === 0) yield* this.oldestStored(key, after);
+    for (let nth = at; nth < cells.length; nth++) yield eventAt(view, 8 * cells[nth]);
+  }
+
+  private *oldestStored(key: number, after: EventCursor): Iterable<KeptEvent> {
     // The stretch with the cursor began at it or before.
     const [begun] = this.events.range({
       from: [this.channel, key],
@@ -108,17 +115,22 @@ export class EventLists implements OwnList {
         if (isAfter(event, after)) yield event;
       }
     }
-    const recent: KeptEvent[] = [];
-    for (const event of this.newestGathered(key)) {
-      if (!isAfter(event, after)) break;
-      recent.push(event);
-    }
-    yield* recent.reverse();
   }
 
-  private *newestGathered(key: number): Iterable<KeptEvent> {
+  /** Finds the first gathered event of a key that is late enough. @returns all their cells, and its index among them */
+  private findGathered(
+    key: number,
+    isLate: (event: EventCursor) => boolean,
+  ): { view: DataView; cells: readonly number[]; at: number } {
     const view = new DataView(this.gathered.words.buffer);
-    for (const cell of this.gathered.newestOf(key)) yield eventAt(view, 8 * cell);
+    const cells = this.gathered.cellsOf(key);
+    let [low, high] = [0, cells.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (isLate(eventAt(view, 8 * cells[middle]))) high = middle;
+      else low = middle + 1;
+    }
+    return { view, cells, at: low };
   }
 }
 

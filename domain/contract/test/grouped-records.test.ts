@@ -23,10 +23,10 @@ test("records leave by key and in the order of their claims, also when the memor
           const at = records.claim(key, size);
           records.words.set(words, 2 * at);
           if (key === 2) cells.push(at);
-          if (size === 1) void [...records.newestOf(key)]; // A reader in between.
+          if (size === 1) records.cellsOf(key); // A reader in between.
           expected.set(key, [...(expected.get(key) ?? []), ...words]);
         }
-        expect([...records.newestOf(2)]).toEqual(cells.toReversed());
+        expect(records.cellsOf(2)).toEqual(cells);
         const drained: [number, string][] = [];
         records.drain((key, bytes) => drained.push([key, wordsOf(bytes)]));
         const sorted = [...expected].sort(([one], [other]) => one - other);

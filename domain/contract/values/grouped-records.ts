@@ -21,11 +21,10 @@ export class GroupedRecords {
   private readonly keys: number[] = [];
   /** Memory in which the groups lie side by side. */
   private joined: Int32Array = new Int32Array(0);
-  /** Links for readers, beside each pair up to `linksEnd`: the group's pair before it, or -1, and the record's first cell. */
-  private links: Int32Array = new Int32Array(0);
-  private linksEnd = 0;
-  /** Last linked pair of each group. */
-  private readonly lastPairs: number[] = [];
+  /** For readers: the first cell of each record by group, of the pairs before `listedEnd`, whose cells end at `listedCells`. */
+  private readonly cells: number[][] = [];
+  private listedEnd = 0;
+  private listedCells = 0;
 
   get bytes(): number {
     return 8 * this.used;
@@ -46,12 +45,17 @@ export class GroupedRecords {
     return used;
   }
 
-  /** Lists the first cell of each record of a key, the last claim first. */
-  *newestOf(key: number): Iterable<number> {
+  /** Lists the first cell of each record of a key, in the order of the claims. The list is valid until the next claim. */
+  cellsOf(key: number): readonly number[] {
     const group = this.groups.get(key);
-    if (group === undefined) return;
-    this.link();
-    for (let at = this.lastPairs[group]!; at >= 0; at = this.links[at]!) yield this.links[at + 1]!;
+    if (group === undefined) return [];
+    const { cells, pairs, pairsEnd } = this;
+    while (cells.length < this.keys.length) cells.push([]);
+    for (; this.listedEnd < pairsEnd; this.listedEnd += 2) {
+      cells[pairs[this.listedEnd]!]!.push(this.listedCells);
+      this.listedCells += pairs[this.listedEnd + 1]!;
+    }
+    return cells[group]!;
   }
 
   /**
@@ -69,8 +73,8 @@ export class GroupedRecords {
       this.groups.delete(key);
     }
     this.keys.length = 0;
-    this.lastPairs.length = 0;
-    this.pairsEnd = this.linksEnd = 0;
+    this.cells.length = 0;
+    this.pairsEnd = this.listedEnd = this.listedCells = 0;
     this.used = 0;
   }
 
@@ -79,20 +83,6 @@ export class GroupedRecords {
     const group = this.keys.push(key) - 1;
     this.groups.set(key, group);
     return group;
-  }
-
-  /** Links the records that were claimed since the last call. */
-  private link(): void {
-    const { lastPairs, pairs, pairsEnd } = this;
-    if (this.links.length < pairsEnd) this.links = grown(this.links, pairsEnd);
-    const { links } = this;
-    for (let at = this.linksEnd; at < pairsEnd; at += 2) {
-      const group = pairs[at]!;
-      links[at] = lastPairs[group] ?? -1;
-      links[at + 1] = at === 0 ? 0 : links[at - 1]! + pairs[at - 1]!;
-      lastPairs[group] = at;
-    }
-    this.linksEnd = pairsEnd;
   }
 
   private sizes(): Int32Array {
