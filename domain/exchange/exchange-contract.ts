@@ -1,7 +1,7 @@
 import { accountsRejections } from "../accounts/accounts-rejections.ts";
 import { defineContract } from "../contract/define-contract.ts";
 import { bool, id, since, u53 } from "../contract/fields.ts";
-import { KEPT_PROTECTION, RELEASE_9 } from "./exchange-versions.ts";
+import { KEPT_PROTECTION, RELEASE_9, WHOLE_TERMS } from "./exchange-versions.ts";
 import { exchangeCommands } from "./messages/exchange-commands.ts";
 import { exchangeEnums } from "./messages/exchange-enums.ts";
 import { exchangeChannels, exchangeEvents } from "./messages/exchange-events.ts";
@@ -62,6 +62,13 @@ export const exchangeContract = defineContract({
       id: 84,
       since: 2,
       doc: "The indicative price of an auction is due for publication.",
+      key: "the market's id",
+      fields: {},
+    },
+    TrailsShow: {
+      id: 86,
+      since: WHOLE_TERMS,
+      doc: "The trigger prices of trailing orders are due for publication.",
       key: "the market's id",
       fields: {},
     },

@@ -30,6 +30,7 @@ import { OrderEntry } from "./commands/order-entry.ts";
 import { OrdersEnd } from "./commands/orders-end.ts";
 import { TradeCorrections } from "./commands/trade-corrections.ts";
 import type { CallAuctions } from "./trading/call-auctions.ts";
+import type { TrailedTriggers } from "./output/trailed-triggers.ts";
 import { ReadAhead } from "./read-ahead.ts";
 import { skipLostIds } from "./trading/restored-ids.ts";
 import { Trading } from "./trading/trading.ts";
@@ -56,6 +57,7 @@ export class Exchange implements Lifecycle {
   readonly handledBy: readonly [
     OrderEntry, Cancellations, JointOrders, AlgoOrderCommands, OrderCheck, OrdersEnd, Connections,
     MarketCalendar, MarketOperations, CallAuctions, TradeCorrections, AccountAgreements, ExchangeQueries, Amendments,
+    TrailedTriggers,
   ];
   private readonly reader: ReadAhead;
   private readonly marketCreated = new encoders.MarketCreated();
@@ -86,6 +88,7 @@ export class Exchange implements Lifecycle {
       new AccountAgreements(this.trading),
       new ExchangeQueries(this.trading),
       new Amendments(this.trading),
+      this.trading.trails,
     ];
   }
 

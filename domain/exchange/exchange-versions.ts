@@ -87,3 +87,5 @@ export const REMEMBERED_TRADES: number = RELEASE_9;
 export const WHOLE_MESSAGES: number = RELEASE_9;
 /** The fees of a market cannot be directed to the account of somebody who has signed up. */
 export const VENUE_FEE_ACCOUNTS: number = RELEASE_9;
+/** An event that sets a term of an order has all that can change, and a trigger that trails has an event. */
+export const WHOLE_TERMS: number = RELEASE_9;

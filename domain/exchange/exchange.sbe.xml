@@ -955,7 +955,7 @@
     <field name="bidQuantityLots" id="5" description="quantity at the best bid (lots)" type="u53"/>
     <field name="offerQuantityLots" id="6" description="quantity at the best offer (lots)" type="u53"/>
   </sbe:message>
-  <sbe:message name="OrderAccepted" id="64" description="An order was accepted; the events of its immediate execution follow." blockLength="46">
+  <sbe:message name="OrderAccepted" id="64" description="An order was accepted; the events of its immediate execution follow." blockLength="65">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -969,10 +969,17 @@
     <field name="postOnly" id="11" description="true if the order may only be a maker" type="bool" sinceVersion="2"><?lockstep fallback="0"?></field>
     <field name="expiresAtUs" id="12" description="expiry of the order (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="2"/>
     <field name="status" id="13" description="waiting, if the order is not in the book yet; absent for other orders" type="OrderStatus" presence="optional" sinceVersion="7"/>
-    <data name="customFields" id="14" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
-    <data name="clientOrderName" id="15" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
+    <field name="trigger" id="14" description="kind of price movement that the order waits for; absent: it does not wait" type="Trigger" presence="optional" sinceVersion="9"/>
+    <field name="triggerPriceTicks" id="15" description="last price that triggers the order (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="trailingTicks" id="16" description="distance at which the trigger price trails the last price; it never moves back (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="visibleLots" id="17" description="visible quantity of an iceberg order; each refill joins the back of the queue at its price; absent: all (lots)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="validFor" id="18" description="part of the day in which the order is valid; absent: all" type="Validity" presence="optional" sinceVersion="9"/>
+    <field name="trailsFromPriceTicks" id="19" description="activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="triggerSide" id="20" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="9"/>
+    <data name="customFields" id="21" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+    <data name="clientOrderName" id="22" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="OrderFilled" id="65" description="An order was partially or completely filled." blockLength="82">
+  <sbe:message name="OrderFilled" id="65" description="An order was partially or completely filled." blockLength="90">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -988,8 +995,9 @@
     <field name="timeUs" id="13" description="cluster time (microseconds since 1970)" type="u53" sinceVersion="2"><?lockstep fallback="0"?></field>
     <field name="rebateAmount" id="14" description="rebate that an extension has paid; absent if there was none (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="4"/>
     <field name="executedLots" id="15" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
-    <data name="customFields" id="16" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
-    <data name="clientOrderName" id="17" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
+    <field name="executedAmount" id="16" description="price times quantity of all its fills so far (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="9"/>
+    <data name="customFields" id="17" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+    <data name="clientOrderName" id="18" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="OrderCancelled" id="66" description="The open quantity of an order was cancelled." blockLength="33">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -1010,7 +1018,7 @@
     <field name="executedLots" id="6" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
     <data name="clientOrderName" id="7" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="OrderAmended" id="68" description="The price or the quantity of an order has changed." blockLength="39">
+  <sbe:message name="OrderAmended" id="68" description="The price, the quantity or another term of an order has changed." blockLength="70">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -1021,7 +1029,16 @@
     <field name="keptPriority" id="8" description="true if the order kept its priority" type="bool"/>
     <field name="status" id="9" description="waiting, if the order is not in the book yet; absent for other orders" type="OrderStatus" presence="optional" sinceVersion="7"/>
     <field name="reason" id="10" description="reason for which a rule has lowered the quantity; absent if the order has the terms that its client or its bracket gave it" type="CancelReason" presence="optional" sinceVersion="7"/>
-    <data name="clientOrderName" id="11" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
+    <field name="executedLots" id="11" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="expiresAtUs" id="12" description="expiry of the order (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="9"/>
+    <field name="trigger" id="13" description="kind of price movement that the order waits for; absent: it does not wait" type="Trigger" presence="optional" sinceVersion="9"/>
+    <field name="triggerPriceTicks" id="14" description="last price that triggers the order (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="trailingTicks" id="15" description="distance at which the trigger price trails the last price; it never moves back (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="visibleLots" id="16" description="visible quantity of an iceberg order; each refill joins the back of the queue at its price; absent: all (lots)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="validFor" id="17" description="part of the day in which the order is valid; absent: all" type="Validity" presence="optional" sinceVersion="9"/>
+    <field name="trailsFromPriceTicks" id="18" description="activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="triggerSide" id="19" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="9"/>
+    <data name="clientOrderName" id="20" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
   <sbe:message name="SelfTradePrevented" id="69" description="Two orders of the account matched and did not trade; the events of their changes follow." blockLength="56">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -1126,7 +1143,7 @@
     <field name="priceTicks" id="2" description="price (ticks)" type="u32"/>
     <field name="quantityLots" id="3" description="traded quantity (lots)" type="u53"/>
   </sbe:message>
-  <sbe:message name="OrderWaits" id="72" description="The order that was just accepted waits for its trigger." sinceVersion="2" blockLength="51">
+  <sbe:message name="OrderWaits" id="72" description="An order waits for its trigger: it was just accepted or amended, or is a bracket leg that waits again." sinceVersion="2" blockLength="67">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -1140,9 +1157,12 @@
     <field name="triggerSide" id="11" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
     <field name="executedLots" id="12" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
     <field name="remainingLots" id="13" description="open quantity (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
-    <data name="clientOrderName" id="14" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
+    <field name="priceTicks" id="14" description="price (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="quantityLots" id="15" description="quantity (lots)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="expiresAtUs" id="16" description="expiry of the order (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="9"/>
+    <data name="clientOrderName" id="17" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
   </sbe:message>
-  <sbe:message name="OrderTriggered" id="73" description="A waiting order enters the market, usually because a trade has triggered it; the events of its immediate execution follow." sinceVersion="2" blockLength="36">
+  <sbe:message name="OrderTriggered" id="73" description="A waiting order enters the market, usually because a trade has triggered it; the events of its immediate execution follow." sinceVersion="2" blockLength="67">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -1150,7 +1170,26 @@
     <field name="triggerPriceTicks" id="5" description="price (ticks)" type="u32"/>
     <field name="executedLots" id="6" description="quantity that the order has executed so far (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
     <field name="remainingLots" id="7" description="open quantity (lots)" type="u32Optional" presence="optional" sinceVersion="7"/>
-    <data name="clientOrderName" id="8" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
+    <field name="priceTicks" id="8" description="price (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="quantityLots" id="9" description="quantity (lots)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="expiresAtUs" id="10" description="expiry of the order (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="9"/>
+    <field name="trigger" id="11" description="kind of price movement that the order waits for; absent: it does not wait" type="Trigger" presence="optional" sinceVersion="9"/>
+    <field name="trailingTicks" id="12" description="distance at which the trigger price trails the last price; it never moves back (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="visibleLots" id="13" description="visible quantity of an iceberg order; each refill joins the back of the queue at its price; absent: all (lots)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="validFor" id="14" description="part of the day in which the order is valid; absent: all" type="Validity" presence="optional" sinceVersion="9"/>
+    <field name="trailsFromPriceTicks" id="15" description="activation price of a trailing order: a sell waits for a rise to it, a buy for a fall; absent: it trails immediately (ticks)" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="triggerSide" id="16" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="9"/>
+    <data name="clientOrderName" id="17" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="7"/>
+  </sbe:message>
+  <sbe:message name="OrderTrailed" id="133" description="The trigger price of a trailing order has moved. Published at most four times a second." sinceVersion="9" blockLength="36">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="marketId" id="2" description="the market" type="u32"/>
+    <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
+    <field name="clientOrderId" id="4" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
+    <field name="triggerPriceTicks" id="5" description="new trigger price; absent if a bust has undone the order's activation (ticks)" type="u32Optional" presence="optional"/>
+    <field name="executedLots" id="6" description="quantity that the order has executed so far (lots)" type="u32"/>
+    <field name="remainingLots" id="7" description="open quantity (lots)" type="u32"/>
+    <data name="clientOrderName" id="8" description="client's name for the order, besides its id; absent if it has none" type="utf8Max36" sinceVersion="9"/>
   </sbe:message>
   <sbe:message name="OrderRejected" id="130" description="An extension has rejected a triggered order; the event of its cancellation follows." sinceVersion="4" blockLength="42">
     <field name="accountId" id="1" description="the account" type="u32"/>

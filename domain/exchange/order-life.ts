@@ -1,7 +1,10 @@
+// How events change an order. Clients, the feed, the protocol adapters and the history all follow orders by `evolve`.
+import { terms } from "./orders/order-terms.ts";
+
 /** Status of an order, as JSON names it. */
 export type OrderStatusName = "open" | "waiting" | "partlyFilled" | "filled" | "cancelled" | "expired";
 
-/** Fields of an order that its events change. Ids, kinds and reasons are texts in JSON and numbers in messages. */
+/** An order as its events tell it, beside its terms. Ids, kinds and reasons are texts in JSON and numbers in messages. */
 export interface LivingOrder {
   readonly status: OrderStatusName;
   readonly reason?: unknown;
@@ -9,49 +12,94 @@ export interface LivingOrder {
   readonly quantityLots?: number | undefined;
   readonly executedLots: number;
   readonly remainingLots: number;
+  /** Sums of its fills. */
+  readonly quoteAmount?: number | undefined;
+  readonly feeAmount?: number | undefined;
+  readonly placedAtUs?: number | undefined;
 }
 
 /** Event of the channel `exchange.orders`, with its name in JSON. */
 export interface OrderEvent {
   readonly event: string;
-  readonly body: { readonly orderId: unknown } & Partial<Omit<LivingOrder, "status" | "executedLots">>;
+  readonly timeUs?: number | undefined;
+  readonly body: { readonly orderId?: unknown; readonly status?: unknown } & Partial<
+    Omit<LivingOrder, "status">
+  >;
 }
 
+/** Terms that an order can gain, change or lose. A fork's rows of order-terms.ts are among them. */
+export const CHANGEABLE_TERMS: readonly string[] = [
+  "expiresAtUs",
+  ...terms.requested.map(({ name }) => name),
+];
+
 /**
- * Returns an order as it is after one of its events; the same object if the event changes nothing in it. Clients and the history
- * follow orders by this function, so that it uses no other module.
+ * Returns an order as it is after one of its events; the same object if the event changes nothing in it. Members that the
+ * caller has added stay.
  *
  * @param order `undefined` if its acceptance is not known
  */
 export function evolve<Order extends LivingOrder>(
   order: Order | undefined,
-  { event, body }: OrderEvent,
+  { event, body, timeUs }: OrderEvent,
 ): Order | undefined {
   const { quantityLots = 0, remainingLots = 0 } = body;
   if (event === "order-accepted") {
-    const begun: LivingOrder = { ...body, status: "open", executedLots: 0, remainingLots: quantityLots };
-    return { ...order, ...begun } as Order;
+    return changed(order, body, {
+      status: body.status === undefined ? "open" : "waiting",
+      executedLots: 0,
+      remainingLots: quantityLots,
+      quoteAmount: 0,
+      feeAmount: 0,
+      placedAtUs: timeUs,
+    });
   }
   if (order === undefined) return undefined;
   switch (event) {
-    case "order-filled": {
-      const status = remainingLots === 0 ? "filled" : "partlyFilled";
-      return { ...order, status, executedLots: order.executedLots + quantityLots, remainingLots };
-    }
+    case "order-filled":
+      return changed(order, {
+        status: remainingLots === 0 ? "filled" : "partlyFilled",
+        executedLots: order.executedLots + quantityLots,
+        remainingLots,
+        quoteAmount: (order.quoteAmount ?? 0) + (body.quoteAmount ?? 0),
+        feeAmount: (order.feeAmount ?? 0) + (body.feeAmount ?? 0),
+      });
     case "order-amended":
-      // A waiting market order has no price, for which this event has 0.
-      return { ...order, priceTicks: body.priceTicks || order.priceTicks, quantityLots, remainingLots };
+      return withTerms(changed(order, { quantityLots, remainingLots }), body);
     case "order-waits":
-      return { ...order, ...body, status: "waiting" };
+      return withTerms(changed(order, { status: "waiting" }), body);
     case "order-triggered":
-      return { ...order, status: order.executedLots > 0 ? "partlyFilled" : "open" };
+      return withTerms(changed(order, { status: activeStatus(order.executedLots) }), body);
+    case "order-trailed":
+      return withTerm(changed(order), "triggerPriceTicks", body, true);
     case "order-cancelled":
-      return { ...order, status: "cancelled", reason: body.reason };
+      return changed(order, { status: "cancelled", reason: body.reason });
     case "order-expired":
-      return { ...order, status: "expired" };
+      return changed(order, { status: "expired" });
     default:
       return order;
   }
+}
+
+/** Copies an order. After a spread with further members, V8 would give each copy a shape of its own. */
+function changed<Order>(order: Order | undefined, ...changes: readonly object[]): Order {
+  return Object.assign({}, order, ...changes) as Order;
+}
+
+/** Gives a copy of an order the terms of an event. From version 9 on, the event has all of them, and all its quantities. */
+function withTerms<Order>(copy: Order, body: OrderEvent["body"]): Order {
+  const hasAll = body.quantityLots !== undefined && body.executedLots !== undefined;
+  for (const name of CHANGEABLE_TERMS) withTerm(copy, name, body, hasAll);
+  return withTerm(copy, "priceTicks", body, false);
+}
+
+/** @param hasAll true if a term that the event lacks is gone */
+function withTerm<Order>(copy: Order, name: string, body: object, hasAll: boolean): Order {
+  const [members, value] = [copy as Record<string, unknown>, (body as Record<string, unknown>)[name]];
+  const isNoPrice = value === 0 && (name === "priceTicks" || name === "triggerPriceTicks");
+  if (value !== undefined && !isNoPrice) members[name] = value;
+  else if (hasAll && name in members) delete members[name];
+  return copy;
 }
 
 /** What a single event tells about its order. A member is undefined if the event is too old to tell it. */
@@ -88,6 +136,7 @@ export function stateAfter({ event, body }: StatedEvent): OrderProgress {
       return { status: status ?? activeStatus(executed), executedLots: executed, remainingLots };
     }
     case "order-waits":
+    case "order-trailed":
       return { status: "waiting", executedLots, remainingLots };
     case "order-triggered":
     case "order-rejected":

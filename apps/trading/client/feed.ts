@@ -201,7 +201,7 @@ export interface Order {
 
 export interface OrderUpdate extends OfAccount {
   /** Later versions may add others. */
-  readonly event: keyof exchange.Api["channels"]["exchange.orders"]["events"] | "order-trailed";
+  readonly event: keyof exchange.Api["channels"]["exchange.orders"]["events"];
   /** The order's state after the event, and the terms that the event sets: merge it into your copy. */
   readonly order: Pick<Order, "orderId" | "symbol"> &
     Partial<Order> & {

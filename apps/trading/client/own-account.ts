@@ -15,41 +15,8 @@ import { settledFromOutside } from "@lockstep/gateway/client/requests/promise";
 import { allBalances } from "@lockstep/gateway/client/units/all-rows";
 
 type OrderEvent = ChannelEvent<exchange.Api["channels"]["exchange.orders"]["events"]>;
-/** Events that tell all of their effect on an order. After others, also those of newer versions, the account loads its orders again. */
-const WHOLE: ReadonlySet<string> = new Set([
-  "order-accepted",
-  "order-filled",
-  "order-amended",
-  "order-cancelled",
-  "order-expired",
-]);
 
-/** Pause between two checks for what no event tells: the moving trigger of a trailing stop, and the visible part of an iceberg. */
-const CHECK_INTERVAL_MS = 3_000;
-const CONDITIONS = ["triggerPriceTicks", "trailsFromPriceTicks", "visibleLots"] as const;
-
-export type OpenOrder = Pick<
-  exchange.OpenOrderList["orders"][number],
-  | "orderId"
-  | "marketId"
-  | "clientOrderId"
-  | "side"
-  | "type"
-  | "timeInForce"
-  | "priceTicks"
-  | "quantityLots"
-  | "executedLots"
-  | "remainingLots"
-  | "placedAtUs"
-  | "status"
-  | "trigger"
-  | "triggerPriceTicks"
-  | "trailingTicks"
-  | "trailsFromPriceTicks"
-  | "triggerSide"
-  | "visibleLots"
-  | "customFields"
-> & {
+export type OpenOrder = Omit<exchange.OpenOrderList["orders"][number], "heldAmount" | "reason"> & {
   /** Reason for the cancellation, in `onOrderEvent`. */
   readonly reason?: exchange.Api["channels"]["exchange.orders"]["events"]["order-cancelled"]["reason"];
 };
@@ -90,11 +57,7 @@ export class OwnAccount {
   readonly #balanceFeed: FeedSubscription;
   readonly #synced = settledFromOutside();
   readonly #awaited = new Set(["orders", "balances"]);
-  /** True if an order was accepted since the conditions were last compared. */
-  #hasNewOrders = false;
   #failure: string | undefined;
-  /** Undefined once closed. */
-  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(client: LockstepClient<LockstepApi>, options: OwnAccountOptions) {
     this.#client = client;
@@ -136,7 +99,6 @@ export class OwnAccount {
         onError: (error) => this.#fail(error),
       },
     );
-    this.#planCheck();
   }
 
   /**
@@ -158,43 +120,7 @@ export class OwnAccount {
   close(): void {
     this.#orderEvents.close();
     this.#balanceFeed.close();
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
     this.isStale = true;
-  }
-
-  #planCheck(): void {
-    this.#timer = setTimeout(() => void this.#check(), CHECK_INTERVAL_MS);
-    (this.#timer as { unref?(): void }).unref?.(); // It keeps no Node.js process alive.
-  }
-
-  async #check(): Promise<void> {
-    const { state } = this.#client;
-    if (state === "closed" || state === "refused") return;
-    try {
-      if (!this.isStale) await this.#readConditions();
-    } catch {
-      this.#hasNewOrders = true; // The client's state has the reason, and the next check asks again.
-    }
-    if (this.#timer !== undefined) this.#planCheck();
-  }
-
-  /** Copies the fields that events do not tell. All others may be newer here than in the answer. */
-  async #readConditions(): Promise<void> {
-    const isTrailing = (order: OpenOrder): boolean =>
-      order.status === "waiting" && order.trailingTicks !== undefined;
-    if (!this.#hasNewOrders && ![...this.orders.values()].some(isTrailing)) return;
-    this.#hasNewOrders = false;
-    const { accountId } = this;
-    let hasChanged = false;
-    for (const fresh of (await this.#client.query("exchange.open-orders", { accountId })).orders) {
-      const order = this.orders.get(fresh.orderId);
-      if (order === undefined || CONDITIONS.every((name) => order[name] === fresh[name])) continue;
-      const conditions = Object.fromEntries(CONDITIONS.map((name) => [name, fresh[name]]));
-      this.orders.set(order.orderId, { ...order, ...conditions });
-      hasChanged = true;
-    }
-    if (hasChanged) this.#changed();
   }
 
   #changed(): void {
@@ -205,13 +131,6 @@ export class OwnAccount {
   #apply(event: OrderEvent): OpenOrder | undefined {
     const { orderId } = event.body;
     const order = evolve(this.orders.get(orderId), event);
-    if (event.event === "order-accepted") {
-      this.#hasNewOrders = true;
-      const { clusterTimeUs } = this.#client;
-      if (clusterTimeUs !== 0) order!.placedAtUs = clusterTimeUs;
-    } else if (!WHOLE.has(event.event)) {
-      this.#orderEvents.refresh();
-    }
     if (order === undefined || isClosed(order)) this.orders.delete(orderId);
     else this.orders.set(orderId, order);
     return order;

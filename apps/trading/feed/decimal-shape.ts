@@ -2,7 +2,7 @@ import type { Fields as FieldDefinitions } from "@lockstep/domain/contract/contr
 import type { MessageProtocol } from "@lockstep/domain/contract/protocol";
 import { decimalSchema, type Fields, type JsonSchema } from "@lockstep/gateway/feed/feed";
 import { readableFieldsOf } from "@lockstep/host/node/notation/readable-fields";
-import type { Scope, UnitList } from "@lockstep/host/node/notation/unit";
+import type { UnitList } from "@lockstep/host/node/notation/unit";
 import type { Market } from "../client/market.ts";
 import { marketUnit } from "../markets/market-unit.ts";
 
@@ -12,6 +12,8 @@ export interface DecimalShape {
   /** Members that may be absent. */
   readonly optional: readonly string[];
   write(body: Fields, market: Market): Record<string, unknown>;
+  /** Writes the same members as JSON, each after a comma. An object with many of them costs several times as much. */
+  text(body: Fields, market: Market): string;
 }
 
 /** Names of the feed, by those of replies. */
@@ -46,7 +48,7 @@ export function decimalShape(
     .filter((field) => field !== "marketId" && !omitted.includes(field))
     .map((field) => {
       const readable = readableFields.find((each) => each.field === field);
-      const { doc, unit } = fields[field];
+      const { doc, kind, unit } = fields[field];
       const name =
         readable === undefined ? field : (NAMES[readable.name] ?? readable.name.replace(/Decimal$/, ""));
       // The contract has a price of 0 where there is none.
@@ -54,21 +56,36 @@ export function decimalShape(
       const decimal = isPrice
         ? { ...decimalSchema(doc.replace(/\b0 /, "null ")), type: ["string", "null"] }
         : decimalSchema(doc);
-      return { field, name, readable, isPrice, schema: readable === undefined ? schemas[field] : decimal };
+      const convert = (value: unknown, market: Market): unknown => {
+        if (readable === undefined || value === null) return value;
+        return isPrice && value === 0
+          ? null
+          : readable.write(value as number, { thing: market, list: NO_LIST }, false);
+      };
+      // Decimals, ids and the names of values need no escapes.
+      const isPlain = readable !== undefined || kind === "id" || kind === "enum";
+      const schema = readable === undefined ? schemas[field] : decimal;
+      return { field, name, label: `,"${name}":`, convert, isPlain, schema };
     });
   return {
     properties: Object.fromEntries(members.map(({ name, schema }) => [name, schema])),
     optional: members.filter(({ field }) => fields[field].optional === true).map(({ name }) => name),
     write(body, market) {
-      const scope: Scope = { thing: market, list: NO_LIST };
       const written: Record<string, unknown> = {};
-      for (const { field, name, readable, isPrice } of members) {
-        const value = body[field];
-        if (value === undefined) continue;
-        if (readable === undefined || value === null) written[name] = value;
-        else written[name] = isPrice && value === 0 ? null : readable.write(value as number, scope, false);
+      for (const { field, name, convert } of members) {
+        if (body[field] !== undefined) written[name] = convert(body[field], market);
       }
       return written;
+    },
+    text(body, market) {
+      let text = "";
+      for (const { field, label, convert, isPlain } of members) {
+        const given = body[field];
+        if (given === undefined) continue;
+        const value = convert(given, market);
+        text += isPlain && typeof value === "string" ? `${label}"${value}"` : label + JSON.stringify(value);
+      }
+      return text;
     },
   };
 }

@@ -1,15 +1,21 @@
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
-import { stateAfter, type StatedEvent } from "@lockstep/domain/exchange/order-life";
+import {
+  CHANGEABLE_TERMS,
+  type LivingOrder,
+  type OrderEvent,
+  type OrderProgress,
+  stateAfter,
+  type StatedEvent,
+} from "@lockstep/domain/exchange/order-life";
 import type { Catalog } from "@lockstep/gateway/catalog";
 import { decimalSchema, type Fields, type JsonSchema, type MessageShape } from "@lockstep/gateway/feed/feed";
 import { givenIdOf } from "../adapters/order-numbers.ts";
 import type { Market } from "../client/market.ts";
 import { averagePrice } from "../markets/average-price.ts";
 import { type DecimalShape, decimalShape } from "./decimal-shape.ts";
-import { type CompletedEvent, type Sums, sumsOf } from "./order-states.ts";
 
-/** Event of the feed alone: the log has none when a trailing order's trigger moves. */
-const TRAILED = "order-trailed";
+export type FollowedOrder = LivingOrder & Fields;
+
 /** Places that an average price may have beyond those of the market's prices. */
 const AVERAGE_PLACES = 8;
 
@@ -30,19 +36,25 @@ const COMMON = [
   "executedLots",
   "remainingLots",
   "openLots",
+  "executedAmount",
   "timeUs",
 ];
 /** Fields that describe the order also in an event with details. */
 const OF_ORDER = ["side", "customFields"];
 /** Sums that no event keeps current, so a client's copy of the order would go stale. */
 const SUMS = ["quoteAmount", "feeAmount", "heldAmount"];
+/** Conditions that a client may have from before a resume, by the event in which an order can lose them. */
+const PASSING: Readonly<Record<string, readonly string[] | undefined>> = {
+  "order-waits": ["triggerPriceTicks", "triggerSide"],
+  "order-trailed": ["triggerPriceTicks"],
+};
 
 interface EventShapes {
   readonly order: DecimalShape;
   readonly detail: DecimalShape | undefined;
 }
 
-/** Writes open orders and their events, so that a client can merge each `order` into its copy. */
+/** Writes open orders and their events. Invariant: merging each `order` into a copy gives what a snapshot has. */
 export class OrderMessages {
   readonly #open: DecimalShape;
   readonly #events = new Map<string, EventShapes>();
@@ -65,23 +77,30 @@ export class OrderMessages {
     }
   }
 
-  openOrder(order: Fields, market: Market): Fields {
-    const averagePrice = order["executedLots"] === 0 ? undefined : averageOf(sumsOf(order), market);
-    return Object.assign(commonOf(order, order, market), this.#open.write(order, market), { averagePrice });
+  /** @returns JSON */
+  openOrder(order: Fields, market: Market): string {
+    const average = order["executedLots"] === 0 ? "" : `,"averagePrice":"${averageOf(order, market)}"`;
+    return `{${commonOf(order, order, market)}${this.#open.text(order, market)}${average}}`;
   }
 
-  update(event: string, { body, terms, sums }: CompletedEvent, market: Market): Fields {
-    const { order, detail } = this.#events.get(event)!;
-    const common = commonOf(body, stateAfter({ event, body } as StatedEvent) as Fields, market);
-    Object.assign(common, order.write(body, market), this.#open.write(terms, market));
-    common["averagePrice"] = sums && averageOf(sums, market);
-    const members = { event, order: common };
-    return detail === undefined ? members : { ...members, [DETAILS[event]!]: detail.write(body, market) };
-  }
-
-  trailed(order: Fields, market: Market): Fields {
-    const trigger = this.#open.write({ triggerPriceTicks: order["triggerPriceTicks"] }, market);
-    return { event: TRAILED, order: Object.assign(commonOf(order, order, market), trigger) };
+  /**
+   * @param before the order until this event; undefined if the stream has resumed after its acceptance
+   * @returns members of a message, as JSON
+   */
+  update(
+    told: OrderEvent,
+    before: FollowedOrder | undefined,
+    after: FollowedOrder | undefined,
+    market: Market,
+  ): string {
+    const { event, body, timeUs } = told;
+    const shapes = this.#events.get(event)!;
+    let order = commonOf(body, stateAfter(told as StatedEvent), market) + shapes.order.text(body, market);
+    if (event === "order-accepted") order += `,"placedAtUs":${timeUs ?? null}`;
+    else if (event === "order-filled") order += `,"averagePrice":${averageAfter(body, after, market)}`;
+    else if (after?.status !== "cancelled") order += this.#open.text(lostTerms(told, before, after), market);
+    const detail = shapes.detail?.text(body, market).slice(1);
+    return `"event":"${event}","order":{${order}}${detail === undefined ? "" : `,"${DETAILS[event]}":{${detail}}`}`;
   }
 
   get openOrderSchema(): JsonSchema {
@@ -98,7 +117,7 @@ export class OrderMessages {
       properties: {
         event: {
           type: "string",
-          enum: [...this.#events.keys(), TRAILED],
+          enum: [...this.#events.keys()],
           description: "later versions may add others",
         },
         order: this.#orderSchema(
@@ -131,7 +150,28 @@ export class OrderMessages {
   }
 }
 
-function averageOf(sums: Sums, market: Market): string {
+/** Returns null for each term that an order loses by an event. */
+function lostTerms(
+  { event, body }: OrderEvent,
+  before: FollowedOrder | undefined,
+  after: FollowedOrder | undefined,
+): Fields {
+  const lost =
+    before === undefined
+      ? (PASSING[event] ?? []).filter((name) => !(name in body))
+      : CHANGEABLE_TERMS.filter((name) => name in before && !(name in after!));
+  return Object.fromEntries(lost.map((name) => [name, null]));
+}
+
+/** Writes the average price after a fill as JSON; null if the fill is older than version 9, and the earlier ones are not known. */
+function averageAfter(fill: Fields, after: FollowedOrder | undefined, market: Market): string {
+  const { executedLots = after?.executedLots, executedAmount = after?.quoteAmount, quantityLots } = fill;
+  const quoteAmount = executedLots === quantityLots ? fill["quoteAmount"] : executedAmount;
+  return quoteAmount === undefined ? "null" : `"${averageOf({ executedLots, quoteAmount }, market)}"`;
+}
+
+function averageOf({ executedLots, quoteAmount }: Fields, market: Market): string {
+  const sums = { volumeLots: executedLots as number, quoteAmount: quoteAmount as number };
   const places = Math.max(market.priceGrid.places, market.quote.decimals);
   const average = averagePrice(market, sums, places + AVERAGE_PLACES);
   const [usual, further] = [average.slice(0, -AVERAGE_PLACES), average.slice(-AVERAGE_PLACES)];
@@ -140,19 +180,18 @@ function averageOf(sums: Sums, market: Market): string {
 
 function commonOf(
   body: Fields,
-  { status, executedLots, remainingLots }: Fields,
+  { status, executedLots, remainingLots }: OrderProgress,
   market: Market,
-): Record<string, unknown> {
-  const quantityOf = (lots: unknown): string | undefined =>
-    typeof lots === "number" ? market.quantity(lots) : undefined;
-  return {
-    orderId: body["orderId"],
-    clientOrderId: givenIdOf(body),
-    symbol: market.symbol,
-    status,
-    executedQuantity: quantityOf(executedLots),
-    remainingQuantity: quantityOf(remainingLots),
-  };
+): string {
+  const clientOrderId = givenIdOf(body);
+  return (
+    `"orderId":"${body["orderId"] as string}"` +
+    (clientOrderId === undefined ? "" : `,"clientOrderId":${JSON.stringify(clientOrderId)}`) +
+    `,"symbol":${JSON.stringify(market.symbol)}` +
+    (status === undefined ? "" : `,"status":"${status}"`) +
+    (executedLots === undefined ? "" : `,"executedQuantity":"${market.quantity(executedLots)}"`) +
+    (remainingLots === undefined ? "" : `,"remainingQuantity":"${market.quantity(remainingLots)}"`)
+  );
 }
 
 function objectOf(shapes: readonly Pick<DecimalShape, "properties">[], description: string): JsonSchema {

@@ -1,3 +1,4 @@
+import { evolve, isClosed, type OrderEvent } from "@lockstep/domain/exchange/order-life";
 import type { Principal } from "@lockstep/gateway/access/authenticator";
 import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import {
@@ -13,7 +14,6 @@ import {
   type FeedChannel,
   type FeedStream,
   type Fields,
-  messageText,
   RETRY_MS,
   type StreamAddress,
   type StreamReader,
@@ -30,9 +30,8 @@ import { Problem, type ProblemBody } from "@lockstep/gateway/problem";
 import { toProblem } from "@lockstep/gateway/requests/to-problem";
 import { channelOf, followedLogs } from "@lockstep/gateway/websocket/channel-snapshot";
 import type { Listings } from "./listings.ts";
-import { OrderMessages } from "./order-messages.ts";
-import { OrderStates } from "./order-states.ts";
-import { type TrailListener, TrailingTriggers, trails } from "./trailing-triggers.ts";
+import { type FollowedOrder, OrderMessages } from "./order-messages.ts";
+import { completedBust, lacksOrder } from "./forgotten-orders.ts";
 
 /** The feed's channel `orders`. */
 export function ordersChannel(listings: Listings): FeedChannel {
@@ -76,7 +75,7 @@ export function ordersChannel(listings: Listings): FeedChannel {
         start(reader) {
           const follow = (stream: OrderStream): ChannelFollower =>
             new ChannelFollower(
-              logs.map((log) => withMarkets(log, listings, stream)),
+              logs.map((log) => withMarkets(log, listings)),
               channel,
               key,
               stream,
@@ -93,11 +92,7 @@ export function ordersChannel(listings: Listings): FeedChannel {
 const ordersIn = (body: Fields): readonly Fields[] => body["orders"] as readonly Fields[];
 
 /** Loads the markets of a snapshot's orders before it counts as fetched. */
-function withMarkets(
-  { hub, fetchSnapshot }: FollowedLog,
-  listings: Listings,
-  stream: OrderStream,
-): FollowedLog {
+function withMarkets({ hub, fetchSnapshot }: FollowedLog, listings: Listings): FollowedLog {
   const loadAll = async (body: Fields): Promise<void> => {
     for (const marketId of new Set(ordersIn(body).map((order) => order["marketId"] as number))) {
       // The next snapshot has no orders of a market that was delisted meanwhile.
@@ -111,10 +106,7 @@ function withMarkets(
     fetchSnapshot(channel, key, minPosition, onSnapshot, onProblem) {
       const onBody = (body: Fields, position: number): void =>
         void loadAll(body).then(
-          () => {
-            stream.onFetched(ordersIn(body));
-            onSnapshot(body, position);
-          },
+          () => onSnapshot(body, position),
           (error: unknown) => onProblem(toProblem(error, listings.setup.logger)),
         );
       fetchSnapshot(channel, key, minPosition, onBody, onProblem);
@@ -132,7 +124,7 @@ interface OrderStreamOptions {
 }
 
 /** The order events of an account for one subscriber. */
-class OrderStream implements FeedStream, FollowerListener, TrailListener {
+class OrderStream implements FeedStream, FollowerListener {
   readonly isPrompt = true;
   readonly retryMs: number = RETRY_MS;
   readonly #options: OrderStreamOptions;
@@ -143,14 +135,13 @@ class OrderStream implements FeedStream, FollowerListener, TrailListener {
   #isFollowing = false;
   #isLoading = false;
   #isClosed = false;
-  readonly #states: OrderStates;
-  readonly #triggers: TrailingTriggers;
+  /** Open orders by id; after a resume, only those that were accepted since. */
+  readonly #orders = new Map<unknown, FollowedOrder>();
+  /** The bust that is sent next, once its order was looked up. */
+  #bust: DecodedEvent | undefined;
 
   constructor(options: OrderStreamOptions, follow: (stream: OrderStream) => ChannelFollower) {
-    const { listings, principal, address } = options;
     this.#options = options;
-    this.#states = new OrderStates(listings.setup, principal, address["accountId"] as number);
-    this.#triggers = new TrailingTriggers(listings.setup, this.#states, this);
     this.#follower = follow(this);
   }
 
@@ -181,31 +172,6 @@ class OrderStream implements FeedStream, FollowerListener, TrailListener {
   close(): void {
     this.#isClosed = true;
     this.#follower.close();
-    this.#triggers.close();
-  }
-
-  /** A client that resumes gets no snapshot, and its trailing orders may have moved meanwhile. */
-  onFetched(orders: readonly Fields[]): void {
-    if (this.#isClosed) return;
-    for (const order of orders.filter(trails)) {
-      this.#states.assume(order);
-      this.#triggers.note(order);
-    }
-  }
-
-  hasReached(marketId: number, position: number): boolean {
-    const { listings, hubs } = this.#options;
-    const reached = this.#follower.reached[hubs.indexOf(listings.hubOf(marketId))];
-    return this.isReady && this.#isFollowing && !this.#follower.hasGap && reached.position >= position;
-  }
-
-  onTrailed(order: Fields): void {
-    const { listings, messages, address, reader } = this.#options;
-    const marketId = order["marketId"] as number;
-    const market = listings.known(marketId);
-    if (market === undefined) return;
-    const place = { cursor: this.cursor, timeUs: listings.hubOf(marketId).timeUs };
-    reader.send(messageText("update", address, { ...place, ...messages.trailed(order, market) }));
   }
 
   onSnapshot({ bodies, cursors, gap }: Snapshot): void {
@@ -213,36 +179,36 @@ class OrderStream implements FeedStream, FollowerListener, TrailListener {
     const cursor = cursorText(hubs, cursors);
     if (gap !== undefined) reader.send(gapText(address, gap, this.#lastCursor!, cursor));
     const open = bodies.flatMap(ordersIn);
-    this.#states.reset(open);
+    this.#orders.clear();
+    for (const order of open) this.#orders.set(order["orderId"], order as FollowedOrder);
     const orders = open.map((order) =>
       messages.openOrder(order, listings.known(order["marketId"] as number)!),
     );
-    reader.send(messageText("snapshot", address, { cursor, timeUs: hubs[0].timeUs, orders }));
+    this.#send("snapshot", cursor, hubs[0].timeUs, `"orders":[${orders.join(",")}]`);
     this.#lastCursor = cursor;
     this.#isFollowing = true;
   }
 
   take(events: RecentEvents, after: EventCursor, log: number): EventCursor {
-    const { listings, messages, address, reader, hubs } = this.#options;
+    const { listings, messages, reader, hubs } = this.#options;
     const cursors = [...this.#follower.reached];
     let last = after;
-    const due = events.after(after);
-    for (const [at, event] of due.entries()) {
+    for (const event of events.after(after)) {
       const { body, timeUs = hubs[log].timeUs } = event;
       const market = listings.known(body["marketId"] as number);
       if (market === undefined) {
         void this.#load(body["marketId"] as number);
         break;
       }
-      if (this.#states.lacks(event)) {
-        void this.#lookUp(due.slice(at));
-        break;
-      }
-      const members = messages.update(event.event, this.#states.complete(event, due), market);
-      this.#triggers.note(this.#states.copies.get(body["orderId"])?.fields);
+      const told = lacksOrder(event) ? this.#completed(event) : event;
+      if (told === undefined) break;
+      const before = this.#orders.get(body["orderId"]);
+      const order = evolve(before, told as OrderEvent);
+      if (order === undefined || isClosed(order)) this.#orders.delete(body["orderId"]);
+      else this.#orders.set(body["orderId"], order);
       last = cursors[log] = event;
       const cursor = (this.#lastCursor = cursorText(hubs, cursors));
-      reader.send(messageText("update", address, { cursor, timeUs, ...members }));
+      this.#send("update", cursor, timeUs, messages.update(told as OrderEvent, before, order, market));
       if (!reader.isReady) break;
     }
     return last;
@@ -252,8 +218,21 @@ class OrderStream implements FeedStream, FollowerListener, TrailListener {
     this.#options.reader.fail(problem);
   }
 
-  #lookUp(events: readonly DecodedEvent[]): Promise<void> {
-    return this.#waitFor("an order's state", () => this.#states.lookUp(events));
+  /** @param members as JSON */
+  #send(type: string, cursor: string, timeUs: number, members: string): void {
+    const { address, reader } = this.#options;
+    const stream = `"channel":"${address.channel}","accountId":${address["accountId"]}`;
+    reader.send(`{"type":"${type}",${stream},"cursor":"${cursor}","timeUs":${timeUs},${members}}`);
+  }
+
+  /** @returns undefined while the order of the bust is being looked up */
+  #completed(bust: DecodedEvent): DecodedEvent | undefined {
+    const { listings, principal } = this.#options;
+    if (this.#bust?.place === bust.place) return this.#bust;
+    void this.#waitFor("an order's state", async () => {
+      this.#bust = await completedBust(listings.setup, principal, bust);
+    });
+    return undefined;
   }
 
   #load(marketId: number): Promise<void> {

@@ -27,6 +27,8 @@ export interface ExchangeInMemory {
   startGateway(): Promise<Gateway>;
   readonly cluster: MemoryCluster;
   readonly run: MachineRun;
+  /** Lets cluster time pass. */
+  pass(timeUs: number): Promise<void>;
 }
 
 /**
@@ -60,7 +62,11 @@ export async function startExchangeInMemory(
     createGateway({ forms: notationOf([marketUnit]), feed: feedOf(application), ...options });
   const gateway = await startGateway();
   await fill(gateway);
-  return { gateway, options, startGateway, cluster, run };
+  const pass = async (timeUs: number): Promise<void> => {
+    run.nowUs += timeUs;
+    await gateway.app.cluster.send(OPERATOR, "exchange.cancel-all-orders", { accountId: 1 }); // Timers fire before a command.
+  };
+  return { gateway, options, startGateway, cluster, run, pass };
 }
 
 async function fill({ app }: Gateway): Promise<void> {

@@ -6,7 +6,7 @@ import type { OpenOrder, OwnAccount } from "../client/own-account.ts";
 
 type Asker = Pick<HttpClient<AnyApi>, "query">;
 
-/** Every field that `OwnAccount` promises, but the time of placement, which it estimates. */
+/** Fields of `OpenOrder` that a screen shows. */
 const ORDER_FIELDS: readonly (keyof OpenOrder)[] = [
   "orderId",
   "marketId",
@@ -25,6 +25,11 @@ const ORDER_FIELDS: readonly (keyof OpenOrder)[] = [
   "trailsFromPriceTicks",
   "triggerSide",
   "visibleLots",
+  "validFor",
+  "expiresAtUs",
+  "placedAtUs",
+  "quoteAmount",
+  "feeAmount",
 ];
 
 const brief = (orders: Iterable<OpenOrder>): string[] =>

@@ -105,12 +105,11 @@ export class Amendments {
   ): Rejection | undefined {
     const { data, lifecycle } = this.trading;
     const less = order.quantity - quantity;
-    if (less > 0) {
-      const tooSmall = checkNotional(market.notionalOf(price, quantity), 0, market);
-      if (tooSmall !== undefined && context.version >= SMALLEST_REST_CHECKED) return tooSmall;
-      lifecycle.reduce(order, less, IN_PLACE, market, context);
-    } else lifecycle.resize(order, order.openLots, IN_PLACE, context);
+    const tooSmall = less > 0 ? checkNotional(market.notionalOf(price, quantity), 0, market) : undefined;
+    if (tooSmall !== undefined && context.version >= SMALLEST_REST_CHECKED) return tooSmall;
     if (moveExpiry(order, expiresAt)) lifecycle.scheduleExpiry(order, expiresAt, context);
+    if (less > 0) lifecycle.reduce(order, less, IN_PLACE, market, context);
+    else lifecycle.resize(order, order.openLots, IN_PLACE, context);
     this.confirm(order, market, context);
     if (less > 0) data.orderReduced(order, market, context);
     return undefined;
@@ -148,24 +147,22 @@ export class Amendments {
     message: Decoder<"AmendOrder">,
     context: Context,
   ): Rejection | undefined {
-    const { events, lifecycle } = this.trading;
-    const { order, market, expiresAt } = amendment;
+    const { order, market } = amendment;
     const rejection = this.changeWaiting(amendment, message, context);
     if (rejection !== undefined) return rejection;
-    if (moveExpiry(order, expiresAt)) lifecycle.scheduleExpiry(order, expiresAt, context);
-    events.waits(order, context);
+    this.trading.events.waits(order, context);
     this.confirm(order, market, context);
     return undefined;
   }
 
-  /** Changes price, quantity and trigger. The order waits without a break, so that a position is never without its stop. */
+  /** Changes price, quantity, expiry and trigger. The order waits without a break, so that a position is never without its stop. */
   private changeWaiting(
     amendment: Amendment,
     message: Decoder<"AmendOrder">,
     context: Context,
   ): Rejection | undefined {
     const { lifecycle, rules, settlement } = this.trading;
-    const { order, market, price, quantity } = amendment;
+    const { order, market, price, quantity, expiresAt } = amendment;
     const triggerPrice =
       rules.checkSuspension(order.accountId) ??
       (order.isBracketLeg ? checkLegQuantity(order, quantity) : checkQuantity(quantity, market)) ??
@@ -178,11 +175,12 @@ export class Amendments {
 
     market.triggers!.remove(order);
     order.price = price;
-    lifecycle.resize(order, quantity - order.executed, IN_PLACE, context);
     order.triggerPriceTicks = triggerPrice;
     if (message.hasTrailingTicks) order.trailingTicks = message.trailingTicks;
     if (message.hasTrailsFromPriceTicks) order.trailsFromPriceTicks = message.trailsFromPriceTicks;
     order.waitsFrom = market.tradeId;
+    if (moveExpiry(order, expiresAt)) lifecycle.scheduleExpiry(order, expiresAt, context);
+    lifecycle.resize(order, quantity - order.executed, IN_PLACE, context);
     market.triggers!.add(order);
     const isStopLoss = order.isBracketLeg && order.trigger !== undefined;
     if (isStopLoss && order.bracket !== undefined) order.bracket.stopPriceTicks = triggerPrice;

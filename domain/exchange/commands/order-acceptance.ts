@@ -29,9 +29,9 @@ export function acceptOrder(trading: Trading, admission: Admission, held: number
   }
   link(trading, order, links, market);
   events.names(order, request, context);
+  if (waits) order.triggerPriceTicks = triggerPrice;
   events.accepted(order, context, waits);
   if (waits) {
-    order.triggerPriceTicks = triggerPrice;
     if (context.version >= STANDING_PRICE) order.waitsFrom = market.tradeId;
     lifecycle.wait(order, market, context);
   }

@@ -87,6 +87,14 @@ export class Triggers {
     return [...this.trailing, ...this.watching].filter((order) => order.accountId === accountId).length;
   }
 
+  /** Lists the orders whose triggers follow a price, or did so until it triggered them. The oldest comes first. */
+  trailingOrders(): Order[] {
+    const due = this.due.all().map((slot) => this.pool.orderIn(slot)!);
+    return [...this.trailing, ...this.watching, ...due]
+      .filter((order) => order.trailingTicks > 0)
+      .sort((one, other) => one.sequence - other.sequence);
+  }
+
   get watchesBook(): boolean {
     return this.watching.size > 0;
   }

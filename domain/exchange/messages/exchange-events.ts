@@ -1,4 +1,4 @@
-import type { ChannelDefinition, EventDefinition } from "../../contract/contract.ts";
+import type { ChannelDefinition, EventDefinition, Fields } from "../../contract/contract.ts";
 import {
   ascii,
   bool,
@@ -6,6 +6,7 @@ import {
   i53,
   id,
   laterFields,
+  type LaterFields,
   optional,
   since,
   u16,
@@ -13,7 +14,7 @@ import {
   u53,
   utf8,
 } from "../../contract/fields.ts";
-import { EXTENSIONS, FIXED_UNITS, MANY_MARKETS, STATED_ORDERS } from "../exchange-versions.ts";
+import { EXTENSIONS, FIXED_UNITS, MANY_MARKETS, STATED_ORDERS, WHOLE_TERMS } from "../exchange-versions.ts";
 import {
   accountId,
   addedTerms,
@@ -48,14 +49,26 @@ import {
 const now = u53("cluster time", "microseconds since 1970");
 
 /** Fields from which `stateAfter` of order-life.ts reads what the rest of an event does not tell about its order. */
-const executed = laterFields(STATED_ORDERS, {
-  executedLots: u32("quantity that the order has executed so far", "lots"),
-});
+const executedLots = u32("quantity that the order has executed so far", "lots");
+const executed = laterFields(STATED_ORDERS, { executedLots });
 const progress = { ...executed, ...laterFields(STATED_ORDERS, { remainingLots }) };
 /** Most orders do not wait, and their events keep the shorter form without this field. */
 const waiting = laterFields(STATED_ORDERS, {
   status: enumOf("OrderStatus", "waiting, if the order is not in the book yet; absent for other orders"),
 });
+
+// Terms that can change while an order is open. An event that may change one has all of them, so one that it lacks is gone.
+const { expiresAtUs } = orderFields;
+const { triggerPriceTicks: _triggerPriceTicks, ...otherConditions } = { ...conditions, ...laterConditions };
+
+/** Marks the fields that came with `WHOLE_TERMS`. A term that a later version adds keeps that version. */
+function wholeTerms<const Given extends Fields>(fields: Given): LaterFields<Given> {
+  const entries = Object.entries(fields).map(([name, field]) => [
+    name,
+    since(Math.max(field.since ?? 0, WHOLE_TERMS), optional(field)),
+  ]);
+  return oldestFirst(Object.fromEntries(entries) as Fields) as LaterFields<Given>;
+}
 
 export const exchangeEvents = {
   MarketAdded: {
@@ -120,7 +133,7 @@ export const exchangeEvents = {
       selfTradePrevention: since(2, orderFields.selfTradePrevention, 0),
       postOnly: since(2, orderFields.postOnly, false),
       expiresAtUs: since(2, orderFields.expiresAtUs),
-      ...oldestFirst({ ...addedTerms, ...waiting }),
+      ...oldestFirst({ ...addedTerms, ...waiting, ...wholeTerms({ ...conditions, ...laterConditions }) }),
       customFields,
       clientOrderName,
     },
@@ -146,6 +159,9 @@ export const exchangeEvents = {
       rebateAmount,
       customFields,
       ...executed,
+      ...wholeTerms({
+        executedAmount: u53("price times quantity of all its fills so far", "minor units of the quote asset"),
+      }),
       clientOrderName,
     },
   },
@@ -180,7 +196,7 @@ export const exchangeEvents = {
   },
   OrderAmended: {
     id: 68,
-    doc: "The price or the quantity of an order has changed.",
+    doc: "The price, the quantity or another term of an order has changed.",
     channel: "orders",
     fields: {
       accountId,
@@ -201,6 +217,7 @@ export const exchangeEvents = {
           ),
         ),
       ),
+      ...wholeTerms({ executedLots, expiresAtUs, ...conditions, ...laterConditions, ...addedTerms }),
       clientOrderName,
     },
   },
@@ -340,7 +357,7 @@ export const exchangeEvents = {
   OrderWaits: {
     id: 72,
     since: 2,
-    doc: "The order that was just accepted waits for its trigger.",
+    doc: "An order waits for its trigger: it was just accepted or amended, or is a bracket leg that waits again.",
     channel: "orders",
     fields: {
       accountId,
@@ -350,6 +367,7 @@ export const exchangeEvents = {
       ...conditions,
       ...laterConditions,
       ...progress,
+      ...wholeTerms({ priceTicks, quantityLots, expiresAtUs, ...addedTerms }),
       clientOrderName,
     },
   },
@@ -365,7 +383,26 @@ export const exchangeEvents = {
       clientOrderId,
       triggerPriceTicks: priceTicks,
       ...progress,
+      ...wholeTerms({ priceTicks, quantityLots, expiresAtUs, ...otherConditions, ...addedTerms }),
       clientOrderName,
+    },
+  },
+  OrderTrailed: {
+    id: 133,
+    since: WHOLE_TERMS,
+    doc: "The trigger price of a trailing order has moved. Published at most four times a second.",
+    channel: "orders",
+    fields: {
+      accountId,
+      marketId,
+      orderId,
+      clientOrderId,
+      triggerPriceTicks: optional(
+        u32("new trigger price; absent if a bust has undone the order's activation", "ticks"),
+      ),
+      executedLots,
+      remainingLots,
+      clientOrderName: since(WHOLE_TERMS, clientOrderName),
     },
   },
   OrderRejected: {

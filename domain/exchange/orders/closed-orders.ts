@@ -64,6 +64,15 @@ export class ClosedOrders {
     return Array.from({ length: this.countOf(accountId) }, (_, nth) => this.recordAt(accountId, nth));
   }
 
+  /** Searches the account's ring, from the newest record: most requests are about an order that has just closed. @returns 0 for none */
+  withId(accountId: number, orderId: number): number {
+    for (let nth = this.countOf(accountId) - 1; nth >= 0; nth--) {
+      const record = this.recordAt(accountId, nth);
+      if (this.records.idOf(record) === orderId) return record;
+    }
+    return 0;
+  }
+
   /** Lists the records of all accounts. Cold. */
   all(): Int32Array {
     const all = new Int32Array(this.count);

@@ -1,4 +1,5 @@
 import { enumOf, u32 } from "../../contract/fields.ts";
+import { WHOLE_TERMS } from "../exchange-versions.ts";
 import { exchangeEnums } from "../messages/exchange-enums.ts";
 import { TermTable } from "./term-table.ts";
 
@@ -78,4 +79,6 @@ export const terms = new TermTable({
       "side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does",
     ),
   },
+  /** Trigger price in the order's last event; 0 if that had none. A trailing order's own may have moved since. */
+  publishedTriggerTicks: { since: WHOLE_TERMS, internal: "number" },
 });

@@ -287,11 +287,10 @@ export class Orders {
     this.closed.forgetOldest(accountId);
   }
 
-  /** Cold: it reads all closed orders of the account. */
   private findClosed(accountId: number, orderId: number): RememberedOrder | undefined {
     const { records } = this.closed;
-    const record = this.closed.of(accountId).find((each) => records.idOf(each) === orderId);
-    return record === undefined ? undefined : new RememberedOrder(records, record);
+    const record = this.closed.withId(accountId, orderId);
+    return record === 0 ? undefined : new RememberedOrder(records, record);
   }
 
   /** True if a closed order is no longer remembered. */

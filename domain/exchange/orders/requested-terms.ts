@@ -49,14 +49,14 @@ export function termsOf(order: Order): RequestedTerms {
   if (!order.hasTermValues) return {};
   const shown = present(order);
   const activationPrice = order.trailsFromPriceTicks;
-  if (activationPrice > 0) delete shown.triggerPriceTicks; // It does not trail yet.
+  if (shownTriggerOf(order) === 0) delete shown.triggerPriceTicks;
   if (activationPrice < 0) shown.trailsFromPriceTicks = -activationPrice;
   return shown;
 }
 
-/** True if an order has a term that came after version 3. */
-export function hasAddedTerms(order: Order): boolean {
-  return order.hasTermValues && terms.added.some((term) => encodeTerm(term, valueOf(order, term)) !== 0);
+/** Returns the trigger price that clients see; 0 if the order has none, or does not trail yet. */
+export function shownTriggerOf(order: Order): number {
+  return order.trailsFromPriceTicks > 0 ? 0 : order.triggerPriceTicks;
 }
 
 export function hasInactiveTerms(given: RequestedTerms, version: number): boolean {

@@ -1,19 +1,26 @@
 import type { Context } from "../../contract/context.ts";
 import { upperSnake } from "../../contract/wire/schema/names.ts";
-import { type CancelReason, encoders, Liquidity, type Message, OrderStatus } from "../exchange-messages.ts";
-import { STATED_ORDERS } from "../exchange-versions.ts";
+import {
+  type CancelReason,
+  encoders,
+  Liquidity,
+  type Message,
+  OrderStatus,
+  OrderType,
+} from "../exchange-messages.ts";
+import { STATED_ORDERS, WHOLE_TERMS } from "../exchange-versions.ts";
 import type { OrderCustomFields } from "../extensions/order-custom-fields.ts";
 import type { ExtensionRejection } from "../extensions/order-hooks.ts";
 import { acceptedVersionOf, amendedVersionOf, filledVersionOf } from "../legacy/short-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { Order } from "../orders/order.ts";
 import type { OrderRequest } from "../orders/order-request.ts";
-import { hasAddedTerms, termsOf } from "../orders/requested-terms.ts";
+import { type RequestedTerms, shownTriggerOf, termsOf } from "../orders/requested-terms.ts";
 import type { Match } from "../trading/settlement.ts";
 
 /**
- * Publishes the events of orders, which only their accounts receive. Each tells its order's state, as `stateAfter` in
- * order-life.ts reads it.
+ * Publishes the events of orders, which only their accounts receive. Invariant: `evolve` of order-life.ts makes
+ * of them what a query answers, so each change of an order has an event.
  */
 export class OrderEvents {
   private readonly orderNamed = new encoders.OrderNamed();
@@ -25,6 +32,7 @@ export class OrderEvents {
   private readonly orderExpired = new encoders.OrderExpired();
   private readonly orderWaits = new encoders.OrderWaits();
   private readonly orderTriggered = new encoders.OrderTriggered();
+  private readonly orderTrailed = new encoders.OrderTrailed();
   private readonly orderRejected = new encoders.OrderRejected();
   private readonly selfTradePrevented = new encoders.SelfTradePrevented();
 
@@ -63,7 +71,7 @@ export class OrderEvents {
       customFields: this.customFields.textOf(order),
       clientOrderName: order.nameBytes,
     };
-    if (hasAddedTerms(order)) Object.assign(event, termsOf(order));
+    addTerms(event, order, context);
     this.orderAccepted.claim(context.events, acceptedVersionOf(event, context)).set(event);
   }
 
@@ -88,6 +96,7 @@ export class OrderEvents {
       liquidity,
       timeUs: context.now,
       executedLots: order.executed,
+      executedAmount: order.notional,
       customFields: this.customFields.textOf(order),
       clientOrderName: order.nameBytes,
     };
@@ -131,19 +140,29 @@ export class OrderEvents {
       keptPriority,
       status: order.isWaiting ? OrderStatus.Waiting : undefined,
       reason,
+      executedLots: order.executed,
+      expiresAtUs: order.expiresAt || undefined,
       clientOrderName: order.nameBytes,
     };
+    addTerms(event, order, context);
     this.orderAmended.claim(context.events, amendedVersionOf(event, context)).set(event);
   }
 
   /** Publishes, after `accepted`, the conditions for which the order waits. */
   waits(order: Order, context: Context): void {
-    this.orderWaits.publish(context).set(Object.assign(progressOf(order), termsOf(order)));
+    this.orderWaits.publish(context).set(stateOf(order, context));
   }
 
-  triggered(order: Order, context: Context): void {
-    const { triggerPriceTicks } = order;
-    this.orderTriggered.publish(context).set({ triggerPriceTicks, ...progressOf(order) });
+  /** Publishes, before its admission, that an order enters the market. In an auction, a market order gets a price there. */
+  triggered(order: Order, market: Market, context: Context): void {
+    const event = Object.assign(stateOf(order, context), { triggerPriceTicks: order.triggerPriceTicks });
+    if (order.type === OrderType.Market && market.book.isCalled)
+      event.priceTicks = market.worstTradeFor(order.side);
+    this.orderTriggered.publish(context).set(event);
+  }
+
+  trailed(order: Order, context: Context): void {
+    this.orderTrailed.publish(context).set(stateOf(order, context));
   }
 
   /** Publishes an extension's rejection of a triggered order, for which no client awaits an answer. */
@@ -180,7 +199,28 @@ export function feeFields(fee: number): { readonly feeAmount: number; readonly r
 
 type OrderIds = Pick<Message<"OrderAccepted">, "accountId" | "marketId" | "orderId" | "clientOrderId">;
 
-type Progress = OrderIds & Pick<Message<"OrderWaits">, "clientOrderName" | "executedLots" | "remainingLots">;
+type Progress = OrderIds &
+  Pick<Message<"OrderTrailed">, "clientOrderName" | "executedLots" | "remainingLots">;
+
+type State = Progress & RequestedTerms & { priceTicks?: number | undefined };
+
+/** Returns all that can change in an open order. */
+function stateOf(order: Order, context: Context): State {
+  const state = Object.assign(progressOf(order), {
+    priceTicks: order.price || undefined,
+    quantityLots: order.quantity,
+    expiresAtUs: order.expiresAt || undefined,
+  });
+  addTerms(state, order, context);
+  return state;
+}
+
+/** Adds the terms of order-terms.ts to an event that is about to be published. */
+function addTerms(event: object, order: Order, { version }: Context): void {
+  if (!order.hasTermValues) return;
+  Object.assign(event, termsOf(order));
+  if (version >= WHOLE_TERMS) order.publishedTriggerTicks = shownTriggerOf(order);
+}
 
 /** Returns the fields that the rare events of an open order have in common. */
 function progressOf(order: Order): Progress {

@@ -130,7 +130,7 @@ export class OracleRun {
     this.marketData = new OracleMarketData(this.naive, this.idOf, ask);
     if (version >= STATED_ORDERS) {
       this.scenario.at(this.scenario.now + 1); // An order of the activation's very time might be an earlier one.
-      this.follower = new OrderFollower(ask);
+      this.follower = new OrderFollower(ask, () => this.scenario.now, version);
       this.history = new OracleHistory(ask);
     }
     for (const code of ["SHARE", "MONEY"]) this.ledger.createAsset({ code, decimals: 0 });

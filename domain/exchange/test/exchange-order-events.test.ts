@@ -7,7 +7,7 @@ import {
   TimeInForce,
   Trigger,
 } from "../exchange-messages.ts";
-import { STATED_ORDERS } from "../exchange-versions.ts";
+import { STATED_ORDERS, WHOLE_TERMS } from "../exchange-versions.ts";
 import {
   alice,
   bob,
@@ -162,5 +162,41 @@ describe("with a client's name,", () => {
     const command = { orderId: orderIdOf(exchange.sell(alice, 5, 100)), ...fields };
     exchange.by(alice, name, { ...command, marketId: 2 }).isRejected("OrderInOtherMarket", MARKET);
     exchange.by(alice, name, { ...command, marketId: MARKET }).replies(reply);
+  });
+});
+
+describe("events have every term:", () => {
+  test("an acceptance those that a snapshot has, and an amendment those that can change", () => {
+    const exchange = opened(WHOLE_TERMS);
+    exchange.sell(alice, 10, 110, { visibleLots: 2 }).publishes("OrderAccepted", { visibleLots: 2 });
+    const dated = { timeInForce: TimeInForce.GoodTillDate, expiresAtUs: START_US + 9_000_000 };
+    const stop = exchange
+      .sell(alice, 5, 90, { ...stopAt(95), ...dated })
+      .publishes("OrderAccepted", stopAt(95));
+    const changes = { quantityLots: 4, triggerPriceTicks: 94, expiresAtUs: START_US + 8_000_000 };
+    exchange
+      .by(alice, "AmendOrder", { orderId: orderIdOf(stop), ...changes })
+      .publishes("OrderAmended", changes)
+      .publishes("OrderWaits", { ...changes, priceTicks: 90 });
+  });
+
+  test("a trigger that trails has one event for all its moves in a quarter of a second", () => {
+    const exchange = opened(WHOLE_TERMS);
+    const trailed = (timeUs: number): unknown[] =>
+      exchange.scenario
+        .at(timeUs)
+        .all("OrderTrailed")
+        .map((event) => event["triggerPriceTicks"]);
+    const trade = (priceTicks: number): void => {
+      exchange.sell(bob, 1, priceTicks);
+      exchange.buy(alice, 1, priceTicks);
+    };
+    trade(100);
+    exchange.sell(alice, 1, 90, { trigger: Trigger.Stop, trailingTicks: 5 });
+    expect(trailed(START_US + 250_000)).toEqual([]);
+    for (const priceTicks of [101, 103, 102]) trade(priceTicks);
+    expect(trailed(START_US + 500_000)).toEqual([98]);
+    trade(102);
+    expect(trailed(START_US + 750_000)).toEqual([]);
   });
 });

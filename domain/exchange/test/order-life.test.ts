@@ -13,12 +13,27 @@ test("an order is followed from its acceptance to its last fill", () => {
     event: "order-amended",
     body: { orderId, priceTicks: 101, quantityLots: 4, remainingLots: 4 },
   };
-  const part = { event: "order-filled", body: { orderId, quantityLots: 1, remainingLots: 3 } };
-  const rest = { event: "order-filled", body: { orderId, quantityLots: 3, remainingLots: 0 } };
+  const fillOf = (quantityLots: number, remainingLots: number): OrderEvent => ({
+    event: "order-filled",
+    body: { orderId, quantityLots, remainingLots, quoteAmount: 101 * quantityLots, feeAmount: 1 },
+  });
+  const [part, rest] = [fillOf(1, 3), fillOf(3, 0)];
   const open = { orderId, priceTicks: 101, quantityLots: 4, executedLots: 1, remainingLots: 3 };
-  expect(lifeOf(accepted, amended, part)).toEqual({ ...open, status: "partlyFilled" });
+  expect(lifeOf(accepted, amended, part)).toEqual({
+    ...open,
+    status: "partlyFilled",
+    quoteAmount: 101,
+    feeAmount: 1,
+  });
   const filled = lifeOf(accepted, amended, part, rest)!;
-  expect(filled).toEqual({ ...open, status: "filled", executedLots: 4, remainingLots: 0 });
+  expect(filled).toEqual({
+    ...open,
+    status: "filled",
+    executedLots: 4,
+    remainingLots: 0,
+    quoteAmount: 404,
+    feeAmount: 2,
+  });
   expect(isClosed(filled)).toBe(true);
 });
 
@@ -54,7 +69,19 @@ test("a waiting market order still has no price after an amendment", () => {
     quantityLots: 4,
     executedLots: 0,
     remainingLots: 4,
+    quoteAmount: 0,
+    feeAmount: 0,
   });
+});
+
+test("an event with all terms removes those that it lacks, and an older one leaves them", () => {
+  const terms = { triggerSide: "buy", expiresAtUs: 9 };
+  const stop = { ...accepted, body: { ...accepted.body, ...terms } };
+  const older = { event: "order-amended", body: { orderId, quantityLots: 4, remainingLots: 4 } };
+  expect(lifeOf(stop, older)).toMatchObject(terms);
+  const whole = { ...older, body: { ...older.body, executedLots: 0, expiresAtUs: 10 } };
+  expect(lifeOf(stop, whole)).toMatchObject({ expiresAtUs: 10, priceTicks: 100 });
+  expect(lifeOf(stop, whole)).not.toHaveProperty("triggerSide");
 });
 
 test("a single event tells the state of its order, and an older one as much as it can", () => {

@@ -19,6 +19,7 @@ import { Matching } from "./matching.ts";
 import { OrderEvents } from "../output/order-events.ts";
 import { OrderExecution } from "./order-execution.ts";
 import { RecentTrades } from "../output/recent-trades.ts";
+import { TrailedTriggers } from "../output/trailed-triggers.ts";
 import { OrderRules } from "./order-rules.ts";
 import { FailedReplacements } from "../orders/failed-replacements.ts";
 import { Orders } from "../orders/orders.ts";
@@ -54,6 +55,7 @@ export class Trading {
   readonly phases: MarketPhases = new MarketPhases(this);
   readonly auctions: CallAuctions = new CallAuctions(this);
   readonly balances: BalanceEvents = new BalanceEvents(this);
+  readonly trails: TrailedTriggers = new TrailedTriggers(this);
   readonly fork: ForkHandlers = new ForkHandlers(fork.entrance(this));
   private readonly triggered = new TriggeredOrders(this);
 
@@ -104,6 +106,7 @@ export class Trading {
   finish(market: Market, context: Context): void {
     this.data.publishLevels(market, context);
     if (market.triggers?.hasWork === true) this.triggered.run(market, context);
+    if (market.triggers !== undefined && market.triggers.visitedCount > 0) this.trails.note(market, context);
     this.matching.matchesCount = 0;
     if (this.terms.hasToldBalances) this.balances.tellTraders(market, context);
     if (!market.isPlain) this.auctions.note(market, context);

@@ -86,7 +86,7 @@ export class TriggeredOrders {
       this.settleLinks(market, context); // The partner releases its hold.
     }
     order.status = order.executed > 0 ? OrderStatus.PartlyFilled : OrderStatus.Open;
-    events.triggered(order, context);
+    events.triggered(order, market, context);
 
     const cost = this.admit(order, market, context);
     if (cost instanceof Rejection) {

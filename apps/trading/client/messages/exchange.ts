@@ -115,6 +115,7 @@ export interface BookChecked extends JsonOf<Contract, "BookChecked"> {}
 export interface AuctionTraded extends JsonOf<Contract, "AuctionTraded"> {}
 export interface OrderWaits extends JsonOf<Contract, "OrderWaits"> {}
 export interface OrderTriggered extends JsonOf<Contract, "OrderTriggered"> {}
+export interface OrderTrailed extends JsonOf<Contract, "OrderTrailed"> {}
 export interface OrderNamed extends JsonOf<Contract, "OrderNamed"> {}
 export interface OrderNoted extends JsonOf<Contract, "OrderNoted"> {}
 export interface OrderRejected extends JsonOf<Contract, "OrderRejected"> {}

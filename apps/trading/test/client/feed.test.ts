@@ -172,6 +172,30 @@ test.each([
   expect(listener.mock.calls).toEqual([[told]]);
 });
 
+test("an account knows every term of its orders from their events, and asks for none", async () => {
+  await exchange.gateway.close();
+  exchange = await startExchangeInMemory(9);
+  const requests: string[] = [];
+  const { client } = await connect(LINKS[0], (text) => (requests.push(text), text));
+  const account = new OwnAccount(client, { accountId: BOB });
+  await account.synced;
+  const requestCount = requests.length;
+  await trade(60_000);
+  const own = { accountId: BOB, marketId: 1, side: "sell", quantityLots: 4 };
+  const dated = { timeInForce: "goodTillDate", expiresAtUs: exchange.run.nowUs + 9e6 };
+  await send("exchange.place-order", { ...own, priceTicks: 70_000, visibleLots: 1 });
+  await send("exchange.place-order", { ...own, priceTicks: 50_000, trigger: "stop", trailingTicks: 100 });
+  await send("exchange.place-order", { ...own, priceTicks: 71_000, clientOrderId: 5, ...dated });
+  const later = { expiresAtUs: dated.expiresAtUs + 1 };
+  await send("exchange.amend-order", { accountId: BOB, clientOrderId: 5, quantityLots: 3, ...later });
+  await trade(60_500);
+  await exchange.pass(250_000);
+  await expect
+    .poll(() => [...account.orders.values()])
+    .toMatchObject([{ visibleLots: 1 }, { triggerPriceTicks: 60_400 }, { quantityLots: 3, ...later }]);
+  expect(requests).toHaveLength(requestCount);
+});
+
 test("an account that does not exist fails once", async () => {
   const { client } = await connect();
   const onError = vi.fn<() => void>();

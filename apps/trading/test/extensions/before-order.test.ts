@@ -99,7 +99,7 @@ const HARMLESS =
   `CreateMarket CancelOrder CancelAllOrders ScheduleTradingHours CancelTradingHours ClearTradingHours HaltMarket
   ResumeMarket SetMarketPhase ChangeMarket CancelMarketOrders CancelAllAfter CancelOnDisconnect ConnectionLost BustTrade
   SetAccountTerms HaltAccount DelistMarket CancelWorkedOrder OrdersEnd TriggersGoOn ConnectionOver AuctionShows MarketTurns
-  OrderExpires`.split(/\s+/);
+  OrderExpires TrailsShow`.split(/\s+/);
 
 test("every command and timer of the contract is tried below, or is known to add no order", () => {
   const all = [...Object.keys(exchangeContract.commands), ...Object.keys(exchangeContract.timers)];

@@ -117,6 +117,7 @@ test.for(Object.keys(LIVES))(
     const order = await begin();
     const between = await snapshotNow();
     await goOn(order);
+    await feed.exchange.pass(250_000);
     const resumed = await feed.subscribe({ ...orders, from: between.cursor }, ALICE);
     const expected = mergedBy([], (await snapshotNow()).orders);
     expect(expected).toHaveLength(1);

@@ -440,9 +440,7 @@ class Recorder {
       isDeepStrictEqual(seen, expected),
       () => `account ${accountId} got ${seen.length} fills, or others than its ${expected.length}`,
     );
-    const cursors = orderMessages.flatMap(({ type, event, cursor }) =>
-      type === "update" && event !== "order-trailed" ? cursor : [],
-    );
+    const cursors = orderMessages.flatMap(({ type, cursor }) => (type === "update" ? cursor : []));
     world.check(
       EXACTLY_ONCE,
       new Set(cursors).size === cursors.length,

@@ -22,7 +22,7 @@ const OWN_NUMBERS: Readonly<Record<string, OwnNumbers>> = {
   exchange: {
     versions: [1, 2, 3, 4, 5, 7, 9],
     unnotedVersion: 7,
-    counts: { messages: 106, fields: 782, "enum values": 52, rejections: 59 },
+    counts: { messages: 108, fields: 819, "enum values": 52, rejections: 59 },
   },
   ticketing: {
     versions: [1, 2, 3, 4, 5, 6, 7, 8, 9],

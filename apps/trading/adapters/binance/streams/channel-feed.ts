@@ -12,6 +12,7 @@ export type EventOf<Path extends keyof Channels> = {
     readonly body: Channels[Path]["events"][Name];
     readonly position: number;
     readonly step: number;
+    readonly timeUs: number;
   };
 }[keyof Channels[Path]["events"] & string];
 
@@ -39,8 +40,8 @@ export class ChannelFeed<Path extends keyof Channels> {
         isReady: true,
         take(events, after) {
           const each = events.after(after);
-          for (const { event, body, position, step } of each) {
-            read({ event, body, position, step } as EventOf<Path>);
+          for (const { event, body, position, step, timeUs } of each) {
+            read({ event, body, position, step, timeUs } as EventOf<Path>);
           }
           return each.at(-1)!;
         },

@@ -1,5 +1,4 @@
 import { type exchange as contract, type Market, writeAmount } from "@lockstep/trading/client";
-import type { OrderEvent } from "../account/account-events.ts";
 import { withoutFill } from "../markets/standing-executions.ts";
 import {
   clientOrderIdOf,
@@ -13,9 +12,11 @@ import {
 } from "../orders/order-form.ts";
 import { notionalOf } from "../markets/trades.ts";
 import { toBotOrderId, toEventId } from "../orders/order-ids.ts";
+import type { EventOf } from "../streams/channel-feed.ts";
 
 /** An order's state, as its events report it. */
 export type TrackedOrder = OrderAt & {
+  readonly remainingLots: number;
   readonly feeAmount: number;
   readonly placedAtUs?: number;
   /** Time at which an order that waited became active. */
@@ -45,61 +46,30 @@ export interface Execution {
 }
 
 /**
- * @param conditions that a new order waits for; undefined if it is active at once
- * @returns undefined for an unknown order, and for events that others explain
+ * @param order as it is after the event
+ * @returns undefined for an event that others explain
  */
 export function executionOf(
-  { event, body }: OrderEvent,
-  before: TrackedOrder | undefined,
-  nowMs: number,
-  conditions?: contract.OrderWaits,
+  { event, body, timeUs }: EventOf<"exchange.orders">,
+  order: TrackedOrder,
 ): Execution | undefined {
-  if (event === "order-accepted") {
-    const { trigger, triggerPriceTicks, visibleLots } = conditions ?? {};
-    const order: TrackedOrder = {
-      ...body,
-      status: conditions === undefined ? "open" : "waiting",
-      executedLots: 0,
-      quoteAmount: 0,
-      feeAmount: 0,
-      placedAtUs: nowMs * 1_000,
-      ...(trigger === undefined ? {} : { trigger }),
-      ...(triggerPriceTicks === undefined ? {} : { triggerPriceTicks }),
-      ...(visibleLots === undefined ? {} : { visibleLots }),
-    };
-    return { order, type: "NEW" };
-  }
-  if (before === undefined) return undefined;
   switch (event) {
+    case "order-accepted":
+      return { order, type: "NEW" };
     case "order-filled":
-      return {
-        order: {
-          ...before,
-          status: body.remainingLots === 0 ? "filled" : "partlyFilled",
-          executedLots: before.executedLots + body.quantityLots,
-          quoteAmount: before.quoteAmount + body.quoteAmount,
-          feeAmount: before.feeAmount + body.feeAmount,
-        },
-        type: "TRADE",
-        fill: body,
-      };
-    case "order-cancelled": {
-      const order = { ...before, status: "cancelled", reason: body.reason } as const;
+      return { order, type: "TRADE", fill: body };
+    case "order-cancelled":
       if (body.reason === "selfTrade") return preventionOf(order, body.cancelledLots);
       return { order, type: statusOf(order) === "CANCELED" ? "CANCELED" : "EXPIRED" };
-    }
     case "order-expired":
-      return { order: { ...before, status: "expired" }, type: "EXPIRED" };
-    case "order-amended": {
-      const { priceTicks, quantityLots, reason } = body;
-      if (reason === "amended") return undefined; // Its cancellation follows.
-      return { order: { ...before, priceTicks, quantityLots }, type: "REPLACED" };
-    }
+      return { order, type: "EXPIRED" };
+    case "order-amended":
+      return body.reason === "amended" ? undefined : { order, type: "REPLACED" }; // Its cancellation follows.
     case "fill-busted":
       // Binance has no busts. This is its only report that changes an open order without a trade.
-      return { order: withoutFill(before, body), type: "REPLACED" };
+      return { order: withoutFill(order, body), type: "REPLACED" };
     case "order-triggered":
-      return { order: { ...before, status: "open", workingAtUs: nowMs * 1_000 }, type: "NEW" };
+      return { order: { ...order, workingAtUs: timeUs }, type: "NEW" };
     default:
       return undefined;
   }

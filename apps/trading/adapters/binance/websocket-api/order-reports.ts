@@ -1,4 +1,4 @@
-import type { exchange as contract } from "@lockstep/trading/client";
+import { evolve } from "@lockstep/domain/exchange/order-life";
 import type { Principal } from "@lockstep/gateway/access/authenticator";
 import type { OrderEvent } from "../account/account-events.ts";
 import type { Exchange } from "../exchange.ts";
@@ -31,8 +31,8 @@ export class OrderReports {
   readonly #send: (event: object) => void;
   /** Open orders. */
   readonly #orders = new Map<string, TrackedOrder>();
-  /** Conditions of new orders. Their events follow each order at once. */
-  readonly #conditions = new Map<string, contract.OrderWaits>();
+  /** A new order that waits. It is reported with its next event, which has its conditions in every version. */
+  #unreportedId: string | undefined;
   /** The last prevented match of each open order. The event of an order's end follows at once. */
   readonly #matches = new Map<string, PreventedMatch>();
   /** Busts that the orders lacked from the beginning, by order and trade. The history may be ahead of their events. */
@@ -57,21 +57,9 @@ export class OrderReports {
     }
   }
 
-  /** Takes an event when it arrives. @returns false if it needs no report of its own */
-  note({ event, body }: OrderEvent): boolean {
-    if (event !== "order-waits") return true;
-    this.#conditions.set(body.orderId, body);
-    return false;
-  }
-
-  /** Reports an event. @param isNews false for an event that the open orders at the beginning include */
-  async tell(event: EventOf<"exchange.orders">, isNews: boolean): Promise<void> {
+  /** Reports an event that is newer than the open orders of `begin`. */
+  async tell(event: EventOf<"exchange.orders">): Promise<void> {
     const { orderId } = event.body;
-    // An event with the order's conditions may follow.
-    if (event.event === "order-accepted") await new Promise(setImmediate);
-    const conditions = this.#conditions.get(orderId);
-    this.#conditions.delete(orderId);
-    if (!isNews) return;
     if (event.event === "fill-busted" && this.#earlierBusts.delete(`${orderId} ${event.body.tradeId}`)) {
       return;
     }
@@ -83,8 +71,7 @@ export class OrderReports {
     const { clientOrderIds, cancelIds } = this.#exchange;
     const numbered: OrderEvent["body"] & { readonly clientOrderId?: string } = event.body;
     const [body] = await clientOrderIds.named(this.#accountId, [numbered]);
-    const named = { ...event, body } as OrderEvent;
-    const execution = executionOf(named, this.#orders.get(orderId), this.#exchange.nowMs(), conditions);
+    const execution = this.#follow({ ...event, body } as EventOf<"exchange.orders">);
     if (execution === undefined) return;
     const cancelId = cancelIds.get(orderId);
     const match = this.#matches.get(orderId);
@@ -96,6 +83,20 @@ export class OrderReports {
     if (execution.order.status === "filled") await this.#reportFollowers(orderId, event);
     const list = clientOrderIds.lists.listOf(orderId);
     if (list !== undefined) await this.#reportList(list, orderId);
+  }
+
+  /** @returns undefined if the event has no report */
+  #follow(event: EventOf<"exchange.orders">): Execution | undefined {
+    const { orderId } = event.body;
+    const order = evolve(this.#orders.get(orderId), event);
+    if (order === undefined) return undefined;
+    if (order.status !== "waiting" || event.event === "order-amended" || event.event === "fill-busted") {
+      return executionOf(event, order);
+    }
+    this.#orders.set(orderId, order);
+    const isNew = this.#unreportedId === orderId;
+    this.#unreportedId = event.event === "order-accepted" ? orderId : undefined;
+    return isNew ? { order, type: "NEW" } : undefined;
   }
 
   async #report(execution: Execution, { position, step }: EventOf<"exchange.orders">): Promise<void> {

@@ -47,10 +47,7 @@ export class UserStream {
       cluster,
       "exchange.orders",
       accountId,
-      (event) => {
-        if (!this.#reports.note(event)) return;
-        this.#enqueue(() => this.#tellOrder(event, imagePosition));
-      },
+      (event) => this.#enqueue(() => this.#tellOrder(event, imagePosition)),
       onGap,
     );
     this.#balanceFeed = new ChannelFeed(
@@ -106,8 +103,7 @@ export class UserStream {
   }
 
   async #tellOrder(event: EventOf<"exchange.orders">, imagePosition: number): Promise<void> {
-    if (this.#isClosed) return;
-    await this.#reports.tell(event, event.position > imagePosition);
+    if (!this.#isClosed && event.position > imagePosition) await this.#reports.tell(event);
   }
 
   async #tellTransfer({ body }: EventOf<"accounts.balances">): Promise<void> {

@@ -149,8 +149,11 @@ export function reportOf(
       };
       return { order, type: ExecType.Restated, fields: restated("waiting") };
     }
-    case "order-triggered":
-      return { order: evolved(before, event), type: ExecType.Restated, fields: restated("triggered") };
+    case "order-triggered": {
+      // A market order stays one, although an auction gives it a price.
+      const order = { ...before, status: evolved(before, event).status };
+      return { order, type: ExecType.Restated, fields: restated("triggered") };
+    }
     default:
       return undefined;
   }
