@@ -74,7 +74,7 @@ export interface EventPage {
  */
 export function readPage(
   history: History,
-  channel: ChannelEvents,
+  channel: Pick<ChannelEvents, "newest" | "oldest">,
   key: number,
   query: PageQuery,
   context: Context,
@@ -108,7 +108,7 @@ export function readPage(
 
 function readPageAfter(
   history: History,
-  channel: ChannelEvents,
+  channel: Pick<ChannelEvents, "newest" | "oldest">,
   key: number,
   query: PageQuery,
   context: Context,

@@ -142,7 +142,7 @@ export interface EventTime extends EventCursor {
 export interface ChannelEvents {
   /** Iterates over the events of one value of the channel's key, the newest first. For queries only. */
   newest(key: number, before?: EventCursor): Iterable<KeptEvent>;
-  /** Iterates over the same events, the oldest first. For queries only. */
+  /** Iterates over the same events, the oldest first. In a handler, they end with the current one. */
   oldest(key: number, after?: EventCursor): Iterable<KeptEvent>;
   /** Iterates over the events up to the current one, the newest first. For handlers only. */
   taken(key: number): Iterable<KeptEvent>;

@@ -278,7 +278,7 @@
       <field name="expiresAtUs" id="8" description="expiry of the order (microseconds since 1970)" type="u53Optional" presence="optional"/>
       <field name="status" id="9" description="final status" type="OrderStatus"/>
       <field name="reason" id="10" description="reason for the cancellation; absent if there was none" type="CancelReason" presence="optional"/>
-      <field name="placedAtUs" id="11" description="time of acceptance; absent if the account has had too many events since (microseconds since 1970)" type="u53Optional" presence="optional"/>
+      <field name="placedAtUs" id="11" description="time of acceptance; absent if the history begins after it (microseconds since 1970)" type="u53Optional" presence="optional"/>
       <field name="closedAtUs" id="12" description="time at which the order closed (microseconds since 1970)" type="u53"/>
       <field name="priceTicks" id="13" description="price (ticks)" type="u32Optional" presence="optional"/>
       <field name="quantityLots" id="14" description="quantity (lots)" type="u32Optional" presence="optional"/>
@@ -302,7 +302,7 @@
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="cursor" id="3" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
     <field name="completeSinceUs" id="4" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
-    <group name="orders" id="5" description="orders in their current state, as far as the next 100,000 events of the account show it" dimensionType="groupSizeMax1000" blockLength="81">
+    <group name="orders" id="5" description="orders in their current state" dimensionType="groupSizeMax1000" blockLength="81">
       <field name="orderId" id="1" description="exchange's id of the order" type="id"/>
       <field name="clientOrderId" id="2" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
       <field name="side" id="3" description="buy or sell" type="Side"/>

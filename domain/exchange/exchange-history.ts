@@ -40,6 +40,7 @@ import {
 import { ExchangeRows } from "./history/exchange-rows.ts";
 import { onFill } from "./history/fill.ts";
 import { answerOrderTerms, answerPreventedTrades } from "./history/order-change-rows.ts";
+import { Kind, OrderIndex } from "./history/order-index.ts";
 import { readPlacedOrders } from "./history/placed-order-rows.ts";
 import { PresentUnits } from "./history/present-units.ts";
 
@@ -49,7 +50,7 @@ const OWNER: Guard = { query: "accounts.Account", field: "accountId" };
 /** Trades, fills, candles and tickers, made from the events of the exchange. */
 export const exchangeHistory: Projection = {
   name: "exchange-history",
-  version: 4,
+  version: 5,
   protocol: protocol(exchangeHistoryContract, exchangeHistoryCodecs),
   // The service remembers only some of the closed orders.
   remembers: [{ query: "exchange.Order", rejection: ExchangeRejectionCode.UnknownOrder }],
@@ -62,19 +63,21 @@ export const exchangeHistory: Projection = {
   },
   open(history: History): OpenProjection {
     const rows = new ExchangeRows(history);
-    const orders = history.events("exchange.orders");
+    const orders = new OrderIndex(history);
     const order = new decoders.Order();
     return {
       remembering: [
         answerFor(exchangeContract, {
           [decoders.Order.templateId]: (view, offset, context) =>
-            answerOrder(history, orders, order.wrap(view, offset), new PresentUnits(rows.history), context),
+            answerOrder(orders, order.wrap(view, offset), new PresentUnits(rows.history), context),
         }),
       ],
       writeRows: () => rows.candles.release(),
-      forget: (beforeUs, rowsMax) => rows.candles.forget(beforeUs, rowsMax),
-      service: exchangeHistoryService(new ExchangeHistory(history, rows)),
+      forget: (beforeUs, rowsMax) =>
+        rows.candles.forget(beforeUs, rowsMax) || orders.forget(beforeUs, rowsMax),
+      service: exchangeHistoryService(new ExchangeHistory(history, rows, orders)),
       handlers: [
+        ...orders.handlers(),
         on(exchangeContract, decoders.MarketAdded, (market) => {
           rows.knownMarkets.add(market.marketId);
           rows.history.added(market);
@@ -93,22 +96,22 @@ export const exchangeHistory: Projection = {
 };
 
 function answerOrder(
-  history: History,
-  orders: ChannelEvents,
+  orders: OrderIndex,
   query: Decoder<"Order">,
   units: PresentUnits,
   context: Context,
 ): void {
   const orderId = query.hasOrderId ? query.orderId : undefined;
   const clientOrderId = query.hasClientOrderId ? query.clientOrderId : undefined;
-  const filter = { marketId: undefined, orderId, clientOrderId };
-  const found = findClosedOrder(history, orders, query.accountId, filter, context);
+  const found = findClosedOrder(orders, { accountId: query.accountId, orderId, clientOrderId });
   if (found === undefined) {
     return context.reject(ExchangeRejectionCode.UnknownOrder, orderId ?? clientOrderId);
   }
+  // The history begins after its acceptance, so it lacks terms that a reply must have.
+  if (found.type === undefined) return context.reject(ExchangeRejectionCode.OrderClosed, found.orderId);
   const rest = { accountId: query.accountId, remainingLots: 0, heldAmount: 0 };
   const state = units.row(found, found.marketId, found.position);
-  new encoders.OrderState().reply(context).set({ ...state, ...rest } as Message<"OrderState">);
+  new encoders.OrderState().reply(context).set({ ...UNTOLD, ...state, ...rest } as Message<"OrderState">);
 }
 
 /**
@@ -132,17 +135,16 @@ const TIME_MAX_US = Number.MAX_SAFE_INTEGER / 2;
 
 class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandlers {
   private readonly trades: ChannelEvents;
-  private readonly orders: ChannelEvents;
   private readonly trade = new decoders.TradeExecuted();
   private readonly fill = new decoders.OrderFilled();
 
   constructor(
     private readonly history: History,
     private readonly rows: ExchangeRows,
+    private readonly orders: OrderIndex,
   ) {
     super();
     this.trades = history.events("exchange.trades");
-    this.orders = history.events("exchange.orders");
   }
 
   onTrades(query: ExchangeHistoryDecoder<"Trades">, context: Context): void {
@@ -186,7 +188,11 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     const { accountId } = query;
     const { history, orders } = this;
     const begin = query.hasFromTradeId ? this.placeBeforeTrade(marketId!, fromTradeId) : undefined;
-    const page = readPage(history, orders, accountId, query, context, isWanted, begin);
+    const events =
+      orderId === undefined
+        ? orders.ofKind(accountId, Kind.Fill, marketId)
+        : orders.ofOrders(accountId, [orderId], "none");
+    const page = readPage(history, events, accountId, query, context, isWanted, begin);
     if (page === undefined) return;
     const reply = new exchangeHistoryEncoders.FillList().reply(context);
     reply.accountId = accountId;
@@ -204,12 +210,13 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
   onClosedOrders(query: ExchangeHistoryDecoder<"ClosedOrders">, context: Context): void {
     const { accountId } = query;
     const filter = {
+      accountId,
       marketId: query.hasMarketId ? query.marketId : undefined,
       orderId: query.hasOrderId ? query.orderId : undefined,
       clientOrderId: query.hasClientOrderId ? query.clientOrderId : undefined,
     };
     if (filter.marketId !== undefined && !this.isMarket(filter.marketId, context)) return;
-    const page = readClosedOrders(this.history, this.orders, accountId, query, filter, context);
+    const page = readClosedOrders(this.history, this.orders, query, filter, context);
     if (page === undefined) return;
     const reply = new exchangeHistoryEncoders.ClosedOrderList().reply(context);
     reply.accountId = accountId;

@@ -8,7 +8,7 @@ const STEP_LAST = 65_535;
  * log, because early events precede all others. Early events of one command may still follow the place.
  */
 export function findPlace(
-  events: ChannelEvents,
+  events: Pick<ChannelEvents, "newest" | "oldest">,
   key: number,
   isEarly: (event: KeptEvent) => boolean,
 ): EventCursor {

@@ -1,17 +1,18 @@
-import type { ChannelEvents, EventCursor, KeptEvent } from "../../contract/projection.ts";
+import type { KeptEvent } from "../../contract/projection.ts";
 import { pascal } from "../../contract/wire/schema/names.ts";
-import { type CancelReason, decoders, type Message, OrderStatus } from "../exchange-messages.ts";
-import { evolve, isClosed, type LivingOrder, type OrderEvent } from "../order-life.ts";
+import { type CancelReason, type Message, OrderStatus } from "../exchange-messages.ts";
+import { evolve, isClosed, type LivingOrder } from "../order-life.ts";
+import { decoderOf, toOrderEvent } from "./order-event-kinds.ts";
+import type { OrderIndex } from "./order-index.ts";
 
-type Terms = Omit<Message<"OrderAccepted"> & Message<"OrderWaits">, "orderId" | keyof LivingOrder>;
+type Terms = Omit<Message<"OrderAccepted">, "orderId" | keyof LivingOrder>;
 
-/** An order as its events tell it. Terms are absent if the events that were read do not have them. */
+/** An order as its events tell it. Terms are absent if the history begins after its acceptance. */
 interface Followed extends LivingOrder, Partial<Terms> {
   readonly orderId: number;
   readonly reason?: CancelReason;
-  placedAtUs?: number;
-  quoteAmount: number;
-  feeAmount: number;
+  readonly quoteAmount: number;
+  readonly feeAmount: number;
   changedAtUs: number;
   /** Position of the last change. No order outlives a change of its market's units. */
   position: number;
@@ -27,49 +28,24 @@ const NOTHING = {
   position: 0,
 };
 
-const KINDS = new Map(
-  (
-    [
-      ["order-accepted", decoders.OrderAccepted],
-      ["order-filled", decoders.OrderFilled],
-      ["order-amended", decoders.OrderAmended],
-      ["order-waits", decoders.OrderWaits],
-      ["order-triggered", decoders.OrderTriggered],
-      ["order-cancelled", decoders.OrderCancelled],
-      ["order-expired", decoders.OrderExpired],
-    ] as const
-  ).map(([event, Decoder]) => [Decoder.templateId, { event, decoder: new Decoder() }]),
-);
-
 /** Place of the version in a message header; before version 2, the first event of an order lacks some terms. */
 const VERSION_AT = 6;
 
-/**
- * Reads the events of an account forwards, and follows some of its orders until all are closed.
- *
- * @param from first event that is read
- * @param eventsMax bound on the events that are read
- * @returns the orders in the sequence of `orderIds`
- */
+/** Follows orders of an account to their present states. @returns them in the sequence of `orderIds` */
 export function followOrders(
-  events: ChannelEvents,
+  index: OrderIndex,
   accountId: number,
   orderIds: readonly number[],
-  from: EventCursor,
-  eventsMax: number,
 ): FollowedOrder[] {
   const orders = new Map<number, Followed>(
     orderIds.map((orderId) => [orderId, { orderId, status: "open", ...NOTHING }]),
   );
   const open = new Set(orderIds);
-  let readCount = 0;
-  for (const event of events.oldest(accountId, { position: from.position, step: from.step - 1 })) {
-    if (open.size === 0 || readCount++ === eventsMax) break;
-    const kind = KINDS.get(event.templateId);
-    const orderId = kind?.decoder.wrap(event.view, event.offset).orderId ?? 0;
-    if (kind === undefined || !open.has(orderId)) continue;
-    const told = { event: kind.event, body: kind.decoder.toObject() } as OrderEvent;
-    const order = after(orders.get(orderId)!, told, event);
+  for (const event of index.ofOrders(accountId, orderIds, "last").oldest(accountId)) {
+    if (open.size === 0) break;
+    const { orderId } = decoderOf(event);
+    if (!open.has(orderId)) continue;
+    const order = after(orders.get(orderId)!, event);
     orders.set(orderId, order);
     if (isClosed(order)) open.delete(orderId);
   }
@@ -79,19 +55,16 @@ export function followOrders(
   }));
 }
 
-function after(order: Followed, told: OrderEvent, { view, offset, timeUs, position }: KeptEvent): Followed {
-  const next = { ...evolve(order, told)!, changedAtUs: timeUs, position };
-  if (told.event === "order-filled") {
-    const { side, quoteAmount, feeAmount } = told.body as Message<"OrderFilled">;
-    next.side = side;
-    next.quoteAmount += quoteAmount;
-    next.feeAmount += feeAmount;
-  } else if (told.event === "order-accepted") {
-    next.placedAtUs = timeUs;
-    if (view.getUint16(offset + VERSION_AT, true) < 2) {
-      delete next.selfTradePrevention;
-      delete next.postOnly;
-    }
+function after(order: Followed, kept: KeptEvent): Followed {
+  const told = toOrderEvent(kept);
+  const next = evolve(order, told)!;
+  if (next === order) return order;
+  next.changedAtUs = kept.timeUs;
+  next.position = kept.position;
+  if (told.event === "order-filled") next.side = (told.body as Message<"OrderFilled">).side;
+  if (told.event === "order-accepted" && kept.view.getUint16(kept.offset + VERSION_AT, true) < 2) {
+    delete next.selfTradePrevention;
+    delete next.postOnly;
   }
   return next;
 }

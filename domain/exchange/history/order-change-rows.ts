@@ -1,8 +1,9 @@
 import type { Context } from "../../contract/context.ts";
 import { readPage, tellGap } from "../../contract/history-page.ts";
-import type { ChannelEvents, History, KeptEvent } from "../../contract/projection.ts";
+import type { History, KeptEvent } from "../../contract/projection.ts";
 import { type Decoder, encoders } from "../exchange-history-messages.ts";
 import { decoders } from "../exchange-messages.ts";
+import { Kind, type OrderIndex } from "./order-index.ts";
 import type { PresentUnits } from "./present-units.ts";
 
 const accepted = new decoders.OrderAccepted();
@@ -12,16 +13,17 @@ const prevented = new decoders.SelfTradePrevented();
 /** Stands for a price whose tick size no event has shown. */
 const NO_PRICE = { priceTicks: 0 };
 
-/** Answers with an order's terms over time. @param events those of the orders, by account */
+/** Answers with an order's terms over time. */
 export function answerOrderTerms(
   history: History,
-  events: ChannelEvents,
+  index: OrderIndex,
   query: Decoder<"OrderTerms">,
   units: PresentUnits,
   context: Context,
 ): void {
   const { accountId, orderId } = query;
   const isWanted = (event: KeptEvent): boolean => termsIn(event)?.orderId === orderId;
+  const events = index.ofOrders(accountId, [orderId], "all");
   const page = readPage(history, events, accountId, query, context, isWanted);
   if (page === undefined) return;
   const reply = new encoders.OrderTermsList().reply(context);
@@ -48,7 +50,7 @@ function termsIn({ view, offset, templateId }: KeptEvent): typeof accepted | typ
 /** Answers with the trades between an account's own orders that were prevented. */
 export function answerPreventedTrades(
   history: History,
-  events: ChannelEvents,
+  index: OrderIndex,
   query: Decoder<"PreventedTrades">,
   units: PresentUnits,
   context: Context,
@@ -61,6 +63,7 @@ export function answerPreventedTrades(
     if (trade.marketId !== marketId) return false;
     return orderId === undefined || orderId === trade.orderId || orderId === trade.restingOrderId;
   };
+  const events = index.ofKind(accountId, Kind.Prevention, marketId);
   const page = readPage(history, events, accountId, query, context, isWanted);
   if (page === undefined) return;
   const reply = new encoders.PreventedTradeList().reply(context);

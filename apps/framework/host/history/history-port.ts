@@ -75,7 +75,7 @@ export function withHistory(
       const refusal = bytes.slice();
       askHistory({ message, ...caller, minPosition: position, timeoutMs }, (reply, at, obstacle) => {
         if (reply === undefined) return refuse(listener, tag, obstacle);
-        const isKnown = templateOf(reply) !== REJECTED;
+        const isKnown = !isRejection(reply, rejection);
         listener.onAnswer(tag, outcome, isKnown ? reply : refusal, isKnown ? at : position);
       });
     },

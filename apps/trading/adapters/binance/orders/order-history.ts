@@ -131,7 +131,7 @@ export async function myTrades(request: BinanceRequest): Promise<readonly object
     marketId: market.marketId,
     pageSize: limit,
     ...beginning,
-    ...(id === undefined ? {} : await ofOrder(request, toOrderId(id), beginning)),
+    ...(id === undefined ? {} : { orderId: toOrderId(id) }),
   };
   const rows = rowsOf(exchange, caller, "exchange.fills", query);
   return oldestFirst(await firstOf(standing(rows), limit), beginning).map((fill) => ({
@@ -150,14 +150,4 @@ export async function myTrades(request: BinanceRequest): Promise<readonly object
     isBestMatch: true,
     ...(fill.customFields && { customFields: fill.customFields }),
   }));
-}
-
-/** Reads the fills of one order from its placement on, not from the account's beginning. */
-async function ofOrder(
-  request: BinanceRequest,
-  orderId: string,
-  { fromUs = 0 }: TimeRange,
-): Promise<{ readonly orderId: string; readonly fromUs: number }> {
-  const order = await readOrder(request, { orderId });
-  return { orderId, fromUs: Math.max(fromUs, order?.placedAtUs ?? 0) };
 }

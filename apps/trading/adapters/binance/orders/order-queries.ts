@@ -23,7 +23,10 @@ const ID_NAMES: OrderIdNames = { orderId: "orderId", clientOrderId: "origClientO
 export async function order(request: BinanceRequest): Promise<object> {
   const symbol = request.parameters.required("symbol").toUpperCase();
   const market = await request.exchange.marketOfHistory(symbol);
-  const found = await findOrder(request, market);
+  const found = await findOrder(request, market).catch((error: unknown) => {
+    if (!isArchived(error)) throw error;
+    throw new BinanceError(-2026, "Order is closed, and its beginning is no longer in the history.");
+  });
   if (found === undefined) throw new BinanceError(-2013, "Order does not exist.");
   const known = await withStandingExecution(request, await withHistory(request, found));
   return listedOrderBody(known, market, symbol);
@@ -69,10 +72,7 @@ export async function withHistory(
   }
 }
 
-/**
- * Finds the time of an order's last fill. The history searches all later fills of the account, so the result is cached
- * for each fill.
- */
+/** Finds the time of an order's last fill. Bots poll their open orders, so it is cached for each fill. */
 async function lastFillOf(
   { exchange, caller }: BinanceRequest,
   order: KnownOrder,
@@ -103,7 +103,7 @@ export async function findOrder(
   const numbered =
     orderId === undefined
       ? await readNamed(request, names.clientOrderId, clientOrderId!)
-      : await readOrder(request, { orderId: toOrderId(orderId) });
+      : await askForOrder(request, { orderId: toOrderId(orderId) });
   if (numbered?.marketId !== marketId) return undefined;
   const [named] = await exchange.clientOrderIds.named(numbered.accountId, [numbered]);
   const found = { ...named!, isPending: await isPendingNow(request, named!) };
@@ -128,11 +128,11 @@ async function readNamed(
   const id = clientOrderIds.forLookUp(parameter, clientOrderId);
   const former = formerNumberOf(clientOrderId);
   const named =
-    (await readOrder(request, (await openFormerId(request, clientOrderId)) ?? id)) ??
-    (former === undefined ? undefined : await readOrder(request, { clientOrderId: former }));
+    (await askForOrder(request, (await openFormerId(request, clientOrderId)) ?? id)) ??
+    (former === undefined ? undefined : await askForOrder(request, { clientOrderId: former }));
   // An order without a client's id is found by the exchange's id.
   if (named !== undefined || !/^\d{1,15}$/.test(clientOrderId)) return named;
-  return readOrder(request, { orderId: toOrderId(Number(clientOrderId)) });
+  return askForOrder(request, { orderId: toOrderId(Number(clientOrderId)) });
 }
 
 /** Returns the number under which an earlier release stored an id, if the account has an open order with it. */
@@ -150,7 +150,18 @@ export async function openFormerId(
   return order !== undefined && isOpen(order.status) ? { clientOrderId } : undefined;
 }
 
-export async function readOrder(
+/** @returns undefined if the order is unknown, or its terms are */
+export function readOrder(...args: Parameters<typeof askForOrder>): Promise<exchange.OrderState | undefined> {
+  return askForOrder(...args).catch((error: unknown) =>
+    isArchived(error) ? undefined : Promise.reject(error),
+  );
+}
+
+/** True if an order has existed, but the history no longer has its terms. */
+const isArchived = (error: unknown): boolean =>
+  error instanceof RejectedError && error.code === "ORDER_CLOSED";
+
+async function askForOrder(
   request: BinanceRequest,
   id: Pick<exchange.Order, "orderId" | "clientOrderId">,
   read?: ReadOptions,
