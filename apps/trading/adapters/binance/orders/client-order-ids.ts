@@ -5,7 +5,7 @@ import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gatew
 import { BinanceError, illegal } from "../requests/binance-error.ts";
 import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { ChannelFeed, readPast } from "../streams/channel-feed.ts";
-import { ListedOrders } from "./listed-orders.ts";
+import { isWhole, ListedOrders, LISTS_MAX, type OrderList } from "./listed-orders.ts";
 import {
   CLIENT_ID,
   givenIdOf,
@@ -46,6 +46,8 @@ interface Numbered extends StoredId {
  */
 export class ClientOrderIds {
   readonly lists: ListedOrders = new ListedOrders();
+  /** Orders that a search of their account's past has found in no list. */
+  readonly unlisted: RecentValues<true> = new RecentValues<true>(ORDERS_KNOWN_MIN);
   readonly #cluster: GatewayCluster;
   readonly #channel: ChannelEntry;
   /** Ids by account and number, for orders without a name. */
@@ -138,6 +140,27 @@ export class ClientOrderIds {
       );
     }
     await account.past;
+  }
+
+  /**
+   * Searches an account's whole past for lists, also for those that `lists` has dropped.
+   * @param end the first or the last ones are returned, if there are too many
+   */
+  async searchLists(
+    accountId: number,
+    isWanted: (list: OrderList) => boolean,
+    end: "first" | "last",
+  ): Promise<OrderList[]> {
+    const found: OrderList[] = [];
+    const take = (list: OrderList): void => {
+      if (!isWhole(list) || !isWanted(list) || (end === "first" && found.length === LISTS_MAX)) return;
+      if (found.push(list) > LISTS_MAX) found.shift();
+    };
+    const past = new ListedOrders(take);
+    const read = ({ event, body }: NamesEvent): void => void (event === "order-noted" && past.add(body));
+    await readPast(this.#cluster, "exchange.order-names", accountId, 0, read, Infinity);
+    for (const list of past.of(accountId).values()) take(list);
+    return found;
   }
 
   #isUnknown(accountId: number, { clientOrderId: number, clientOrderName: name }: Numbered): boolean {

@@ -20,12 +20,12 @@ export interface OrderList {
 const BEGIN_MS = Date.UTC(2020);
 const IDS_OF_MS = 1_000;
 /** Number of lists that an account keeps; the oldest are dropped. */
-const LISTS_MAX = 10_000;
+export const LISTS_MAX = 10_000;
 const NOTE = /^(OCO|OTO) (\d{1,16}) (\d)\/(\d) (\S+)$/;
 
 export const isWhole = ({ orders }: OrderList): boolean => !orders.includes(undefined);
 
-export const timeOfList = ({ orderListId }: OrderList): number =>
+export const timeOfList = ({ orderListId }: Pick<OrderList, "orderListId">): number =>
   BEGIN_MS + Math.floor(orderListId / IDS_OF_MS);
 
 /** Formats the note that each order of a list has in the log. The notes are the only record of the list. */
@@ -38,7 +38,10 @@ export const noteOf = (
 export class ListedOrders {
   readonly #accounts = new Map<number, Map<number, OrderList>>();
   readonly #byOrder = new Map<string, OrderList>();
+  readonly #lastDroppedIds = new Map<number, number>();
   #lastId = 0;
+
+  constructor(private readonly onDropped: (list: OrderList) => void = () => {}) {}
 
   begin(
     contingencyType: ContingencyType,
@@ -69,7 +72,7 @@ export class ListedOrders {
         orders: noneOf(Number(orderCount)),
       };
       lists.set(orderListId, list);
-      this.#forgetOldest(lists);
+      this.#forgetOldest(accountId);
     }
     const order = { orderId, marketId };
     list.orders[Number(place)] = clientOrderId === undefined ? order : { ...order, clientOrderId };
@@ -80,6 +83,18 @@ export class ListedOrders {
   of(accountId: number): Map<number, OrderList> {
     const lists = this.#accounts.getOrInsertComputed(accountId, () => new Map());
     return lists;
+  }
+
+  /** Returns the highest id of the account's dropped lists; 0 if there is none. */
+  lastDroppedId(accountId: number): number {
+    return this.#lastDroppedIds.get(accountId) ?? 0;
+  }
+
+  /** Keeps a dropped list again, as the newest. */
+  restore(accountId: number, list: OrderList): void {
+    this.of(accountId).set(list.orderListId, list);
+    for (const order of list.orders) this.#byOrder.set(order!.orderId, list);
+    this.#forgetOldest(accountId);
   }
 
   /** @returns undefined for an order without a list */
@@ -98,13 +113,17 @@ export class ListedOrders {
   clear(): void {
     this.#accounts.clear();
     this.#byOrder.clear();
+    this.#lastDroppedIds.clear();
   }
 
-  #forgetOldest(lists: Map<number, OrderList>): void {
+  #forgetOldest(accountId: number): void {
+    const lists = this.of(accountId);
     if (lists.size <= LISTS_MAX) return;
     const [oldest] = lists.values();
     lists.delete(oldest!.orderListId);
     for (const order of oldest!.orders) this.#byOrder.delete(order?.orderId ?? "");
+    this.#lastDroppedIds.set(accountId, Math.max(this.lastDroppedId(accountId), oldest!.orderListId));
+    this.onDropped(oldest!);
   }
 }
 

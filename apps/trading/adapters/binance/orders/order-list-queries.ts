@@ -7,20 +7,35 @@ import { toBotOrderId } from "./order-ids.ts";
 import { openOrdersOf } from "./order-queries.ts";
 import { mapInSlices } from "../requests/slices.ts";
 
+/** A list's id has the time of a gateway, and its orders have that of the cluster. */
+const CLOCKS_APART_MS_MAX = 60_000;
+
 /** `GET orderList` */
 export async function orderList(request: BinanceRequest): Promise<object> {
   const list = await findList(request, "origClientOrderId");
   if (list === undefined) throw new BinanceError(-2013, "Order list does not exist.");
-  const isOpen = (await openListIds(request)).has(list.orderListId);
-  return listBody(request.exchange, await request.accountId(), list, isOpen);
+  const isOpen = hasOneOf(await openOrdersOf(request, undefined));
+  return listBody(request.exchange, await request.accountId(), list, isOpen(list));
 }
 
 /** `GET openOrderList`: the lists with open orders. */
 export async function openOrderLists(request: BinanceRequest): Promise<readonly object[]> {
-  const lists = await listsOf(request);
-  const open = await openListIds(request);
-  const found = lists.filter(({ orderListId }) => open.has(orderListId));
+  const { clientOrderIds } = request.exchange;
+  const { lists, unlisted } = clientOrderIds;
   const accountId = await request.accountId();
+  const orders = await openOrdersOf(request, undefined);
+  let doubtful: typeof orders = [];
+  const found = await listsOf(request, hasOneOf(orders), (_kept, orderListId) => {
+    const lastUs = 1_000 * (timeOfList({ orderListId }) + CLOCKS_APART_MS_MAX);
+    doubtful = orders.filter(
+      ({ orderId, placedAtUs = 0 }) =>
+        placedAtUs <= lastUs && !lists.listOf(orderId) && !unlisted.get(orderId),
+    );
+    return doubtful.length > 0;
+  });
+  const listed = new Set(found.flatMap((list) => list.orders.map((order) => order!.orderId)));
+  for (const { orderId } of doubtful) if (!listed.has(orderId)) unlisted.set(orderId, true);
+  for (const list of found) lists.restore(accountId, list);
   return mapInSlices(found, (list) => listBody(request.exchange, accountId, list, true));
 }
 
@@ -32,16 +47,19 @@ export async function allOrderLists(request: BinanceRequest): Promise<readonly o
   const endTime = parameters.time("endTime") ?? Infinity;
   const limit = parameters.limit(500, 1_000);
   const isFromStart = fromId !== undefined || startTime !== undefined;
-  const wanted = (await listsOf(request)).filter((list) => {
-    const time = timeOfList(list);
-    return list.orderListId >= (fromId ?? 0) && time >= (startTime ?? 0) && time <= endTime;
-  });
-  const found = isFromStart ? wanted.slice(0, limit) : wanted.slice(-limit);
-  const open = await openListIds(request);
-  const accountId = await request.accountId();
-  return Promise.all(
-    found.map((list) => listBody(request.exchange, accountId, list, open.has(list.orderListId))),
+  const isLateEnough = (list: Pick<OrderList, "orderListId">): boolean =>
+    list.orderListId >= (fromId ?? 0) && timeOfList(list) >= (startTime ?? 0);
+  const wanted = await listsOf(
+    request,
+    (list) => isLateEnough(list) && timeOfList(list) <= endTime,
+    (kept, orderListId) =>
+      isFromStart ? isLateEnough({ orderListId }) : (kept.at(-limit)?.orderListId ?? 0) <= orderListId,
+    isFromStart ? "first" : "last",
   );
+  const found = isFromStart ? wanted.slice(0, limit) : wanted.slice(-limit);
+  const isOpen = hasOneOf(await openOrdersOf(request, undefined));
+  const accountId = await request.accountId();
+  return Promise.all(found.map((list) => listBody(request.exchange, accountId, list, isOpen(list))));
 }
 
 /** @param clientIdName parameter with the client's id of the list; if two lists have it, the last one is returned */
@@ -53,9 +71,16 @@ export async function findList(
   const id = parameters.whole("orderListId");
   const clientId = parameters.text(clientIdName);
   if (id === undefined && clientId === undefined) throw missingBoth(clientIdName, "orderListId");
-  const list = (await listsOf(request)).findLast(({ orderListId, listClientOrderId }) =>
-    id === undefined ? listClientOrderId === clientId : orderListId === id,
+  const found = await listsOf(
+    request,
+    ({ orderListId, listClientOrderId }) =>
+      id === undefined ? listClientOrderId === clientId : orderListId === id,
+    (kept, droppedId) => kept.length === 0 && (id ?? 0) <= droppedId,
   );
+  const list = found.at(-1);
+  const { lists } = request.exchange.clientOrderIds;
+  // Its orders are cancelled and reported as those of a list.
+  if (list !== undefined) lists.restore(await request.accountId(), list);
   if (list === undefined || clientId === undefined || list.listClientOrderId === clientId) return list;
   throw new BinanceError(-2039, `Parameter '${clientIdName}' is not correct for this orderListId.`);
 }
@@ -97,16 +122,28 @@ export async function listBody(
   };
 }
 
-/** Returns the account's lists, oldest first, without those with a refused order. */
-async function listsOf(request: BinanceRequest): Promise<OrderList[]> {
+/**
+ * Returns the account's wanted lists, oldest first, without those with a refused order.
+ * @param needsPast true if the answer may include a list up to this id, which the node has dropped from its memory
+ */
+async function listsOf(
+  request: BinanceRequest,
+  isWanted: (list: OrderList) => boolean,
+  needsPast: (kept: readonly OrderList[], droppedId: number) => boolean,
+  end: "first" | "last" = "last",
+): Promise<OrderList[]> {
   const { clientOrderIds } = request.exchange;
   const accountId = await request.accountId();
   await clientOrderIds.listen(accountId);
-  const lists = [...clientOrderIds.lists.of(accountId).values()].filter(isWhole);
-  return lists.sort((a, b) => a.orderListId - b.orderListId);
+  const byId = (one: OrderList, other: OrderList): number => one.orderListId - other.orderListId;
+  const kept = [...clientOrderIds.lists.of(accountId).values()].filter(isWhole).filter(isWanted).sort(byId);
+  const droppedId = clientOrderIds.lists.lastDroppedId(accountId);
+  if (droppedId === 0 || !needsPast(kept, droppedId)) return kept;
+  const past = await clientOrderIds.searchLists(accountId, isWanted, end);
+  return [...new Map([...past, ...kept].map((list) => [list.orderListId, list])).values()].sort(byId);
 }
 
-async function openListIds(request: BinanceRequest): Promise<ReadonlySet<number | undefined>> {
-  const orders = await openOrdersOf(request, undefined);
-  return new Set(orders.map(({ orderListId }) => orderListId));
+function hasOneOf(orders: readonly { readonly orderId: string }[]): (list: OrderList) => boolean {
+  const ids = new Set(orders.map(({ orderId }) => orderId));
+  return (list) => list.orders.some((order) => ids.has(order!.orderId));
 }
