@@ -63,7 +63,7 @@ export class BlockMarks {
   forget(accountId: number, first: number): void {
     for (let level = 0; level <= TOP_LEVEL; level++) {
       const to = [accountId, level, Math.floor(first / PARTS ** (level + 1))];
-      for (const { key } of [...this.rows.range({ from: [accountId, level], to })]) this.rows.delete(key);
+      for (const { key } of this.rows.range({ from: [accountId, level], to })) this.rows.delete(key);
     }
   }
 }

@@ -65,7 +65,7 @@ export class OrderBlocks {
 
   /** Lists the accounts whose first block is older than a moment, each with its first block that is not. */
   *outdated(beforeUs: number): Iterable<[accountId: number, first: number]> {
-    for (const { key, value } of [...this.spans.range({ from: [0], to: [Number.MAX_SAFE_INTEGER] })]) {
+    for (const { key, value } of this.spans.range({ from: [0], to: [Number.MAX_SAFE_INTEGER] })) {
       const accountId = key[0] as number;
       const first = this.firstBlock(accountId, ({ timeUs }) => timeUs >= beforeUs);
       if (first > value.first) yield [accountId, first];

@@ -14,8 +14,9 @@ type OrderDecoder = Pick<
 /** By template id. */
 const kinds: { readonly event: string; readonly decoder: OrderDecoder }[] = [];
 for (const [name, { id, channel }] of Object.entries(exchangeEvents)) {
-  if (channel === "orders")
+  if (channel === "orders") {
     kinds[id] = { event: kebab(name), decoder: new decoders[name as Name]() as OrderDecoder };
+  }
 }
 
 export const Template: Readonly<Record<Name, number>> = Object.fromEntries(

@@ -156,8 +156,9 @@ export class OrderEvents {
   /** Publishes, before its admission, that an order enters the market. In an auction, a market order gets a price there. */
   triggered(order: Order, market: Market, context: Context): void {
     const event = Object.assign(stateOf(order, context), { triggerPriceTicks: order.triggerPriceTicks });
-    if (order.type === OrderType.Market && market.book.isCalled)
+    if (order.type === OrderType.Market && market.book.isCalled) {
       event.priceTicks = market.worstTradeFor(order.side);
+    }
     this.orderTriggered.publish(context).set(event);
   }
 

@@ -19,8 +19,9 @@ export class TrailedTriggers {
   /** Call it after each command that may have moved a trigger of the market. */
   note(market: Market, context: Context): void {
     const { now, version } = context;
-    if (version >= WHOLE_TERMS)
+    if (version >= WHOLE_TERMS) {
       this.trailsShow.schedule(context, now - (now % INTERVAL_US) + INTERVAL_US, market.id);
+    }
   }
 
   onTrailsShow(timer: Decoder<"TrailsShow">, context: Context): void {

@@ -105,8 +105,9 @@ export class OrderFollower {
     const differing = TERM_NAMES.filter((name) => state[name] !== order[name]);
     if (state["trailingTicks"] !== undefined && differing.includes("triggerPriceTicks")) {
       const sinceUs = this.aheadSinceUs.getOrInsert(orderId, this.nowUs());
-      if (this.nowUs() - sinceUs <= TRAIL_DELAY_US_MAX)
+      if (this.nowUs() - sinceUs <= TRAIL_DELAY_US_MAX) {
         differing.splice(differing.indexOf("triggerPriceTicks"), 1);
+      }
     } else this.aheadSinceUs.delete(orderId);
     const termsOf = (source: Readonly<Record<string, unknown>>): unknown[] =>
       differing.map((name) => [name, source[name]]);
