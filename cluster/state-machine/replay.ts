@@ -35,9 +35,7 @@ export function replay(options: ReplayOptions): void {
   const { log, machine, onOutputs } = options;
   const toIndex = options.toIndex ?? log.lastIndex;
   const toPosition = options.toPosition ?? Infinity;
-  if (log.firstIndex > machine.appliedIndex + 1) {
-    throw new ReplayGapError(machine.appliedIndex + 1, log.firstIndex);
-  }
+  if (log.firstIndex > machine.nextIndex) throw new ReplayGapError(machine.nextIndex, log.firstIndex);
   const batch = new Batch();
   const isDone = (index: number): boolean =>
     index > toIndex || machine.halt !== undefined || machine.appliedPosition >= toPosition;
@@ -46,12 +44,12 @@ export function replay(options: ReplayOptions): void {
     const outputs = machine.apply(batch.wrap(bytes), toPosition);
     if (outputs !== undefined) onOutputs?.(outputs, batch);
   };
-  for (let next = machine.appliedIndex + 1; !isDone(next);) next = log.read(next, READ_BYTES, apply, toIndex);
+  for (let next = machine.nextIndex; !isDone(next);) next = log.read(next, READ_BYTES, apply, toIndex);
 }
 
 export interface ReplayOptions {
   log: ReplayLog;
-  /** New machine, or one loaded from saved state: it continues after the index that it has applied. */
+  /** New machine, or one loaded from saved state: it continues after the command that it has applied. */
   machine: StateMachine;
   /** The last batch to apply; by default the log's last. */
   toIndex?: number;

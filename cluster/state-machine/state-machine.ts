@@ -116,7 +116,7 @@ export class StateMachine {
   /** Last position to apply, and whether the machine stopped within a batch because of it. */
   private toPosition = Infinity;
   private readonly nextOffsets = new Int32Array(READ_AHEAD_MAX);
-  /** True if `apply` stopped at a position within a batch: the machine then applies no more. */
+  /** True if `apply` stopped at a position within a batch. The next `apply` continues that batch. */
   stoppedWithinBatch = false;
 
   constructor(options: StateMachineOptions) {
@@ -181,6 +181,11 @@ export class StateMachine {
     const linkCommands = new LinkCommands(links, this.calls);
     this.systemCommands = new SystemCommands(this, context, this.skips, this.calls, linkCommands);
     this.queries = new QueryRunner(this, options.seed, options.onQueryError, options.onHandlerError);
+  }
+
+  /** Index of the batch that `apply` takes next. */
+  get nextIndex(): number {
+    return this.stoppedWithinBatch ? this.appliedIndex : this.appliedIndex + 1;
   }
 
   /** Deadline of the next timer, in cluster time; Infinity when none is set. */
@@ -252,24 +257,20 @@ export class StateMachine {
   /**
    * Applies the committed batch after the last one.
    *
-   * @param toPosition stops exactly after this position; a machine that stopped within a batch applies no more
+   * @param toPosition stops exactly after this position; within a batch, the next call takes that batch again and goes on. State and
+   *   outputs are then as if it had not stopped
    * @returns the outputs, valid until the next call; `undefined` when the apply has stopped (`halt` has the reason):
    *   then nothing of this batch may be answered or published
    */
   apply(batch: Batch, toPosition: number = Infinity): Outputs | undefined {
     if (this.halt !== undefined) return undefined;
-    assert(batch.index === this.appliedIndex + 1);
+    assert(batch.index === this.nextIndex);
     assert(batch.clusterId === this.clusterId);
-    assert(!this.stoppedWithinBatch);
     assert(toPosition > this.appliedPosition);
     const outputs = this.outputs;
-    outputs.clear();
-    this.isSnapshotWanted = false;
-    this.previousTimeUs = this.clusterTimeUs;
-    this.clusterTimeUs = Math.max(this.clusterTimeUs, batch.clusterTimeUs);
+    if (this.stoppedWithinBatch) this.reopenBatch(batch);
+    else this.beginBatch(batch);
     if (batch.kind === BatchKind.Commands && batch.count > 0) {
-      assert(batch.firstPosition === this.appliedPosition + 1);
-      this.storedBeforeBatch = this.storedDigest;
       try {
         if (this.clusterTimeUs < this.replaysBeforeUs) this.applySilently(batch, toPosition);
         else this.applyCommands(batch, toPosition);
@@ -373,6 +374,23 @@ export class StateMachine {
     this.systemCommands.loadedPosition = this.appliedPosition;
   }
 
+  private beginBatch(batch: Batch): void {
+    this.outputs.clear();
+    this.isSnapshotWanted = false;
+    this.previousTimeUs = this.clusterTimeUs;
+    this.clusterTimeUs = Math.max(this.clusterTimeUs, batch.clusterTimeUs);
+    if (batch.kind !== BatchKind.Commands || batch.count === 0) return;
+    assert(batch.firstPosition === this.appliedPosition + 1);
+    this.storedBeforeBatch = this.storedDigest;
+  }
+
+  /** Takes back the end of an `apply` that has stopped within the batch. */
+  private reopenBatch(batch: Batch): void {
+    this.appliedIndex--;
+    this.logBytes -= batch.length;
+    this.outputs.unseal();
+  }
+
   private applySilently(batch: Batch, toPosition: number): void {
     const { console } = globalThis;
     globalThis.console = silentConsole;
@@ -388,14 +406,14 @@ export class StateMachine {
     const { view, length } = batch;
     this.toPosition = toPosition;
     this.skipping = this.skips.concerns(batch.firstPosition, batch.count);
-    this.once.expire(this.clusterTimeUs);
+    if (!this.stoppedWithinBatch) this.once.expire(this.clusterTimeUs);
     context.now = this.clusterTimeUs;
     context.position = this.appliedPosition;
     stamp.at(this.appliedPosition);
-    let offset = BATCH_HEADER_BYTES;
+    let offset = this.stoppedWithinBatch ? this.continueRun(batch) : BATCH_HEADER_BYTES;
     while (offset < length && context.position < toPosition) {
       if (this.services.retired !== undefined) this.admitOnlyActivations(view, offset);
-      this.applyRun(view, offset);
+      this.applyRun(view, offset, 0);
       offset += view.getUint32(offset, true);
     }
     assert(!this.local.hasWork);
@@ -403,6 +421,19 @@ export class StateMachine {
     this.stoppedWithinBatch = context.position < batch.firstPosition + batch.count - 1;
     assert(this.stoppedWithinBatch || offset === length);
     assert(this.stoppedWithinBatch || context.position === batch.firstPosition + batch.count - 1);
+  }
+
+  /** Goes on with the run in which the machine has stopped, unless that was at its end. @returns the offset of the next run */
+  private continueRun({ view, firstPosition }: Batch): number {
+    let offset = BATCH_HEADER_BYTES;
+    let appliedCount = this.appliedPosition + 1 - firstPosition;
+    while (appliedCount >= view.getUint32(offset + 4, true)) {
+      appliedCount -= view.getUint32(offset + 4, true);
+      offset += view.getUint32(offset, true);
+    }
+    if (appliedCount === 0) return offset;
+    this.applyRun(view, offset, appliedCount);
+    return offset + view.getUint32(offset, true);
   }
 
   /** Halts before a run that could reach a handler in a retired version. Cold path. @throws VersionUnsupportedError */
@@ -419,33 +450,41 @@ export class StateMachine {
     this.services.refuseRetired(this.context.position);
   }
 
-  /** Applies the commands that one session sent in one frame, and makes the frame of their replies. */
-  private applyRun(view: DataView, runOffset: number): void {
+  /**
+   * Applies the commands that one session sent in one frame, and makes the frame of their replies.
+   *
+   * @param appliedCount commands that an earlier call has applied
+   */
+  private applyRun(view: DataView, runOffset: number, appliedCount: number): void {
     const replies = this.outputs.replies;
-    const count = Math.min(view.getUint32(runOffset + 4, true), this.toPosition - this.context.position);
+    const leftCount = view.getUint32(runOffset + 4, true) - appliedCount;
+    const count = Math.min(leftCount, this.toPosition - this.context.position);
     const sessionId = readU53(view, runOffset + 8);
-    const firstCorrelationId = readU53(view, runOffset + 16);
-    const frameOffset = replies.beginFrame(sessionId, firstCorrelationId);
+    const firstCorrelationId = readU53(view, runOffset + 16) + appliedCount;
+    const frameOffset =
+      appliedCount === 0 ? replies.beginFrame(sessionId, firstCorrelationId) : this.outputs.reopenRun();
     const recordsBefore = replies.records;
+    let offset = runOffset + RUN_HEADER_BYTES;
+    for (let left = appliedCount; left > 0; left--) offset += view.getUint16(offset, true) * 8;
     if (sessionId === 0) {
-      this.applySystemRun(view, runOffset, count);
+      this.applySystemRun(view, offset, count);
     } else {
       const session = this.sessions.get(sessionId);
       if (session === undefined) {
         this.rejectAll(count, SystemRejection.SESSION_UNKNOWN, sessionId);
       } else {
-        session.replies.free(readU53(view, runOffset + 24));
-        this.applySessionRun(view, runOffset, count, session, firstCorrelationId);
+        if (appliedCount === 0) session.replies.free(readU53(view, runOffset + 24));
+        this.applySessionRun(view, offset, count, session, firstCorrelationId);
       }
     }
     assert(replies.records === recordsBefore + count);
-    replies.endFrame(frameOffset, count);
+    replies.endFrame(frameOffset, appliedCount + count);
     this.outputs.addRun(sessionId);
   }
 
   private applySessionRun(
     view: DataView,
-    runOffset: number,
+    firstOffset: number,
     count: number,
     session: Session,
     firstCorrelationId: number,
@@ -455,7 +494,7 @@ export class StateMachine {
       this.rejectAll(count, SystemRejection.CORRELATION_GAP, nextCorrelationId);
       return;
     }
-    let offset = runOffset + RUN_HEADER_BYTES;
+    let offset = firstOffset;
     const repeated = Math.min(count, nextCorrelationId - firstCorrelationId);
     if (repeated > 0) {
       this.repeatReplies(session, firstCorrelationId, repeated);
@@ -506,8 +545,8 @@ export class StateMachine {
   }
 
   /** Applies the leader's own commands, and the one that opens a session. Cold path. */
-  private applySystemRun(view: DataView, runOffset: number, count: number): void {
-    let offset = runOffset + RUN_HEADER_BYTES;
+  private applySystemRun(view: DataView, firstOffset: number, count: number): void {
+    let offset = firstOffset;
     for (let left = count; left > 0; left--) {
       // Timers give out ids too, so they wait until these have jumped.
       if (isRestored(view, offset + COMMAND_HEADER_BYTES)) this.beginPosition();

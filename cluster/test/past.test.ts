@@ -21,6 +21,7 @@ import { differences } from "../time-travel/entity-differences.ts";
 import { type Entity, nameOf, visitEntities } from "../time-travel/entity.ts";
 import { findTouches, type Touch } from "../time-travel/history.ts";
 import { HaltedError, machineAt, type Past, PositionError, type Replayable } from "../time-travel/past.ts";
+import { ReplayCursor } from "../time-travel/replay-cursor.ts";
 import { entitiesWithId } from "../time-travel/subject.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { encodeSkipCommand, encodeTimePassed } from "../state-machine/system-messages.ts";
@@ -303,6 +304,62 @@ test("the index at which a build has joined holds until another build starts, or
   expect(readBuildNotes(directory).map(({ commit }) => commit)).toEqual(["abc", "def", "abc"]);
 });
 
+describe("a cursor in a log of 20,000 commands", () => {
+  const BATCH_COMMANDS = 100;
+  const maker = new BatchMaker();
+  const batches = [maker.system([openSession(1)])];
+  for (let first = 1; first < 20_000; first += BATCH_COMMANDS) {
+    const commands = Array.from({ length: BATCH_COMMANDS }, (_, nth) => ({
+      message: write(nth % 7, first + nth),
+    }));
+    batches.push(maker.make([{ sessionId: 1, first, acknowledged: first - 1, commands }]));
+  }
+  const past = pastOf(batches);
+
+  /** Returns a function that moves a new cursor, and counts the commands that this applies. */
+  function countingCursor(): (position: number) => { count: number; machine: StateMachine } {
+    let count = 0;
+    class Counted extends Notes {
+      override onCommand(view: DataView, offset: number, length: number, context: Context): void {
+        count++;
+        super.onCommand(view, offset, length, context);
+      }
+    }
+    const cursor = new ReplayCursor({ services: () => [new Counted()], version: 1 });
+    return (position) => {
+      count = 0;
+      const machine = cursor.goTo(past, position);
+      return { count, machine };
+    };
+  }
+
+  test("replays the log once, and then each command once for the state and once to verify its batch", () => {
+    const goTo = countingCursor();
+    expect(goTo(19_050).count).toBeLessThan(21_000);
+    const counts = Array.from({ length: 300 }, (_, nth) => goTo(19_051 + nth).count);
+    expect(counts.filter((count) => count !== 1)).toEqual(Array(3).fill(1 + BATCH_COMMANDS));
+  });
+
+  test("steps back from a checkpoint, also into earlier batches", () => {
+    const goTo = countingCursor();
+    goTo(19_050);
+    for (const position of [19_049, 19_001, 19_000, 18_500]) expect(goTo(position).count).toBeLessThan(1_200);
+  });
+
+  test("has the state of a new replay, wherever it came from", () => {
+    const goTo = countingCursor();
+    for (const position of [9_050, 9_051, 9_300, 9_049, 8_001, 7_950, 19_999, 20_001, 19_998, 3, 0, 1]) {
+      const [{ machine }, expected] = [goTo(position), machineAt(past, notes, position)];
+      expect([position, machine.stateHash(), machine.outputs.digest]).toEqual([
+        position,
+        expected.stateHash(),
+        expected.outputs.digest,
+      ]);
+    }
+    expect(() => goTo(20_002)).toThrow(PositionError);
+  });
+});
+
 describe("a build that refuses the command at position 4", () => {
   class Stricter extends Notes {
     override onCommand(view: DataView, offset: number, length: number, context: Context): void {
@@ -335,6 +392,10 @@ describe("a build that refuses the command at position 4", () => {
   };
   const readers: Record<string, (past: Past, application: Replayable, position: number) => unknown> = {
     state: machineAt,
+    steps: (past, application, toPosition) => {
+      const cursor = new ReplayCursor(application);
+      for (let position = 1; position <= toPosition; position++) cursor.goTo(past, position);
+    },
     capture: (past, application, around) =>
       capture({ past, application, around, before: 0, after: 0, facts: FACTS }),
     touches: (past, application, toPosition) =>

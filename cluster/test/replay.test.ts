@@ -116,12 +116,14 @@ describe("a replay", () => {
     expect(hashes.size).toBe(14); // The position is part of the state.
   });
 
-  test("that stopped within a batch cannot go on, as half a batch cannot be applied twice", () => {
-    const batches = history();
-    const machine = newMachine();
-    replay({ log: logOf(batches), machine, toPosition: 3 });
-    expect(() => replay({ log: logOf(batches), machine })).toThrow("assertion failed");
+  test("that stopped within a batch cannot be saved, and goes on as if it had not stopped", () => {
+    const log = logOf(history());
+    const [whole, machine] = [newMachine(), newMachine()];
+    replay({ log, machine: whole });
+    replay({ log, machine, toPosition: 3 });
     expect(() => savedBy(machine)).toThrow("assertion failed");
+    replay({ log, machine });
+    expect(savedBy(machine)).toEqual(savedBy(whole));
   });
 
   test("goes on from saved state", () => {

@@ -214,6 +214,28 @@ test("machines that apply the same batches have the same state and outputs, also
   for (const name of seen) expect([name, (answers.get(name) ?? 0) >= 10]).toEqual([name, true]);
 }, 30_000);
 
+test("a machine that stops within batches and goes on has the same state and outputs as one that never stops", async () => {
+  let stopCount = 0;
+  await fc.assert(
+    fc.property(history, fc.integer({ min: 1, max: 4 }), (plan, stride) => {
+      const whole = newMachine({ limits, versionMax: 5 });
+      const stepping = newMachine({ limits, versionMax: 5 });
+      for (const batch of batchesOf(plan)) {
+        const frames = framesOf(whole.apply(batch));
+        do {
+          stepping.apply(copyOf(batch), stepping.appliedPosition + stride);
+          stopCount += Number(stepping.stoppedWithinBatch);
+        } while (stepping.stoppedWithinBatch);
+        expect(framesOf(stepping.outputs)).toEqual(frames);
+        expect(stepping.outputs.checksum).toBe(whole.outputs.checksum);
+        expect(savedBy(stepping)).toEqual(savedBy(whole));
+      }
+    }),
+    { numRuns: 30, seed: 11 },
+  );
+  expect(stopCount).toBeGreaterThan(1_000);
+}, 30_000);
+
 test("every request of a session is applied exactly once, in order, however often it is sent", async () => {
   const sends = fc.array(
     fc.record({

@@ -103,11 +103,7 @@ export function machineAt(
  *
  * @throws HaltedError; DifferenceError; VersionUnsupportedError
  */
-export function replayTo(
-  past: Past,
-  application: Replayable,
-  options: Pick<ReplayOptions, "machine" | "toIndex" | "toPosition" | "onOutputs">,
-): void {
+export function replayTo(past: Past, application: Replayable, { ahead, ...options }: ReplayToOptions): void {
   const { machine, toPosition = Infinity } = options;
   if (machine.appliedPosition >= toPosition) return;
   const comparison = comparisonFor(past, application);
@@ -116,11 +112,19 @@ export function replayTo(
   if (machine.halt !== undefined) throw new HaltedError(machine);
   if (!machine.stoppedWithinBatch && comparison.verifyingSnapshot === undefined) return;
   // Records cover whole batches, or all since the last snapshot. So a second machine goes on to the next one.
-  const ahead = machineBefore(past, application, machine.appliedPosition - 1);
+  const second = ahead?.() ?? machineBefore(past, application, machine.appliedPosition - 1);
   const further = comparisonFor(past, application);
-  further.replay({ machine: ahead, toIndex: machine.appliedIndex });
-  const snapshot = further.verifyingSnapshot;
-  if (snapshot !== undefined) further.replay({ machine: ahead, toIndex: snapshot.index });
+  further.replay({ machine: second, toIndex: machine.appliedIndex });
+  const snapshot = further.verifyingSnapshot ?? comparison.verifyingSnapshot;
+  if (snapshot !== undefined) further.replay({ machine: second, toIndex: snapshot.index });
+}
+
+export interface ReplayToOptions extends Pick<
+  ReplayOptions,
+  "machine" | "toIndex" | "toPosition" | "onOutputs"
+> {
+  /** Returns the machine that verifies the last batch: one whose replay began before it. By default it is made anew. */
+  readonly ahead?: () => StateMachine;
 }
 
 /** Returns the positions of the first and the last command; without one, `last` is `first` - 1. */

@@ -251,6 +251,9 @@ export class Outputs {
   repliesDigest = 0;
   /** CRC-32 over all events of all batches so far. */
   eventsDigest = 0;
+  /** Both digests before the last `seal`. */
+  private repliesDigestBefore = 0;
+  private eventsDigestBefore = 0;
 
   constructor(stamp: RecordStamp) {
     this.replies = new OutputBuffer(stamp);
@@ -273,14 +276,27 @@ export class Outputs {
     this.runOffsets[this.runCount] = this.replies.end;
   }
 
-  /** Computes the checksum and chains the digests; called once, when the batch is applied. */
+  /** Computes the checksum and chains the digests; called when the batch is applied. */
   seal(): void {
     const { events, replies } = this;
     const ofReplies = checksum(replies.bytes.subarray(0, replies.end));
     const ofEvents = checksum(events.bytes.subarray(0, events.end));
     this.checksum = joinedChecksum(ofReplies, ofEvents, events.end);
+    this.repliesDigestBefore = this.repliesDigest;
+    this.eventsDigestBefore = this.eventsDigest;
     this.repliesDigest = joinedChecksum(this.repliesDigest, ofReplies, replies.end);
     this.eventsDigest = joinedChecksum(this.eventsDigest, ofEvents, events.end);
+  }
+
+  /** Takes back `seal`, so that a batch that was applied in part can go on. */
+  unseal(): void {
+    this.repliesDigest = this.repliesDigestBefore;
+    this.eventsDigest = this.eventsDigestBefore;
+  }
+
+  /** Takes back `addRun` for a run that was applied in part. @returns the offset of its frame */
+  reopenRun(): number {
+    return this.runOffsets[--this.runCount];
   }
 
   /** Digest of all outputs since position 1: both digests as 16 hex digits. */

@@ -12,11 +12,10 @@ import {
   indexOf,
   machineBefore,
   type Past,
-  PositionError,
   positionsOf,
   type Replayable,
-  replayTo,
 } from "@lockstep/cluster/time-travel/past";
+import { FORWARD_MAX, ReplayCursor } from "@lockstep/cluster/time-travel/replay-cursor";
 import { StoredPast } from "@lockstep/cluster/time-travel/stored-past";
 import type { ReplayOptions } from "@lockstep/cluster/state-machine/replay";
 import { hasRetiredVersions, retiredVersionNeeded } from "@lockstep/cluster/state-machine/retired-past";
@@ -36,8 +35,6 @@ import type {
   PastChange,
 } from "./past-messages.ts";
 
-/** Distance up to which replaying from the current state is cheaper than loading a snapshot. */
-const FORWARD_MAX = 100_000;
 const ENTITIES_MAX = 200_000;
 const OUTCOMES_MAX = 10_000;
 /** The audit trail is listed in time even if its outcomes are not found. Loading a snapshot cannot be interrupted. */
@@ -52,9 +49,9 @@ export class PastStates {
   private lastPosition = 0;
   /** True if this build can replay the log from its first command. */
   private isWhole: boolean | undefined;
-  private machine: StateMachine | undefined;
-  /** Entities of the kept state; undefined before the first look. */
-  private entities: readonly Entity[] | undefined;
+  private readonly cursor: ReplayCursor;
+  /** Entities of the last state that was looked at. */
+  private looked: { readonly position: number; readonly entities: readonly Entity[] } | undefined;
   /** Last answer: clients repeat a request that took longer than they wait. */
   private lastMoment: Omit<PastMoment, keyof PastRange> | undefined;
   /** Outcomes of the actions that were listed, by position, so that a refresh replays only new ones. */
@@ -65,6 +62,7 @@ export class PastStates {
     private readonly directory: string,
   ) {
     this.replayable = replayableOf(application, directory);
+    this.cursor = new ReplayCursor(this.replayable);
   }
 
   async range(): Promise<PastRange> {
@@ -135,18 +133,17 @@ export class PastStates {
     if (wanted.length === 0) return true;
     const past = await this.open(wanted[0]!);
     const { snapshots } = past;
+    const { cursor } = this;
     const groups = Map.groupBy(wanted, (position) => snapshots.list.find((each) => each.position < position));
     for (const [snapshot, group] of groups) {
       if (performance.now() > deadlineMs) return false;
       const bytes = snapshot === undefined ? 0 : statSync(snapshots.nameOf(snapshot)).size;
       if (bytes > OUTCOMES_SNAPSHOT_BYTES_MAX) return false;
-      const [base, reached] = [snapshot?.position ?? 0, this.machine?.appliedPosition ?? -1];
-      if (reached < base || reached >= group.at(-1)! || !isBetweenBatches(past, reached)) {
-        this.goTo(past, base);
-      }
-      while (this.machine!.appliedPosition < group[0]!) {
+      const [base, reached] = [snapshot?.position ?? 0, cursor.position ?? -1];
+      if (reached < base || reached >= group.at(-1)!) cursor.goTo(past, base);
+      while (cursor.position! < group[0]!) {
         if (performance.now() > deadlineMs) return false;
-        this.noteOutcomes(past, group, Math.min(group[0]!, this.machine!.appliedPosition + FORWARD_MAX));
+        this.noteOutcomes(past, group, Math.min(group[0]!, cursor.position! + FORWARD_MAX));
       }
     }
     return true;
@@ -165,7 +162,7 @@ export class PastStates {
       }
     };
     const last = batchAt(past.log, indexOf(past.log, until));
-    this.advance(past, last.firstPosition + last.count - 1, onOutputs);
+    this.cursor.advance(past, last.firstPosition + last.count - 1, onOutputs);
     for (const [position, outcome] of found) this.outcomes.set(position, outcome);
   }
 
@@ -179,10 +176,13 @@ export class PastStates {
     const past = await this.open(position);
     const { application } = this;
     const { batch, messageOffset, principalId } = commandAt(past, position);
-    this.goTo(past, position - 1);
-    const before = this.look();
-    const outputs = this.goTo(past, position).find((each) => each.position === position);
-    const after = this.look();
+    const before = this.look(this.cursor.goTo(past, position - 1));
+    let outputs: CommandOutputs | undefined;
+    const after = this.look(
+      this.cursor.advance(past, position, (all, own) => {
+        outputs = commandOutputs(all, own).find((each) => each.position === position);
+      }),
+    );
     const decode = (view: DataView, offset = 0): DecodedMessage =>
       decodedMessageAt(view, offset, application.protocols);
     const result = outputs && actionOutcome(messageOf(outputs.reply), application.protocols);
@@ -204,9 +204,9 @@ export class PastStates {
     principalId,
     roles,
   }: PastRequest & { kind: "query" }): Promise<Uint8Array> {
-    this.goTo(await this.open(position), position);
+    const machine = this.cursor.goTo(await this.open(position), position);
     const view = new DataView(message.buffer, message.byteOffset, message.byteLength);
-    return this.machine!.query(view, 0, message.byteLength, principalId, roles).slice();
+    return machine.query(view, 0, message.byteLength, principalId, roles).slice();
   }
 
   /** Opens the node's files again after the log has grown, or may have been repaired. */
@@ -219,51 +219,19 @@ export class PastStates {
     return this.past;
   }
 
-  private goTo(past: Past, position: number): CommandOutputs[] {
-    const found: CommandOutputs[] = [];
-    const reached = this.machine?.appliedPosition ?? Infinity;
-    if (reached === position) return found;
-    if (reached > position || position - reached > FORWARD_MAX || !isBetweenBatches(past, reached)) {
-      this.entities = undefined;
-      this.machine = undefined; // Frees its memory before another machine takes as much.
-      this.machine = machineBefore(past, this.replayable, position);
-    }
-    const machine = this.machine!;
-    const onOutputs: ReplayOptions["onOutputs"] = (outputs, batch) => {
-      if (machine.appliedPosition === position) found.push(...commandOutputs(outputs, batch));
-    };
-    this.advance(past, position, onOutputs);
-    return found;
-  }
-
-  /** Brings the kept state forward to a position. */
-  private advance(past: Past, position: number, onOutputs: NonNullable<ReplayOptions["onOutputs"]>): void {
-    const machine = this.machine!;
-    this.entities = undefined;
-    this.machine = undefined; // A state that differs from what happened must not be kept.
-    replayTo(past, this.replayable, { machine, toPosition: position, onOutputs });
-    this.machine = machine;
-    if (machine.appliedPosition < position) throw new PositionError(past, position);
-  }
-
   /** Lists the state's entities; undefined if there are too many. */
-  private look(): readonly Entity[] | undefined {
-    if (this.entities !== undefined) return this.entities;
+  private look(machine: StateMachine): readonly Entity[] | undefined {
+    const position = machine.appliedPosition;
+    if (this.looked?.position === position) return this.looked.entities;
     const entities: Entity[] = [];
     visitEntities(
-      this.machine!,
+      machine,
       (service) => service !== "cluster" && entities.length < ENTITIES_MAX,
       (entity) => entities.push(entity),
     );
-    if (entities.length < ENTITIES_MAX) this.entities = entities;
-    return this.entities;
+    this.looked = entities.length < ENTITIES_MAX ? { position, entities } : undefined;
+    return this.looked?.entities;
   }
-}
-
-/** True if the state ends with a batch. The log is replayed by whole batches, so no other state can continue. */
-function isBetweenBatches({ log }: Past, position: number): boolean {
-  const { firstPosition, count } = batchAt(log, indexOf(log, position));
-  return position < firstPosition || position === firstPosition + count - 1;
 }
 
 /** Converts a difference for the API, with the application's label for an entity with a cryptic number. */
