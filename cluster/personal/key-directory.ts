@@ -1,8 +1,8 @@
-import { isEncrypted } from "@lockstep/domain/contract/values/personal";
+import { TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
 import type { KeyTable } from "./key-table.ts";
 import type { Keyring } from "./keyring.ts";
 import { PagedMap } from "./paged-map.ts";
-import { decryptText } from "./tokens.ts";
+import { decryptOwner } from "./tokens.ts";
 
 /**
  * Finds the key of a text that identifies a person, such as an email address. The index exists in memory only: the table has
@@ -25,13 +25,13 @@ export class KeyDirectory {
     return number === undefined || this.table.isDestroyed(number) ? undefined : number;
   }
 
-  /** Decrypts the owners of new keys: about 10 µs each. */
+  /** Decrypts the owners of new keys. After a start, these are all keys. */
   read(): void {
     while (this.readCount < this.table.count) {
       const number = ++this.readCount;
       const owner = this.table.owners.get(number) ?? "";
-      const key = isEncrypted(owner) ? this.keyring.key(number) : undefined;
-      const text = key === undefined ? undefined : decryptText(owner, key);
+      const key = owner.startsWith(TOKEN_PREFIX) ? this.keyring.key(number) : undefined;
+      const text = key === undefined ? undefined : decryptOwner(owner, key);
       if (text === undefined) continue;
       this.numbers.set(text, number);
       this.texts.set(number, text);

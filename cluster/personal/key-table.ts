@@ -1,6 +1,6 @@
 import type { StateReader, StateWriter } from "@lockstep/domain/contract/context";
 import type { Person } from "@lockstep/domain/contract/values/personal";
-import { isEncrypted, keyNumberOf, TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
+import { keyNumberOf, TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
 import { Holdings } from "@lockstep/domain/contract/values/shares";
 import { type MapPage, PagedMap } from "./paged-map.ts";
 
@@ -87,7 +87,7 @@ export class KeyTable {
     this.keyringId = keyringId;
     this.count = number;
     this.owners.set(number, owner);
-    if (!isEncrypted(owner)) this.byName.set(owner, number);
+    if (!owner.startsWith(TOKEN_PREFIX)) this.byName.set(owner, number);
   }
 
   use(request: KeyRequest, nowUs: number): void {

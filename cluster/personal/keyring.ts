@@ -233,9 +233,14 @@ export class Keyring {
 
   private absorbSlots(page: number, slots: Buffer): void {
     if (!this.damagedPages.has(page)) return;
-    const found = this.numbersIn(page).filter(
-      (each) => this.isHole(each) && isWhole(slotIn(slots, each), each),
-    );
+    const numbers = this.numbersIn(page);
+    // At a start, every page is new and whole.
+    if (this.pages[page] === undefined && numbers.every((each) => isWhole(slotIn(slots, each), each))) {
+      slots.copy(this.page(page), 0, 0, numbers.length * SLOT_BYTES);
+      this.damagedPages.delete(page);
+      return this.noteChange(page);
+    }
+    const found = numbers.filter((each) => this.isHole(each) && isWhole(slotIn(slots, each), each));
     for (const number of found) slotIn(this.page(page), number).set(slotIn(slots, number));
     if (found.length > 0) this.noteChange(page);
   }

@@ -16,9 +16,12 @@ export class PagedMap<Value> {
   size = 0;
   private readonly pages = new Map<number, MapPage<Value>>();
   private copyCount = 0;
+  private readonly blank: readonly Value[];
 
   /** @param none marks an empty place. It has the type of the values, so that pages of numbers hold no objects. */
-  constructor(private readonly none: Value) {}
+  constructor(private readonly none: Value) {
+    this.blank = Array.from({ length: PAGE_LENGTH }, () => none);
+  }
 
   get(key: number): Value | undefined {
     const value = this.pages.get(firstOf(key))?.values[key % PAGE_LENGTH];
@@ -33,7 +36,7 @@ export class PagedMap<Value> {
     const [first, at] = [firstOf(key), key % PAGE_LENGTH];
     let page = this.pages.get(first);
     if (page?.copyCount !== this.copyCount) {
-      const values = page?.values.slice() ?? Array.from({ length: PAGE_LENGTH }, () => this.none);
+      const values = (page?.values ?? this.blank).slice();
       page = { first, values, count: page?.count ?? 0, copyCount: this.copyCount };
       this.pages.set(first, page);
     }

@@ -29,6 +29,24 @@ export function decryptText(token: string, key: Uint8Array): string | undefined 
   return ivOf(keys, padded).equals(iv) ? padded.toString("utf8", 0, padded.lastIndexOf(END_MARK)) : undefined;
 }
 
+/**
+ * Decrypts the owner of a key in less than half the time, because it checks only the padding, and reuses its buffers. A wrong key
+ * may thus give random bytes, which equal no text that anybody looks up. Never show the result.
+ */
+export function decryptOwner(token: string, key: Uint8Array): string | undefined {
+  if (scratch.bytes.length < token.length) scratch.bytes = Buffer.alloc(token.length);
+  const { bytes, cipherKey, counter } = scratch;
+  const length = bytes.write(token.slice(token.indexOf(":", TOKEN_PREFIX.length) + 1), "base64url");
+  bytes.copy(counter, 0, 0, IV_BYTES);
+  cipherKey.write(hash("sha512", key, "binary"), "binary");
+  const padded = createCipheriv("aes-256-ctr", cipherKey, counter).update(bytes.subarray(IV_BYTES, length));
+  cipherKey.fill(0); // The key may be destroyed later.
+  const end = padded.findLastIndex((byte) => byte !== 0);
+  return padded[end] === END_MARK ? padded.toString("utf8", 0, end) : undefined;
+}
+
+const scratch = { bytes: Buffer.alloc(0), cipherKey: Buffer.alloc(32), counter: Buffer.alloc(BLOCK_BYTES) };
+
 function ivOf(keys: Buffer, padded: Buffer): Buffer {
   return createHmac("sha256", keys.subarray(32)).update(padded).digest().subarray(0, IV_BYTES);
 }
