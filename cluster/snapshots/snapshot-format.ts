@@ -95,6 +95,7 @@ const SECTIONS_MAX: number = (HEAD_BYTES - SECTIONS_OFFSET) / sectionHead.bytes;
 
 /** Destination of a snapshot; offsets may come in any order. */
 export interface SnapshotSink {
+  /** @param bytes valid only during the call */
   write(offset: number, bytes: Uint8Array): void;
 }
 
@@ -182,12 +183,26 @@ export function readHead(source: SnapshotSource): { info: SnapshotInfo; sections
 }
 
 /**
- * Fills a new machine, and compares its hash with the recorded one.
+ * Fills a new machine, verifies it, and makes it ready for commands.
  *
  * @param savedBy cluster that took the snapshot, if the machine belongs to another one
  * @throws SnapshotCorruptError, and StateFormatError when the snapshot is whole and another build wrote it
  */
 export function loadSnapshot(
+  source: SnapshotSource,
+  machine: StateMachine,
+  savedBy: number = machine.clusterId,
+): SnapshotInfo {
+  const info = verifySnapshot(source, machine, savedBy);
+  for (const service of machine.services.inOrder) {
+    service.forgetDropped?.();
+    service.buildIndexes?.();
+  }
+  return info;
+}
+
+/** Fills a new machine only to compare its hash with the recorded one. @throws as `loadSnapshot` */
+export function verifySnapshot(
   source: SnapshotSource,
   machine: StateMachine,
   savedBy: number = machine.clusterId,
@@ -201,7 +216,6 @@ export function loadSnapshot(
       `it builds a state with ${built}, but was written with ${info.stateHash} at ${info.index}`,
     );
   }
-  for (const service of machine.services.inOrder) service.forgetDropped?.();
   return info;
 }
 

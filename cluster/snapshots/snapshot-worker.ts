@@ -5,7 +5,7 @@ import type { SupportedVersion } from "../state-machine/services/service-version
 import { adoptState, type StateCopy } from "../state-machine/state-copy.ts";
 import { StateMachine } from "../state-machine/state-machine.ts";
 import { type ListSlice, ReceivedLists } from "./long-lists.ts";
-import { loadSnapshot, writeSnapshot } from "./snapshot-format.ts";
+import { verifySnapshot, writeSnapshot } from "./snapshot-format.ts";
 import { SnapshotFileSink, withSnapshotFile } from "./snapshot-file.ts";
 import type { SnapshotPlace } from "./snapshot-store.ts";
 import { finishFile } from "../whole-file.ts";
@@ -67,7 +67,7 @@ export async function makeSnapshots(data: SnapshotWorkerData, port: MessagePort)
     if (task.kind === "slice") return lists.add(task);
     const { temporary, final } = task.paths;
     if (task.kind === "write") writeFrom(task, lists, newMachine);
-    const snapshot = withSnapshotFile(temporary, (file) => loadSnapshot(file, newMachine()));
+    const snapshot = withSnapshotFile(temporary, (file) => verifySnapshot(file, newMachine()));
     assert(snapshot.clusterId === clusterId);
     finishFile(temporary, final);
     port.postMessage(snapshot);

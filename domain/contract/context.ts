@@ -282,6 +282,11 @@ export interface Service {
   adoptState?(copied: unknown): void;
   /** Empties what a snapshot has of parts that the service no longer declares: a replay would not fill them either. */
   forgetDropped?(): void;
+  /**
+   * Builds what `loadSnapshot` has left for its first use, so that no command waits for it. The thread that verifies a snapshot
+   * does not call it.
+   */
+  buildIndexes?(): void;
   /** Parts whose changes it adds to `Context.writes`. */
   writtenParts?: readonly WrittenPart[];
   /** Returns 32 bits that depend only on the present state, for members to compare. Called after each batch: it must not walk the state. */

@@ -268,8 +268,8 @@ test("every kind of field is kept in snapshots", () => {
   second.service.loadSnapshot(new StateReplayer(stateOf(first.service)), 1);
   const third = hosted(declaration);
   third.service.adoptState!(structuredClone(first.service.copyState!((array) => array)));
-  for (const { scenario, service } of [first, second, third]) {
-    expect(stateOf(service)).toEqual(stateOf(first.service));
+  for (const { service } of [second, third]) expect(stateOf(service)).toEqual(stateOf(first.service));
+  for (const { scenario } of [first, second]) {
     const names = [{ name: "ada" }, { name: "bob" }, { name: "zoe" }];
     expect(scenario.ask("Names").reply).toEqual({ template: "NamesReply", ...row, names });
   }

@@ -80,6 +80,7 @@ export function declaredService(
   service.writtenParts = state.writtenParts;
   service.stateDigest = () => state.digest;
   service.forgetDropped = () => state.forgetDropped();
+  service.buildIndexes = () => state.buildIndexes();
   refuseLaterValues(service, { declaration, messages, turn });
   return readingFormer(service, former, { declaration, messages, turn }, runner);
 }

@@ -1,14 +1,14 @@
 import type { ArrayCopier, StateReader, StateWriter, WriteDigests, WrittenPart } from "../../context.ts";
 import type { Fields } from "../../contract.ts";
 import {
-  key,
+  FieldList,
+  orderOf,
   StoredEntity,
   type StoredField,
   type StoredFields,
   storedAs,
-  text,
 } from "../state/stored-entity.ts";
-import { partOf, type StatePart, StoredState } from "../state/stored-state.ts";
+import { partOf, type StatePart, StoredState, wants } from "../state/stored-state.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import {
   defaultOf,
@@ -21,7 +21,7 @@ import {
 import type { Numbers, PartNumber, PartNumbers } from "./numbers.ts";
 import { storedName } from "./renames.ts";
 import { type Row, RowType } from "./row-type.ts";
-import { type Key, Rows, type RowsCopy } from "./rows.ts";
+import { type RowLists, Rows } from "./rows.ts";
 import { WAITING_HANDLERS } from "./waiting-handlers.ts";
 import { hashOf, recordIn, RowDigest, weighted } from "./write-digests.ts";
 
@@ -39,8 +39,11 @@ export class DeclaredState {
   private readonly valuesDigest: RowDigest;
   private readonly tableDigests: readonly { readonly table: Rows; readonly digest: RowDigest }[];
   private readonly stateParts: readonly WrittenPart[];
-  /** What `digest` has beyond the totals of the parts: rows that no handler of this process has written. */
-  private loadedDigest = 0;
+  /**
+   * What `digest` has beyond the totals of the parts: rows that no handler of this process has written. Undefined from the load
+   * of a snapshot until it is needed, which it never is in the thread that verifies one.
+   */
+  private loadedDigest: number | undefined = 0;
   private readonly allTables: readonly Rows[];
   private readonly stored: StoredState<DeclaredState>;
   /** Values before the present command, if its handler has asked for them. */
@@ -152,9 +155,10 @@ export class DeclaredState {
    * need not store it.
    */
   get digest(): number {
-    let sum = this.loadedDigest;
+    let sum = 0;
     for (const part of this.stateParts) sum = (sum + weighted(part, part.total)) | 0;
-    return sum;
+    this.loadedDigest ??= (this.digestOfRows() - sum) | 0;
+    return (this.loadedDigest + sum) | 0;
   }
 
   /** Keeps the changes of a command, which are checked. */
@@ -192,7 +196,7 @@ export class DeclaredState {
   clear(): void {
     for (const table of this.allTables) table.clear();
     this.restore({});
-    this.computeDigest();
+    this.loadedDigest = undefined;
   }
 
   /** See `Service.forgetDropped`. */
@@ -206,13 +210,19 @@ export class DeclaredState {
     }
   }
 
+  /** See `Service.buildIndexes`. */
+  buildIndexes(): void {
+    for (const table of this.allTables) table.buildIndexes();
+    void this.digest;
+  }
+
   takeSnapshot(writer: StateWriter, version: number): void {
     this.stored.write(this, writer, version);
   }
 
   loadSnapshot(reader: StateReader, version: number): void {
     this.stored.read(this, reader, version);
-    this.computeDigest();
+    this.loadedDigest = undefined;
   }
 
   copyState(copy: ArrayCopier): unknown {
@@ -228,8 +238,8 @@ export class DeclaredState {
     this.values = Object.freeze(this.type.restored(values));
   }
 
-  /** Brings `digest` up to a state that has been replaced as a whole. */
-  private computeDigest(): void {
+  /** Computes `digest` from the whole state, between two commands. */
+  private digestOfRows(): number {
     let sum = 0;
     const writes = {
       add: (part: WrittenPart, change: number): void => void (sum = (sum + weighted(part, change)) | 0),
@@ -238,7 +248,7 @@ export class DeclaredState {
     for (const { table, digest } of this.tableDigests) {
       for (const [rowKey, row] of table.all()) digest.add(writes, hashOf(rowKey), undefined, row);
     }
-    this.loadedDigest = (this.loadedDigest + sum - this.digest) | 0;
+    return sum;
   }
 }
 
@@ -280,40 +290,37 @@ function storedTable(
 ): StatePart<DeclaredState> {
   const { form, since = 0, fields = {} } = part;
   const isText = form === "table by text";
-  const keys: StoredFields = isText ? { [ENTITY]: key, [KEY]: storedAs("key", text) } : { [KEY]: key };
-  const entity = new StoredEntity(storedName(name, part), {
-    ...keys,
-    ...storedFields(fields, declared, enums),
-  });
-  const whole = partOf<DeclaredState, StoredFields>(
-    entity,
-    (owner) =>
-      Array.from(owner.tables[name]!.all(), ([rowKey, row]) => ({
-        ...row,
-        [KEY]: rowKey,
-        ...(isText ? { [ENTITY]: numberOf(rowKey as string) } : {}),
-      })),
-    (owner, row) => owner.tables[name]!.restore(row[KEY] as Key, row),
-    { since },
-  );
+  const kind = storedName(name, part);
+  const stored = new FieldList(storedFields(fields, declared, enums));
+  /** Rows of a copy. They are only written, so they never enter the table. */
+  let adopted: RowLists | undefined;
   return {
-    ...whole,
+    since,
+    write(owner, writer, version) {
+      if (!wants(writer, kind)) return;
+      const { keys, rows } = adopted ?? owner.tables[name]!.lists();
+      const numbers = isText ? (keys as readonly string[]).map(numberOf) : (keys as readonly number[]);
+      for (const at of orderOf(numbers)) {
+        writer.entity(kind, numbers[at]);
+        if (isText) writer.text("key", keys[at] as string);
+        stored.write(writer, version, rows[at]);
+      }
+    },
+    read(owner, reader, version) {
+      const table = owner.tables[name]!;
+      for (let number = reader.entity(kind); number !== undefined; number = reader.entity(kind)) {
+        table.restore(isText ? reader.text("key") : number, stored.read(reader, version));
+      }
+    },
     copy(owner, { isEstimate, later }) {
       if (isEstimate === true) return undefined;
       const copy = owner.tables[name]!.copy(later !== undefined);
       later?.(copy);
       return { keys: copy.keys, rows: copy.rows };
     },
-    adopt(owner, copied) {
-      const { keys, rows } = copied as Pick<RowsCopy, "keys" | "rows">;
-      for (const [at, row] of rows.entries()) owner.tables[name]!.restore(keys[at]!, row);
-    },
+    adopt: (_, copied) => void (adopted = copied as RowLists),
   };
 }
-
-/** Members beside a row's fields: its key, and the number by which snapshots have a row with a text as its key. */
-const KEY = "(key)";
-const ENTITY = "(entity)";
 
 function storedFields(places: PartNumbers, declared: Fields, enums: Enums): StoredFields {
   return Object.fromEntries(

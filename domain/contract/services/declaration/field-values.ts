@@ -159,7 +159,7 @@ export function storedFieldOf(
     ),
     group: list(`${name}Count`, fields),
   }[form.replace("?", "") as StoredForm] as StoredField<unknown>;
-  return form.endsWith("?") ? optionalField(field) : field;
+  return form.endsWith("?") ? optionalField(`has ${name}`, field) : field;
 }
 
 /** Stores a value as text. */
@@ -174,13 +174,13 @@ function converted<Value>(
 }
 
 /** Stores a field behind 1, or only 0 for an absent one. */
-function optionalField(field: StoredField<unknown>): StoredField<unknown> {
+function optionalField(flagName: string, field: StoredField<unknown>): StoredField<unknown> {
   return {
     write(writer, name, value, version) {
-      writer.number(`has ${name}`, value === undefined ? 0 : 1);
+      writer.number(flagName, value === undefined ? 0 : 1);
       if (value !== undefined) field.write(writer, name, value, version);
     },
     read: (reader, name, version) =>
-      reader.number(`has ${name}`) === 0 ? undefined : field.read(reader, name, version),
+      reader.number(flagName) === 0 ? undefined : field.read(reader, name, version),
   };
 }

@@ -63,7 +63,7 @@ export class MigratingTurn {
     const { migrationRows } = numbers.state;
     this.since = migrationRows === undefined ? Infinity : (migrationRows.since ?? 0);
     // Sorting all keys at the activation would be the long pause that slices avoid.
-    for (const { table } of this.runner.migrations) table?.keyOrder();
+    for (const { table } of this.runner.migrations) table?.keepKeyOrder();
   }
 
   /** False if handlers can run as in a service without migrations. */

@@ -21,12 +21,21 @@ interface Column {
   /** True for a field that the declaration no longer has. */
   readonly isDropped: boolean;
   readonly since: number;
+  /** See `storedForm`; with `?` for an optional field. */
+  readonly form: string;
   readonly initial: unknown;
   /** Checks a value; of a list only the length. */
   readonly fits: (value: unknown, version: number) => boolean;
   /** Rules for the entries of a list. */
   readonly entries: RowType | undefined;
 }
+
+/** Types of the values that an index can have, by their form. */
+const TYPES: Readonly<Record<string, string>> = Object.fromEntries(
+  Object.entries({ number: "number", flag: "boolean", text: "string", u64: "bigint" }).flatMap(
+    ([form, type]) => [form, `${form}?`].map((each) => [each, type]),
+  ),
+);
 
 /** Rules for the rows of a table, the values of a state, or the entries of a list. */
 export class RowType {
@@ -67,6 +76,7 @@ export class RowType {
           name,
           isDropped: field === undefined,
           since,
+          form,
           initial: field === undefined ? defaultOfForm(form) : defaultOf(field, enums),
           fits: field === undefined ? formCheck(form) : versionedCheck(field, part, checkOf),
           entries: inner && new RowType(`${path}.${name}`, ofEntries, inner, enums, {}, strictSince),
@@ -77,6 +87,7 @@ export class RowType {
       name,
       isDropped: false,
       since: 0,
+      form: "table",
       initial,
       fits: () => false,
       entries: undefined,
@@ -117,6 +128,28 @@ export class RowType {
     if (this.bytes.length === 0) return draft;
     for (const name of this.bytes) draft[name] = frozenCopy(draft[name]);
     return draft;
+  }
+
+  isOptional(name: string): boolean {
+    return this.columnOf(name).form.endsWith("?");
+  }
+
+  /**
+   * Copies some fields of a draft for an index. A draft is checked only at the command's end, and a value of another type would
+   * break the index's order, so it counts as absent.
+   */
+  comparable(draft: Readonly<Row>, names: readonly string[]): Row {
+    const values: Row = {};
+    for (const name of names) {
+      const value = draft[name];
+      const isComparable = typeof value === TYPES[this.columnOf(name).form] && !Number.isNaN(value);
+      values[name] = isComparable ? value : undefined;
+    }
+    return values;
+  }
+
+  private columnOf(name: string): Column {
+    return this.columns.find((column) => column.name === name)!;
   }
 
   /** True if a handler has changed no value of its copy. */

@@ -2,9 +2,11 @@ import type { GradualCopy, WriteDigests } from "../../context.ts";
 import { NotActiveError } from "./activation-checks.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import type { Bounds, Indexes, Page, Table } from "./declaration.ts";
-import { type PendingRows, RowIndex } from "./row-index.ts";
+import { KeyOrder } from "./key-order.ts";
+import { misplacedKeys } from "./row-order.ts";
 import type { Row, RowType } from "./row-type.ts";
 import { rowReads } from "./row-reads.ts";
+import { type IndexedTable, TableIndex } from "./table-index.ts";
 import { hashOf, type RowDigest } from "./write-digests.ts";
 
 export type Key = number | string;
@@ -20,7 +22,7 @@ export interface RowGuard {
 }
 
 /** Place of a row, which a command changes at most until its end. */
-interface Slot {
+export interface Slot {
   readonly key: Key;
   /** Row as handlers see it; undefined if the present command has deleted it. */
   row: Row | undefined;
@@ -34,11 +36,14 @@ interface Slot {
   copyCount: number;
 }
 
-/** Keys and rows of a table at one moment. The lists are whole when the last step is done. */
-export interface RowsCopy extends GradualCopy {
+/** Keys of a table, in no certain order, and the row of each. */
+export interface RowLists {
   readonly keys: readonly Key[];
   readonly rows: readonly Row[];
 }
+
+/** Keys and rows of a table at one moment. The lists are whole when the last step is done. */
+export type RowsCopy = RowLists & GradualCopy;
 
 /** Rows that one step of a copy lists: about a millisecond. */
 const STEP_ROWS = 16_384;
@@ -63,19 +68,17 @@ export class Rows implements Table<Key, Row, Indexes> {
   /** Slots that the present command has touched, in a chain. */
   private first: Slot | undefined;
   private last: Slot | undefined;
-  /** Keys in their order; undefined after a change that has disturbed it. */
-  private sorted: Key[] | undefined = [];
 
   private copyCount = 0;
   /** Rows that have been replaced since an unfinished copy began. */
   private replaced: Map<Slot, Row | undefined> | undefined;
 
   private readonly isKey: (key: unknown) => boolean;
-  private readonly declaredIndexes: ReadonlyMap<string, RowIndex>;
-  /** Index of the keys alone, from the first call of `keyOrder` on. */
-  private keyIndex: RowIndex | undefined;
-  /** All indexes; undefined if there is none. They follow from the rows, so no snapshot has them. */
-  private indexes: readonly RowIndex[] | undefined;
+  /** The order of the keys and the indexes follow from the rows, so no snapshot has them. */
+  private readonly order: KeyOrder;
+  /** An index without fields is the order of the keys. */
+  private readonly indexByName: ReadonlyMap<string, TableIndex | KeyOrder>;
+  private readonly indexes: readonly TableIndex[];
 
   constructor(
     type: RowType,
@@ -83,14 +86,20 @@ export class Rows implements Table<Key, Row, Indexes> {
     isKey: (key: unknown) => boolean = () => true,
     indexes: Indexes = {},
   ) {
-    this.declaredIndexes = new Map(
-      Object.entries(indexes).map(([name, fields]) => [name, new RowIndex(`${type.path}.${name}`, fields)]),
+    const table: IndexedTable = {
+      type,
+      keptRows: () => this.keptRows(),
+      noteChange: (slot) => this.noteChange(slot),
+    };
+    this.order = new KeyOrder(type.path, () => this.presentKeys());
+    this.indexByName = new Map(
+      Object.entries(indexes).map(([name, fields]) => [
+        name,
+        fields.length === 0 ? this.order : new TableIndex(name, fields, table),
+      ]),
     );
-    if (this.declaredIndexes.size > 0) this.indexes = [...this.declaredIndexes.values()];
-    // An index without fields spares the first `range` its sort of all keys.
-    this.keyIndex = this.declaredIndexes.get(
-      Object.keys(indexes).find((name) => indexes[name]!.length === 0) ?? "",
-    );
+    this.indexes = [...this.indexByName.values()].filter((index) => index instanceof TableIndex);
+    if (this.indexes.length < this.indexByName.size) this.order.want();
     this.isKey = isKey;
     this.type = type;
     this.since = since;
@@ -134,13 +143,14 @@ export class Rows implements Table<Key, Row, Indexes> {
     }
     if (this.guard !== undefined && !this.has(key)) this.guard.add(this, key);
     const slot = this.slots.get(key) ?? this.newSlot(key);
-    if (!slot.isTouched) this.touch(slot);
+    if (slot.isTouched) this.noteChange(slot);
+    else this.touch(slot);
+    const row = this.type.complete(given);
     if (slot.row === undefined) {
       this.count++;
-      this.addKey(key);
+      this.order.add(key);
     }
-    slot.row = this.type.complete(given);
-    return slot.row;
+    return (slot.row = row);
   }
 
   delete(key: Key): boolean {
@@ -148,21 +158,20 @@ export class Rows implements Table<Key, Row, Indexes> {
     if (slot?.row === undefined) return false;
     this.checkWriting();
     this.guard?.reach(this, [key]);
-    if (!slot.isTouched) this.touch(slot);
+    if (slot.isTouched) this.noteChange(slot);
+    else this.touch(slot);
     slot.row = undefined;
     this.count--;
-    this.sorted = undefined;
+    this.order.delete(key);
     return true;
   }
 
   *keys(): IterableIterator<Key> {
     this.guard?.scan(this);
-    this.sorted ??= this.sortedKeys();
-    const { sorted } = this;
-    const { length } = sorted; // The iteration leaves out rows that the handler adds meanwhile.
-    for (let at = 0; at < length; at++) {
+    for (const key of this.order.all()) {
       rowReads.add();
-      if (this.has(sorted[at]!)) yield sorted[at]!;
+      this.guard?.reach(this, [key]);
+      yield key;
     }
   }
 
@@ -185,11 +194,19 @@ export class Rows implements Table<Key, Row, Indexes> {
 
   /** Lists the keys of `find`. The guard is not told. */
   findKeys(name: string, where: Readonly<Row>, page: Page = {}): Key[] {
-    const index = this.declaredIndexes.get(name);
+    const index = this.indexByName.get(name);
     if (index === undefined) {
       throw new ContractError("OUT_OF_RANGE", `an index of ${this.type.path}`, name, "a declared index");
     }
-    return index.keys(index.conditionsOf(where), page, this.pending());
+    if (index instanceof TableIndex) return index.keys(where, page, this.first);
+    const [field] = Object.keys(where);
+    if (field === undefined) return index.range(page.keys ?? {}, page);
+    throw new ContractError(
+      "OUT_OF_RANGE",
+      `a field in the search of ${this.type.path}.${name}`,
+      field,
+      "none",
+    );
   }
 
   range(keys: Bounds<Key> = {}, page: Page = {}): [Key, Row][] {
@@ -198,15 +215,28 @@ export class Rows implements Table<Key, Row, Indexes> {
 
   /** Lists the keys of `range`. The guard is not told. */
   rangeKeys(keys: Bounds<Key>, page: Page = {}): Key[] {
-    return this.keyOrder().keys([keys], page, this.pending());
+    if (page.keys !== undefined) throw misplacedKeys(this.type.path, page.keys);
+    return this.order.range(keys, page);
   }
 
-  /** The first call sorts the keys, and later changes keep their order. */
-  keyOrder(): RowIndex {
-    return (this.keyIndex ??= this.newKeyIndex());
+  /** Keeps the keys in order from the start, so that no `range` has to sort them. */
+  keepKeyOrder(): void {
+    this.order.want();
+  }
+
+  /** Sorts the rows of a snapshot, which the first search would do otherwise. */
+  buildIndexes(): void {
+    this.order.prepare();
+    for (const index of this.indexes) index.prepare();
   }
 
   /** Lists the rows themselves, for snapshots. Later commands change them. */
+  lists(): RowLists {
+    const slots = [...this.slots.values()];
+    return { keys: slots.map(({ key }) => key), rows: slots.map(({ row }) => row!) };
+  }
+
+  /** Lists the rows themselves, between two commands. */
   *all(): Iterable<[Key, Row]> {
     for (const { key, row } of this.slots.values()) yield [key, row!];
   }
@@ -240,20 +270,20 @@ export class Rows implements Table<Key, Row, Indexes> {
     const slot = this.slots.get(key) ?? this.newSlot(key);
     if (slot.row === undefined) {
       this.count = ++this.countBefore;
-      this.addKey(key);
+      this.order.addRestored(key);
     }
-    const before = slot.row;
-    this.unshare(slot, before);
+    this.unshare(slot, slot.row);
     slot.row = this.type.restored(row);
-    for (const index of this.indexes ?? []) index.update(key, before, slot.row);
+    for (const index of this.indexes) index.invalidate();
   }
 
   /** Removes all rows, between two commands. */
   clear(): void {
     this.slots.clear();
-    for (const index of this.indexes ?? []) index.clear();
+    this.order.clear();
+    for (const index of this.indexes) index.invalidate();
     this.count = this.countBefore = 0;
-    this.sorted = [];
+    this.buildIndexes();
   }
 
   /** Checks the changes of a command. @throws ContractError, NotActiveError */
@@ -286,8 +316,14 @@ export class Rows implements Table<Key, Row, Indexes> {
 
   /** Keeps the changes of a command. */
   keep(): void {
-    if (this.indexes !== undefined) this.updateIndexes(this.indexes);
-    for (let slot = this.first; slot !== undefined; slot = this.release(slot)) {
+    this.keepRows();
+    this.order.endCommand();
+  }
+
+  private keepRows(): void {
+    if (this.first === undefined) return;
+    for (const index of this.indexes) index.keep(this.first);
+    for (let slot: Slot | undefined = this.first; slot !== undefined; slot = this.release(slot)) {
       const kept = this.unshare(slot, slot.before);
       if (slot.row === undefined) this.slots.delete(slot.key);
       else slot.row = this.type.store(slot.row, kept);
@@ -297,8 +333,12 @@ export class Rows implements Table<Key, Row, Indexes> {
 
   /** Takes back the changes of a command. */
   drop(): void {
-    for (let slot = this.first; slot !== undefined; slot = this.release(slot)) {
-      if (slot.before === undefined || slot.row === undefined) this.sorted = undefined;
+    this.order.endCommand();
+    if (this.first === undefined) return;
+    for (const index of this.indexes) index.drop();
+    for (let slot: Slot | undefined = this.first; slot !== undefined; slot = this.release(slot)) {
+      if (slot.before === undefined && slot.row !== undefined) this.order.delete(slot.key);
+      if (slot.before !== undefined && slot.row === undefined) this.order.add(slot.key);
       if (slot.before === undefined) this.slots.delete(slot.key);
       slot.row = slot.before;
     }
@@ -307,7 +347,10 @@ export class Rows implements Table<Key, Row, Indexes> {
 
   /** Returns a function that takes back the changes after this call. Handlers must not hold rows at either time. */
   savepoint(): () => void {
-    const rows = [...this.pending()].map(([key, row]) => [key, row && this.type.draft(row)] as const);
+    const rows: [Key, Row | undefined][] = [];
+    for (let slot = this.first; slot !== undefined; slot = slot.next) {
+      rows.push([slot.key, slot.row && this.type.draft(slot.row)]);
+    }
     return () => {
       this.drop();
       for (const [key, row] of rows) {
@@ -315,12 +358,6 @@ export class Rows implements Table<Key, Row, Indexes> {
         else this.set(key, row);
       }
     };
-  }
-
-  private updateIndexes(indexes: readonly RowIndex[]): void {
-    for (let slot = this.first; slot !== undefined; slot = slot.next) {
-      for (const index of indexes) index.update(slot.key, slot.before, slot.row);
-    }
   }
 
   /** Keeps copies of the checked rows, so that the handler can go on changing those that it holds. */
@@ -331,26 +368,28 @@ export class Rows implements Table<Key, Row, Indexes> {
       drafts.set(slot, slot.row);
       slot.row = this.type.draft(slot.row);
     }
-    this.keep();
+    this.keepRows();
     for (const [slot, draft] of drafts) {
       this.touch(slot);
       slot.row = draft;
     }
   }
 
-  private newKeyIndex(): RowIndex {
-    const index = new RowIndex(this.type.path, []);
+  private *keptRows(): Iterable<[Key, Row]> {
     for (const { key, row, before, isTouched } of this.slots.values()) {
-      index.update(key, undefined, isTouched ? before : row);
+      const kept = isTouched ? before : row;
+      if (kept !== undefined) yield [key, kept];
     }
-    this.indexes = [...(this.indexes ?? []), index];
-    return index;
   }
 
-  private pending(): PendingRows {
-    const rows = new Map<Key, Row | undefined>();
-    for (let slot = this.first; slot !== undefined; slot = slot.next) rows.set(slot.key, slot.row);
-    return rows;
+  private presentKeys(): Key[] {
+    const keys: Key[] = [];
+    for (const { key, row } of this.slots.values()) if (row !== undefined) keys.push(key);
+    return keys;
+  }
+
+  private noteChange(slot: Slot): void {
+    for (const index of this.indexes) index.noteChange(slot);
   }
 
   private rowsOf(keys: readonly Key[]): [Key, Row][] {
@@ -402,17 +441,5 @@ export class Rows implements Table<Key, Row, Indexes> {
   private checkWriting(): void {
     if (!this.isReading) return;
     throw new TypeError("a query cannot change the state: only handlers of commands and timers can");
-  }
-
-  private sortedKeys(): Key[] {
-    const keys = [...this.slots.values()].flatMap(({ key, row }) => (row === undefined ? [] : [key]));
-    return keys.sort((one, other) => (one < other ? -1 : 1));
-  }
-
-  private addKey(key: Key): void {
-    const { sorted } = this;
-    if (sorted === undefined) return;
-    if (sorted.length > 0 && key <= sorted.at(-1)!) this.sorted = undefined;
-    else sorted.push(key);
   }
 }

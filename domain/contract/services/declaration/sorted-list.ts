@@ -5,11 +5,26 @@ const CHUNK_LENGTH_MAX = 512;
 export class SortedList<Item> {
   /** No chunk is empty. */
   private readonly chunks: Item[][] = [];
+  private changeCount = 0;
 
-  constructor(private readonly compare: (one: Item, other: Item) => number) {}
+  /** @param items in any order; the array is sorted in place */
+  constructor(
+    private readonly compare: (one: Item, other: Item) => number,
+    items: Item[] = [],
+  ) {
+    items.sort(compare);
+    const length = CHUNK_LENGTH_MAX / 2;
+    for (let at = 0; at < items.length; at += length) this.chunks.push(items.slice(at, at + length));
+  }
+
+  isBehindAll(item: Item): boolean {
+    const last = this.chunks.at(-1);
+    return last === undefined || this.compare(last.at(-1)!, item) < 0;
+  }
 
   add(item: Item): void {
     const { chunks } = this;
+    this.changeCount++;
     if (chunks.length === 0) return void chunks.push([item]);
     const [chunkAt, at] = this.firstWhere((other) => this.compare(other, item) >= 0);
     const chunk = chunks[chunkAt]!;
@@ -20,14 +35,27 @@ export class SortedList<Item> {
 
   /** @param item equal to one in the list */
   delete(item: Item): void {
+    this.changeCount++;
     const [chunkAt, at] = this.firstWhere((other) => this.compare(other, item) >= 0);
     const chunk = this.chunks[chunkAt]!;
     chunk.splice(at, 1);
     if (chunk.length === 0) this.chunks.splice(chunkAt, 1);
   }
 
-  clear(): void {
-    this.chunks.length = 0;
+  /** Lists the items. The list may change meanwhile: each step gives the item that then follows the last one. */
+  *[Symbol.iterator](): Generator<Item> {
+    const { chunks } = this;
+    for (let [chunkAt, at] = [0, 0]; chunkAt < chunks.length;) {
+      if (at === chunks[chunkAt]!.length) {
+        [chunkAt, at] = [chunkAt + 1, 0];
+        continue;
+      }
+      const item = chunks[chunkAt]![at++]!;
+      const { changeCount } = this;
+      yield item;
+      if (this.changeCount === changeCount || chunks.length === 0) continue;
+      [chunkAt, at] = this.firstWhere((other) => this.compare(other, item) > 0);
+    }
   }
 
   /** Lists a range of items. @param side returns below 0 for an item before the range, above 0 for one behind it */

@@ -1,7 +1,5 @@
 import type { Indexes, Page } from "../declaration/declaration.ts";
-import { type PendingRows, RowIndex } from "../declaration/row-index.ts";
-
-const NONE_PENDING: PendingRows = new Map();
+import { RowIndex } from "../declaration/row-index.ts";
 
 /** A map with the indexes of a declared table, for a service in classes. Its rows are replaced, never changed. */
 export class IndexedRows<Key extends number | string, Row extends object> {
@@ -38,7 +36,7 @@ export class IndexedRows<Key extends number | string, Row extends object> {
 
   find(name: string, where: object = {}, page: Page = {}): [Key, Row][] {
     const index = this.indexes.get(name)!;
-    const keys = index.keys(index.conditionsOf({ ...where }), page, NONE_PENDING) as Key[];
+    const keys = index.keys(index.conditionsOf({ ...where }), page) as Key[];
     return keys.map((key) => [key, this.rows.get(key)!]);
   }
 

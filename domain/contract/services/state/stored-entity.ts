@@ -1,4 +1,5 @@
 import type { StateReader, StateWriter } from "../../context.ts";
+import { compiled } from "../declaration/row-functions.ts";
 
 /**
  * Field of an entity in snapshots. A list of fields describes the entity once; its type, its writing and its reading follow.
@@ -88,7 +89,7 @@ export function numbers(name: string, countName: string = `${name}Count`): Store
       writer.number(countName, values.length);
       for (const value of values) writer.number(name, value);
     },
-    read: (reader) => Array.from({ length: reader.number(countName) }, () => reader.number(name)),
+    read: (reader) => listOf(reader.number(countName), () => reader.number(name)),
   };
 }
 
@@ -103,45 +104,44 @@ export function list<Fields extends StoredFields>(
       writer.number(countName, entries.length);
       for (const values of entries) entry.write(writer, version, values as Unchanged<typeof values>);
     },
-    read: (reader, _name, version) =>
-      Array.from({ length: reader.number(countName) }, () => entry.read(reader, version)),
+    read: (reader, _name, version) => listOf(reader.number(countName), () => entry.read(reader, version)),
   };
 }
 
-/** Fields in the order in which snapshots have them. */
+/**
+ * Fields in the order in which snapshots have them. Its loops over the fields are compiled for each version at their first use:
+ * reading and setting properties by a name in a variable took most of the time of a large snapshot.
+ */
 export class FieldList<Fields extends StoredFields> {
-  private readonly fields: readonly (readonly [name: string, field: StoredField<unknown>])[];
+  private readonly fields: readonly NamedField[];
+  private readonly writers: Write<Unchanged<StateOf<Fields>>>[] = [];
+  private readonly readers: Read<StateOf<Fields>>[] = [];
 
   constructor(fields: Fields) {
     this.fields = Object.entries(fields).filter(([, { keyFactor }]) => keyFactor === undefined);
   }
 
   write(writer: StateWriter, version: number, values: Unchanged<StateOf<Fields>>): void {
-    for (const [name, field] of this.fields) {
-      if (version >= (field.since ?? 0)) field.write(writer, name, values[name], version);
-    }
+    (this.writers[version] ??= writerOf(this.fields, version))(writer, values);
   }
 
   read(reader: StateReader, version: number): StateOf<Fields> {
-    const values: Record<string, unknown> = {};
-    for (const [name, field] of this.fields) {
-      const { since = 0, fallback } = field;
-      if (version >= since) values[name] = field.read(reader, name, version);
-      else values[name] = typeof fallback === "function" ? fallback(values) : fallback;
-    }
-    return values as StateOf<Fields>;
+    return (this.readers[version] ??= readerOf(this.fields, version))(reader, 0);
   }
 }
 
 /** Entities of a kind. */
 export class StoredEntity<Fields extends StoredFields> {
   readonly kind: string;
+  private readonly all: readonly NamedField[];
   private readonly keys: readonly (readonly [name: string, factor: number])[];
   private readonly fields: FieldList<Fields>;
+  private readonly readers: Read<StateOf<Fields>>[] = [];
 
   constructor(kind: string, fields: Fields) {
     this.kind = kind;
-    this.keys = Object.entries(fields).flatMap(([name, { keyFactor }]) =>
+    this.all = Object.entries(fields);
+    this.keys = this.all.flatMap(([name, { keyFactor }]) =>
       keyFactor === undefined ? [] : [[name, keyFactor] as const],
     );
     this.fields = new FieldList(fields);
@@ -149,27 +149,73 @@ export class StoredEntity<Fields extends StoredFields> {
 
   /** Writes entities in the order of their keys. */
   write(writer: StateWriter, version: number, entities: Iterable<Unchanged<StateOf<Fields>>>): void {
-    const keyed = Array.from(entities, (entity) => ({ key: this.keyOf(entity), entity }));
-    for (const { key, entity } of keyed.sort((a, b) => a.key - b.key)) {
-      writer.entity(this.kind, key);
-      this.fields.write(writer, version, entity);
+    const all = [...entities];
+    const keys = all.map((entity) => this.keyOf(entity));
+    for (const at of orderOf(keys)) {
+      writer.entity(this.kind, keys[at]);
+      this.fields.write(writer, version, all[at]);
     }
   }
 
   /** Reads the entities that come next, one at a time: the caller may read others between them. */
   *read(reader: StateReader, version: number): Generator<StateOf<Fields>, void> {
     for (let key = reader.entity(this.kind); key !== undefined; key = reader.entity(this.kind)) {
-      const parts: Record<string, number> = {};
-      let rest = key;
-      for (const [name, factor] of this.keys) {
-        parts[name] = Math.floor(rest / factor);
-        rest %= factor;
-      }
-      yield { ...parts, ...this.fields.read(reader, version) };
+      yield (this.readers[version] ??= readerOf(this.all, version))(reader, key);
     }
   }
 
   private keyOf(entity: Readonly<Record<string, unknown>>): number {
     return this.keys.reduce((sum, [name, factor]) => sum + (entity[name] as number) * factor, 0);
   }
+}
+
+/** Lists the indexes of keys in the order in which snapshots have their entities. Equal keys keep their order. */
+export function orderOf(keys: readonly number[]): number[] {
+  const order = keys.map((_, at) => at);
+  const isSorted = keys.every((each, at) => at === 0 || keys[at - 1] <= each);
+  return isSorted ? order : order.sort((one, other) => keys[one] - keys[other]);
+}
+
+type NamedField = readonly [name: string, field: StoredField<unknown>];
+type Write<Values> = (writer: StateWriter, values: Values) => void;
+type Read<Values> = (reader: StateReader, key: number) => Values;
+
+function writerOf<Values>(fields: readonly NamedField[], version: number): Write<Values> {
+  const steps = fields.map(([name, { since = 0 }], at) => {
+    const quoted = JSON.stringify(name);
+    return version < since ? "" : `field${at}.write(writer, ${quoted}, values[${quoted}], version);`;
+  });
+  return compiledWith(fields, version, `(writer, values) => { ${steps.join(" ")} }`);
+}
+
+/** Makes the function that reads an object with the parts of its key, and then its other fields. */
+function readerOf<Values>(fields: readonly NamedField[], version: number): Read<Values> {
+  const [ofKey, others]: [string[], string[]] = [[], []];
+  const steps = fields.map(([name, { since = 0, fallback, keyFactor }], at) => {
+    const quoted = JSON.stringify(name);
+    if (keyFactor !== undefined) {
+      ofKey.push(`${quoted}: value${at}`);
+      return `const value${at} = Math.floor(key / ${keyFactor}); key %= ${keyFactor};`;
+    }
+    const absent = `field${at}.fallback${typeof fallback === "function" ? `({ ${others.join(", ")} })` : ""}`;
+    others.push(`${quoted}: value${at}`);
+    return `const value${at} = ${version < since ? absent : `field${at}.read(reader, ${quoted}, version)`};`;
+  });
+  const result = `{ ${[...ofKey, ...others].join(", ")} }`;
+  return compiledWith(fields, version, `(reader, key) => { ${steps.join(" ")} return ${result}; }`);
+}
+
+/** @param text function that may use `version`, and each field as `field0`, `field1`, … */
+function compiledWith<Compiled>(fields: readonly NamedField[], version: number, text: string): Compiled {
+  const names = fields.map((_, at) => `field${at}`);
+  const make = compiled<(...given: unknown[]) => Compiled>(["version", ...names].join(", "), text);
+  return make(version, ...fields.map(([, field]) => field));
+}
+
+/** `Array.from` with a length takes several times as long, which a million short lists notice. */
+function listOf<Value>(length: number, read: () => Value): Value[] {
+  // oxlint-disable-next-line unicorn/no-new-array -- `push` would leave room for 17 values in each list.
+  const values = new Array<Value>(length);
+  for (let at = 0; at < length; at++) values[at] = read();
+  return values;
 }
