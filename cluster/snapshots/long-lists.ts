@@ -1,6 +1,7 @@
 // `postMessage` clones about a million rows a second, in one turn. So the long lists of a state's copy go to the snapshot's
 // thread ahead of the rest, a slice at a time, whichever service has them.
 import type { GradualCopy } from "@lockstep/domain/contract/context";
+import { compiled } from "@lockstep/domain/contract/services/declaration/row-functions";
 
 /** Rows of one message, and the most that stay in the copy. */
 export const SLICE_ROWS = 256;
@@ -11,7 +12,10 @@ const DEPTH_MAX = 8;
 /** Next rows of the list with that index. */
 export interface ListSlice {
   readonly list: number;
-  readonly rows: readonly unknown[];
+  /** Properties of each row, if all rows are plain objects with the same ones. */
+  readonly names?: readonly string[];
+  /** The rows; with `names`, the values of one row after the other, which are cloned in a third of the time. */
+  readonly values: readonly unknown[];
 }
 
 /** Takes the long lists out of a copy, and sends them in steps. The copy itself is not changed: it shares rows with the state. */
@@ -39,7 +43,7 @@ export class LongLists<Copy> implements GradualCopy {
   step(): boolean {
     const rows = this.lists[this.list];
     if (rows === undefined) return true;
-    this.send({ list: this.list, rows: rows.slice(this.sentCount, (this.sentCount += SLICE_ROWS)) });
+    this.send(sliceOf(this.list, rows.slice(this.sentCount, (this.sentCount += SLICE_ROWS))));
     if (this.sentCount >= rows.length) [this.list, this.sentCount] = [this.list + 1, 0];
     return this.list === this.lists.length;
   }
@@ -64,10 +68,16 @@ export class LongLists<Copy> implements GradualCopy {
 
 /** Collects slices in the receiving thread. */
 export class ReceivedLists {
-  private slices: ListSlice[] = [];
+  private slices: { readonly list: number; readonly rows: readonly unknown[] }[] = [];
+  /** Functions that make a row of its values, by the text of its names. */
+  private readonly makers = new Map<string, RowMaker>();
 
-  add(slice: ListSlice): void {
-    this.slices.push(slice);
+  add({ list, names, values }: ListSlice): void {
+    if (names === undefined) return void this.slices.push({ list, rows: values });
+    const make = this.makers.getOrInsertComputed(JSON.stringify(names), () => makerOf(names));
+    const rows: object[] = [];
+    for (let at = 0; at < values.length; at += names.length) rows.push(make(values, at));
+    this.slices.push({ list, rows });
   }
 
   /** Moves the rows into the `places` of their copy. */
@@ -76,5 +86,31 @@ export class ReceivedLists {
     this.slices = [];
   }
 }
+
+type RowMaker = (values: readonly unknown[], at: number) => object;
+
+function sliceOf(list: number, rows: readonly unknown[]): ListSlice {
+  const names = isPlain(rows[0]) ? Object.keys(rows[0]) : [];
+  const values: unknown[] = [];
+  const addValues = (row: unknown): boolean => {
+    if (!isPlain(row)) return false;
+    let count = 0;
+    for (const name in row) {
+      if (name !== names[count++]) return false;
+      values.push(row[name]);
+    }
+    return count === names.length;
+  };
+  const isFlat = names.length > 0 && !names.includes("__proto__") && rows.every(addValues);
+  return isFlat ? { list, names, values } : { list, values: rows };
+}
+
+function makerOf(names: readonly string[]): RowMaker {
+  const members = names.map((name, nth) => `${JSON.stringify(name)}: values[at + ${nth}]`);
+  return compiled("values, at", `({ ${members.join(", ")} })`);
+}
+
+const isPlain = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 
 const isMemory = (value: unknown): boolean => ArrayBuffer.isView(value) || value instanceof ArrayBuffer;

@@ -15,7 +15,7 @@ export class SnapshotImage implements SnapshotSource {
   static of(machine: StateMachine, place: SnapshotPlace): SnapshotImage {
     const pieces: { offset: number; bytes: Uint8Array }[] = [];
     const { bytes } = writeSnapshot(machine, place, {
-      write: (offset, piece) => pieces.push({ offset, bytes: piece }),
+      write: (offset, piece) => pieces.push({ offset, bytes: piece.slice() }),
     });
     const image = new Uint8Array(bytes);
     for (const piece of pieces) image.set(piece.bytes, piece.offset);

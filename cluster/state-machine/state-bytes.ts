@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import type { StateReader } from "@lockstep/domain/contract/context";
 import { assert } from "../assert.ts";
 import type { ClusterStateWriter } from "./tables/digest.ts";
@@ -52,13 +53,16 @@ const listed = (names: readonly string[]): ListedLabels => ({
 export class StateBytesWriter implements ClusterStateWriter {
   private data = new Uint8Array(INITIAL_BYTES);
   private view = new DataView(this.data.buffer);
+  private buffer = Buffer.from(this.data.buffer);
   private end = 0;
-  private readonly labels = new Map<string, Label>();
+  /** Labels by tag and name. */
+  private readonly labels = tagNames.map(() => new Map<string, Label>());
+  private labelCount = 0;
   private last: Label | undefined;
   private listed: ListedLabels | undefined;
   private readonly encoder = new TextEncoder();
 
-  /** @param onPiece takes the bytes so far whenever they are many. `toBytes` then has only the rest */
+  /** @param onPiece takes the bytes so far whenever they are many; they are valid during the call. `toBytes` then has only the rest */
   constructor(private readonly onPiece?: (bytes: Uint8Array) => void) {}
 
   entity(kind: string, key: number): void {
@@ -100,11 +104,14 @@ export class StateBytesWriter implements ClusterStateWriter {
   }
 
   text(name: string, value: string): void {
-    this.block(Tag.Text, name, this.encoder.encode(value));
+    const length = Buffer.byteLength(value);
+    const at = this.block(Tag.Text, name, length);
+    if (length > 0) this.buffer.write(value, at, length);
   }
 
   bytes(name: string, value: Uint8Array): void {
-    this.block(Tag.Bytes, name, value);
+    const at = this.block(Tag.Bytes, name, value.length);
+    this.data.set(value, at);
   }
 
   /** Returns the written bytes: a view, valid until more is written. */
@@ -112,12 +119,13 @@ export class StateBytesWriter implements ClusterStateWriter {
     return this.data.subarray(0, this.end);
   }
 
-  private block(tag: Tag, name: string, value: Uint8Array): void {
+  /** @returns the offset of the block's bytes, which the caller writes */
+  private block(tag: Tag, name: string, length: number): number {
     this.label(tag, name);
-    this.varint(value.length);
-    this.reserve(value.length);
-    this.data.set(value, this.end);
-    this.end += value.length;
+    this.varint(length);
+    this.reserve(length);
+    this.end += length;
+    return this.end - length;
   }
 
   private label(tag: Tag, name: string): void {
@@ -130,11 +138,10 @@ export class StateBytesWriter implements ClusterStateWriter {
   }
 
   private find(tag: Tag, name: string): Label {
-    const key = `${tag}${name}`;
-    let label = this.labels.get(key);
+    let label = this.labels[tag].get(name);
     if (label === undefined) {
-      label = { tag, name, number: this.labels.size + 1, next: undefined };
-      this.labels.set(key, label);
+      label = { tag, name, number: ++this.labelCount, next: undefined };
+      this.labels[tag].set(name, label);
       const spelled = this.encoder.encode(name);
       this.reserve(spelled.length + 2 * VALUE_BYTES_MAX);
       this.varint(0);
@@ -169,17 +176,19 @@ export class StateBytesWriter implements ClusterStateWriter {
   }
 
   private makeRoom(length: number): void {
-    let size = this.data.length * 2;
     if (this.onPiece !== undefined && this.data.length >= PIECE_BYTES) {
       this.onPiece(this.toBytes());
       this.end = 0;
-      size = PIECE_BYTES;
+      // New memory for each piece would start a full garbage collection every few pieces.
+      if (length <= this.data.length) return;
     }
+    let size = this.data.length * 2;
     while (size < this.end + length) size *= 2;
     const grown = new Uint8Array(size);
     grown.set(this.data.subarray(0, this.end));
     this.data = grown;
     this.view = new DataView(grown.buffer);
+    this.buffer = Buffer.from(grown.buffer);
   }
 }
 
@@ -190,10 +199,11 @@ export class StateBytesReader implements StateReader {
   private readonly tags: Tag[] = [];
   private readonly names: string[] = [];
   private listed: ListedLabels | undefined;
-  private readonly decoder = new TextDecoder("utf-8", { fatal: true });
+  private readonly buffer: Buffer;
 
   constructor(private readonly data: Uint8Array) {
     this.view = new DataView(data.buffer, data.byteOffset, data.byteLength);
+    this.buffer = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   }
 
   get isAtEnd(): boolean {
@@ -248,12 +258,12 @@ export class StateBytesReader implements StateReader {
   }
 
   text(name: string): string {
-    return this.textOf(this.block(Tag.Text, name));
+    return this.textFrom(this.block(Tag.Text, name));
   }
 
   /** Reads bytes; returns a copy. */
   bytes(name: string): Uint8Array {
-    return this.block(Tag.Bytes, name).slice();
+    return this.data.slice(this.block(Tag.Bytes, name), this.at);
   }
 
   /** Reads the next value of any kind, for tools that know no service; `undefined` at the end. */
@@ -270,17 +280,19 @@ export class StateBytesReader implements StateReader {
     return { tag: "number", name, value: this.number(name) };
   }
 
-  private block(tag: Tag, name: string): Uint8Array {
+  /** Passes a text or bytes. @returns the offset of their first byte */
+  private block(tag: Tag, name: string): number {
     const isEnded = this.isAtEnd;
     const before = this.at;
     const number = isEnded ? -1 : this.label();
     if (this.tags[number] !== tag || this.names[number] !== name) {
       throw this.unexpected(tag, name, number, before);
     }
+    this.names[number] = name; // As in `number`.
     const length = this.varint();
     this.need(length);
     this.at += length;
-    return this.data.subarray(this.at - length, this.at);
+    return this.at - length;
   }
 
   private unexpected(tag: Tag, name: string, found: number, at: number): StateFormatError {
@@ -311,8 +323,8 @@ export class StateBytesReader implements StateReader {
       const length = this.varint();
       this.need(length);
       this.tags.push(tag);
-      this.names.push(this.textOf(this.data.subarray(this.at, this.at + length)));
       this.at += length;
+      this.names.push(this.textFrom(this.at - length));
     }
   }
 
@@ -346,12 +358,13 @@ export class StateBytesReader implements StateReader {
     );
   }
 
-  private textOf(bytes: Uint8Array): string {
-    try {
-      return this.decoder.decode(bytes);
-    } catch (error) {
-      throw new StateFormatError(`the text before byte ${this.at} is not UTF-8`, { cause: error });
-    }
+  /** Decodes the bytes that were just passed. */
+  private textFrom(offset: number): string {
+    if (offset === this.at) return "";
+    const text = this.buffer.toString("utf8", offset, this.at);
+    // Bytes that are not UTF-8 become that character, but a text may also have it.
+    if (!text.includes("\uFFFD") || isUtf8(this.data.subarray(offset, this.at))) return text;
+    throw new StateFormatError(`the text before byte ${this.at} is not UTF-8`);
   }
 
   private need(length: number): void {

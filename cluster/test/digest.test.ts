@@ -110,6 +110,10 @@ describe("state as bytes", () => {
     expect(reader.isAtEnd).toBe(true);
   });
 
+  test.each(["", "\uFEFFafter a byte order mark", "a real \uFFFD"])("keeps the text %j", (text) => {
+    expect(written((w) => w.text("title", text)).text("title")).toBe(text);
+  });
+
   test("offers an entity only to readers of its kind", () => {
     const reader = written((w) => w.entity("note", 4));
     expect(reader.entity("order")).toBeUndefined();

@@ -243,7 +243,7 @@ export class SignIns {
 
   read(reader: StateReader, version: number): void {
     if (version < SIGN_INS) return;
-    for (const { nth: _nth, ...one } of identities.read(reader, version)) this.setIdentity(one);
+    for (const one of identities.read(reader, version)) this.setIdentity(one);
     for (const { nth: _nth, ...one } of browserSessions.read(reader, version)) this.addSession(one);
   }
 

@@ -35,13 +35,11 @@ export class StateHasher implements ClusterStateWriter {
   }
 
   entity(kind: string, key: number): void {
-    this.name(1, kind);
-    this.double(key);
+    this.named(1, kind, key);
   }
 
   number(name: string, value: number): void {
-    this.name(2, name);
-    this.double(value);
+    this.named(2, name, value);
   }
 
   /** Keeps both lanes in registers for all the numbers. */
@@ -87,11 +85,31 @@ export class StateHasher implements ClusterStateWriter {
   }
 
   private name(tag: number, name: string): void {
-    const guess = this.last?.next;
-    const found = guess?.name === name ? guess : this.find(name);
-    this.last = found;
     this.word(tag);
-    this.word(found.hash);
+    this.word(this.hashOf(name));
+  }
+
+  /** Hashes a number with its name, and keeps both lanes in registers meanwhile. */
+  private named(tag: number, name: string, value: number): void {
+    assert(Number.isFinite(value));
+    scratch.setFloat64(0, value + 0, true); // Plus 0 makes -0 the 0 that it equals.
+    const hash = this.hashOf(name);
+    const low = scratch.getInt32(0, true);
+    const high = scratch.getInt32(4, true);
+    let { a, b } = this;
+    b = laneB((a = laneA(a, b, tag)), b, tag);
+    b = laneB((a = laneA(a, b, hash)), b, hash);
+    b = laneB((a = laneA(a, b, low)), b, low);
+    b = laneB((a = laneA(a, b, high)), b, high);
+    this.a = a;
+    this.b = b;
+    this.words += 4;
+  }
+
+  private hashOf(name: string): number {
+    const guess = this.last?.next;
+    this.last = guess?.name === name ? guess : this.find(name);
+    return this.last.hash;
   }
 
   private find(name: string): HashedName {
@@ -106,14 +124,14 @@ export class StateHasher implements ClusterStateWriter {
 
   private characters(value: string): void {
     this.word(value.length);
-    for (let at = 0; at < value.length; at++) this.word(value.charCodeAt(at));
-  }
-
-  private double(value: number): void {
-    assert(Number.isFinite(value));
-    scratch.setFloat64(0, value + 0, true); // Plus 0 makes -0 the 0 that it equals.
-    this.word(scratch.getInt32(0, true));
-    this.word(scratch.getInt32(4, true));
+    let { a, b } = this;
+    for (let at = 0; at < value.length; at++) {
+      const word = value.charCodeAt(at);
+      b = laneB((a = laneA(a, b, word)), b, word);
+    }
+    this.a = a;
+    this.b = b;
+    this.words += value.length;
   }
 
   private word(word: number): void {

@@ -161,12 +161,19 @@ export class DepositReferences {
   }
 
   private creditedAt(row: number): Credited {
-    const [accountId, assetId, amount, , , reversedAmount] = this.numbers.subarray(NUMBERS * row);
-    return { accountId, assetId, amount, reversedAmount };
+    const { numbers } = this;
+    const at = NUMBERS * row;
+    return {
+      accountId: numbers[at],
+      assetId: numbers[at + 1],
+      amount: numbers[at + 2],
+      reversedAmount: numbers[at + REVERSED],
+    };
   }
 
   private textAt(row: number): string {
-    return String.fromCharCode(...this.texts.subarray(this.startOf(row), this.startOf(row + 1)));
+    const codes = this.texts.subarray(this.startOf(row), this.startOf(row + 1));
+    return Reflect.apply(String.fromCharCode, undefined, codes) as string; // A spread takes several times as long.
   }
 
   private startOf(row: number): number {

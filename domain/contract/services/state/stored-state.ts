@@ -47,9 +47,9 @@ export function partOf<Owner, Fields extends StoredFields>(
 
 /**
  * Like `partOf`, for a map that may be large. The other thread makes the entities, so the map's values must be replaced,
- * never changed.
+ * never changed. It writes them without restoring them, so no other part may need the map to write or adopt.
  */
-export function mapPartOf<Owner, Fields extends StoredFields, Key, Value>(
+export function mapPartOf<Owner extends object, Fields extends StoredFields, Key, Value>(
   entity: StoredEntity<Fields>,
   mapOf: (owner: Owner) => ReadonlyMap<Key, Value>,
   entityOf: (key: Key, value: Value, nth: number) => Unchanged<StateOf<Fields>>,
@@ -59,11 +59,13 @@ export function mapPartOf<Owner, Fields extends StoredFields, Key, Value>(
   const listsOf = (owner: Owner): [Key[], Value[]] => [[...mapOf(owner).keys()], [...mapOf(owner).values()]];
   const entitiesOf = ([keys, values]: [Key[], Value[]]): Unchanged<StateOf<Fields>>[] =>
     keys.map((each, nth) => entityOf(each, values[nth], nth));
-  const part = partOf(entity, (owner: Owner) => entitiesOf(listsOf(owner)), restore, versions);
+  const adopted = new WeakMap<Owner, [Key[], Value[]]>();
+  const all = (owner: Owner): Unchanged<StateOf<Fields>>[] =>
+    entitiesOf(adopted.get(owner) ?? listsOf(owner));
   return {
-    ...part,
+    ...partOf(entity, all, restore, versions),
     copy: (owner, { isEstimate }) => (isEstimate === true ? [] : listsOf(owner)),
-    adopt: (owner, copied) => part.adopt(owner, entitiesOf(copied as [Key[], Value[]])),
+    adopt: (owner, copied) => void adopted.set(owner, copied as [Key[], Value[]]),
   };
 }
 
