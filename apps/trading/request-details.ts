@@ -32,6 +32,8 @@ export const tradingDetails: RequestDetails = {
       "`stopTriggerSide`.",
     "- Triggered orders enter after the command that triggered them, oldest first. One that then breaks a rule or " +
       "lacks funds is cancelled as `refused`. If the market's phase does not accept it, it keeps waiting.",
+    "- When more than 100 orders are triggered at once, they enter in portions, and other commands run in between. " +
+      "Until its turn, a triggered order is still `waiting`, and can be cancelled.",
     "- A triggered market buy may cost more than it holds. It then draws on the account's free balance, and buys as " +
       "much as that covers.",
     "**OCO.** Of two orders linked by `insteadOfOrderId`, at least one must have a trigger. Only one holds funds: the" +

@@ -16,11 +16,10 @@ export interface ExchangeLimits {
   readonly customOrdersMax: number;
   /** Resting orders that one command may match: the output of a command is bounded at 65,536 records. */
   readonly matchesMax: number;
-  /**
-   * Triggered orders that one command admits; the others follow in steps of their own before the next
-   * command.
-   */
+  /** Triggered orders that one command admits. The others follow after later commands, and at the start of each batch. */
   readonly triggeredMax: number;
+  /** Work, in matches, after which a market admits no more triggered orders in the same batch of the log. */
+  readonly triggeredWorkMax: number;
   /** Orders of a market whose trigger price follows the last price. Every trade visits all of them. */
   readonly trailingOrdersMax: number;
   /** Pages with orders in one book: a page has 1,024 ticks and takes up to 32 KiB. */
@@ -81,6 +80,7 @@ export const exchangeLimits: ExchangeLimits = {
   customOrdersMax: 1_000_000,
   matchesMax: 8_192,
   triggeredMax: 100,
+  triggeredWorkMax: 2_000,
   trailingOrdersMax: 1_000,
   pagesMax: 2_048,
   pagesOfAccountMax: 128,

@@ -140,7 +140,7 @@ export class Exchange implements Lifecycle {
   }
 
   onTriggersGoOn(timer: Decoder<"TriggersGoOn">, context: Context): void {
-    this.trading.finish(this.trading.markets.find(timer.key)!, context);
+    this.trading.finish(this.trading.markets.find(timer.key)!, context, true);
   }
 
   /** Lists the broken invariants. Cold. */

@@ -87,3 +87,5 @@ export const REMEMBERED_TRADES: number = RELEASE_9;
 export const WHOLE_MESSAGES: number = RELEASE_9;
 /** The fees of a market cannot be directed to the account of somebody who has signed up. */
 export const VENUE_FEE_ACCOUNTS: number = RELEASE_9;
+/** The triggered orders of a market do a bounded amount of work in one batch of the log, however many commands it has. */
+export const PACED_TRIGGERS: number = RELEASE_9;

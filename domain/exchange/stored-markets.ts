@@ -12,7 +12,7 @@ import {
 import { partOf, type StatePart } from "../contract/services/state/stored-state.ts";
 import { invariant } from "../contract/values/invariant.ts";
 import { MarketPhase } from "./exchange-messages.ts";
-import { STANDING_PRICE, WIDER_STATE } from "./exchange-versions.ts";
+import { PACED_TRIGGERS, STANDING_PRICE, WIDER_STATE } from "./exchange-versions.ts";
 import type { Market } from "./markets/market.ts";
 import { type MarketRules, ruleFields, rulesFrom } from "./markets/market-rules.ts";
 import type { Trading } from "./trading/trading.ts";
@@ -45,6 +45,8 @@ const marketFields = {
   orderedPhase: since(WIDER_STATE, maybe as StoredField<MarketPhase | undefined>, undefined),
   orderedUntilUs: since(WIDER_STATE, number, 0),
   auctionPrice: since(WIDER_STATE, number, 0),
+  triggeredAtUs: since(PACED_TRIGGERS, number, 0),
+  triggeredWork: since(PACED_TRIGGERS, number, 0),
 };
 const marketNames = Object.keys(marketFields) as (keyof typeof marketFields)[];
 

@@ -1,7 +1,7 @@
-type Integers = Int32Array | Uint32Array | Uint8Array;
+type NumberArray = Int32Array | Uint32Array | Uint8Array | Float64Array;
 
 /** Returns a new array of this length that begins with the content of `array`, followed by zeros. */
-export function lengthened<Numbers extends Integers>(array: Numbers, length: number): Numbers {
+export function lengthened<Numbers extends NumberArray>(array: Numbers, length: number): Numbers {
   const longer = new (array.constructor as new (length: number) => Numbers)(length);
   longer.set(array);
   return longer;

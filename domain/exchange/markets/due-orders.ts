@@ -1,67 +1,64 @@
 import { MarketPhase, OrderType } from "../exchange-messages.ts";
 import type { OrderPool } from "../orders/order-pool.ts";
 import { isResting } from "../orders/order.ts";
+import { OrderQueue } from "./order-queue.ts";
 
 const { Auction, ClosingAuction, LimitOnly, Open, OpeningAuction, PostOnly, PreOpen } = MarketPhase;
 
 /**
- * Triggered orders of one market that are due to enter it. They are listed by kind, because phases accept
- * different kinds; each list begins with the oldest.
+ * Triggered orders of one market that are due to enter it. They are queued by kind, because phases accept
+ * different kinds; each queue begins with the oldest.
  */
 export class DueOrders {
-  private readonly pool: OrderPool;
-  private readonly resting: number[] = [];
-  private readonly passing: number[] = [];
-  private readonly atMarket: number[] = [];
-  private readonly lists: readonly number[][] = [this.resting, this.passing, this.atMarket];
+  private readonly resting: OrderQueue;
+  private readonly passing: OrderQueue;
+  private readonly atMarket: OrderQueue;
 
-  constructor(pool: OrderPool) {
-    this.pool = pool;
+  constructor(private readonly pool: OrderPool) {
+    this.resting = new OrderQueue(pool);
+    this.passing = new OrderQueue(pool);
+    this.atMarket = new OrderQueue(pool);
   }
 
   get count(): number {
-    return this.resting.length + this.passing.length + this.atMarket.length;
+    return this.resting.count + this.passing.count + this.atMarket.count;
   }
 
   all(): number[] {
-    return this.lists.flat();
+    return [this.resting, this.passing, this.atMarket].flatMap((queue) => queue.all());
   }
 
   add(slot: number): void {
-    const { pool } = this;
-    const list = this.listOf(slot);
-    const at = list.findIndex((other) => pool.sequence(other) > pool.sequence(slot));
-    list.splice(at < 0 ? list.length : at, 0, slot);
+    this.queueOf(slot).add(slot);
   }
 
   remove(slot: number): void {
-    const list = this.listOf(slot);
-    list.splice(list.indexOf(slot), 1);
+    this.queueOf(slot).remove(slot);
   }
 
-  /** Oldest order; undefined if there is none. */
-  get first(): number | undefined {
-    return this.oldestOf(this.lists);
+  /** Slot of the oldest order; 0 for none. */
+  get first(): number {
+    return this.olderOf(this.firstWithLimit, this.atMarket.first);
   }
 
-  /** Returns the oldest order that a phase accepts; undefined if there is none. */
-  firstIn(phase: MarketPhase): number | undefined {
+  /** Returns the slot of the oldest order that a phase accepts; 0 for none. */
+  firstIn(phase: MarketPhase): number {
     if (phase === Open) return this.first;
-    if (phase === LimitOnly) return this.oldestOf([this.resting, this.passing]);
+    if (phase === LimitOnly) return this.firstWithLimit;
     const gathers = phase === PreOpen || phase === OpeningAuction || phase === Auction;
-    return gathers || phase === ClosingAuction || phase === PostOnly ? this.resting[0] : undefined;
+    return gathers || phase === ClosingAuction || phase === PostOnly ? this.resting.first : 0;
   }
 
-  private oldestOf(lists: readonly number[][]): number | undefined {
-    let oldest: number | undefined;
-    for (const [slot] of lists) {
-      if (slot === undefined) continue;
-      if (oldest === undefined || this.pool.sequence(slot) < this.pool.sequence(oldest)) oldest = slot;
-    }
-    return oldest;
+  private get firstWithLimit(): number {
+    return this.olderOf(this.resting.first, this.passing.first);
   }
 
-  private listOf(slot: number): number[] {
+  private olderOf(slot: number, other: number): number {
+    if (slot === 0 || other === 0) return slot || other;
+    return this.pool.sequence(slot) < this.pool.sequence(other) ? slot : other;
+  }
+
+  private queueOf(slot: number): OrderQueue {
     if (this.pool.type(slot) === OrderType.Market) return this.atMarket;
     return isResting(this.pool.timeInForce(slot)) ? this.resting : this.passing;
   }

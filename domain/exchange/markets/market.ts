@@ -43,6 +43,9 @@ export class Market {
   private currentPhase: MarketPhase = Open;
   /** Orders that wait for a price; undefined until there is one. */
   triggers: Triggers | undefined;
+  /** Cluster time at which triggered orders last entered, and their work at that time: see `triggeredWorkMax`. */
+  triggeredAtUs = 0;
+  triggeredWork = 0;
   /** Number of open orders that hide a part of their quantity. */
   icebergsCount = 0;
   /** Price of the last trade in ticks; 0 before the first. */

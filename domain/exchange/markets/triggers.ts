@@ -5,6 +5,7 @@ import type { OrderPool } from "../orders/order-pool.ts";
 import { DueOrders } from "./due-orders.ts";
 import { LinkedOrders } from "./linked-orders.ts";
 import type { Market } from "./market.ts";
+import { OrderQueue } from "./order-queue.ts";
 import { NO_BID, NO_OFFER } from "./price-ladder.ts";
 import {
   arm,
@@ -15,7 +16,6 @@ import {
   trail,
   trailAgain,
 } from "./trigger-prices.ts";
-import { TriggerQueue } from "./trigger-queue.ts";
 
 /** A trade that was not busted. */
 export interface StandingTrade {
@@ -36,8 +36,9 @@ export class Triggers {
   readonly links: LinkedOrders;
   /** Orders that wait for the closing auction, the oldest first. */
   readonly forClosing: OrderSet = new OrderSet();
-  private readonly rising: TriggerQueue;
-  private readonly falling: TriggerQueue;
+  /** Orders that wait for the price to rise, and to fall: first the one whose trigger it reaches first. */
+  private readonly rising: OrderQueue;
+  private readonly falling: OrderQueue;
   /** Orders whose trigger prices move, so that they are in no queue. */
   private readonly trailing = new OrderSet();
   /** Orders that the best bid or the best offer triggers. */
@@ -46,8 +47,8 @@ export class Triggers {
   constructor(private readonly pool: OrderPool) {
     this.due = new DueOrders(pool);
     this.links = new LinkedOrders(pool);
-    this.rising = new TriggerQueue(pool, true);
-    this.falling = new TriggerQueue(pool, false);
+    this.rising = new OrderQueue(pool);
+    this.falling = new OrderQueue(pool);
   }
 
   get count(): number {
@@ -65,7 +66,7 @@ export class Triggers {
   /** The order that a mass cancel takes next. */
   get first(): Order | undefined {
     return (
-      this.pool.orderIn(this.due.first ?? 0) ??
+      this.pool.orderIn(this.due.first) ??
       this.trailing.first ??
       this.watching.first ??
       this.links.pending.first ??
@@ -76,7 +77,7 @@ export class Triggers {
 
   /** Returns the oldest triggered order that a phase accepts. */
   nextDue(phase: MarketPhase): Order | undefined {
-    return this.pool.orderIn(this.due.firstIn(phase) ?? 0);
+    return this.pool.orderIn(this.due.firstIn(phase));
   }
 
   /** Number of orders that are in no queue, so that a change of their price visits all of them. */
@@ -98,7 +99,8 @@ export class Triggers {
     else if (order.triggerSide !== undefined) this.watching.add(order);
     else if (order.trailingTicks > 0) this.trailing.add(order);
     else if (order.validFor === Validity.Closing) this.forClosing.add(order);
-    else this.queueOf(order).add(order.slot);
+    else if (this.queueOf(order) === this.rising) this.rising.add(order.slot, order.triggerPriceTicks);
+    else this.falling.add(order.slot, -order.triggerPriceTicks);
     this.setPrices();
   }
 
@@ -125,13 +127,9 @@ export class Triggers {
   /** Lets the price of a trade trigger orders, and lets trailing orders follow it. */
   onTrade(price: number): void {
     for (const order of this.trailing) if (trail(order, price)) this.trigger(order);
-    for (const queue of [this.rising, this.falling]) {
-      while (queue.count > 0) {
-        const order = this.pool.orderIn(queue.first)!;
-        if (!reachesTrigger(order, price)) break;
-        this.trigger(order);
-      }
-    }
+    this.triggerUpTo(this.rising, price);
+    this.triggerUpTo(this.falling, -price);
+    this.setPrices();
   }
 
   /** Lets the best prices of the book trigger the orders that watch them. */
@@ -163,14 +161,24 @@ export class Triggers {
     this.add(order);
   }
 
-  private queueOf({ side, trigger }: Order): TriggerQueue {
+  /** One trade may reach very many orders, so this does no more for each than change its queue. */
+  private triggerUpTo(queue: OrderQueue, rank: number): void {
+    while (queue.firstRank <= rank) {
+      const slot = queue.first;
+      queue.remove(slot);
+      this.pool.orderIn(slot)!.isDue = true;
+      this.due.add(slot);
+    }
+  }
+
+  private queueOf({ side, trigger }: Order): OrderQueue {
     return risesFor(side, trigger) ? this.rising : this.falling;
   }
 
   private setPrices(): void {
-    const { falling, pool, rising, trailing } = this;
-    this.risesTo = trailing.size > 0 ? NO_BID : (pool.orderIn(rising.first)?.triggerPriceTicks ?? NO_OFFER);
-    this.fallsTo = pool.orderIn(falling.first)?.triggerPriceTicks ?? NO_BID;
+    const { falling, rising, trailing } = this;
+    this.risesTo = trailing.size > 0 ? NO_BID : rising.count > 0 ? rising.firstRank | 0 : NO_OFFER;
+    this.fallsTo = falling.count > 0 ? -falling.firstRank | 0 : NO_BID;
   }
 }
 

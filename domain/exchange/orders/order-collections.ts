@@ -23,19 +23,26 @@ export class OrderMap<Value> {
 
 export class OrderSet {
   private readonly orders = new Map<number, Order>();
+  /** The first order and those behind it, if known. A new iterator would pass all deleted entries again, which is quadratic. */
+  private head: Order | undefined;
+  private rest: MapIterator<Order> | undefined;
 
   get size(): number {
     return this.orders.size;
   }
   get first(): Order | undefined {
-    return this.orders.values().next().value;
+    if (this.orders.size === 0) return undefined;
+    this.rest ??= this.orders.values();
+    return (this.head ??= this.rest.next().value);
   }
   add(order: Order): this {
     this.orders.set(order.slot, order);
+    this.head = this.rest = undefined; // An iterator that rests would keep every outgrown table of the map.
     return this;
   }
   delete(order: Order): void {
     this.orders.delete(order.slot);
+    if (this.head?.slot === order.slot) this.head = undefined;
   }
   [Symbol.iterator](): Iterator<Order> {
     return this.orders.values();

@@ -35,7 +35,7 @@ export class TermStorage {
     else this.ints[slot * WORDS + word] = value;
   }
 
-  /** Place of the order in its trigger queue; not part of the state. */
+  /** Place of the order in its `OrderQueue`; not part of the state. */
   place(slot: number): number {
     return this.ints[slot * WORDS];
   }

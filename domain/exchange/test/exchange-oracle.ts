@@ -65,6 +65,7 @@ const smallLimits: ExchangeLimits = {
   unfilledUs: 1_500,
   bandRestsUs: 150,
   triggeredMax: 2,
+  triggeredWorkMax: 3,
   trailingOrdersMax: 3,
   indicativeUs: 50,
   tradesMax: 40,

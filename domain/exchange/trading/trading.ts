@@ -101,9 +101,9 @@ export class Trading {
    * Ends a command that may have traded, when its order is in the book or closed: handles the effects of the
    * trades.
    */
-  finish(market: Market, context: Context): void {
+  finish(market: Market, context: Context, isTimer: boolean = false): void {
     this.data.publishLevels(market, context);
-    if (market.triggers?.hasWork === true) this.triggered.run(market, context);
+    if (market.triggers?.hasWork === true) this.triggered.run(market, context, isTimer);
     this.matching.matchesCount = 0;
     if (this.terms.hasToldBalances) this.balances.tellTraders(market, context);
     if (!market.isPlain) this.auctions.note(market, context);

@@ -11,7 +11,7 @@ import {
   Side,
   TimeInForce,
 } from "../exchange-messages.ts";
-import { PHASED_TRIGGERS, STANDING_PRICE } from "../exchange-versions.ts";
+import { PACED_TRIGGERS, PHASED_TRIGGERS, STANDING_PRICE } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { observeTrades } from "../markets/trigger-prices.ts";
 import { heldRatePpm } from "../orders/fee-rates.ts";
@@ -20,6 +20,9 @@ import { isResting, type Order } from "../orders/order.ts";
 import { BracketLegs } from "./bracket-legs.ts";
 import { checkLimitOrder, checkPrice, costAt, type OrderCost } from "./order-rules.ts";
 import type { Trading } from "./trading.ts";
+
+/** Trailing orders that a trade visits in the time of one match. */
+const VISITS_PER_MATCH = 50;
 
 /** Admits triggered orders one after the other, when the command that triggered them has finished its own order. */
 export class TriggeredOrders {
@@ -32,23 +35,34 @@ export class TriggeredOrders {
 
   /**
    * Admits the oldest order first. Its trades may trigger others, which come after the present ones. The
-   * output of a command is bounded, so if many orders are triggered, the rest follows in a step of its own
-   * before the next command.
+   * output of a command is bounded, and so is the work of a batch, whose commands have the same time. A timer
+   * admits the rest, from the next batch on.
+   *
+   * @param isTimer true without an order of the command's own, which leaves room for more output
    */
-  run(market: Market, context: Context): void {
+  run(market: Market, context: Context, isTimer: boolean): void {
     const { limits, matching } = this.trading;
+    const isPaced = context.version >= PACED_TRIGGERS;
+    const countMax = isTimer && isPaced ? Infinity : limits.triggeredMax;
     this.settleLinks(market, context);
     for (let count = 0; ; count++) {
       // The best prices trigger nothing unless the market trades continuously.
       if (market.phase === MarketPhase.Open) market.triggers!.onBook(market);
       const next = nextOf(market, context);
       if (next === undefined) return;
-      if (count === limits.triggeredMax || 2 * matching.matchesCount > limits.matchesMax) {
-        this.triggersGoOn.schedule(context, context.now, market.id);
+      const { matchesCount } = matching;
+      const work = market.triggeredAtUs === context.now ? market.triggeredWork : 0;
+      const isCommandFull = count === countMax || 2 * matchesCount > limits.matchesMax;
+      if (isCommandFull || work >= limits.triggeredWorkMax) {
+        this.triggersGoOn.schedule(context, context.now + 1, market.id);
         return;
       }
       this.enter(next, market, context);
       this.settleLinks(market, context);
+      if (!isPaced) continue;
+      const weight = 1 + Math.floor(market.triggers!.visitedCount / VISITS_PER_MATCH);
+      market.triggeredAtUs = context.now;
+      market.triggeredWork = work + weight * (1 + matching.matchesCount - matchesCount);
     }
   }
 

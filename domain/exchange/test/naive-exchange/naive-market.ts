@@ -27,6 +27,8 @@ export interface NaiveMarket {
   movesAt: number;
   /** Time at which further triggered orders enter; 0 if there are none. */
   goesOnAt: number;
+  /** Triggered orders that have entered, and their matches, by time. */
+  workAt: Map<number, number>;
   trades: number;
   isGone: boolean;
   /** All trading hours that were scheduled and not cancelled; undefined if the market is always open. */
@@ -56,6 +58,7 @@ export function newMarket(id: number, rules: MarketRules): NaiveMarket {
     middle: rules.referencePriceTicks,
     movesAt: 0,
     goesOnAt: 0,
+    workAt: new Map(),
     trades: 0,
     isGone: false,
     hours: undefined,

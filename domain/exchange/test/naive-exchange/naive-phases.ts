@@ -66,7 +66,7 @@ export class NaivePhases extends NaiveWaiting {
 
   private goOn(market: NaiveMarket): void {
     market.goesOnAt = 0;
-    this.letTriggeredIn(market);
+    this.letTriggeredIn(market, this.version >= 9 ? Infinity : this.limits.triggeredMax);
   }
 
   /** Puts a market into its current phase. */

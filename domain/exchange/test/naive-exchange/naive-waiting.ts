@@ -160,7 +160,7 @@ export class NaiveWaiting extends NaiveBrackets {
   }
 
   /** Admits triggered orders at the end of a command that may have traded. */
-  protected letTriggeredIn(market: NaiveMarket): void {
+  protected letTriggeredIn(market: NaiveMarket, countMax = this.limits.triggeredMax): void {
     this.settleLinks(market);
     for (let count = 0; ; count++) {
       const waiting = this.waitingIn(market);
@@ -169,12 +169,15 @@ export class NaiveWaiting extends NaiveBrackets {
         waiting.find(({ validFor }) => isClosing && validFor === Validity.Closing) ??
         waiting.find((one) => one.due && comesIn(one, market.phase, this.version));
       if (order === undefined) break;
-      if (count === this.limits.triggeredMax || 2 * this.met > this.limits.matchesMax) {
-        market.goesOnAt = this.now;
+      const [met, work] = [this.met, market.workAt.get(this.now) ?? 0];
+      const isBusy = work >= this.limits.triggeredWorkMax;
+      if (isBusy || count === countMax || 2 * met > this.limits.matchesMax) {
+        market.goesOnAt = this.now + 1;
         break;
       }
       this.letIn(order, market);
       this.settleLinks(market);
+      if (this.version >= 9) market.workAt.set(this.now, work + 1 + this.met - met);
     }
     this.met = 0;
   }
