@@ -93,6 +93,21 @@ test("no loan, order, transfer or withdrawal takes the level below the initial m
     when(alice, "PlaceOrder", order(ALICE, Side.Sell, 50, 100)).expect("OrderPlaced");
   }));
 
+test("all debts lower the value, however many there are", () =>
+  scenario((each) => {
+    borrowed(each);
+    for (let nth = 0; nth < 130; nth++) {
+      each.given(operator, "ChargeAccount", {
+        ...own,
+        assetId: USD,
+        amount: 1,
+        label: "Fee",
+        reference: `fee ${nth}`,
+      });
+    }
+    each.ask(alice, "Margin", own).expect("MarginReply", { value: 8_000 - 130 });
+  }));
+
 test("interest is added every hour until the loan is repaid", () =>
   scenario((each) => {
     borrowed(each);
