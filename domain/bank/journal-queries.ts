@@ -124,8 +124,10 @@ export function listEntries(
           ...journal.find("byDay", { day: { lt: toDay } }, latest),
         ].slice(0, LISTED_ENTRIES_MAX)
       : [journal.get(entryId)].flatMap((entry) => (entry === undefined ? [] : [[entryId, entry] as const]));
-  // Of the entries without an amount, an earlier version has left only the fingerprints.
-  const last = page.some(([, { amount }]) => amount !== 0) ? page[LISTED_ENTRIES_MAX - 1]?.[1] : undefined;
+  // Of the entries without an amount, an earlier version has left only the fingerprints. An earlier day may have been
+  // booked since, so a page of them ends the list only if no day is left.
+  const isEnd = page.every(([, { amount }]) => amount === 0) && page.at(-1)?.[1].day === "";
+  const last = isEnd ? undefined : page[LISTED_ENTRIES_MAX - 1]?.[1];
   const listed = page.filter(
     ([, entry]) => entry.amount !== 0 && entry.assetId === (assetId ?? entry.assetId),
   );

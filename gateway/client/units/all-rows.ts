@@ -50,3 +50,14 @@ export function allBalances(
     (row) => row.assetId,
   );
 }
+
+/** @param load sends `accounts.my-accounts` with these further fields */
+export async function allAccounts<Row extends { readonly accountId: number }>(
+  load: (page: { afterAccountId?: number }) => Promise<{ accounts: readonly Row[]; isLast?: boolean }>,
+): Promise<Row[]> {
+  const all: Row[] = [];
+  for (let page = await load({}); ; page = await load({ afterAccountId: all.at(-1)!.accountId })) {
+    all.push(...page.accounts);
+    if (page.isLast !== false) return all;
+  }
+}

@@ -1,3 +1,4 @@
+import { allAccounts } from "@lockstep/gateway/client/units/all-rows";
 import { GATEWAY } from "@lockstep/gateway/access/browser-sessions";
 import { isLoopback } from "@lockstep/gateway/http/loopback";
 import type {} from "@lockstep/host/features/sign-in/sign-up"; // app.signInPolicy
@@ -48,7 +49,7 @@ function followSignIns(
   // Otherwise a stolen session could add a passkey, and confirm anything with it.
   signInPolicy.beforeNewPasskey = async (request) => {
     const own = new Requests(cluster, request.principal);
-    for (const { accountId } of (await own.ask("accounts.my-accounts", {})).accounts) {
+    for (const { accountId } of await allAccounts((page) => own.ask("accounts.my-accounts", page))) {
       const customer = await unless(
         [...INACTIVE, "NOT_ENROLLED"],
         own.ask("customers.customer", { accountId }),

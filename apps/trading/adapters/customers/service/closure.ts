@@ -6,7 +6,7 @@ import { BY_STAFF, command, type Looking, record, type Writing } from "./handler
 import { accountId, DepositStatus, note } from "./model.ts";
 import * as version1 from "./legacy/own-standing.ts";
 import { blocksOf, isClosed, setBlock } from "./standing.ts";
-import { PERSONAL_DATA } from "./versions.ts";
+import { ALL_ACCOUNTS, PERSONAL_DATA } from "./versions.ts";
 
 export const closureCommands = {
   CloseCustomer: command({
@@ -28,11 +28,11 @@ export const closureCommands = {
     doc: "Erases the name, addresses, destinations and sign-in methods of a closed account's owner, and the notes about them. It can be repeated.",
     fields: { accountId },
     handle({ accountId }, context) {
-      const { state, ask, commit, reject } = context;
+      const { state, commit, reject } = context;
       const { principalId } = state.customers.get(accountId) ?? {};
       if (principalId === undefined) return reject("NotEnrolled", accountId);
       if (!isClosed(context, accountId)) return reject("AccountNotClosed");
-      const { accounts } = ask("accounts.my-accounts", { ownerPrincipalId: principalId });
+      const accounts = accountsOf(context, principalId);
       if (!accounts.every((each) => isEmpty(context, each.accountId))) return reject("AccountNotEmpty");
       eraseTexts(context, accountId);
       record(context, accountId, "Erased the customer");
@@ -55,6 +55,16 @@ function eraseTexts(context: Writing, accountId: number): void {
     Object.assign(row, { address: "", holder: "", note: "", clientId: "" });
   }
   for (const [, row] of state.differences.find("byAccount", { accountId })) row.text = "";
+}
+
+function accountsOf({ ask, version }: Looking, ownerPrincipalId: number): { readonly accountId: number }[] {
+  let page = ask("accounts.my-accounts", { ownerPrincipalId });
+  const all = [...page.accounts];
+  while (page.isLast === false && version >= ALL_ACCOUNTS) {
+    page = ask("accounts.my-accounts", { ownerPrincipalId, afterAccountId: all.at(-1)!.accountId });
+    all.push(...page.accounts);
+  }
+  return all;
 }
 
 /** Open orders and withdrawals hold money, so they count as a balance. */

@@ -16,3 +16,5 @@ export const PERSONAL_DATA = 3;
 export const PLAIN_DUPLICATES = 4;
 /** A customer's account cannot get the withdrawal fees. */
 export const VENUE_FEE_ACCOUNTS = 5;
+/** An erasure looks at all accounts of the owner, not only at the first page. */
+export const ALL_ACCOUNTS = 5;

@@ -394,6 +394,16 @@ describe("a customer", () => {
       },
       { variants: ["snapshots"] },
     ));
+
+  test("is not erased while any account has money, even one beyond the first thousand", () =>
+    play(({ given, when, venue }) => {
+      const { accountId, principalId } = venue.join("ben");
+      const open = () => given(staff, "OpenAccount", { ownerPrincipalId: principalId });
+      const last = Array.from({ length: 1_000 }, open).at(-1)!;
+      given(staff, "Deposit", { accountId: last.accountId, assetId: EUR, amount: 1 });
+      given(staff, "CloseCustomer", { accountId, isClosed: true, note });
+      when(staff, "EraseCustomer", { accountId }).expectRejection("AccountNotEmpty");
+    }));
 });
 
 describe("the activation", () => {
