@@ -190,8 +190,8 @@ export const tradingDetails: RequestDetails = {
   "exchange.fills": ["Fees are in the quote asset."],
   "exchange.candles": [
     "`interval` is `second`, `minute`, `fiveMinutes`, `fifteenMinutes`, `hour`, `fourHours`, `day`, `week` (from " +
-      "Monday) or `month`. Intervals without trades are omitted. To page back, pass the last `beginsUs` as `toUs`. Days" +
-      " start at midnight UTC, unless you pass `timeZone=Europe/Berlin` (follows daylight saving) or " +
+      "Monday) or `month`. Intervals without trades are omitted. To page back, pass the last `beginsUs` as `toUs`, until" +
+      " a page is empty. Days start at midnight UTC, unless you pass `timeZone=Europe/Berlin` (follows daylight saving) or " +
       "`utcOffsetMinutes=60` (fixed).",
   ],
   "exchange.former-markets": [
@@ -218,7 +218,8 @@ export const tradingDetails: RequestDetails = {
   ],
   "exchange.worth": [
     "It values free and held balances. `values` starts with the current value, followed by the value at the start of " +
-      "each UTC `hour`, `day`, `week` or `month` back to the first deposit, up to `pageSize`.",
+      "each UTC `hour`, `day`, `week` or `month` back to the first deposit, up to `pageSize`. With very many assets, " +
+      "it ends earlier, at `completeSinceUs`.",
     "Each balance is priced at the last unbusted trade, in a direct market or through a third asset. An asset without" +
       " a price is left out, and `isWhole` is false.",
   ],

@@ -20,6 +20,13 @@ interface Place {
   readonly cursor: string;
 }
 
+/** Rows of one partition, with its last answer. */
+interface Page {
+  readonly answer: PartitionAnswer;
+  readonly rows: readonly Fields[];
+  readonly cursor?: string | undefined;
+}
+
 interface Row {
   readonly fields: Fields;
   readonly timeUs: number;
@@ -36,15 +43,28 @@ export function newestOfAll({ path, list, time, without = [] }: History): Way {
     const after = placeIn(fields["cursor"]);
     const pageRows = (fields["pageSize"] as number | undefined) ?? PAGE_ROWS;
     const asked = request.partitions.map((partition) => fieldsAfter(after, partition, fields));
-    const answers = await Promise.all(
-      asked.map((each, at) => request.query(request.partitions[at], path, each)),
-    );
+
+    /** Reads on after a short page: the rows that a partition has not reached yet may be newer than those of the others. */
+    const pageOf = async (partition: number, rowCount: number): Promise<Page> => {
+      const rows: Fields[] = [];
+      for (let own = asked[partition - 1]; ;) {
+        const answer = await request.query(partition, path, { ...own, pageSize: rowCount - rows.length });
+        const reply = request.replyIn(answer);
+        if (reply === undefined) return { answer, rows };
+        rows.push(...(reply.fields[list] as readonly Fields[]));
+        const cursor = reply.fields["cursor"] as string | undefined;
+        if (cursor === undefined || rows.length === rowCount) return { answer, rows, cursor };
+        own = { ...own, cursor };
+      }
+    };
+    const pages = await Promise.all(request.partitions.map((partition) => pageOf(partition, pageRows)));
+    const answers = pages.map(({ answer }) => answer);
     const replies = answers.map((answer) => request.replyIn(answer));
     const refused = replies.indexOf(undefined);
     if (refused >= 0) return answers[refused];
 
-    const all = replies.flatMap((reply, at) =>
-      (reply!.fields[list] as readonly Fields[]).map((row): Row => ({
+    const all = pages.flatMap((page, at) =>
+      page.rows.map((row): Row => ({
         fields: row,
         timeUs: row[time] as number,
         partition: at + 1,
@@ -53,24 +73,18 @@ export function newestOfAll({ path, list, time, without = [] }: History): Way {
     const rows = all
       .toSorted((one, other) => other.timeUs - one.timeUs || one.partition - other.partition)
       .slice(0, pageRows);
-    const isLast =
-      rows.length === all.length && replies.every((reply) => reply!.fields["cursor"] === undefined);
+    const isLast = rows.length === all.length && pages.every((page) => page.cursor === undefined);
 
-    /**
-     * Returns the cursor behind the last row of a partition. If that is in the middle of the partition's page, another
-     * query is needed.
-     */
-    const cursorAfter = async ({ timeUs, partition }: Row): Promise<string> => {
-      const ofPartition = (row: Row): boolean => row.partition === partition;
-      const taken = rows.filter(ofPartition).length;
-      let own: PartitionAnswer = answers[partition - 1];
-      if (taken < all.filter(ofPartition).length) {
-        own = await request.query(partition, path, { ...asked[partition - 1], pageSize: taken });
-      }
-      const cursor = (request.replyIn(own)?.fields["cursor"] as string | undefined) ?? "";
-      return textOf({ timeUs, partition, cursor });
-    };
-    const cursor = isLast ? undefined : await cursorAfter(rows.at(-1)!);
+    let cursor: string | undefined;
+    if (!isLast) {
+      // If the last row is in the middle of its partition's page, another query finds the cursor behind it.
+      const { timeUs, partition } = rows.at(-1)!;
+      const taken = rows.filter((row) => row.partition === partition).length;
+      const page = pages[partition - 1];
+      const own = taken < page.rows.length ? await pageOf(partition, taken) : page;
+      if (request.replyIn(own.answer) === undefined) return own.answer;
+      cursor = textOf({ timeUs, partition, cursor: own.cursor ?? "" });
+    }
     const [first] = replies;
     const joined = {
       ...headOf(replies.map((reply) => reply!.fields)),

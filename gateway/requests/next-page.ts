@@ -44,6 +44,10 @@ export function nextPageOf(
   const rows = rowsIn(reply, paged);
   const isFull = rows.length >= Math.min(Number(asked["pageSize"] ?? Infinity), rowsMaxOf(entry));
   const last = rows.at(-1);
+  // A page of candles is also short when the node has read enough for one answer, so only an empty one is the last.
+  if (last !== undefined && "toUs" in fields && "pageSize" in fields && "beginsUs" in last) {
+    return given("toUs", last["beginsUs"]);
+  }
   if (last === undefined || ("isLast" in told ? reply["isLast"] === true : !isFull)) return undefined;
   for (const name of Object.keys(fields)) {
     const key = keyOf(name);
@@ -51,7 +55,6 @@ export function nextPageOf(
     if (key === "id") return given(name, Object.values(last)[0]);
     if (name === "offset" || name === "skipCount") return given(name, Number(asked[name] ?? 0) + rows.length);
     if (name === "fromSeat") return given(name, Number(reply["firstSeat"]) + rows.length);
-    if (name === "toUs" && "pageSize" in fields && "beginsUs" in last) return given(name, last["beginsUs"]);
   }
   if (!("isLast" in told)) return checkWhole(entry, reply, list);
   throw new Problem(

@@ -1,3 +1,4 @@
+import { fullPage } from "@lockstep/gateway/client/requests/full-page";
 import { type Balance, type LockstepClient, type OpenOrder, OwnAccount } from "../client/index.ts";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { effect, type Signal, signal } from "@preact/signals";
@@ -90,10 +91,14 @@ export function followOwnAccount(): void {
 /** Loads the orders and fills from before the page was opened; none if the cluster keeps no history. */
 async function loadHistory(from: LockstepClient, account: number): Promise<void> {
   if (accountId.peek() !== account) return;
-  const fields = { accountId: account };
+  const [fields, first] = [{ accountId: account }, { pageSize: KEPT_MAX / 2 }];
   const [filled, closed] = await Promise.all([
-    from.query("exchange.fills", fields).catch(unlessRefused),
-    from.query("exchange.closed-orders", fields).catch(unlessRefused),
+    fullPage("fills", first, (part) => from.query("exchange.fills", { ...fields, ...part })).catch(
+      unlessRefused,
+    ),
+    fullPage("orders", first, (part) => from.query("exchange.closed-orders", { ...fields, ...part })).catch(
+      unlessRefused,
+    ),
   ]);
   if (accountId.peek() !== account) return;
   const known = [...fills.peek(), ...(filled?.fills ?? [])];

@@ -50,6 +50,27 @@ test("an account's worth is what it had at each midnight, at the prices of then,
     ask(bob, "Worth", { ...fields, assetId: 3 }).expectRejection("AssetNotTraded");
   }));
 
+test("an answer that ends early, because the account has many assets, says from when on it is complete", () =>
+  scenario((play) => {
+    const { given, at, answer } = play;
+    const { accountId } = bob;
+    const beganUs = Date.parse("2026-03-01T12:00Z") * 1_000;
+    at(beganUs);
+    market(play);
+    for (let nth = 0; nth < 30; nth++) {
+      const { assetId } = given(operator, "CreateAsset", { code: `A${nth}`, decimals: 0 });
+      given(operator, "Deposit", { accountId, assetId, amount: 1 });
+    }
+    given(alice, "PlaceOrder", order(alice.accountId, Side.Sell, 1, 100));
+    given(bob, "PlaceOrder", order(accountId, Side.Buy, 1, 100));
+    at(beganUs + 2_000 * HOUR_US);
+    const fields = { accountId, assetId: MONEY, interval: WorthInterval.Hour };
+    const { values, completeSinceUs } = answer(bob, "Worth", { ...fields, pageSize: 1_000 });
+    expect(values.length).toBeLessThan(1_000);
+    expect(completeSinceUs).toBe(values.at(-1)!.timeUs);
+    expect(answer(bob, "Worth", { ...fields, pageSize: 100 }).completeSinceUs).toBeUndefined();
+  }));
+
 test("the worth is what the statement and the trades come to, also after deposits and busted trades", () =>
   scenario(
     (play) => {

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { limitOf, tellGap } from "../../contract/history-page.ts";
+import { limitOf } from "../../contract/history-page.ts";
 import type { History, Table } from "../../contract/projection.ts";
 import { beginOf, DAY_US, HOUR_US, type Period, UTC } from "../../contract/values/wall-clock.ts";
 import { AssetPrices, type Conversion } from "./asset-prices.ts";
@@ -16,7 +16,7 @@ const PERIODS: Readonly<Record<WorthInterval, Period>> = {
 
 /**
  * Number of balances after which an answer ends, so that other requests do not wait for it: an account with many
- * assets gets fewer values.
+ * assets gets fewer values, and `completeSinceUs` says so.
  */
 const BALANCES_MAX = 20_000;
 
@@ -46,8 +46,13 @@ export class AccountWorth {
     if (!this.prices.isTraded(assetId)) return context.reject(RejectionCode.AssetNotTraded, assetId);
     const valuation = new Valuation(this.prices.conversionsTo(assetId));
     const values: { readonly timeUs: number; readonly amount: number }[] = [];
+    let knownSinceUs = this.history.completeSinceUs;
     for (const { timeUs, row } of this.balancesOver(accountId, PERIODS[interval], context.now)) {
-      if (values.length === count || valuation.balances > BALANCES_MAX) break;
+      if (values.length === count) break;
+      if (valuation.balances > BALANCES_MAX) {
+        knownSinceUs = values.at(-1)!.timeUs;
+        break;
+      }
       // The candle of the present day ends with the last trade.
       const pricedUs = values.length === 0 ? timeUs - (timeUs % DAY_US) + DAY_US : timeUs;
       values.push({ timeUs, amount: valuation.worthOf(row, pricedUs) });
@@ -56,7 +61,7 @@ export class AccountWorth {
     reply.accountId = accountId;
     reply.assetId = assetId;
     reply.isWhole = valuation.isWhole;
-    tellGap(reply, this.history);
+    if (knownSinceUs > 0) reply.completeSinceUs = knownSinceUs;
     for (const value of values) reply.values.add().set(value);
   }
 

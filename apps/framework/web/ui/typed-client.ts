@@ -51,20 +51,22 @@ export function refreshQueries(): void {
 const current = (): LockstepClient<Api> => client.peek() as unknown as LockstepClient<Api>;
 
 function useQuery(path: string, fields: object): QueryState<never> {
-  const request = JSON.stringify([path, fields]);
-  const [last, setLast] = useState<{ readonly request: string; readonly state: QueryState<never> }>();
+  return useAnswer(JSON.stringify([path, fields]), () => current().query(path, fields) as Promise<never>);
+}
+
+/** Like `useQuery`, for an answer of several queries. @param request changes when `load` would ask for something else */
+export function useAnswer<Answer>(request: string, load: () => Promise<Answer>): QueryState<Answer> {
+  const [last, setLast] = useState<{ readonly request: string; readonly state: QueryState<Answer> }>();
   useEffect(() => {
     if (!isOnline.peek()) return undefined;
     let isWanted = true;
     let timer: ReturnType<typeof setTimeout>;
     const ask = async (): Promise<void> => {
       if (!document.hidden) {
-        const state = await current()
-          .query(path, fields)
-          .then(
-            (data) => ({ data: data as never }),
-            (error: Error) => ({ error }),
-          );
+        const state = await load().then(
+          (data) => ({ data }),
+          (error: Error) => ({ error }),
+        );
         if (!isWanted) return;
         setLast({ request, state });
       }

@@ -1,3 +1,4 @@
+import { allAssets, allBalances } from "@lockstep/gateway/client/units/all-rows";
 import { isTransient, type LockstepClient, type LockstepError } from "@lockstep/gateway/client";
 import { accountId } from "../session/reference-data.ts";
 import { client } from "../session/session.ts";
@@ -81,7 +82,9 @@ export class LoadTest {
 
   /** Withdraws the units. @returns their number */
   private async clear(): Promise<number> {
-    const { balances } = await this.client.query("accounts.balances", { accountId: accountId.peek() });
+    const balances = await allBalances((page) =>
+      this.client.query("accounts.balances", { accountId: accountId.peek(), ...page }),
+    );
     const amount = balances.find(({ assetId }) => assetId === this.assetId)?.free ?? 0;
     const fields = { accountId: accountId.peek(), assetId: this.assetId, amount };
     if (amount > 0) await this.client.command("accounts.withdraw", fields);
@@ -90,7 +93,7 @@ export class LoadTest {
 }
 
 async function voucher(from: LockstepClient): Promise<number> {
-  const { assets } = await from.query("accounts.assets", {});
+  const assets = await allAssets(from);
   const known = assets.find(({ code }) => code === ASSET_CODE);
   if (known !== undefined) return known.assetId;
   const made = from.command("accounts.create-asset", { code: ASSET_CODE, decimals: 0 });

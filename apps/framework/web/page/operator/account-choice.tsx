@@ -1,3 +1,4 @@
+import { allAccounts } from "@lockstep/gateway/client/units/all-rows";
 import { FIRST_SIGNED_UP_ID } from "@lockstep/domain/contract/values/principal-ids";
 import type { LockstepClient } from "@lockstep/gateway/client";
 import { type Signal, signal } from "@preact/signals";
@@ -57,9 +58,11 @@ async function load(from: LockstepClient): Promise<void> {
     const page = await from.query("access.principals", { afterPrincipalId: users.at(-1)?.principalId ?? 0 });
     const added = page.principals.filter(({ principalId }) => principalId < FIRST_SIGNED_UP_ID);
     const lists = await Promise.all(
-      added.map(({ principalId }) => from.query("accounts.my-accounts", { ownerPrincipalId: principalId })),
+      added.map(({ principalId }) =>
+        allAccounts((part) => from.query("accounts.my-accounts", { ownerPrincipalId: principalId, ...part })),
+      ),
     );
-    for (const [at, { accounts }] of lists.entries()) {
+    for (const [at, accounts] of lists.entries()) {
       for (const { accountId } of accounts) names.set(accountId, nameOf(added[at]!.name, accountId));
     }
     users.push(...added);

@@ -1,4 +1,4 @@
-import type { access } from "@lockstep/gateway/client";
+import type { access, LockstepClient } from "@lockstep/gateway/client";
 import { type Signal, signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
@@ -28,6 +28,7 @@ const RIGHTS: readonly (readonly [access.KeyRights, string])[] = [
 ];
 
 const people: Signal<Reply<"access.principals">["principals"]> = signal([]);
+const hasMorePeople = signal(false);
 const owner = signal(0);
 const keys: Signal<readonly Key[]> = signal([]);
 const newLimits: Signal<Limits> = signal({ rights: ["read", "trade"], accounts: "", addresses: "" });
@@ -37,14 +38,23 @@ const made: Signal<{ readonly keyId: string; readonly secret: string } | undefin
 async function load(principalId: number): Promise<void> {
   const from = client.peek();
   if (from === undefined || !isOnline.peek()) return;
-  const { principals } = await from.query("access.principals", {});
-  people.value = principals;
+  await loadPeople(from, people.peek().length);
   if (principalId === 0) {
-    owner.value ||= principals[0]?.principalId ?? 0;
+    owner.value ||= people.peek()[0]?.principalId ?? 0;
     return;
   }
   const list = await from.query("access.api-keys", { principalId });
   if (owner.peek() === principalId) keys.value = list.keys; // The operator may have chosen another meanwhile.
+}
+
+/** Loads whole pages, until there are this many. */
+async function loadPeople(from: LockstepClient, count: number): Promise<void> {
+  let { principals, isLast } = await from.query("access.principals", {});
+  while (!isLast && principals.length < count) {
+    const page = await from.query("access.principals", { afterPrincipalId: principals.at(-1)!.principalId });
+    [principals, isLast] = [[...principals, ...page.principals], page.isLast];
+  }
+  [people.value, hasMorePeople.value] = [principals, !isLast];
 }
 
 interface KeysPanelProps {
@@ -76,6 +86,15 @@ export function KeysPanel({ labels = {} }: KeysPanelProps): JSX.Element {
           value={principalId}
           onChange={(id) => ([owner.value, keys.value] = [id, []])}
         />
+        {hasMorePeople.value && (
+          <SmallButton
+            onClick={() =>
+              void showingFailure("the users", loadPeople(client.peek()!, 2 * people.peek().length))
+            }
+          >
+            More owners
+          </SmallButton>
+        )}
         <LimitFields limits={newLimits} labels={labels} />
         <SmallButton type="submit" disabled={rights.length === 0 || principalId === 0}>
           Create key

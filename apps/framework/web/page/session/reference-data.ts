@@ -4,7 +4,7 @@ import { features } from "../shell/features.ts";
 import { person } from "./person.ts";
 import { clientOptions } from "./session.ts";
 import { isUnanswered } from "./unanswered.ts";
-import { allAssets } from "@lockstep/gateway/client/units/all-rows";
+import { allAccounts, allAssets } from "@lockstep/gateway/client/units/all-rows";
 import { unlessRefused } from "./failed-loads.ts";
 
 export const assets: Signal<ReadonlyMap<number, Asset>> = signal(new Map());
@@ -33,12 +33,12 @@ export const accountsKnown = (): Promise<void> => loading;
 async function load(client: LockstepClient): Promise<void> {
   const [assetList, accountList, ...publishers] = await Promise.all([
     allAssets(client),
-    client.query("accounts.my-accounts", {}),
+    allAccounts((page) => client.query("accounts.my-accounts", page)),
     ...features.flatMap((feature) => feature.loadReferenceData?.(client) ?? []),
   ]);
   assets.value = new Map(assetList.map((asset) => [asset.assetId, asset]));
   for (const publish of publishers) publish();
-  accountIds.value = accountList.accounts.map((account) => account.accountId);
+  accountIds.value = accountList.map((account) => account.accountId);
   if (!accountIds.value.includes(accountId.peek())) accountId.value = accountIds.value[0] ?? 0;
   const account = accountId.peek();
   const user: User | undefined =

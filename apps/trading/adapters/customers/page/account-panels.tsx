@@ -11,6 +11,7 @@ import {
   LAST_ROW,
   Panel,
   Table,
+  useBalances,
   usePages,
   useQuery,
 } from "./kit.tsx";
@@ -38,7 +39,7 @@ const WITHDRAWAL_STATUSES: Readonly<Record<Withdrawal["status"], string>> = {
 };
 
 export function Debts({ accountId, debts }: Pick<Customer, "accountId" | "debts">): JSX.Element {
-  const balances = useQuery("accounts.balances", { accountId }).data?.balances ?? [];
+  const balances = useBalances(accountId) ?? [];
   // A debt has an id since version 2.
   const canPay = debts.some(
     ({ debtId, assetId }) =>
@@ -65,7 +66,7 @@ export function Balances({ accountId }: OfAccount): JSX.Element {
   return (
     <Panel title="Balances">
       <Table
-        rows={useQuery("accounts.balances", { accountId }).data?.balances}
+        rows={useBalances(accountId)}
         empty="No funds yet."
         columns={{
           Asset: ({ assetId }) => codeOf(assetId),

@@ -1,14 +1,17 @@
 // The UI kit, the typed connection, and the controls that both screens add to them.
-import { type HttpClient, writeAmount } from "@lockstep/gateway/client";
+import { type accounts, type HttpClient, writeAmount } from "@lockstep/gateway/client";
+import { allBalances } from "@lockstep/gateway/client/units/all-rows";
 import { http } from "@lockstep/web/page/session/http.ts";
 import { assets } from "@lockstep/web/page/session/reference-data.ts";
 import { Button, Choice, parseAmount, refreshQueries, TextField, typedClient } from "@lockstep/web/ui/index";
+import { useAnswer } from "@lockstep/web/ui/typed-client";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { CustomerRoutes, Replied } from "../api.ts";
 import type { customersExtension } from "../service/extension.ts";
 
 export * from "@lockstep/web/ui/index";
+export { useAnswer };
 
 export type Customer = Replied<"customers.customer">;
 export type Method = Replied<"customers.funding-methods">["methods"][number];
@@ -18,6 +21,11 @@ const client: Client = typedClient<[typeof customersExtension]>();
 export const command: Client["command"] = client.command;
 export const query: Client["query"] = client.query;
 export const useQuery: Client["useQuery"] = client.useQuery;
+
+/** Keeps all balances of an account current, however many pages they fill. */
+export const useBalances = (accountId: number): accounts.BalanceList["balances"] | undefined =>
+  useAnswer(`${accountId}`, () => allBalances((page) => query("accounts.balances", { accountId, ...page })))
+    .data;
 
 type Routes = HttpClient<CustomerRoutes>;
 const routes = (): Routes => http.peek() as unknown as Routes;

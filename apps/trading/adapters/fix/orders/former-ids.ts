@@ -1,3 +1,4 @@
+import { fullPage } from "@lockstep/gateway/client/requests/full-page";
 import { formerNumberOf, type StoredId } from "@lockstep/trading/adapters/order-numbers";
 import type { FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
@@ -24,11 +25,11 @@ export function mayHaveFormerId(message: FixMessage): boolean {
  */
 export async function learnFormerIds({ client, accountId, ids, nowMs }: AccountSession): Promise<void> {
   const open = await client.query("exchange.open-orders", { accountId });
-  const lately = { accountId, fromUs: Math.max(0, Math.floor(nowMs() - TAKEN_MS) * 1_000), pageSize: 1_000 };
+  const lately = { accountId, fromUs: Math.max(0, Math.floor(nowMs() - TAKEN_MS) * 1_000) };
   // Local, because no command waits for the history. A node without one refuses the query.
-  const closed = await client
-    .query("exchange.closed-orders", lately, { consistency: "local" })
-    .catch((error: unknown) => (isHistoryBehind(error) ? undefined : unlessUnanswered(error)));
+  const closed = await fullPage("orders", { pageSize: Infinity }, (part) =>
+    client.query("exchange.closed-orders", { ...lately, ...part }, { consistency: "local" }),
+  ).catch((error: unknown) => (isHistoryBehind(error) ? undefined : unlessUnanswered(error)));
   const orders: (StoredId & { readonly orderId: string })[] = [...open.orders, ...(closed?.orders ?? [])];
   for (const { orderId, clientOrderId, clientOrderName: id } of orders) {
     if (id && clientOrderId && formerNumberOf(id) === clientOrderId && !ids.isKnown(id)) {

@@ -1,3 +1,5 @@
+import type { LockstepClient } from "../../../client/index.ts";
+import { fullPage } from "@lockstep/gateway/client/requests/full-page";
 import { computed, effect, type Signal, signal, untracked } from "@preact/signals";
 import { accountId } from "@lockstep/web/page/session/reference-data.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
@@ -30,6 +32,16 @@ export function followPositions(): void {
   });
 }
 
+export async function allPositions(
+  from: LockstepClient,
+  account: number,
+): Promise<Reply<"exchange.positions">["positions"]> {
+  const list = await fullPage("positions", { pageSize: Infinity }, (part) =>
+    from.query("exchange.positions", { accountId: account, ...part }),
+  );
+  return list.positions;
+}
+
 /** Sends one query at a time, however fast the fills arrive. */
 async function load(): Promise<void> {
   isOutdated = true;
@@ -39,8 +51,9 @@ async function load(): Promise<void> {
     isOutdated = false;
     const account = accountId.peek();
     try {
-      const list = await client.peek()?.query("exchange.positions", { accountId: account, pageSize: 1_000 });
-      if (accountId.peek() === account) positions.value = list?.positions ?? [];
+      const from = client.peek();
+      const all = from === undefined ? [] : await allPositions(from, account);
+      if (accountId.peek() === account) positions.value = all;
       positionsComplaint.value = undefined;
     } catch (error) {
       positionsComplaint.value = (error as Error).message;

@@ -1,3 +1,4 @@
+import { fullPage } from "@lockstep/gateway/client/requests/full-page";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
@@ -137,7 +138,9 @@ async function pageOf(
   if (asset === 0 || current === undefined) return undefined;
   complaint.value = undefined;
   try {
-    const page = await current.query("accounts.statement", { accountId: account, assetId: asset, ...part });
+    const page = await fullPage("changes", part, (each) =>
+      current.query("accounts.statement", { accountId: account, assetId: asset, ...each }),
+    );
     return { ...page, account, asset };
   } catch (error) {
     complaint.value = (error as Error).message;

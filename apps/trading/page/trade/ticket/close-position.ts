@@ -2,6 +2,7 @@ import { type exchange, type LockstepClient, LockstepError } from "../../../clie
 import type { Market } from "../../markets.ts";
 import { balances } from "../../own-account.ts";
 import { typeText } from "../account/open-orders.tsx";
+import { allPositions } from "../account/own-positions.ts";
 import type { Prices } from "./order-check.ts";
 
 /** Number of orders that a question names. */
@@ -27,7 +28,7 @@ export async function loadPosition(
   { lotSize }: Market,
   { accountId, marketId }: exchange.PlaceOrder,
 ): Promise<number> {
-  const { positions } = await from.query("exchange.positions", { accountId, pageSize: 1_000 });
+  const positions = await allPositions(from, accountId);
   return Math.trunc((positions.find((position) => position.marketId === marketId)?.quantity ?? 0) / lotSize);
 }
 

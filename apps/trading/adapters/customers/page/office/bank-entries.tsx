@@ -9,8 +9,10 @@ import {
   formatAmount,
   formatTime,
   Panel,
+  query,
   Table,
   TextField,
+  useAnswer,
   usePages,
   useQuery,
   useText,
@@ -168,7 +170,7 @@ function Files(entry: Waiting): JSX.Element | false {
 /** Shows nothing until version 2 is active. */
 export function Journal({ assetId }: { readonly assetId: number }): JSX.Element | undefined {
   const [cursor, pages] = usePages<{ readonly toDay: string; readonly beforeNumber: number }>();
-  const { data } = useQuery("customers.journal-entries", { assetId, ...cursor });
+  const { data } = useAnswer(JSON.stringify([assetId, cursor]), () => nextEntries(assetId, cursor));
   return (
     data && (
       <Panel title="All entries">
@@ -177,6 +179,13 @@ export function Journal({ assetId }: { readonly assetId: number }): JSX.Element 
       </Panel>
     )
   );
+}
+
+/** Skips pages that have only entries of other assets. */
+async function nextEntries(assetId: number, cursor: object | undefined): Promise<List> {
+  const list = await query("customers.journal-entries", { assetId, ...cursor });
+  if (list.entries.length > 0 || list.nextNumber === 0) return list;
+  return nextEntries(assetId, { toDay: list.nextDay, beforeNumber: list.nextNumber });
 }
 
 function Entries({ list: { entries, postings } }: { readonly list: List }): JSX.Element {

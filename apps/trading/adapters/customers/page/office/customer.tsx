@@ -1,3 +1,4 @@
+import { fullPage } from "@lockstep/gateway/client/requests/full-page";
 import { markets } from "@lockstep/trading/page/markets.ts";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -15,6 +16,7 @@ import {
   query,
   Table,
   TextField,
+  useAnswer,
   useAssetChoice,
   usePages,
   useQuery,
@@ -201,7 +203,11 @@ function Movements({ accountId }: OfAccount): JSX.Element {
 
 function Statement({ accountId, assetId }: OfAccount & { readonly assetId: number }): JSX.Element {
   const [cursor, pages] = usePages<string>();
-  const { data, error } = useQuery("accounts.statement", { accountId, assetId, cursor, ...PAGE });
+  const { data, error } = useAnswer(`${accountId} ${assetId} ${cursor}`, () =>
+    fullPage("changes", { ...PAGE, ...(cursor !== undefined && { cursor }) }, (part) =>
+      query("accounts.statement", { accountId, assetId, ...part }),
+    ),
+  );
   const inWords = (reason: string): string => reason.replaceAll(/[A-Z]/g, " $&").toLowerCase();
   return (
     <>

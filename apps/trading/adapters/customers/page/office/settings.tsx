@@ -1,3 +1,4 @@
+import { allRows } from "@lockstep/gateway/client/units/all-rows";
 import { AccountChoice } from "@lockstep/web/page/operator/account-choice.tsx";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -12,8 +13,10 @@ import {
   optionalAmount,
   Panel,
   post,
+  query,
   TextField,
   typedAmount,
+  useAnswer,
   useAssetChoice,
   useQuery,
   useSession,
@@ -43,7 +46,12 @@ const LEVELS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 export function Settings(): JSX.Element {
   const methods = useQuery("customers.funding-methods", {}).data?.methods;
-  const approvals = useQuery("accounts.withdrawal-limits", {}).data?.limits;
+  const approvals = useAnswer("", () =>
+    allRows(
+      async (page) => (await query("accounts.withdrawal-limits", page)).limits,
+      ({ assetId }) => assetId,
+    ),
+  ).data;
   const levels = useQuery("customers.verification-levels", {}).data?.levels;
   const [asset, choice] = useAssetChoice([...useSession().assets.values()]);
   const [level, setLevel] = useState(1);
