@@ -11,19 +11,23 @@ export interface BalanceRow {
   readonly totals: number[];
   /** Change that arrived before its counterpart; see `add`. */
   readonly early?: { readonly assetId: number; readonly change: number };
+  /** Statement lines since the account's last block: see `AssetLines`. */
+  readonly lineCount?: number;
 }
 
 /** Account whose balances are in memory. */
 class OpenAccount extends RecordList {
   isWhole: boolean;
   early: BalanceRow["early"];
+  lineCount: number;
   /** Number of records at which zeros are dropped next. */
   recordsMax = RECORDS_KEPT;
 
-  constructor(accountId: number, { isWhole, early }: BalanceRow) {
+  constructor(accountId: number, { isWhole, early, lineCount = 0 }: BalanceRow) {
     super(accountId);
     this.isWhole = isWhole;
     this.early = early;
+    this.lineCount = lineCount;
   }
 }
 
@@ -70,6 +74,18 @@ export class BalanceRows {
     this.enter(account, this.records.find(account, assetId), assetId, total);
   }
 
+  /** Counts a statement line. It is part of the row, so that every node ends its blocks alike. @returns the lines before it */
+  countLine(accountId: number): number {
+    const account = this.records.of(accountId);
+    this.records.noteChange(account);
+    return account.lineCount++;
+  }
+
+  /** Makes the line that was counted last the first of a block. */
+  beginBlock(accountId: number): void {
+    this.records.of(accountId).lineCount = 1;
+  }
+
   /** Forgets the balances of an account after a change of unknown amount or asset. */
   forget(accountId: number): void {
     const account = this.records.of(accountId);
@@ -91,10 +107,10 @@ export class BalanceRows {
 
   private makeRow(account: OpenAccount): BalanceRow {
     const { records } = this;
-    const { isWhole, ids, early } = account;
+    const { isWhole, ids, early, lineCount } = account;
     const totals: number[] = [];
     for (const assetId of ids) totals.push(records.numbers[records.find(account, assetId) + 1]!);
-    const row = { isWhole, assetIds: ids.slice(), totals };
+    const row = { isWhole, assetIds: ids.slice(), totals, lineCount };
     return early === undefined ? row : { ...row, early };
   }
 

@@ -20,6 +20,7 @@ import {
 import { MessageBuffer } from "../../contract/message-buffer.ts";
 import { protocol } from "../../contract/protocol.ts";
 import { checkLayouts } from "../../contract/wire/schema/fixed-layouts.ts";
+import { AssetLines, BLOCK_LINES } from "./asset-lines.ts";
 import { BalanceRows } from "./balance-rows.ts";
 import { ClosingBalances } from "./closing-balances.ts";
 import { statementContract } from "./statement-contract.ts";
@@ -46,14 +47,14 @@ export function statementOf(lines: readonly StatementLines[]): Projection {
   checkLayouts(statementContract, [statementLineLayout]);
   return {
     name: "statement",
-    version: 5,
+    version: 6,
     layout: 2,
     protocol: protocol(statementContract, statementCodecs),
     guards: { Statement: { query: "accounts.Account", field: "accountId" } },
     open(history: History): OpenProjection {
       const book = new StatementBook(history);
       return {
-        service: statementService(new StatementQueries(history, book.lines)),
+        service: statementService(new StatementQueries(history, book.byAsset)),
         writeRows: () => book.balances.writeRows(),
         handlers: [
           on(accountsContract, accountsDecoders.BalanceChanged, (event, at) => book.moved(event, at)),
@@ -75,7 +76,8 @@ const REASONS: Readonly<Record<Exclude<BalanceReason, typeof BalanceReason.Hold>
 /** Enters changes, and keeps each account's balance. */
 export class StatementBook {
   /** Statement lines by account. */
-  readonly lines: OwnList;
+  private readonly lines: OwnList;
+  readonly byAsset: AssetLines;
   readonly balances: BalanceRows;
   private readonly closings: ClosingBalances;
   private readonly line = new StatementLineWriter();
@@ -83,6 +85,7 @@ export class StatementBook {
 
   constructor(history: History) {
     this.lines = history.list("statement.lines");
+    this.byAsset = new AssetLines(history, this.lines);
     this.balances = new BalanceRows(history);
     this.closings = new ClosingBalances(history);
   }
@@ -96,7 +99,7 @@ export class StatementBook {
     this.balances.set(accountId, assetId, free + held);
     const [change, balance] = [isOut ? -amount : amount, free + held];
     if (!event.hasExtension && !event.hasWithdrawalId && event.reference === "") {
-      return this.lines.append(accountId, this.line.write(assetId, REASONS[reason], change, 0, balance), at);
+      return this.append(accountId, this.line.write(assetId, REASONS[reason], change, 0, balance), at);
     }
     const { extension, withdrawalId, reference } = event.toObject();
     const isReturned = !isOut && withdrawalId !== undefined;
@@ -116,7 +119,7 @@ export class StatementBook {
       reference,
     };
     new encoders.StatementLine().claim(this.namedLine, statementContract.version).set(line);
-    this.lines.append(accountId, this.namedLine, at);
+    this.append(accountId, this.namedLine, at);
   }
 
   /**
@@ -134,7 +137,14 @@ export class StatementBook {
   ): void {
     this.closings.note(accountId, this.balances, at);
     const balance = this.balances.add(accountId, assetId, change);
-    this.lines.append(accountId, this.line.write(assetId, reason, change, fee, balance), at);
+    this.append(accountId, this.line.write(assetId, reason, change, fee, balance), at);
+  }
+
+  private append(accountId: number, line: MessageBuffer, at: EventTime): void {
+    const count = this.balances.countLine(accountId);
+    if (count >= BLOCK_LINES && this.byAsset.endBlock(accountId, count, at))
+      this.balances.beginBlock(accountId);
+    this.lines.append(accountId, line, at);
   }
 }
 
@@ -143,7 +153,7 @@ class StatementQueries extends ProjectionHandlers implements StatementHandlers {
 
   constructor(
     private readonly history: History,
-    private readonly lines: OwnList,
+    private readonly lines: AssetLines,
   ) {
     super();
   }
@@ -152,7 +162,7 @@ class StatementQueries extends ProjectionHandlers implements StatementHandlers {
     const { accountId, assetId } = query;
     const isWanted = ({ view, offset }: KeptEvent): boolean =>
       this.line.wrap(view, offset).assetId === assetId;
-    const page = readPage(this.history, this.lines, accountId, query, context, isWanted);
+    const page = readPage(this.history, this.lines.of(assetId), accountId, query, context, isWanted);
     if (page === undefined) return;
     const reply = new encoders.StatementPage().reply(context);
     reply.accountId = accountId;

@@ -51,6 +51,7 @@ test("a row has the assets in the order in which the account got them", () => {
   expect(stored).toEqual(new Map());
   balances.writeRows();
   expect(stored.get(1)).toEqual({
+    lineCount: 0,
     isWhole: true,
     assetIds: [9, 4, 7, 1, 8, 2],
     totals: [90, 25, 70, 10, 80, 20],
@@ -67,7 +68,7 @@ test("a change that would take a balance below zero waits for its counterpart, a
   const again = open(stored);
   expect(again.add(1, 2, 130)).toBe(100);
   again.writeRows();
-  expect(stored.get(1)).toEqual({ isWhole: true, assetIds: [2], totals: [100] });
+  expect(stored.get(1)).toEqual({ isWhole: true, assetIds: [2], totals: [100], lineCount: 0 });
 });
 
 test("balances after unknown changes are unknown until an event has the whole balance", () => {
