@@ -1,6 +1,7 @@
 import { key, number, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
 import { mapPartOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { IdIndex } from "../../contract/values/id-index.ts";
+import { hasPlain } from "../legacy/plain-texts.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { ticketingLimits } from "../ticketing-limits.ts";
 import { CONTACTS } from "../ticketing-versions.ts";
@@ -25,6 +26,8 @@ export const contactKeptUs: number = 730 * 86_400_000_000;
 export class Contacts {
   /** Only `set` and `delete` may change it. */
   readonly byAccount: Map<number, PlacedContact> = new Map();
+  /** Accounts whose contacts are not encrypted yet. */
+  readonly plainIds: Set<number> = new Set();
   private readonly byAddress = new IdIndex<string>();
   private placeCount = 0;
 
@@ -55,6 +58,7 @@ export class Contacts {
     this.unlist(accountId);
     this.byAccount.set(accountId, { name, mail, givenAt, place });
     if (mail !== "") this.byAddress.add(addressKey(mail), accountId);
+    if (hasPlain({ name, mail })) this.plainIds.add(accountId);
   }
 
   delete(accountId: number): void {
@@ -63,6 +67,7 @@ export class Contacts {
   }
 
   private unlist(accountId: number): void {
+    this.plainIds.delete(accountId);
     const contact = this.byAccount.get(accountId);
     if (contact !== undefined) this.byAddress.delete(addressKey(contact.mail), accountId);
   }

@@ -1,9 +1,8 @@
 import type { Context } from "../../contract/context.ts";
-import { TOKEN_PREFIX } from "../../contract/values/personal.ts";
-import type { Buyer } from "../orders/order-book.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
 import { plainEntriesMax } from "../customers/customers-part.ts";
 import type { Office } from "../office/office.ts";
+import { hasPlain, isPlain } from "./plain-texts.ts";
 
 /**
  * Replaces the plain personal data from before version 4 by tokens. A handler has no keys, so the leader's host reads the data
@@ -19,11 +18,14 @@ export class PlainDataHandlers {
 
   onPlainData(_query: Decoder<"PlainData">, context: Context): void {
     const { contacts, orders, payments } = this.office;
-    const plainContacts = first(contacts.byAccount, ([, contact]) => hasPlain(contact));
+    const first = <Entry>(entries: IteratorObject<Entry>): Entry[] => entries.take(plainEntriesMax).toArray();
     new encoders.PlainDataList().reply(context).set({
-      contacts: plainContacts.map(([accountId, contact]) => ({ accountId, ...contact })),
-      orders: first(orders.byId.values(), hasPlain),
-      invoices: first(payments.invoices(), ({ recipient }) => isPlain(recipient)),
+      contacts: first(contacts.plainIds.values()).map((accountId) => ({
+        accountId,
+        ...contacts.byAccount.get(accountId)!,
+      })),
+      orders: first(orders.plainIds.values()).map((orderId) => orders.get(orderId)!),
+      invoices: first(payments.invoices().filter(({ recipient }) => isPlain(recipient))),
     });
   }
 
@@ -50,19 +52,4 @@ export class PlainDataHandlers {
       new encoders.RecipientEncrypted().publish(context).set({ payeeAccountId, invoiceNumber, recipient });
     }
   }
-}
-
-function isPlain(value: string): boolean {
-  const text = value.trim();
-  return text !== "" && !text.startsWith(TOKEN_PREFIX);
-}
-
-const hasPlain = ({ name, mail }: Buyer): boolean => isPlain(name) || isPlain(mail);
-
-function first<Entry>(entries: Iterable<Entry>, isWanted: (entry: Entry) => boolean): Entry[] {
-  const found: Entry[] = [];
-  for (const entry of entries) {
-    if (isWanted(entry) && found.push(entry) === plainEntriesMax) break;
-  }
-  return found;
 }

@@ -8,6 +8,7 @@ import {
   type Unchanged,
 } from "../../contract/services/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import { hasPlain } from "../legacy/plain-texts.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import { IdIndex } from "../../contract/values/id-index.ts";
@@ -46,6 +47,8 @@ export const addressKey = (mail: string): string => (isEncrypted(mail) ? personO
 export class OrderBook {
   lastId = 0;
   readonly byId: Map<number, Order> = new Map();
+  /** Orders whose buyers are not encrypted yet. */
+  readonly plainIds: Set<number> = new Set();
   /** By `personOf`. */
   private readonly byAddress = new IdIndex<string>();
   private readonly byName = new IdIndex<string>();
@@ -123,6 +126,7 @@ export class OrderBook {
     if (order === undefined) return;
     const { orderId, accountId, name, mail, showIds } = order;
     this.byAccount[change](accountId, orderId);
+    if (hasPlain(order)) this.plainIds[change](orderId);
     if (name !== "") this.byName[change](personOf(name), orderId);
     if (mail !== "") this.byAddress[change](personOf(mail), orderId);
     for (const showId of showIds.length === 0 ? [NO_SHOW] : showIds) this.byShow[change](showId, orderId);
