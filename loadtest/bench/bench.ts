@@ -14,7 +14,9 @@ export interface Report<Options = object> {
   readonly options: Options;
 }
 
-export type FiguresOf<Reported extends Report> = Omit<Reported, keyof Report>;
+export type FiguresOf<Reported extends Report> = Reported extends Report
+  ? Omit<Reported, keyof Report>
+  : never;
 
 /** Measures a load. @returns the figures of its report */
 export type Measure<Reported extends Report> = (

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 
 /** Resources that a process has used since it began. */
 export interface ProcessUsage {
@@ -25,9 +25,32 @@ export function readProcessUsage(pid: number): ProcessUsage | undefined {
 
 /** @param stat line of /proc/PID/stat; the name in it is in parentheses and may hold any character */
 export function parseCpuSeconds(stat: string): number {
-  const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+  const fields = fieldsOf(stat);
   return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
 }
+
+/** Reads the CPU time of each running thread of a process, by thread id. It is exact, unlike the ticks of the whole process. */
+export function cpuMsOfThreads(pid: number): Map<string, number> {
+  const msOf = (threadId: string): [string, number][] => {
+    try {
+      return [
+        [threadId, Number.parseInt(readFileSync(`/proc/${pid}/task/${threadId}/schedstat`, "latin1")) / 1e6],
+      ];
+    } catch (error) {
+      if (existsSync(`/proc/${pid}/task/${threadId}`)) throw error;
+      return []; // The thread has just ended.
+    }
+  };
+  return new Map(readdirSync(`/proc/${pid}/task`).flatMap(msOf));
+}
+
+/** Reads the CPU time of all programs that this process has run to their end. */
+export function cpuMsOfEndedChildren(): number {
+  const fields = fieldsOf(readFileSync("/proc/self/stat", "utf8"));
+  return ((Number(fields[13]) + Number(fields[14])) * 1_000) / TICKS_PER_SECOND;
+}
+
+const fieldsOf = (stat: string): string[] => stat.slice(stat.lastIndexOf(")") + 2).split(" ");
 
 function readDiskBytes(pid: number): number | undefined {
   try {

@@ -90,19 +90,20 @@ export async function addCustomers(
   return ids;
 }
 
-/** Creates a market and its two assets. @param symbol `BASE-QUOTE` @returns the ids of the market and of its quote asset */
+/** Creates a market and its two assets. @param symbol `BASE-QUOTE` @returns the ids of the market, of its quote asset and of its base asset */
 export async function addMarket(
   operator: VenueOperator,
   symbol: string,
   openOrdersMax: number,
-): Promise<{ marketId: number; assetId: number }> {
+): Promise<{ marketId: number; assetId: number; baseAssetId: number }> {
   const addAsset = async (code: string): Promise<number> =>
     ((await operator.command("accounts.create-asset", { code, decimals: 0 })) as { assetId: number }).assetId;
   const [base, quote] = symbol.split("-");
   const assetId = await addAsset(quote!);
+  const baseAssetId = await addAsset(base!);
   const created = await operator.command("exchange.create-market", {
     symbol,
-    baseAssetId: await addAsset(base!),
+    baseAssetId,
     quoteAssetId: assetId,
     feeAccountId: 1,
     lotSize: 1,
@@ -117,5 +118,5 @@ export async function addMarket(
     makerFeePpm: 0,
     takerFeePpm: 0,
   });
-  return { marketId: (created as { marketId: number }).marketId, assetId };
+  return { marketId: (created as { marketId: number }).marketId, assetId, baseAssetId };
 }

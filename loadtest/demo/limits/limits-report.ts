@@ -3,6 +3,7 @@ import { machineLine } from "../../bench/machine.ts";
 import { thousands } from "../../bench/report.ts";
 import { table } from "../../bench/table.ts";
 import type { LimitsReport } from "./limits.ts";
+import type { Failure } from "./trial.ts";
 
 const TURNS_SHOWN_MIN = 15;
 
@@ -31,9 +32,13 @@ export function limitsText(report: LimitsReport): string {
         .map(({ step, cpuMs, collectionMs }) => [step, thousands(cpuMs), thousands(collectionMs)]),
     ),
     "",
-    ...failures.map(
-      ({ step, problem, count }) => `FAILED  ${step}${count > 1 ? `, ${count} times` : ""}: ${problem}`,
-    ),
+    ...failureLines(failures),
     `${failures.length} failures; ${slowCount} steps with a turn of ${SLOW_TURN_MS} ms or more`,
   ].join("\n");
+}
+
+export function failureLines(failures: readonly Failure[]): string[] {
+  return failures.map(
+    ({ step, problem, count }) => `FAILED  ${step}${count > 1 ? `, ${count} times` : ""}: ${problem}`,
+  );
 }

@@ -35,6 +35,10 @@ export interface LimitsOptions {
   readonly percent: number;
   /** Measures the node of that commit. */
   readonly commit?: string | undefined;
+  /** Measures growth instead: see `measureGrowth`. */
+  readonly growth?: boolean | undefined;
+  /** Regular expression for the names of the steps whose growth is measured. */
+  readonly only?: string | undefined;
   readonly nodeFlags: readonly string[];
 }
 
@@ -54,10 +58,13 @@ export interface LimitsReport extends Report<LimitsOptions> {
 }
 
 /** The large venue of docs/operating/scaling.md, and the heap that it advises. */
-const LARGE_VENUE = { customerCount: 1_000_000, heapMib: 8_192 };
+export const LARGE_VENUE: Readonly<Record<"customerCount" | "heapMib", number>> = {
+  customerCount: 1_000_000,
+  heapMib: 8_192,
+};
 const TOLD_CUSTOMERS = 100_000;
 const HEAP_MIB_MIN = 512;
-const LONG_SECONDS_MAX = 1_800;
+export const LONG_SECONDS_MAX = 1_800;
 const ORDER_PAUSE_SECONDS = 0.01;
 
 /** Fills one node to the manual's limits, and does everything with it while orders flow. */
@@ -216,7 +223,7 @@ async function keepOrdersFlowing(
   });
 }
 
-async function untilCaughtUp(
+export async function untilCaughtUp(
   cluster: ClusterProcesses,
   positionOf: (status: NodeStatus) => number | undefined,
 ): Promise<void> {

@@ -32,7 +32,8 @@ export async function surfaceOf(args: readonly string[], data: string): Promise<
   }
 }
 
-/** Fills in a route's parameters. @param ids their values by name; any other is 1 */
+/** Fills in a route's parameters. @param ids their values by name, such as `showId` for `/shows/:id`; any other is 1 */
 export function pathOf({ url }: DeclaredRoute, ids: Readonly<Record<string, number>> = {}): string {
-  return url.replaceAll(/:(\w+)|\*/g, (_all, name: string) => `${ids[name] ?? 1}`);
+  const named = url.replaceAll(/(\w+)s\/:id\b/g, "$1s/:$1Id");
+  return named.replaceAll(/:(\w+)|\*/g, (_all, name: string) => `${ids[name] ?? 1}`);
 }

@@ -19,6 +19,8 @@ export interface Turn {
   readonly collectionMs: number;
 }
 
+export type Steps = Pick<Trial, "step" | "request">;
+
 /** Runs steps one after the other, and keeps their failures and the node's long turns. */
 export class Trial {
   /** Steps by their names, which may repeat. */

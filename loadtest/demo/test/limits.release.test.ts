@@ -1,6 +1,7 @@
 import { SHORT_RUN_OPTIONS } from "@lockstep/test-kit/v8-options";
 import { expect, test } from "vitest";
 import { reportOf } from "../../bench/bench.ts";
+import { measureGrowth } from "../limits/growth.ts";
 import { limitsText } from "../limits/limits-report.ts";
 import { measureLimits } from "../limits/limits.ts";
 
@@ -15,4 +16,21 @@ test("a node at a tenth of the large venue's sizes answers everything", { timeou
   expect(report.orderCount).toBeGreaterThan(100);
   expect(report.stepCount).toBeGreaterThan(2_000);
   expect(report.turns.length).toBeGreaterThan(0);
+});
+
+test("the growth report has answers of every kind of step", { timeout: 600_000 }, async () => {
+  const only = /exchange.fills \(|GET .shows.:showId \(|top-of-book \(|lockstep fills|open-account \(/.source;
+  const { failures, lines } = await reportOf(measureGrowth, { percent: 0.2, only, nodeFlags }, () => {});
+  expect(failures).toEqual([]);
+  expect(lines.filter(({ refusal, largeMs }) => refusal !== undefined || largeMs === 0)).toEqual([]);
+  const lineOf = (name: string) => lines.find(({ step }) => step.startsWith(`${name} (`));
+  const names = [
+    "exchange.fills",
+    "GET /shows/:showId",
+    "subscribe exchange.top-of-book",
+    "lockstep fills",
+    "accounts.open-account",
+    "export exchange.fills",
+  ];
+  expect(names.filter((name) => lineOf(name) === undefined)).toEqual([]);
 });
