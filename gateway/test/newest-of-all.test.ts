@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { newestOfAll } from "../partitions/newest-of-all.ts";
-import type { Fields, SpreadRequest } from "../partitions/partition-rules.ts";
+import type { Fields } from "../partitions/partition-rules.ts";
+import type { SpreadRequest } from "../partitions/spread-request.ts";
 
 const UNWANTED = -1;
 /** Times of each partition's events, the newest first. One answer reads two of them. */

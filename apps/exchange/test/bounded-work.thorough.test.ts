@@ -17,7 +17,6 @@ const LIMITED: Readonly<Record<string, string>> = {
   "accounts.waiting-withdrawals": "50,000 withdrawals",
   "exchange.cancel-market-orders": "10,000 orders",
   "ticketing.office-figures": "98,304 pending holds",
-  "ticketing.plain-data": "1,000,000 contacts",
 };
 
 async function rowsWith(customerCount: number): Promise<Map<string, number>> {

@@ -142,8 +142,9 @@ export class StatementBook {
 
   private append(accountId: number, line: MessageBuffer, at: EventTime): void {
     const count = this.balances.countLine(accountId);
-    if (count >= BLOCK_LINES && this.byAsset.endBlock(accountId, count, at))
+    if (count >= BLOCK_LINES && this.byAsset.endBlock(accountId, count, at)) {
       this.balances.beginBlock(accountId);
+    }
     this.lines.append(accountId, line, at);
   }
 }

@@ -47,8 +47,9 @@ test.each([
   for (const orderId of cancelled.toReversed().slice(0, 40)) {
     entered.push(...triggeredIn(exchange.by(alice, "CancelOrder", { orderId }).replies("CancelConfirmed")));
   }
-  for (let batch = 1; batch <= 150; batch++)
+  for (let batch = 1; batch <= 150; batch++) {
     entered.push(...triggeredIn(exchange.scenario.at(START_US + batch)));
+  }
   expect(entered).toEqual(orderIds.filter((orderId) => !cancelled.slice(-40).includes(orderId)));
   expect(reads.mock.calls.length).toBeLessThan(10 * 600);
 });

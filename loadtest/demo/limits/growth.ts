@@ -102,7 +102,7 @@ async function measureAt(
   const cluster = await startCluster(workplace, 1, flags, { ...node, args: [...node.args, ...features] });
   const url = cluster.urlOf(1);
   const native = nativeOperator(cluster, LONG_SECONDS_MAX * 1_000);
-  const client = new LockstepClient<AnyApi>({ urls: [url], key: "dev" });
+  const client = new LockstepClient<AnyApi>({ urls: [url], key: "dev", timeoutMs: LONG_SECONDS_MAX * 1_000 });
   const operator = preferringGateway(client, native);
   try {
     tell(`${customerCount} customers`);
