@@ -80,7 +80,7 @@ export const exchangeLimits: ExchangeLimits = {
   customOrdersMax: 1_000_000,
   matchesMax: 8_192,
   triggeredMax: 100,
-  triggeredWorkMax: 2_000,
+  triggeredWorkMax: 1_000,
   trailingOrdersMax: 1_000,
   pagesMax: 2_048,
   pagesOfAccountMax: 128,
