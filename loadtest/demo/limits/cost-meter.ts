@@ -11,14 +11,11 @@ export interface Cost {
 }
 
 /** Rounds of a step at the first size, and at the second while it seems to grow. */
-export interface Rounds {
-  readonly first: number;
-  readonly growingMax: number;
-}
-
-const ROUNDS: Rounds = { first: 3, growingMax: 8 };
+const ROUNDS = { first: 3, growingMax: 8 };
 /** Excess from which another round may show that it was noise. */
 const DOUBTFUL_EXCESS = 1.4;
+/** Cost from which noise matters too little for the time of another round. */
+const REPEATED_MS_MAX = 500;
 /** Added to both CPU times, so that noise does not make a cheap step the worst. */
 const NOISE_MS = 1;
 /** The kernel adds a thread's time when it stops running, and a node still works after its reply. */
@@ -57,21 +54,22 @@ export class CostMeter {
   ) {}
 
   /** Returns steps whose names end with that of their subject. A step may return the size of its answer, or the answer. */
-  about(subject: string, rounds: Rounds = ROUNDS): Steps {
+  about(subject: string): Steps {
     const step = async (name: string, run: () => Promise<unknown>): Promise<void> => {
       const whole = `${name} (${subject})`;
       if (!this.only.test(whole)) return;
       await this.trial.step(whole, async () =>
-        this.costs.set(whole, await this.leastOf(run, rounds, this.smaller?.get(whole))),
+        this.costs.set(whole, await this.leastOf(run, this.smaller?.get(whole))),
       );
     };
     return { step, request: step };
   }
 
   /** Garbage collection and compilation only add to a cost. A repeated command may have nothing left to do: that does not count. */
-  private async leastOf(run: () => Promise<unknown>, rounds: Rounds, small: Cost | undefined): Promise<Cost> {
+  private async leastOf(run: () => Promise<unknown>, small: Cost | undefined): Promise<Cost> {
     let least = await this.costOf(run);
-    for (let round = 1; round < (small === undefined ? rounds.first : rounds.growingMax); round++) {
+    for (let round = 1; round < (small === undefined ? ROUNDS.first : ROUNDS.growingMax); round++) {
+      if (least.cpuMs > REPEATED_MS_MAX) break;
       if (small !== undefined && compare(small, least).excess < DOUBTFUL_EXCESS) break;
       const cost = await this.costOf(run);
       const isAlike = Math.abs(cost.answerSize - least.answerSize) <= SIZE_TOLERANCE * least.answerSize;

@@ -25,6 +25,8 @@ export interface Subject {
   readonly symbol: string;
   /** An API key of the account's owner. */
   readonly key: ApiKey;
+  /** Leaves out the requests without any of these fields, which would be the same as for another subject. */
+  readonly onlyWith?: readonly string[];
 }
 
 export interface ApiKey {
@@ -82,7 +84,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 function samplesOf(
   kind: "commands" | "queries",
-  { ids }: Subject,
+  { ids, onlyWith }: Subject,
 ): { path: string; bare: Fields; full: Fields }[] {
   const today = new Date().toISOString().slice(0, 10);
   // With the samples' own values, these would select nothing or be refused.
@@ -100,7 +102,7 @@ function samplesOf(
       return Object.fromEntries(fields.map(([name, value]) => [name, wide[name] ?? value]));
     });
     return { path, bare: bare!, full: full! };
-  });
+  }).filter(({ full }) => onlyWith?.some((name) => name in full) ?? true);
 }
 
 /** Gets each page, and each route that no contract has. Those of the Binance API are signed with the subject's key. */

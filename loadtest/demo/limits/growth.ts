@@ -110,9 +110,12 @@ async function measureAt(
     await addMarket(native, "FIRST-ONE", 1); // What sample requests name.
     const openCount = Math.round((customerCount * OPEN_MAX) / LARGE_VENUE.customerCount);
     const ids = await addCustomers(native, customerCount, openCount);
+    const key = await createKey(url, FIRST_PRINCIPAL_ID);
+    const { busy, quiet } = await addBusyAccount(native, url, customerCount);
     const subjects: Readonly<Record<string, Subject>> = {
-      customer: { ids, symbol: VENUE_SYMBOL, key: await createKey(url, FIRST_PRINCIPAL_ID) },
-      ...(await addBusyAccount(native, url, customerCount)),
+      busy,
+      quiet: { ...quiet, onlyWith: ["marketId", "assetId"] },
+      customer: { ids, symbol: VENUE_SYMBOL, key, onlyWith: Object.keys(ids) },
     };
     await untilCaughtUp(cluster, ({ history }) => history?.position);
 
@@ -128,7 +131,7 @@ async function measureAt(
     tell("every CLI command");
     const scratch = join(workplace.directory, `cli-${customerCount}`);
     const place = { build, cluster, scratch, dataSize: customerCount };
-    await runCliCommands(meter.about("busy", { first: 1, growingMax: 2 }), place, subjects["busy"]!);
+    await runCliCommands(meter.about("busy"), place, busy);
     tell("every command");
     for (const name of ["busy", "customer"]) {
       await sendRequests(meter.about(name), operator, "commands", subjects[name]!);
