@@ -32,6 +32,8 @@ export const tradingDetails: RequestDetails = {
       "`stopTriggerSide`.",
     "- Triggered orders enter after the command that triggered them, oldest first. One that then breaks a rule or " +
       "lacks funds is cancelled as `refused`. If the market's phase does not accept it, it keeps waiting.",
+    "- When more than 100 orders are triggered at once, they enter in portions, and other commands run in between. " +
+      "Until its turn, a triggered order is still `waiting`, and can be cancelled.",
     "- A triggered market buy may cost more than it holds. It then draws on the account's free balance, and buys as " +
       "much as that covers.",
     "**OCO.** Of two orders linked by `insteadOfOrderId`, at least one must have a trigger. Only one holds funds: the" +
@@ -188,8 +190,8 @@ export const tradingDetails: RequestDetails = {
   "exchange.fills": ["Fees are in the quote asset."],
   "exchange.candles": [
     "`interval` is `second`, `minute`, `fiveMinutes`, `fifteenMinutes`, `hour`, `fourHours`, `day`, `week` (from " +
-      "Monday) or `month`. Intervals without trades are omitted. To page back, pass the last `beginsUs` as `toUs`. Days" +
-      " start at midnight UTC, unless you pass `timeZone=Europe/Berlin` (follows daylight saving) or " +
+      "Monday) or `month`. Intervals without trades are omitted. To page back, pass the last `beginsUs` as `toUs`, until" +
+      " a page is empty. Days start at midnight UTC, unless you pass `timeZone=Europe/Berlin` (follows daylight saving) or " +
       "`utcOffsetMinutes=60` (fixed).",
   ],
   "exchange.former-markets": [
@@ -216,7 +218,8 @@ export const tradingDetails: RequestDetails = {
   ],
   "exchange.worth": [
     "It values free and held balances. `values` starts with the current value, followed by the value at the start of " +
-      "each UTC `hour`, `day`, `week` or `month` back to the first deposit, up to `pageSize`.",
+      "each UTC `hour`, `day`, `week` or `month` back to the first deposit, up to `pageSize`. With very many assets, " +
+      "it ends earlier, at `completeSinceUs`.",
     "Each balance is priced at the last unbusted trade, in a direct market or through a third asset. An asset without" +
       " a price is left out, and `isWhole` is false.",
   ],

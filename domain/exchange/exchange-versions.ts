@@ -89,3 +89,5 @@ export const WHOLE_MESSAGES: number = RELEASE_9;
 export const VENUE_FEE_ACCOUNTS: number = RELEASE_9;
 /** An event that sets a term of an order has all that can change, and a trigger that trails has an event. */
 export const WHOLE_TERMS: number = RELEASE_9;
+/** The triggered orders of a market do a bounded amount of work in one batch of the log, however many commands it has. */
+export const PACED_TRIGGERS: number = RELEASE_9;
