@@ -1,5 +1,6 @@
 import type { ticketing } from "../../client/index.ts";
-import { type Html, html } from "@lockstep/host/features/pages/html";
+import { Html, html } from "@lockstep/host/features/pages/html";
+import type { Language } from "../language.ts";
 import type { Visit } from "../layout.ts";
 import { type Performance, priceOf, type Seat, type Section } from "../programme.ts";
 
@@ -25,75 +26,105 @@ export const colourOf = (category: number): number => 1 + ((category - 1) % COLO
 /**
  * Plan of the hall as boxes to tick, so that it works with keyboards, screen readers and without a script.
  *
+ * @param drawn all seated sections of the hall, or one
  * @param picked seats that were chosen before
  */
 export function seatPlan(
-  visit: Visit,
+  { language }: Visit,
   performance: Performance,
   drawn: readonly DrawnSection[],
   picked: ReadonlySet<number>,
 ): Html {
-  const { language } = visit;
+  const { start, sections } = drawings
+    .getOrInsertComputed(drawn[0]!.seats, () => new WeakMap())
+    .getOrInsertComputed(language, () => drawingOf(language, performance, drawn));
+  const prices = new Map<number, { readonly amount: string; readonly text: string }>();
+  const priceIn = (category: number): { readonly amount: string; readonly text: string } => {
+    const amount = priceOf(performance, category);
+    const isListed = performance.show.prices.some((price) => price.category === category);
+    return { amount: `${amount}`, text: isListed ? escaped(language.money(amount, performance.asset)) : "" };
+  };
+  let markup = start;
+  for (const [at, { boxes, end }] of sections.entries()) {
+    const free = freeSeats(drawn[at]!.image);
+    for (const { index, category, beforePrice, beforePriceText, beforeState } of boxes) {
+      const { amount, text } = prices.getOrInsertComputed(category, priceIn);
+      const state = !free.has(index) ? " disabled />" : picked.has(index) ? " checked />" : " />";
+      markup += beforePrice + amount + beforePriceText + text + beforeState + state;
+    }
+    markup += end;
+  }
+  return new Html(`${markup}</div></div>`);
+}
+
+/**
+ * Markup of a plan, with gaps for prices and states. It depends only on a sealed chart and a language, so it is never out of
+ * date, and has nothing of a show or a visitor.
+ */
+interface Drawing {
+  readonly start: string;
+  readonly sections: readonly { readonly boxes: readonly Box[]; readonly end: string }[];
+}
+
+interface Box extends Pick<Seat, "index" | "category"> {
+  /** Begins with the markup between the previous seat and this one. */
+  readonly beforePrice: string;
+  readonly beforePriceText: string;
+  readonly beforeState: string;
+}
+
+/** By the seats of the first section, which `Programme` keeps for each chart. */
+const drawings = new WeakMap<readonly Seat[], WeakMap<Language, Drawing>>();
+
+function drawingOf(language: Language, performance: Performance, drawn: readonly DrawnSection[]): Drawing {
   const places = placesOf(
     performance,
     drawn.flatMap(({ seats }) => seats),
   );
-  const priceTexts = new Map(
-    performance.show.prices.map(({ category }) => [
-      category,
-      language.money(priceOf(performance, category), performance.asset),
-    ]),
-  );
-  const box = (seat: Seat, free: ReadonlySet<number>): Html => {
-    const { index, rowName, label, category, attributes } = seat;
-    const { x, y } = places.at(seat);
-    const marks = [
-      attributes.includes("accessible") && language.say("forWheelchair"),
-      attributes.includes("restrictedView") && language.say("restrictedView"),
-    ].filter((mark) => mark !== false);
-    const name = [language.say("row", { row: rowName, seat: label }), priceTexts.get(category), ...marks];
-    const isFree = free.has(index);
-    return html`<input
-      type="checkbox"
-      name="seat"
-      value="${index}"
-      class="c${colourOf(category)}${attributes.includes("accessible") && " wheelchair"}"
-      data-price="${priceOf(performance, category)}"
-      data-seat="${label}"
-      style="--x:${x};--y:${y}"
-      aria-label="${name.join(", ")}"
-      ${!isFree && " disabled"}${isFree && picked.has(index) && " checked"}
-    />`;
+  const { width, height, stage } = places;
+  const zoom = html`<p class="zoom" hidden>
+    <span class="hint">${language.say("tapToZoom")}</span>
+    <button type="button" class="quiet" data-zoom="out" aria-label="${language.say("zoomOut")}">−</button>
+    <button type="button" class="quiet" data-zoom="in" aria-label="${language.say("zoomIn")}">+</button>
+  </p>`;
+  const stageName = html`${
+    stage !== undefined &&
+    html`<span class="stage" style="--x:${stage.x};--y:${stage.y}">${language.say("stage")}</span>`
+  }`;
+  return {
+    start: `${zoom.text}<div class="plan" tabindex="-1"><div style="--w:${width};--h:${height}">${stageName.text}`,
+    sections: drawn.map(({ section, seats }) => {
+      const boxes: Box[] = [];
+      let between = `<fieldset>${sectionName(section, seats.map(places.at)).text}`;
+      for (const row of rowsOf(seats)) {
+        between += `<span data-row="${escaped(row[0]!.rowName)}">${rowName(row, places).text}`;
+        boxes.push(...row.map((seat, at) => boxOf(language, seat, places.at(seat), at === 0 ? between : "")));
+        between = "</span>";
+      }
+      return { boxes, end: `${between}</fieldset>` };
+    }),
   };
-  return html`<p class="zoom" hidden>
-      <span class="hint">${language.say("tapToZoom")}</span>
-      <button type="button" class="quiet" data-zoom="out" aria-label="${language.say("zoomOut")}">−</button>
-      <button type="button" class="quiet" data-zoom="in" aria-label="${language.say("zoomIn")}">+</button>
-    </p>
-    <div class="plan" tabindex="-1">
-      <div style="--w:${places.width};--h:${places.height}">
-        ${
-          places.stage !== undefined &&
-          html`<span class="stage" style="--x:${places.stage.x};--y:${places.stage.y}"
-            >${language.say("stage")}</span
-          >`
-        }
-        ${drawn.map(
-          ({ section, seats, image }) =>
-            html`<fieldset>
-              ${sectionName(
-                section,
-                seats.map((seat) => places.at(seat)),
-              )}
-              ${rowsOf(seats).map((row) => {
-                const boxes = row.map((seat) => box(seat, freeSeats(image)));
-                return html`<span data-row="${row[0]!.rowName}">${rowName(row, places)}${boxes}</span>`;
-              })}
-            </fieldset>`,
-        )}
-      </div>
-    </div>`;
 }
+
+function boxOf(language: Language, seat: Seat, { x, y }: Point, before: string): Box {
+  const { index, rowName: row, label, category, attributes } = seat;
+  const isAccessible = attributes.includes("accessible");
+  const marks = [
+    isAccessible && language.say("forWheelchair"),
+    attributes.includes("restrictedView") && language.say("restrictedView"),
+  ].filter((mark) => mark !== false);
+  const classes = `c${colourOf(category)}${isAccessible ? " wheelchair" : ""}`;
+  const name = escaped(language.say("row", { row, seat: label }));
+  return {
+    index,
+    category,
+    beforePrice: `${before}<input type="checkbox" name="seat" value="${index}" class="${classes}" data-price="`,
+    beforePriceText: `" data-seat="${escaped(label)}" style="--x:${x};--y:${y}" aria-label="${name}, `,
+    beforeState: `${marks.map((mark) => `, ${escaped(mark)}`).join("")}"`,
+  };
+}
+
+const escaped = (text: string): string => html`${text}`.text;
 
 /** Writes the name of a section above its middle. */
 function sectionName({ name }: Section, seats: readonly Point[]): Html {
