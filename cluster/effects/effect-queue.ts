@@ -35,7 +35,7 @@ export class EffectQueue implements EffectName {
   /** Cluster time before which none of them runs. */
   heldUntilUs = 0;
   unknownCount = 0;
-  /** Ids by ordering key; only the first of each may run. */
+  /** Ids by ordering key; only the first of each may run, and those that `dueBehind` returns. */
   private readonly lines = new Map<string, Set<number>>();
   /** Deadlines of the effects that may run. No part of the state: the leader takes those that it runs. */
   private readonly due = new Timers(Infinity);
@@ -80,6 +80,26 @@ export class EffectQueue implements EffectName {
   takeDue(nowUs: number): Effect | undefined {
     if (nowUs < this.heldUntilUs || !this.due.take(nowUs)) return undefined;
     return this.effects.get(this.due.takenKey);
+  }
+
+  /**
+   * Returns the first effect of an ordering key that is not done, if it is due.
+   *
+   * @param isDone true for an effect whose success the log does not have yet
+   * @param doneMax most such effects that may be ahead of it
+   */
+  dueBehind(
+    orderKey: string,
+    isDone: (effectId: number) => boolean,
+    doneMax: number,
+    nowUs: number,
+  ): Effect | undefined {
+    const line = this.lines.get(orderKey)?.values();
+    const effectId = line?.take(doneMax + 1).find((id) => !isDone(id));
+    const effect = effectId === undefined ? undefined : this.effects.get(effectId)!;
+    return effect?.isUnknown === false && nowUs >= Math.max(effect.dueUs, this.heldUntilUs)
+      ? effect
+      : undefined;
   }
 
   schedule(effectId: number): void {

@@ -15,6 +15,8 @@ import { redact } from "../personal/redaction.ts";
 
 /** A leader drops its open batch while it is unfit to lead, so a report that is not applied by then is appended again. */
 const REPORT_AGAIN_MS = 5_000;
+/** Longest wait of a success in a pipeline for those that follow it. A batch of the log costs more than most attempts. */
+const GATHER_MS = 25;
 const DELAY_MS_MAX = 365 * 86_400_000;
 
 const DEFAULT_POLICY = {
@@ -23,6 +25,7 @@ const DEFAULT_POLICY = {
   backoffMsMax: 3_600_000,
   timeoutMs: 30_000,
   concurrency: 16,
+  pipelineMax: 1,
 } satisfies EffectPolicy;
 
 /** Function of one kind of effect, with its policy. */
@@ -65,6 +68,8 @@ export type AttemptEnd =
 interface EffectRunnerOptions {
   readonly machine: () => StateMachine;
   readonly append: (command: Uint8Array) => void;
+  /** Asks for a turn, as `append` does. */
+  readonly wake: () => void;
   readonly nowMs: () => number;
   /** Returns an integer in [0, bound). */
   readonly random: (bound: number) => number;
@@ -73,7 +78,10 @@ interface EffectRunnerOptions {
   readonly personal?: PersonalData | undefined;
 }
 
-/** An attempt, from its beginning until the log has its report. So a failover repeats at most `concurrency` attempts. */
+/**
+ * An attempt, from its beginning until the log has its report. So a failover repeats at most `concurrency` times `pipelineMax`
+ * attempts.
+ */
 interface Run {
   readonly effect: Effect;
   readonly policy: typeof DEFAULT_POLICY;
@@ -83,6 +91,7 @@ interface Run {
   deadlineMs: number;
   abort?: (reason: string) => void;
   report?: Uint8Array;
+  hasSucceeded?: boolean;
 }
 
 interface Failure {
@@ -94,6 +103,7 @@ interface Failure {
 
 interface Provided {
   readonly executor: EffectExecutor;
+  readonly policy: Run["policy"];
   readonly runs: Map<number, Run>;
 }
 
@@ -108,6 +118,9 @@ export class EffectRunner {
   private readonly warned = new Set<string>();
   /** By kind: the last attempt, unless one has succeeded since. */
   private readonly failures = new Map<string, Failure>();
+  /** Successes in pipelines whose reports are not appended yet, in order, and the time at which they are due. */
+  private gathered: Run[] = [];
+  private gatheredUntilMs = 0;
   private fromIndex = Infinity;
   /**
    * Highest id of the effects that were started before this node led. An earlier leader may have begun an attempt of each,
@@ -128,7 +141,7 @@ export class EffectRunner {
       if (Number.isSafeInteger(value) && value >= 1) continue;
       throw new RangeError(`${name} of the effect ${kind.name} must be an integer from 1, not ${value}`);
     }
-    this.provided.set(keyOf(kind), { executor, runs: new Map() });
+    this.provided.set(keyOf(kind), { executor, policy: policyOf(executor), runs: new Map() });
   }
 
   /** Returns the key that attempts get, and that operators look up on the other side; an error if the application's function throws. */
@@ -157,6 +170,7 @@ export class EffectRunner {
   /** Aborts all attempts, which the next leader repeats. */
   stop(): void {
     this.fromIndex = Infinity;
+    this.gathered = [];
     for (const { runs } of this.provided.values()) {
       const stopped = [...runs.values()];
       runs.clear();
@@ -222,6 +236,7 @@ export class EffectRunner {
       if (provided === undefined || kind === undefined) this.warnOfMissing(queue);
       else if (!this.lacksKeysFor(kind)) this.beginDue(queue, kind, provided, timeUs);
     }
+    if (this.gathered.length > 0 && !this.mayGatherMore()) this.appendGathered();
   }
 
   private lacksKeysFor({ definition }: EffectKind): boolean {
@@ -247,13 +262,21 @@ export class EffectRunner {
     run.abort?.(reason);
   }
 
-  private beginDue(queue: EffectQueue, kind: EffectKind, { executor, runs }: Provided, timeUs: number): void {
-    while (runs.size < (executor.concurrency ?? DEFAULT_POLICY.concurrency)) {
-      const effect = queue.takeDue(timeUs);
+  private beginDue(
+    queue: EffectQueue,
+    kind: EffectKind,
+    { executor, policy, runs }: Provided,
+    timeUs: number,
+  ): void {
+    if (queue.effects.size === 0) return;
+    const { concurrency, pipelineMax } = policy;
+    const due = dueEffects(queue, runs, pipelineMax, timeUs);
+    let attemptCount = 0;
+    for (const { report } of runs.values()) if (report === undefined) attemptCount++;
+    for (; attemptCount < concurrency && runs.size < concurrency * pipelineMax; attemptCount++) {
+      const effect = due.next().value;
       if (effect === undefined) return;
       const { id: effectId, startedUs } = effect;
-      if (runs.has(effectId)) continue; // It was retried during an attempt, or an operator's decision is under way.
-      const policy = policyOf(executor);
       const isRepeat = effect.reports > 0 || effectId <= this.inheritedId!;
       const isInDoubt = isRepeat && kind.definition.movesMoney === true;
       const run: Run = { effect, policy, isInDoubt, deadlineMs: this.options.nowMs() + policy.timeoutMs };
@@ -293,10 +316,16 @@ export class EffectRunner {
           holdsAll: verdict === Verdict.AllPostponed,
         });
       }
-      this.append(
-        run,
-        encodeEffectReport({ effectId: effect.id, number: effect.reports, verdict, delayMs, data }),
-      );
+      const bytes = encodeEffectReport({
+        effectId: effect.id,
+        number: effect.reports,
+        verdict,
+        delayMs,
+        data,
+      });
+      run.hasSucceeded = verdict === Verdict.Succeeded;
+      if (run.hasSucceeded && policy.pipelineMax > 1) this.gather(run, bytes);
+      else this.append(run, bytes);
     };
     if (end.status === "succeeded") {
       const result = this.encodeResult(run, end.result);
@@ -364,7 +393,31 @@ export class EffectRunner {
   private append(run: Run, report: Uint8Array): void {
     run.report = report;
     run.deadlineMs = this.options.nowMs() + REPORT_AGAIN_MS;
+    this.appendGathered(); // Outcomes keep the order of the attempts.
     this.options.append(report);
+  }
+
+  private gather(run: Run, report: Uint8Array): void {
+    const nowMs = this.options.nowMs();
+    run.report = report;
+    run.deadlineMs = nowMs + REPORT_AGAIN_MS;
+    if (this.gathered.push(run) === 1) this.gatheredUntilMs = nowMs + GATHER_MS;
+    this.options.wake();
+  }
+
+  /** True while the latest pipeline is busy, and has room for as many again while these are committed. */
+  private mayGatherMore(): boolean {
+    const { effect, policy } = this.gathered.at(-1)!;
+    const { runs } = this.provided.get(keyOf(effect))!;
+    return (
+      this.options.nowMs() < this.gatheredUntilMs &&
+      2 * this.gathered.length < policy.pipelineMax &&
+      runs.values().some(({ report }) => report === undefined)
+    );
+  }
+
+  private appendGathered(): void {
+    for (const { report } of this.gathered.splice(0)) this.options.append(report!);
   }
 
   private warnOfMissing(queue: EffectQueue): void {
@@ -383,6 +436,25 @@ function redacted(end: AttemptEnd, texts: readonly { readonly text: string }[]):
   const known = texts.map(({ text }) => text);
   const stack = "stack" in end && end.stack !== undefined ? { stack: redact(end.stack, known) } : {};
   return { ...end, ...stack, reason: redact(end.reason, known) };
+}
+
+/** Yields the effects that may begin, the oldest of each ordering key before any that would follow an uncommitted success. */
+function* dueEffects(
+  queue: EffectQueue,
+  runs: ReadonlyMap<number, Run>,
+  pipelineMax: number,
+  timeUs: number,
+): Generator<Effect, undefined> {
+  for (let effect = queue.takeDue(timeUs); effect !== undefined; effect = queue.takeDue(timeUs)) {
+    // Otherwise it was retried during an attempt, an operator's decision is under way, or it has begun in a pipeline.
+    if (!runs.has(effect.id)) yield effect;
+  }
+  if (pipelineMax === 1) return;
+  const hasSucceeded = (effectId: number): boolean => runs.get(effectId)?.hasSucceeded === true;
+  for (const orderKey of new Set(runs.values().map(({ effect }) => effect.orderKey))) {
+    const effect = queue.dueBehind(orderKey, hasSucceeded, pipelineMax - 1, timeUs);
+    if (effect !== undefined && !runs.has(effect.id)) yield effect;
+  }
 }
 
 const keyOf = ({ schemaId, name }: EffectName): string => `${schemaId} ${name}`;

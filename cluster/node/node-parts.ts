@@ -327,6 +327,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
   const effects = new EffectRunner({
     machine: () => applier.machine,
     append,
+    wake,
     nowMs,
     random,
     logger,

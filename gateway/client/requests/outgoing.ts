@@ -21,8 +21,29 @@ interface Dispatcher {
   readonly webSocketOptions?: unknown;
 }
 
-interface Handler {
+export interface Handler {
+  onRequestStart?(controller: Controller): void;
+  onResponseStart?(controller: Controller, status: number, headers: Answer["headers"]): void;
+  onResponseData?(): void;
+  onResponseEnd?(): void;
+  onResponseError?(controller: Controller | undefined, error: unknown): void;
   onRequestUpgrade?(controller: unknown, status: number, headers: unknown, socket: Socket): unknown;
+}
+
+interface Controller {
+  abort(reason: unknown): void;
+}
+
+export interface Post extends Pick<OutgoingInit, "keepsConnection"> {
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string;
+  readonly signal: AbortSignal;
+}
+
+export interface Answer {
+  readonly status: number;
+  /** By names in lower case. */
+  readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
 }
 
 interface Socket {
@@ -38,6 +59,8 @@ export const IS_NODE: boolean =
   !("document" in globalThis);
 /** Time for the peer to answer a close frame. Node would wait for ever, and the process with it. */
 const CLOSE_MS_MAX = 2_000;
+/** Time for the end of a body that nobody reads, after which its connection is not worth keeping. */
+const BODY_MS_MAX = 50;
 const GLOBAL_DISPATCHER = Symbol.for("undici.globalDispatcher.2");
 
 /** The sockets under Node's WebSockets. */
@@ -50,6 +73,58 @@ export function outgoingFetch(url: string | URL | Request, init?: OutgoingInit):
     return fetch(url, init);
   }
   return fetch(url, { ...init, dispatcher: overHttp1(init?.keepsConnection !== true) } as RequestInit);
+}
+
+/**
+ * Posts like `outgoingFetch`, with a fraction of its CPU time. It follows no redirect, and discards the answer's body. Only for
+ * Node.
+ */
+export function outgoingPost(url: string, { headers, body, signal, keepsConnection }: Post): Promise<Answer> {
+  void Headers; // Node makes its global dispatcher when it loads `fetch`.
+  const { origin, pathname, search } = new URL(url);
+  const { promise, resolve, reject } = Promise.withResolvers<Answer>();
+  let [request, answer]: [Controller?, Answer?] = [];
+  let isOver = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  /** Ends the request, unless the answer has done so. Before the connection is there, that waits for `onRequestStart`. */
+  const finish = (error?: unknown): void => {
+    if (isOver) return;
+    isOver = true;
+    clearTimeout(timer);
+    signal.removeEventListener("abort", onAbort);
+    if (answer === undefined) reject(error);
+    else resolve(answer);
+    request?.abort(error);
+  };
+  const onAbort = (): void => finish(signal.reason);
+  if (signal.aborted) return Promise.reject(signal.reason as Error);
+  signal.addEventListener("abort", onAbort);
+  // Some firewalls refuse requests without the headers that `fetch` adds.
+  const all = { accept: "*/*", "user-agent": "node", ...headers };
+  overHttp1(keepsConnection !== true).dispatch(
+    { origin, path: pathname + search, method: "POST", headers: all, body },
+    {
+      onRequestStart(controller) {
+        if (isOver) controller.abort(signal.reason);
+        else request = controller;
+      },
+      onResponseStart(_controller, status, received) {
+        if (status < 200) return;
+        answer = { status, headers: received };
+        timer = setTimeout(finish, BODY_MS_MAX);
+      },
+      onResponseData() {},
+      onResponseEnd() {
+        request = undefined;
+        finish();
+      },
+      onResponseError(_controller, error) {
+        request = undefined;
+        finish(error);
+      },
+    },
+  );
+  return promise;
 }
 
 /**

@@ -27,6 +27,16 @@ test.each([2, 3])("effects end once under crashes, partitions and restores (seed
   expect(workload.restores).toBe(2);
 });
 
+test.each([2, 3, 4])(
+  "a pipeline follows only successes, and never more than its length (seed %i)",
+  (seed) => {
+    const workload = new EffectsWorkload(3);
+    const { violation } = simulateCluster(seed, { workload, seconds: 3, nodes: 3, conditions, snapshots });
+    expect(violation?.message).toBeUndefined();
+    expect(workload.pipelinedCalls).toBeGreaterThan(5);
+  },
+);
+
 test("a node that overlooks the pause is found", () => {
   const patchNode = ({ report }: Node): void =>
     void Object.defineProperty(report, "isPaused", { value: false });

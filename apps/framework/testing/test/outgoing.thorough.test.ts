@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { createSecureServer } from "node:http2";
 import type { AddressInfo, Server } from "node:net";
 import { join } from "node:path";
@@ -9,6 +10,7 @@ import {
   guardGlobalFetch,
   openWebSocket,
   outgoingFetch,
+  outgoingPost,
 } from "@lockstep/gateway/client/requests/outgoing";
 import { afterEach, expect, onTestFinished, test } from "vitest";
 import { WebSocketServer } from "ws";
@@ -57,6 +59,34 @@ test("a kept connection ends with the request that has given up on it", async ()
   router.forget();
   await expect(ask(AbortSignal.timeout(100))).rejects.toMatchObject({ name: "TimeoutError" });
   expect(await ask()).toBe("1.1");
+});
+
+test("a post that times out on a kept connection ends it", async () => {
+  const { router, url } = await startServer();
+  const post = (signal = new AbortController().signal) =>
+    outgoingPost(url, { headers: {}, body: "{}", keepsConnection: true, signal });
+  await post();
+  await new Promise(setImmediate);
+  router.forget();
+  await expect(post(AbortSignal.timeout(100))).rejects.toMatchObject({ name: "TimeoutError" });
+  expect(await post()).toMatchObject({ status: 200 });
+});
+
+test("a post returns the status and headers of an answer whose body never ends, and closes its connection", async () => {
+  const server = createServer((request, response) => {
+    response.writeEarlyHints({ link: "</a>; rel=preload" });
+    response.writeHead(307, { Location: `${request.url}&${request.headers["content-length"]}` }).write("…");
+    response.on("close", () => server.close());
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const [url, closed] = [
+    `http://127.0.0.1:${(server.address() as AddressInfo).port}/a?b`,
+    once(server, "close"),
+  ];
+  const post = { headers: {}, body: "é", keepsConnection: true, signal: new AbortController().signal };
+  expect(await outgoingPost(url, post)).toMatchObject({ status: 307, headers: { location: "/a?b&2" } });
+  await closed;
+  await expect(outgoingPost(url, post)).rejects.toMatchObject({ code: "ECONNREFUSED" });
 });
 
 test("an application's own fetch shares no HTTP/2 connection", async () => {

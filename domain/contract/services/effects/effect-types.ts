@@ -68,6 +68,11 @@ export interface EffectPolicy {
   readonly timeoutMs?: number;
   /** Most attempts at a time. Default 16. */
   readonly concurrency?: number;
+  /**
+   * With `orderBy`: most effects of one key whose outcomes are not committed yet. Above 1, an effect begins as soon as the previous
+   * one's function has succeeded, and a new leader may repeat that many, in order. Default 1.
+   */
+  readonly pipelineMax?: number;
   /** True to run the function in a worker thread. */
   readonly worker?: boolean;
 }

@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import { outgoingFetch } from "@lockstep/gateway/client/requests/outgoing";
+import { type Answer, outgoingPost } from "@lockstep/gateway/client/requests/outgoing";
 import { EffectThrottled, EffectUnknown } from "../../ports/effect-functions.ts";
 
 /** Longest wait that a receiver may ask for, so that a mistake in its header cannot end the deliveries unnoticed. */
@@ -78,11 +78,9 @@ export async function postWebhook({
   const count =
     last !== undefined && performance.now() - last.answeredMs < STREAK_GAP_MS ? last.count + 1 : 1;
   const keepsConnection = count > BACKLOG_DELIVERIES;
-  const request = { method: "POST", headers, body, signal, redirect: "manual", keepsConnection } as const;
-  const response = await outgoingFetch(url, request);
-  await response.body?.cancel();
+  const response = await outgoingPost(url, { headers, body, signal, keepsConnection });
   streaks.set(webhookId, { count, answeredMs: performance.now() });
-  if (response.ok) return;
+  if (response.status < 300) return;
   const answer = `the receiver of webhook ${webhookId} answered with status ${response.status}`;
   if (response.status === 410) {
     throw new EffectUnknown(`${answer}, so the webhook is disabled; retry this effect to enable it`);
@@ -93,10 +91,10 @@ export async function postWebhook({
 }
 
 /** Reads `Retry-After` as seconds or as an HTTP date (RFC 9110, 10.2.3). @returns 0 if it is absent, past or malformed */
-export function retryAfterMs(headers: Headers, nowMs: number): number {
-  const value = headers.get("retry-after") ?? "";
+export function retryAfterMs(headers: Answer["headers"], nowMs: number): number {
+  const value = String(headers["retry-after"] ?? "").trim();
   // A date is by the receiver's clock.
-  const sentMs = httpDateMs(headers.get("date") ?? "") || nowMs;
+  const sentMs = httpDateMs(String(headers["date"] ?? "").trim()) || nowMs;
   const delayMs = /^\d+(\.\d+)?$/.test(value) ? Number(value) * 1_000 : httpDateMs(value) - sentMs;
   return delayMs > 0 ? Math.min(delayMs, RETRY_AFTER_MS_MAX) : 0;
 }

@@ -117,6 +117,7 @@ export const webhooksService: Feature = defineExtension(access, {
       orderBy: "webhookId",
       attemptsMax: 90, // About three days.
       timeoutMs: 15_000,
+      pipelineMax: 100,
       idempotencyKeyOf: (fields) => messageIdOf(fields.webhookId, fields.body),
       async run(fields, { idempotencyKey, query, revealJson, secretFor, signal }) {
         const filter = { webhookId: String(fields.webhookId) };

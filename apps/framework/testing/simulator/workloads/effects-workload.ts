@@ -29,10 +29,15 @@ export class EffectsWorkload implements Workload {
   calls = 0;
   /** Number of copies that were restored and finished their jobs. */
   restores = 0;
+  /** Number of calls that began before the log had the outcome of the previous job. */
+  pipelinedCalls = 0;
+  private readonly succeeded = new Set<number>();
   private readonly jobByKey = new Map<string, string>();
   private readonly keyByJob = new Map<string, string>();
   private backup: (Backup & { readonly added: number }) | undefined;
   private isFinishing = false;
+
+  constructor(private readonly pipelineMax: number = 1) {}
 
   makeServices(): Service[] {
     return [jobsService()];
@@ -145,12 +150,17 @@ export class EffectsWorkload implements Workload {
   ): void {
     node.effects.provide(WORK, {
       ...POLICY,
+      pipelineMax: this.pipelineMax,
       begin: (attempt, onEnd) => {
         const { job } = attempt.fields as { job: number };
         demand("a paused cluster calls nothing", !isPaused(), `job ${job} runs`);
         this.checkCall(attempt, `job ${job} of ${originOf(job)}`, jobsOf(node));
         // Some ends come after the timeout, or after the node has lost the leadership.
-        process.post(random.delay(random.chance(0.1) ? 200 : 5) * MS, () => onEnd(drawEnd(random, job)));
+        process.post(random.delay(random.chance(0.1) ? 200 : 5) * MS, () => {
+          const end = drawEnd(random, job);
+          if (end.status === "succeeded") this.succeeded.add(job);
+          onEnd(end);
+        });
         return () => {};
       },
     });
@@ -170,8 +180,12 @@ export class EffectsWorkload implements Workload {
     this.jobByKey.set(key, name);
     this.keyByJob.set(name, key);
     demand("each effect has one outcome", open.has(job), `${name} runs after its final outcome`);
-    const [first] = [...open].find(([, each]) => each === line)!;
-    demand("effects run in order", line === "" || first === job, `${name} runs before job ${first}`);
+    const ahead = [...open].flatMap(([other, each]) =>
+      line !== "" && each === line && other < job ? other : [],
+    );
+    const isInOrder = ahead.length < this.pipelineMax && ahead.every((other) => this.succeeded.has(other));
+    demand("effects run in order", isInOrder, `${name} runs before the jobs ${ahead.join(", ")}`);
+    if (ahead.length > 0) this.pipelinedCalls++;
   }
 }
 

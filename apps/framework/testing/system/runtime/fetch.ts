@@ -1,4 +1,5 @@
 import { type IncomingMessage, request as httpRequest } from "node:http";
+import type { Handler } from "@lockstep/gateway/client/requests/outgoing";
 
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 const WITHOUT_BODY: ReadonlySet<number> = new Set([204, 205, 304]);
@@ -23,6 +24,29 @@ export async function virtualFetch(input: string | URL | Request, init: RequestI
     if (response.status < 307) [method, body] = ["GET", undefined];
     url = new URL(location, url);
   }
+}
+
+/** The `dispatch` of Node's global dispatcher, as far as `outgoingPost` uses it. */
+export function virtualDispatch(
+  {
+    origin,
+    path,
+    ...request
+  }: { origin: string; path: string; method: string; headers: Record<string, string>; body: string },
+  handler: Handler,
+): boolean {
+  const aborting = new AbortController();
+  const url = new URL(origin + path);
+  const head = { ...request, headers: { ...request.headers, host: url.host }, signal: aborting.signal };
+  handler.onRequestStart?.(aborting);
+  exchange(url, head, Buffer.from(request.body)).then(
+    ({ status, headers }) => {
+      handler.onResponseStart?.(aborting, status, Object.fromEntries(headers));
+      handler.onResponseEnd?.();
+    },
+    (error: unknown) => handler.onResponseError?.(aborting, error),
+  );
+  return true;
 }
 
 interface Head {

@@ -5,7 +5,7 @@ import { createRequire, syncBuiltinESMExports } from "node:module";
 import os from "node:os";
 import type { Random } from "../../drawing/random.ts";
 import { current } from "./event-loop.ts";
-import { virtualFetch } from "./fetch.ts";
+import { virtualDispatch, virtualFetch } from "./fetch.ts";
 import { replaceFiles } from "./files.ts";
 import { replaceNetwork } from "./network.ts";
 import { replace } from "./replace.ts";
@@ -24,6 +24,12 @@ export function installRuntime(): void {
   replaceThreads();
   replaceProcess();
   replace(globalThis, "fetch", virtualFetch);
+  void Headers; // Loads Node's `fetch`, which makes the dispatcher.
+  replace(
+    Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.2")) as object,
+    "dispatch",
+    virtualDispatch,
+  );
   syncBuiltinESMExports();
   const require = createRequire(import.meta.url);
   globalThis.WebSocket = require("ws") as typeof WebSocket; // Node's own has its own sockets and timers.

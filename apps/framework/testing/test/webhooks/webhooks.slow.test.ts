@@ -78,6 +78,7 @@ test("a receiver that was down gets every event in order, after a killed leader 
   await cluster.kill(killed);
   await send(cluster, "ticker/note", { desk: 1, times: 100, text: "" });
   expect(numbersOf(await up.messages(1_300))).toEqual(range(1, 1_300));
+  expect(up.receiver.calls.length).toBeLessThanOrEqual(1_300 + 100); // The new leader repeats a pipeline at most.
   expect(down.receiver.calls.length).toBeGreaterThan(0);
 
   // Only 1,000 events are queued: the others must come from the log.
@@ -89,4 +90,28 @@ test("a receiver that was down gets every event in order, after a killed leader 
   expect(numbersOf(await down.messages(1_300))).toEqual(range(1, 1_300));
   expect(up.receiver.messages.size).toBe(1_300);
   await cluster.equalDigests();
+});
+
+test("a backlog stops at the event that the receiver refuses, and goes on from there", async () => {
+  const cluster = await startCluster(1);
+  const { receiver, messages } = await receive(cluster);
+  Object.defineProperty(receiver, "status", {
+    configurable: true,
+    get: () => (receiver.messages.size < 150 ? 200 : 410),
+  });
+  await send(cluster, "ticker/note", { desk: 1, times: 300, text: "" });
+  const leader = await cluster.leader();
+  const listed = async (path: string): Promise<string> =>
+    JSON.stringify((await cluster.query(leader, path)).body);
+  await until(
+    async () => (await listed("cluster/effects?unknown=true")).includes("410"),
+    "the webhook is disabled",
+  );
+  expect(await listed("webhooks/list-webhooks")).toContain('"waiting":150,"delivered":150');
+  expect(receiver.calls).toHaveLength(151);
+
+  Object.defineProperty(receiver, "status", { value: 200 });
+  await cluster.ask(leader, { ask: "retryEffects", filter: { kind: "PostWebhook" } });
+  expect(numbersOf(await messages(300))).toEqual(range(1, 300));
+  expect(receiver.calls).toHaveLength(301);
 });

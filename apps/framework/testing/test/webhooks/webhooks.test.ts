@@ -53,5 +53,5 @@ test.each([
   [{ "retry-after": "soon, in 2099" }, 0],
   [{}, 0],
 ])("the headers %j ask for a wait of %i ms", (headers, delayMs) => {
-  expect(retryAfterMs(new Headers(headers), Date.parse("2026-03-02T09:30:00Z"))).toBe(delayMs);
+  expect(retryAfterMs(headers, Date.parse("2026-03-02T09:30:00Z"))).toBe(delayMs);
 });
