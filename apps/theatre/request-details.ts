@@ -263,7 +263,12 @@ export const theatreDetails: RequestDetails = {
       "drops the buyer two years after the order, or when you erase them; a name without an email address goes when the" +
       " order is archived.",
   ],
-  "ticketing.open-invoices": ["It lists at most 500 unpaid invoices, and 500 reservations without one."],
+  "ticketing.owed-money": [
+    "A page has at most 500 rows of each list. While `remainingCount` is above 0, raise `skipCount` by 500. `totals` covers all pages.",
+  ],
+  "ticketing.open-invoices": [
+    "A page has at most 500 unpaid invoices, and 500 reservations without one. While `remainingCount` is above 0, raise `skipCount` by 500.",
+  ],
   "ticketing.order-payments": [
     "Deposits, debts, refunds and the reports' figures by payment method are all calculated from this list. A payment" +
       " is in one of three states:",

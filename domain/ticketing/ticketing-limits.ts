@@ -78,6 +78,8 @@ export const holdDurationUsMaxAtFirst = 86_400_000_000;
 export const priceMax = 1_000_000_000_000;
 /** Most tickets of a show whose tax one command corrects. Each gets two receipts. */
 export const correctedTicketsMax = 3_000;
+/** Most rows in each list of a page of unpaid invoices, or of owed money. */
+export const moneyRowsMax = 500;
 /** Longest text of the public site. */
 export const siteTextBytesMax = 16_000;
 /** Largest logo or poster that the log stores; a poster of 1,200 pixels has about a third of it. */

@@ -226,3 +226,5 @@ export const VENUE_PAYEE = 9;
 export const VOIDED_SALES = 9;
 /** Shows have quotas and products, holds have lines, tickets have answers, and a show needs no hall. */
 export const PRODUCTS = 9;
+/** The lists of owed money, unpaid invoices and resale offers have pages, and that of undelivered emails has their number. */
+export const WHOLE_LISTS = 9;

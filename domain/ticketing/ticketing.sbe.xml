@@ -212,6 +212,10 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="20"/>
     </composite>
+    <composite name="groupSizeMax65000">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="65000"/>
+    </composite>
     <type name="ascii8" primitiveType="char" length="8" characterEncoding="US-ASCII"/>
     <composite name="groupSizeMax254">
       <type name="blockLength" primitiveType="uint16"/>
@@ -1361,8 +1365,9 @@
   <sbe:message name="Letter" id="274" description="Returns an organiser's email to the ticket holders of a show." sinceVersion="3" blockLength="8">
     <field name="letterId" id="1" description="the letter" type="id"/>
   </sbe:message>
-  <sbe:message name="Offers" id="165" description="Lists the first hundred tickets of a show that their holders offer for resale." sinceVersion="2" blockLength="4">
+  <sbe:message name="Offers" id="165" description="Lists the tickets of a show that their holders offer for resale." sinceVersion="2" blockLength="12">
     <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="afterTicketId" id="2" description="lists offers after this ticket; absent for the first page" type="idOptional" presence="optional" sinceVersion="9"/>
   </sbe:message>
   <sbe:message name="ExchangePrice" id="333" description="Returns the difference in price if tickets were exchanged for these places now. The places may be taken." sinceVersion="3" blockLength="7">
     <field name="showId" id="1" description="the show that the new seats are for" type="u32"/>
@@ -1386,8 +1391,13 @@
   <sbe:message name="CreditNotes" id="802" description="Lists the credit notes of an invoice: for its cancellation, and for each refund of its tickets." sinceVersion="5" blockLength="8">
     <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
   </sbe:message>
-  <sbe:message name="OpenInvoices" id="324" description="Lists the unpaid invoices in the order of their payments." sinceVersion="3" blockLength="0"/>
-  <sbe:message name="OwedMoney" id="325" description="Lists the refunds that the venue owes its customers." sinceVersion="3" blockLength="0"/>
+  <sbe:message name="OpenInvoices" id="324" description="Lists the unpaid invoices in the order of their payments." sinceVersion="3" blockLength="4">
+    <field name="skipCount" id="1" description="rows to skip in each list: 500 for the second page" type="u32Optional" presence="optional" sinceVersion="9"/>
+  </sbe:message>
+  <sbe:message name="OwedMoney" id="325" description="Lists the refunds that the venue owes its customers." sinceVersion="3" blockLength="5">
+    <field name="skipCount" id="1" description="rows to skip in each list: 500 for the second page" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <field name="isForStaff" id="2" description="true to leave out the card refunds that need no staff" type="bool" presence="optional" sinceVersion="9"/>
+  </sbe:message>
   <sbe:message name="Transfer" id="764" description="Tells whether a transfer is recorded." sinceVersion="4" blockLength="16">
     <field name="transferId" id="1" description="fingerprint of the transfer, with the bank's own reference if it has one" type="id"/>
     <field name="contentId" id="2" description="fingerprint without the bank's reference, which is the same in every file format" type="id"/>
@@ -1786,7 +1796,7 @@
   <sbe:message name="TakingsDetails" id="134" description="The revenue of shows, by organiser." sinceVersion="2" blockLength="8">
     <field name="assetId" id="1" description="the asset of all amounts" type="u32"/>
     <field name="showCount" id="2" description="shows" type="u32"/>
-    <group name="organisers" id="3" description="revenue by the account that earns it; a payee earns from its own shows" dimensionType="groupSizeMax1000" blockLength="108">
+    <group name="organisers" id="3" description="revenue by the account that earns it; a payee earns from its own shows" dimensionType="groupSizeMax10000" blockLength="108">
       <field name="organiserAccountId" id="1" description="the organiser's account, or the payee's for its own shows" type="u32"/>
       <field name="showCount" id="2" description="number of shows" type="u32"/>
       <field name="ticketCount" id="3" description="number of valid tickets" type="u32"/>
@@ -2031,11 +2041,12 @@
   <sbe:message name="MailNoted" id="277" description="The outcome is recorded." sinceVersion="3" blockLength="8">
     <field name="mailId" id="1" description="the email" type="id"/>
   </sbe:message>
-  <sbe:message name="MailList" id="278" description="Emails that were not delivered, and those that wait." sinceVersion="3" blockLength="6">
+  <sbe:message name="MailList" id="278" description="Emails that were not delivered, and those that wait." sinceVersion="3" blockLength="10">
     <field name="isDue" id="1" description="true if an email can be sent now" type="bool"/>
     <field name="waitingCount" id="2" description="emails that were not sent yet" type="u32"/>
     <field name="usesEffects" id="3" description="true if an effect is started for each email" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
-    <group name="undelivered" id="4" description="the emails" dimensionType="groupSizeMax100" blockLength="48">
+    <field name="undeliveredCount" id="4" description="emails that were not delivered, listed or not" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <group name="undelivered" id="5" description="the emails" dimensionType="groupSizeMax100" blockLength="48">
       <field name="mailId" id="1" description="the email" type="id"/>
       <field name="kind" id="2" description="kind of email: tickets, tickets-again, tickets-given, seats-held, order-changed, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, waiting-ended, money-back, prepaid-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
       <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -2082,9 +2093,10 @@
     <field name="ticketId" id="1" description="the ticket" type="id"/>
     <field name="price" id="2" description="price of one seat or place (minor units)" type="u53"/>
   </sbe:message>
-  <sbe:message name="OfferList" id="169" description="Tickets offered for resale, in the order of their ids." sinceVersion="2" blockLength="4">
+  <sbe:message name="OfferList" id="169" description="Tickets offered for resale, in the order of their ids." sinceVersion="2" blockLength="5">
     <field name="showId" id="1" description="the show" type="u32"/>
-    <group name="offers" id="2" description="the offers" dimensionType="groupSizeMax100" blockLength="38">
+    <field name="isLast" id="2" description="false if more offers follow" type="bool" presence="optional" sinceVersion="9"/>
+    <group name="offers" id="3" description="the offers" dimensionType="groupSizeMax100" blockLength="38">
       <field name="ticketId" id="1" description="the ticket" type="id"/>
       <field name="price" id="2" description="price of one seat or place (minor units)" type="u53"/>
       <field name="sectionNumber" id="3" description="number of the section in the chart, from 1" type="u16"/>
@@ -2196,8 +2208,9 @@
       <data name="productName" id="10" description="name of a product that takes from quotas, with the chosen option; empty for a place in the hall" type="utf8Max210" sinceVersion="9"/>
     </group>
   </sbe:message>
-  <sbe:message name="InvoiceList" id="327" description="Unpaid invoices." sinceVersion="3" blockLength="0">
-    <group name="invoices" id="1" description="the invoices" dimensionType="groupSizeMax500" blockLength="73">
+  <sbe:message name="InvoiceList" id="327" description="Unpaid invoices." sinceVersion="3" blockLength="4">
+    <field name="remainingCount" id="1" description="rows on later pages, in all lists" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <group name="invoices" id="2" description="the invoices" dimensionType="groupSizeMax500" blockLength="73">
       <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
       <field name="invoiceNumber" id="2" description="number of the invoice among those of the payee, from 1" type="u53"/>
       <field name="writtenAt" id="3" description="date of the invoice (microseconds since 1970)" type="u53"/>
@@ -2211,7 +2224,7 @@
       <field name="debtAmount" id="11" description="part of it that reversed payments had paid (minor units)" type="u53Optional" presence="optional" sinceVersion="6"/>
       <data name="recipient" id="12" description="name and address of the school or group" type="utf8Max643"/>
     </group>
-    <group name="reservations" id="2" description="unpaid orders without an invoice, the earliest deadline first" dimensionType="groupSizeMax500" blockLength="28" sinceVersion="5">
+    <group name="reservations" id="3" description="unpaid orders without an invoice, the earliest deadline first" dimensionType="groupSizeMax500" blockLength="28" sinceVersion="5">
       <field name="orderId" id="1" description="the order" type="id"/>
       <field name="assetId" id="2" description="asset of the amount" type="u32"/>
       <field name="dueAmount" id="3" description="amount that is still to be paid (minor units)" type="u53"/>
@@ -2219,8 +2232,9 @@
       <data name="name" id="5" description="name of the customer; empty if unknown" type="utf8Max188"/>
     </group>
   </sbe:message>
-  <sbe:message name="OwedMoneyList" id="328" description="Outstanding refunds, by payment method." sinceVersion="3" blockLength="0">
-    <group name="refunds" id="1" description="refunds of tickets, and deposits that are owed back" dimensionType="groupSizeMax500" blockLength="50">
+  <sbe:message name="OwedMoneyList" id="328" description="Outstanding refunds, by payment method." sinceVersion="3" blockLength="4">
+    <field name="remainingCount" id="1" description="rows on later pages, in all lists" type="u32Optional" presence="optional" sinceVersion="9"/>
+    <group name="refunds" id="2" description="refunds of tickets, and deposits that are owed back" dimensionType="groupSizeMax500" blockLength="50">
       <field name="refundId" id="1" description="the refund" type="id"/>
       <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="3" description="the show" type="u32"/>
@@ -2238,20 +2252,20 @@
       <data name="iban" id="15" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
       <data name="holder" id="16" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
     </group>
-    <group name="accounts" id="2" description="account balances, which customers collect at the box office" dimensionType="groupSizeMax500" blockLength="16">
+    <group name="accounts" id="3" description="account balances, which customers collect at the box office" dimensionType="groupSizeMax500" blockLength="16">
       <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="assetId" id="2" description="asset of the amount" type="u32"/>
       <field name="amount" id="3" description="amount, with tax (minor units)" type="u53"/>
       <data name="name" id="4" description="name of the customer; empty if unknown" type="utf8Max188"/>
     </group>
-    <group name="shows" id="3" description="cancelled shows whose customers collect a cash refund at the box office" dimensionType="groupSizeMax500" blockLength="20">
+    <group name="shows" id="4" description="cancelled shows whose customers collect a cash refund at the box office" dimensionType="groupSizeMax500" blockLength="20">
       <field name="showId" id="1" description="the show" type="u32"/>
       <field name="assetId" id="2" description="asset of the amount" type="u32"/>
       <field name="amount" id="3" description="amount, with tax (minor units)" type="u53"/>
       <field name="ticketCount" id="4" description="number of these tickets" type="u32"/>
       <data name="name" id="5" description="name of the show" type="utf8Max100"/>
     </group>
-    <group name="reversals" id="4" description="disputes, and refunds that the box office did not initiate, latest payments first" dimensionType="groupSizeMax500" blockLength="45" sinceVersion="4">
+    <group name="reversals" id="5" description="disputes, and refunds that the box office did not initiate, latest payments first" dimensionType="groupSizeMax500" blockLength="45" sinceVersion="4">
       <field name="paymentId" id="1" description="the payment" type="id"/>
       <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="3" description="the show" type="u32"/>
@@ -2261,6 +2275,11 @@
       <field name="openAmount" id="7" description="part of the amount for which no tickets were returned (minor units)" type="u53"/>
       <field name="firstTicketId" id="8" description="the first ticket that the payment has bought, if any" type="idOptional" presence="optional"/>
       <data name="name" id="9" description="name of the customer; empty if unknown" type="utf8Max188"/>
+    </group>
+    <group name="totals" id="6" description="sums of the refunds, balances and shows of all pages; a partition has its own" dimensionType="groupSizeMax65000" blockLength="16" sinceVersion="9">
+      <field name="assetId" id="1" description="asset of the amount" type="u32"/>
+      <field name="amount" id="2" description="amount, with tax (minor units)" type="u53"/>
+      <field name="refundCount" id="3" description="number of refunds" type="u32"/>
     </group>
   </sbe:message>
   <sbe:message name="TransferState" id="767" description="State of a bank transfer." sinceVersion="4" blockLength="18">

@@ -117,6 +117,48 @@ export function inTurn(path: string, list: string): Way {
   };
 }
 
+/**
+ * Pages through lists as if each had the rows of one partition after another. The query has `skipCount`, and its reply
+ * `remainingCount`, unless the active version has no pages.
+ *
+ * @param join joins what else the first pages have
+ */
+export function skippingInAll(path: string, lists: readonly string[], pageRows: number, join: Join): Way {
+  return async (request) => {
+    const skipCount = (request.fields["skipCount"] as number | undefined) ?? 0;
+    const end = skipCount + pageRows;
+    const ask = (partition: number, skipped: number): Promise<PartitionAnswer> =>
+      request.query(partition, path, { ...request.fields, skipCount: skipped || undefined });
+    const firsts = await (skipCount === 0
+      ? request.sendToAll()
+      : Promise.all(request.partitions.map((partition) => ask(partition, 0))));
+    const pages: Fields[] = [];
+    let remainingCount = 0;
+    for (const [at, first] of firsts.entries()) {
+      for (let answer = first, read = pageRows; ; answer = await ask(at + 1, read), read += pageRows) {
+        const page = request.replyIn(answer)?.fields;
+        if (page === undefined) return answer;
+        pages.push(page);
+        const remaining = (page["remainingCount"] as number | undefined) ?? 0;
+        if (remaining > 0 && read < end) continue;
+        remainingCount += remaining;
+        break;
+      }
+    }
+    const hasPages = pages[0]!["remainingCount"] !== undefined;
+    const cut = lists.map((list) => {
+      const rows = pages.flatMap((page) => (page[list] as readonly Fields[] | undefined) ?? []);
+      remainingCount += Math.max(0, rows.length - end);
+      return [list, rows.slice(skipCount, end)] as const;
+    });
+    return joined(request, firsts, (replies, message) => ({
+      ...join(replies, message),
+      ...Object.fromEntries(cut),
+      ...(hasPages && { remainingCount }),
+    }));
+  };
+}
+
 /** Refuses requests that no partition can carry out for all. */
 export function inNone(reason: string): Way {
   return (request) => Promise.resolve(request.refuse(reason));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { pageOfAll, sumsBy } from "../partitions/joins.ts";
 import { newestOfAll } from "../partitions/newest-of-all.ts";
-import { inTurn } from "../partitions/ways.ts";
+import { inTurn, skippingInAll } from "../partitions/ways.ts";
 import type { Fields, PartitionAnswer } from "../partitions/partition-rules.ts";
 import type { SpreadRequest } from "../partitions/spread-request.ts";
 
@@ -103,4 +103,27 @@ test("sums by several fields leave those alone, and count an amount that one par
     completeSinceUs: 9,
     rows: [{ assetId: 1, taxPpm: 70_000, amount: 7, kept: 1 }],
   });
+});
+
+test("pages by skipCount have every row of every partition once, and count those that remain", async () => {
+  const lists = [rows(1, 2, 3, 4, 5), rows(), rows(21, 22, 23)];
+  const pageOf = (list: readonly Fields[], skipCount = 0): Fields => ({
+    rows: list.slice(skipCount, skipCount + 2),
+    remainingCount: Math.max(0, list.length - skipCount - 2),
+  });
+  for (const skipCount of [0, 2, 3, 4, 6, 8]) {
+    const request = {
+      fields: { skipCount },
+      partitions: [1, 2, 3],
+      sendToAll: async () => lists.map((list) => pageOf(list)),
+      query: async (partition: number, _path: string, asked: { skipCount?: number }) =>
+        pageOf(lists[partition - 1]!, asked.skipCount),
+      replyIn: (fields: Fields) => ({ fields }),
+      failureIn: () => undefined,
+      reply: (_message: unknown, fields: Fields) => fields,
+    } as unknown as SpreadRequest;
+    expect(await skippingInAll("list", ["rows"], 2, () => ({}))(request)).toEqual(
+      pageOf(lists.flat(), skipCount),
+    );
+  }
 });

@@ -6,6 +6,7 @@ import {
   partitionOfShowSection as showSection,
   partitionOfTicket as ticket,
 } from "@lockstep/domain/ticketing/ticketing-partition";
+import { moneyRowsMax } from "@lockstep/domain/ticketing/ticketing-limits";
 import { anyOfAll, largest, newestRowsOfAll, pageOfAll, rowsOfAll } from "@lockstep/gateway/partitions/joins";
 import { lastRowsById, pageById, rowsById, sums, sumsBy, withSums } from "@lockstep/gateway/partitions/joins";
 import { newestOfAll } from "@lockstep/gateway/partitions/newest-of-all";
@@ -17,7 +18,7 @@ import type {
   Way,
 } from "@lockstep/gateway/partitions/partition-rules";
 import { inAll, inAllAsLastKnown, inFirst, inNone, inOnlyOne } from "@lockstep/gateway/partitions/ways";
-import { inTurn, inUnknown, waitFor, whereKnown } from "@lockstep/gateway/partitions/ways";
+import { inTurn, inUnknown, skippingInAll, waitFor, whereKnown } from "@lockstep/gateway/partitions/ways";
 import type { SpreadRequest } from "@lockstep/gateway/partitions/spread-request";
 import type { Register } from "./register.ts";
 
@@ -25,6 +26,8 @@ const itself = (partition: number): number => partition;
 
 /** Finds an order by the client's id, which does not contain the partition as the exchange's id does. */
 const byClientOrderId: Way = whereKnown("exchange.order", ["accountId", "clientOrderId"]);
+
+const OWED_LISTS = ["refunds", "accounts", "shows", "reversals"];
 
 const under = (service: string, names: string): string[] =>
   names.split(/\s+/).map((name) => `${service}.${name}`);
@@ -104,9 +107,13 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "exchange.worked-orders": newestRowsOfAll("orders", "beganAtUs"),
       "ticketing.halls": pageOfAll("halls"),
       "ticketing.takings": withSums(sumsBy("organiserAccountId", "organisers"), "showCount"),
-      "ticketing.mails": withSums(newestRowsOfAll("undelivered", "failedAt"), "waitingCount"),
-      "ticketing.open-invoices": rowsOfAll("invoices"),
-      "ticketing.owed-money": rowsOfAll("refunds", "accounts", "shows", "reversals"),
+      "ticketing.mails": withSums(
+        newestRowsOfAll("undelivered", "failedAt"),
+        "waitingCount",
+        "undeliveredCount",
+      ),
+      // For the snapshot of the channel `books`. The query has a way.
+      "ticketing.owed-money": withSums(rowsOfAll(...OWED_LISTS, "totals"), "remainingCount"),
       "ticketing.receipt-sums": sumsBy(["assetId", "taxPpm", "way"], "sums"),
       "ticketing.clerk-cash": sumsBy(["clerkPrincipalId", "assetId"], "clerks"),
       "ticketing.payees": sumsBy("accountId", "accounts"),
@@ -174,6 +181,18 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "ticketing.forget-customer": inAll(erasures(withSums(largest("accountCount"), ...ERASURE_COUNTS))),
       "ticketing.forget-guest": inAll(erasures(sums)),
       "ticketing.settle-organiser": inAll(sums),
+      "ticketing.open-invoices": skippingInAll(
+        "ticketing.open-invoices",
+        ["invoices", "reservations"],
+        moneyRowsMax,
+        anyOfAll,
+      ),
+      "ticketing.owed-money": skippingInAll(
+        "ticketing.owed-money",
+        OWED_LISTS,
+        moneyRowsMax,
+        rowsOfAll("totals"),
+      ),
       "ticketing.receipts": inTurn("ticketing.receipts", "receipts"),
       "ticketing.customer-receipts": inTurn("ticketing.customer-receipts", "receipts"),
       "ticketing.written-invoices": inTurn("ticketing.written-invoices", "lines"),

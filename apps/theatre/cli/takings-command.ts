@@ -9,12 +9,12 @@ import {
 import { csvTable } from "@lockstep/gateway/http/csv";
 import { TimeZone } from "@lockstep/host/node/time-zone";
 import type { Command } from "commander";
-import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
 import { momentOf } from "@lockstep/cli/input/moment-option";
 import { textTable } from "@lockstep/cli/output/text-table";
 import { print } from "@lockstep/cli/output/terminal";
 import { write } from "@lockstep/cli/output/written-table";
-import { listShows } from "./ticket-commands.ts";
+import { allShows } from "../client/whole-lists.ts";
 
 /** A moment in microseconds since 1970, or a day such as `2027-03-01`, which begins at each hall's midnight. */
 type Bound = number | string;
@@ -34,7 +34,7 @@ const AMOUNTS = {
 } as const;
 
 /** Adds `lockstep takings`, which lists each show's revenue, in the terminal or as CSV. */
-export function addCommands(program: Command, cluster: NamedCluster): void {
+export function addCommands(program: Command, cluster: ServingCluster): void {
   program
     .command("takings")
     .description("list the revenue of your shows, with tax and fees, in cash and by card or bank transfer")
@@ -54,7 +54,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
           TimeZone.namedOrLocal((await client.query("ticketing.chart", { chartId })).timeZone),
         );
       const rows: Record<string, string | number>[] = [];
-      for (const show of await listShows(client)) {
+      for (const show of await allShows(client)) {
         const { startsAt = 0 } = show;
         const zone = await zoneOf(show.chartId);
         const timeOf = (bound: Bound): number =>

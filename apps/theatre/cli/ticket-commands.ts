@@ -1,14 +1,13 @@
 import { toolCommandOf } from "@lockstep/host/node/options/command-lines";
 import { Assets, type HttpClient, type ticketing, writeAmount } from "../client/index.ts";
 import { type Command, InvalidArgumentError } from "commander";
-import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
 import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { textTable } from "@lockstep/cli/output/text-table";
 import { print } from "@lockstep/cli/output/terminal";
+import { allShows } from "../client/whole-lists.ts";
 import { SeatNames } from "./seat-names.ts";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
-
-type Show = ticketing.ShowList["shows"][number];
 
 interface HoldOptions {
   readonly best?: number;
@@ -20,12 +19,12 @@ interface HoldOptions {
 }
 
 /** Adds the commands of the box office: list shows, hold seats, buy them. */
-export function addCommands(program: Command, cluster: NamedCluster): void {
+export function addCommands(program: Command, cluster: ServingCluster): void {
   program
     .command("shows")
     .description("list the shows")
     .action(async () => {
-      const shows = await listShows(await cluster.gatewayClient());
+      const shows = await allShows(await cluster.gatewayClient());
       const rows = shows.map((show) => {
         const from = show.onSaleAt === 0 ? "" : instant(show.onSaleAt);
         const begins = show.startsAt === undefined ? "" : instant(show.startsAt);
@@ -91,18 +90,6 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       await (await cluster.gatewayClient()).command("ticketing.release-hold", { holdId });
       print(`hold ${holdId} released`);
     });
-}
-
-/** Lists all shows, page by page: a reply has at most a hundred. */
-export async function listShows(client: HttpClient): Promise<Show[]> {
-  const shows: Show[] = [];
-  for (let isLast = false; !isLast;) {
-    const after = shows.at(-1)?.showId;
-    const page = await client.query("ticketing.shows", { afterShowId: after });
-    shows.push(...page.shows);
-    ({ isLast } = page);
-  }
-  return shows;
 }
 
 async function hold(

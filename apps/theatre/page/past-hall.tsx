@@ -11,6 +11,7 @@ import { QuotaTable } from "./box-office/products/quota-table.tsx";
 import { ShowFeed, type ShowSummary } from "./box-office/show-feed.ts";
 import "./box-office/box-office.css";
 import { showingFailure, unlessRefused } from "@lockstep/web/page/session/failed-loads.ts";
+import { allShows } from "../client/whole-lists.ts";
 
 const shows: Signal<readonly ShowSummary[]> = signal([]);
 const hall: Signal<ShowFeed | undefined> = signal();
@@ -25,8 +26,8 @@ export const pastHall: PastView = {
     })),
   ),
   async loadChoices() {
-    const list = await client.peek()?.query("ticketing.shows", {});
-    if (list !== undefined) shows.value = list.shows;
+    const from = client.peek();
+    if (from !== undefined) shows.value = await allShows(from);
   },
   State: PastHall,
 };

@@ -24,6 +24,7 @@ import { isInvoiced, recipientIn, transferDeadline, writeInvoice } from "./invoi
 import type { Language } from "./language.ts";
 import { heldLinesOf } from "./products/held-lines.ts";
 import { isChangeable } from "./after-sale/returns.ts";
+import { allHolds } from "../client/whole-lists.ts";
 
 interface CartRoute {
   readonly Params: { readonly id: string };
@@ -281,14 +282,14 @@ const paidFirst = (held: readonly HeldPerformance[]): HeldPerformance[] =>
   held.filter(({ performance }) => performance.show.assetId === held[0]!.performance.show.assetId);
 
 async function amountsOf({ accountId, office }: Guest): Promise<Map<string, number>> {
-  const { holds } = await office.query("ticketing.holds", { accountId });
+  const holds = await allHolds(office, accountId);
   return new Map(holds.map(({ holdId, amount }) => [holdId, amount]));
 }
 
 /** Lists the holds in the cart. Those that wait for a transfer, or for a payment at the box office, have left it. */
 async function heldBy(site: Site, guest: Guest): Promise<HeldPerformance[]> {
   const { accountId, office } = guest;
-  const { holds } = await office.query("ticketing.holds", { accountId });
+  const holds = await allHolds(office, accountId);
   const all = await Promise.all(holds.map(({ holdId }) => office.query("ticketing.hold", { holdId })));
   const areInvoiced = await Promise.all(all.map((hold) => isInvoiced(site, hold)));
   return Promise.all(

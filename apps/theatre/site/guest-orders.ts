@@ -1,6 +1,7 @@
 import { RejectedError } from "@lockstep/gateway/problem";
 import type { ticketing } from "../client/index.ts";
 import type { Office } from "./office.ts";
+import { wholeOrder } from "../client/whole-lists.ts";
 
 /** An order with all its tickets. */
 export type Order = ticketing.OrderDetails;
@@ -8,13 +9,7 @@ export type Order = ticketing.OrderDetails;
 /** @returns undefined if the order has left memory, or a restore has lost it */
 export async function readOrder(office: Office, orderId: string): Promise<Order | undefined> {
   try {
-    let order = await office.query("ticketing.order", { orderId });
-    while (!order.isLast) {
-      const afterTicketId = order.tickets.at(-1)!.ticketId;
-      const page = await office.query("ticketing.order", { orderId, afterTicketId });
-      order = { ...page, tickets: [...order.tickets, ...page.tickets] };
-    }
-    return order;
+    return await wholeOrder(office, orderId);
   } catch (error) {
     if (error instanceof RejectedError && error.code === "UNKNOWN_ORDER") return undefined;
     throw error;

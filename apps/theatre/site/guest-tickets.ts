@@ -8,6 +8,7 @@ import type { Answer, ProductQuestion } from "./attendees/answers.ts";
 import { type Opening, openingsOf, productOf } from "./products/catalogue.ts";
 import { kindName, type Performance, type Place } from "./programme.ts";
 import type { Site } from "./site.ts";
+import { allHolds } from "../client/whole-lists.ts";
 
 type Listed = ticketing.TicketList["tickets"][number];
 
@@ -144,7 +145,7 @@ async function purchasesOfAccount({
     listed.push(...page.tickets);
     ({ isLast } = page);
   }
-  const { holds } = await office.query("ticketing.holds", { accountId });
+  const holds = await allHolds(office, accountId);
   const held = await Promise.all(holds.map(({ holdId }) => office.query("ticketing.hold", { holdId })));
   const contact = await office.query("ticketing.contact", { accountId });
   const orders = await readOrders(

@@ -9,6 +9,7 @@ import type { Language } from "./language.ts";
 import { LOCAL, type Office, unlessInactive, unlessUnknown } from "./office.ts";
 import { listedProducts, type Product, productOf, type Quota, shownPriceOf } from "./products/catalogue.ts";
 import { overAt, Season, type ShowDate } from "./season.ts";
+import { allSeries, allShows } from "../client/whole-lists.ts";
 
 export type ShowSummary = ticketing.ShowList["shows"][number];
 export type Asset = accounts.AssetList["assets"][number];
@@ -227,10 +228,8 @@ export class Programme {
 
   /** Lists the series that guests can subscribe to. */
   async series(): Promise<ticketing.SeriesPage["series"]> {
-    const page = await this.#recall("series", FRESH_MS, () =>
-      this.#office.query("ticketing.series-list", {}, LOCAL),
-    );
-    return page.series.filter(({ showCount }) => showCount > 0);
+    const series = await this.#recall("series", FRESH_MS, () => allSeries(this.#office, LOCAL));
+    return series.filter(({ showCount }) => showCount > 0);
   }
 
   /** Lists the tickets for a show that their holders offer to other guests. */
@@ -264,13 +263,7 @@ export class Programme {
   }
 
   async #loadSeason(): Promise<Season> {
-    const shows: ShowSummary[] = [];
-    for (let isLast = false; !isLast;) {
-      const afterShowId = shows.at(-1)?.showId ?? 0;
-      const page = await this.#office.query("ticketing.shows", { afterShowId }, LOCAL);
-      shows.push(...page.shows);
-      ({ isLast } = page);
-    }
+    const shows = await allShows(this.#office, LOCAL);
     const halls = new Map<number, Pick<ShowDate, "hallName" | "timeZone">>();
     for (const chartId of new Set(shows.map((show) => show.chartId))) {
       const hall = await this.#office.query("ticketing.chart", { chartId }, LOCAL);

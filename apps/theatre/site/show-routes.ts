@@ -18,6 +18,7 @@ import type { Exchanged } from "./products/exchange-list.ts";
 import { type Performance, priceRangeOf } from "./programme.ts";
 import { GUEST_FORM, PAGE } from "./route-options.ts";
 import type { Site } from "./site.ts";
+import { allHolds } from "../client/whole-lists.ts";
 
 /** Largest hall that a page shows at once; visitors of a larger one choose a part of it. */
 const SEATS_AT_ONCE_MAX = 1_500;
@@ -230,7 +231,7 @@ async function holdsFor(
   { accountId, office }: Guest,
   { show }: Performance,
 ): Promise<ticketing.HoldDetails[]> {
-  const { holds } = await office.query("ticketing.holds", { accountId }, LOCAL);
+  const holds = await allHolds(office, accountId, LOCAL);
   const own = holds.filter(({ showId }) => showId === show.showId);
   return Promise.all(own.map(({ holdId }) => office.query("ticketing.hold", { holdId })));
 }

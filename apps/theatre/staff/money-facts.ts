@@ -6,6 +6,7 @@ import { showNames } from "../books/show-names.ts";
 import type { Office } from "../site/office.ts";
 import type { VenueClock } from "./venue-clock.ts";
 import type { MoneyFacts } from "./money-page.ts";
+import { allOpenInvoices, allOwedMoney } from "../client/whole-lists.ts";
 
 /** The page opens also while the history of a started node is still behind. */
 const ROWS_THERE = { consistency: "local" } as const;
@@ -35,8 +36,8 @@ export async function moneyFacts(
   }
   const [assets, owed, unpaid, { clerks }, { accounts }] = await Promise.all([
     allAssets(office),
-    office.query("ticketing.owed-money", {}),
-    office.query("ticketing.open-invoices", {}),
+    allOwedMoney(office),
+    allOpenInvoices(office),
     hasHistory ? office.query("ticketing.clerk-cash", clock.day(day), ROWS_THERE) : { clerks: [] },
     hasHistory ? office.query("ticketing.payees", {}, ROWS_THERE) : { accounts: [] },
   ]);

@@ -11,6 +11,7 @@ import type { Party } from "@lockstep/host/features/bank/payee";
 import { partyOf } from "../site/live-venue.ts";
 import { refundFileText } from "./refund-file.ts";
 import { fileOf, fileOneByOne } from "../legacy/refund-files.ts";
+import { allOwedMoney } from "../client/whole-lists.ts";
 
 interface RefundRoute {
   readonly Params: { readonly id: string };
@@ -52,9 +53,7 @@ export function refundRoutes(
       textOf(request.body, "refund"),
     ];
     const typed = { iban: textOf(request.body, "iban"), holder: textOf(request.body, "holder") };
-    const owed = (await books.query("ticketing.owed-money", {})).refunds.find(
-      (each) => each.orderId === orderId,
-    );
+    const owed = (await allOwedMoney(books)).refunds.find((each) => each.orderId === orderId);
     const asset = owed && (await assetWithId(books, owed.assetId));
     const payee = checkRefundAccount(typed, await venueAccount(), asset?.code);
     if ("problem" in payee) throw new Problem("INVALID_PARAMETER", payee.problem);
@@ -86,7 +85,7 @@ export function refundRoutes(
   app.post<RefundRoute>("/staff/money/sepa-files", formFor("trade"), async (request, reply) => {
     checkResumed();
     const books = bookkeeperOf(request);
-    const [owed, assets] = await Promise.all([books.query("ticketing.owed-money", {}), allAssets(books)]);
+    const [owed, assets] = await Promise.all([allOwedMoney(books), allAssets(books)]);
     const due = transferable(owed.refunds, assets, await venueAccount());
     if (!(await hasLedger(books))) await fileOneByOne(officeOf(request), due);
     else if (due.length > 0) {
@@ -142,9 +141,7 @@ export function refundRoutes(
 
 /** @throws Problem NOT_FOUND */
 async function refundsIn(office: Office, fileId: string): Promise<Refund[]> {
-  const refunds = (await office.query("ticketing.owed-money", {})).refunds.filter(
-    (each) => each.fileId === fileId,
-  );
+  const refunds = (await allOwedMoney(office)).refunds.filter((each) => each.fileId === fileId);
   if (refunds.length === 0) {
     throw new Problem("NOT_FOUND", "This file is unknown, or already recorded as paid.");
   }

@@ -47,9 +47,11 @@ export function refundSection(facts: RefundFacts, titleOf: (showId: number) => s
       "",
     ]),
   ];
+  const unlistedCount = owed.totals.reduce((sum, { refundCount }) => sum + refundCount, -owed.refunds.length);
   return html`<section>
     <h2>Refunds to pay</h2>
     ${staffTable("Refunds to pay", ["Guest", "Show", "Amount", "Payment method", "Action"], rows, "No refunds are due.")}
+    ${unlistedCount > 0 && html`<p class="dim">Further card refunds, which the payment service pays: ${unlistedCount}</p>`}
     ${fileForms(facts)}
   </section>`;
 }

@@ -265,14 +265,16 @@ export class AfterSaleHandlers {
     return true;
   }
 
-  onOffers({ showId }: Decoder<"Offers">, context: Context): void {
+  onOffers(query: Decoder<"Offers">, context: Context): void {
+    const { showId, afterTicketId = 0 } = query.toObject();
     const { shows, tickets } = this.office;
     if (!shows.has(showId)) return context.reject(RejectionCode.UnknownShow, showId);
     const ids = [...this.office.offers.keys()]
-      .filter((id) => tickets.showOf(id) === showId)
+      .filter((id) => id > afterTicketId && tickets.showOf(id) === showId)
       .sort((a, b) => a - b);
     new encoders.OfferList().reply(context).set({
       showId,
+      isLast: ids.length <= listMax,
       offers: ids.slice(0, listMax).map((ticketId) => ({
         ticketId,
         price: this.office.offers.get(ticketId)!,

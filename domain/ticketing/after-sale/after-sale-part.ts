@@ -13,7 +13,7 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { buyers, organisers } from "../ticketing-roles.ts";
-import { PRODUCTS, REFUND_METHODS, TRANSFER_REVISIONS } from "../ticketing-versions.ts";
+import { PRODUCTS, REFUND_METHODS, TRANSFER_REVISIONS, WHOLE_LISTS } from "../ticketing-versions.ts";
 
 const ticketId = id("the ticket");
 const newShowId = u32("the show that the new seats are for");
@@ -121,9 +121,15 @@ export const afterSalePart = addedIn(2, {
   queries: {
     Offers: {
       id: 165,
-      doc: "Lists the first hundred tickets of a show that their holders offer for resale.",
+      doc: "Lists the tickets of a show that their holders offer for resale.",
       reply: "OfferList",
-      fields: { showId },
+      fields: {
+        showId,
+        afterTicketId: since(
+          WHOLE_LISTS,
+          optional(id("lists offers after this ticket; absent for the first page")),
+        ),
+      },
     },
     ExchangePrice: {
       id: 333,
@@ -184,6 +190,7 @@ export const afterSalePart = addedIn(2, {
       doc: "Tickets offered for resale, in the order of their ids.",
       fields: {
         showId,
+        isLast: since(WHOLE_LISTS, optional(bool("false if more offers follow"))),
         offers: group(100, "the offers", {
           ticketId,
           price,

@@ -16,13 +16,16 @@ import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, holdId, ofOrder, productName, showId } from "../messages/ticketing-fields.ts";
 import { office } from "../ticketing-roles.ts";
-import { BOOKS, ORDER_LEDGER, PAYMENT_LEDGER, REFUND_EFFECTS } from "../ticketing-versions.ts";
+import { BOOKS, ORDER_LEDGER, PAYMENT_LEDGER, REFUND_EFFECTS, WHOLE_LISTS } from "../ticketing-versions.ts";
+import { moneyRowsMax } from "../ticketing-limits.ts";
 import { guestName, holder, iban, recipient } from "../messages/personal-fields.ts";
 
 const paymentId = id("the payment, whose number is also in the reference of the bank transfer");
 const refundId = id("the refund");
 const assetId = u32("asset of the amount");
 const amount = u53("amount, with tax", "minor units");
+const skipCount = since(WHOLE_LISTS, optional(u32("rows to skip in each list: 500 for the second page")));
+const remainingCount = since(WHOLE_LISTS, optional(u32("rows on later pages, in all lists")));
 const dueAmount = since(ORDER_LEDGER, optional(u53("amount that is still to be paid", "minor units")));
 const debtAmount = since(
   PAYMENT_LEDGER,
@@ -166,14 +169,20 @@ export const booksPart = addedIn(BOOKS, {
       doc: "Lists the unpaid invoices in the order of their payments.",
       roles: office,
       reply: "InvoiceList",
-      fields: {},
+      fields: { skipCount },
     },
     OwedMoney: {
       id: 325,
       doc: "Lists the refunds that the venue owes its customers.",
       roles: office,
       reply: "OwedMoneyList",
-      fields: {},
+      fields: {
+        skipCount,
+        isForStaff: since(
+          WHOLE_LISTS,
+          optional(bool("true to leave out the card refunds that need no staff")),
+        ),
+      },
     },
   },
   replies: {
@@ -215,7 +224,8 @@ export const booksPart = addedIn(BOOKS, {
       id: 327,
       doc: "Unpaid invoices.",
       fields: {
-        invoices: group(500, "the invoices", {
+        remainingCount,
+        invoices: group(moneyRowsMax, "the invoices", {
           ...invoice,
           dueAmount,
           orderId: since(ORDER_LEDGER, optional(id("the order"))),
@@ -224,7 +234,7 @@ export const booksPart = addedIn(BOOKS, {
         }),
         reservations: since(
           ORDER_LEDGER,
-          group(500, "unpaid orders without an invoice, the earliest deadline first", {
+          group(moneyRowsMax, "unpaid orders without an invoice, the earliest deadline first", {
             orderId: id("the order"),
             assetId,
             dueAmount: u53("amount that is still to be paid", "minor units"),
@@ -238,7 +248,8 @@ export const booksPart = addedIn(BOOKS, {
       id: 328,
       doc: "Outstanding refunds, by payment method.",
       fields: {
-        refunds: group(500, "refunds of tickets, and deposits that are owed back", {
+        remainingCount,
+        refunds: group(moneyRowsMax, "refunds of tickets, and deposits that are owed back", {
           refundId,
           accountId,
           showId,
@@ -266,31 +277,47 @@ export const booksPart = addedIn(BOOKS, {
           iban: since(ORDER_LEDGER, iban),
           holder: since(ORDER_LEDGER, holder),
         }),
-        accounts: group(500, "account balances, which customers collect at the box office", {
+        accounts: group(moneyRowsMax, "account balances, which customers collect at the box office", {
           accountId,
           assetId,
           amount,
           name,
         }),
-        shows: group(500, "cancelled shows whose customers collect a cash refund at the box office", {
-          showId,
-          assetId,
-          amount,
-          ticketCount: u32("number of these tickets"),
-          name: utf8(100, "name of the show"),
-        }),
-        reversals: since(
-          REFUND_EFFECTS,
-          group(500, "disputes, and refunds that the box office did not initiate, latest payments first", {
-            paymentId: id("the payment"),
-            accountId,
+        shows: group(
+          moneyRowsMax,
+          "cancelled shows whose customers collect a cash refund at the box office",
+          {
             showId,
             assetId,
             amount,
-            status: enumOf("ReversalStatus", "state of the dispute or refund"),
-            openAmount: u53("part of the amount for which no tickets were returned", "minor units"),
-            firstTicketId: optional(id("the first ticket that the payment has bought, if any")),
-            name,
+            ticketCount: u32("number of these tickets"),
+            name: utf8(100, "name of the show"),
+          },
+        ),
+        reversals: since(
+          REFUND_EFFECTS,
+          group(
+            moneyRowsMax,
+            "disputes, and refunds that the box office did not initiate, latest payments first",
+            {
+              paymentId: id("the payment"),
+              accountId,
+              showId,
+              assetId,
+              amount,
+              status: enumOf("ReversalStatus", "state of the dispute or refund"),
+              openAmount: u53("part of the amount for which no tickets were returned", "minor units"),
+              firstTicketId: optional(id("the first ticket that the payment has bought, if any")),
+              name,
+            },
+          ),
+        ),
+        totals: since(
+          WHOLE_LISTS,
+          group(65_000, "sums of the refunds, balances and shows of all pages; a partition has its own", {
+            assetId,
+            amount,
+            refundCount: u32("number of refunds"),
           }),
         ),
       },

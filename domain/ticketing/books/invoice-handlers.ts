@@ -14,13 +14,12 @@ import { pairsIn } from "../customers/order-keys.ts";
 import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
 import { GUARDED_ERASURES, ORDER_LEDGER, ORDER_KEYS, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
+import { MoneyPage } from "./money-page.ts";
 import { creditLinesMax, invoiceLinesMax } from "./books-part.ts";
 import { bookedAs, groupByBooking } from "../products/product-names.ts";
 import { taxIn } from "../prices/share.ts";
 import { noSeat } from "../halls/show.ts";
 import type { Hold } from "../holds/hold.ts";
-
-const listMax = 500;
 
 /** Writes invoices for schools and groups. An invoice is a payment whose money comes by bank transfer. Cold path. */
 export class InvoiceHandlers {
@@ -175,7 +174,7 @@ export class InvoiceHandlers {
     new encoders.CreditNoteList().reply(context).set({ lines: invoice.credits });
   }
 
-  onOpenInvoices(_query: Decoder<"OpenInvoices">, context: Context): void {
+  onOpenInvoices(query: Decoder<"OpenInvoices">, context: Context): void {
     const { payments, ledger, ledgerBook } = this.office;
     const open = [...payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
     const reversed = ledgerBook
@@ -183,9 +182,11 @@ export class InvoiceHandlers {
       .flatMap((orderId) => ledger.invoiceOf(orderId) ?? [])
       .filter((each) => !isOpen(each));
     const invoices = [...open, ...reversed].sort((a, b) => a.paymentId - b.paymentId);
+    const page = new MoneyPage(query.toObject().skipCount);
     this.list.reply(context).set({
-      invoices: invoices.slice(0, listMax).map((each) => this.describe(each)),
-      reservations: this.office.ledger.reservations(context).slice(0, listMax),
+      invoices: page.of(invoices).map((each) => this.describe(each)),
+      reservations: page.of(ledger.reservations(context)),
+      remainingCount: page.remainingCount,
     });
   }
 

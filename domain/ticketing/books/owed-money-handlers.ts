@@ -14,10 +14,9 @@ import type { Office } from "../office/office.ts";
 import { PAYMENT_LEDGER } from "../ticketing-versions.ts";
 import { isDue, type LedgerPayment } from "../ledger/ledger-payment.ts";
 import { payoutOf } from "../ledger/payouts.ts";
+import { MoneyPage } from "./money-page.ts";
 
 export type OwedRefund = Omit<Message<"OwedMoneyList">["refunds"][number], "name">;
-
-const listMax = 500;
 
 /** Lists the money that guests have not got back yet, and notes what the office has paid itself. Cold path. */
 export class OwedMoneyHandlers {
@@ -41,22 +40,28 @@ export class OwedMoneyHandlers {
   ) {}
 
   /** Every list is sorted, because a snapshot changes the order of the maps. */
-  onOwedMoney(_query: Decoder<"OwedMoney">, context: Context): void {
+  onOwedMoney(query: Decoder<"OwedMoney">, context: Context): void {
+    const { skipCount, isForStaff = false } = query.toObject();
+    const refunds = [...this.office.storedRefunds.list(), ...this.refundsOf(this.office.ledgerBook.open())];
+    const [accounts, shows] = [this.accounts(), this.shows()];
+    const page = new MoneyPage(skipCount);
     this.list.reply(context).set({
-      refunds: this.named([
-        ...this.office.storedRefunds.list(),
-        ...this.refundsOf(this.office.ledgerBook.open()),
-      ]),
-      accounts: this.accounts(),
-      shows: this.shows(),
-      reversals: this.reversals(),
+      refunds: this.named(page.of(isForStaff ? refunds.filter(needsStaff) : refunds)),
+      accounts: page.of(accounts),
+      shows: page.of(shows),
+      reversals: page.of(this.reversals()),
+      remainingCount: page.remainingCount,
+      totals: totalsOf(refunds, [...accounts, ...shows]),
     });
   }
 
   /** Lists what the venue owes one order. */
   owedTo(orderId: number): Message<"OwedMoneyList">["refunds"] {
     const { storedRefunds, ledgerBook } = this.office;
-    return this.named([...storedRefunds.list(orderId), ...this.refundsOf(ledgerBook.of(orderId))]);
+    return this.named([
+      ...storedRefunds.list(orderId),
+      ...new MoneyPage().of(this.refundsOf(ledgerBook.of(orderId))),
+    ]);
   }
 
   onPayRefund(command: Decoder<"PayRefund">, context: Context): void {
@@ -88,15 +93,14 @@ export class OwedMoneyHandlers {
         ] as const;
       })
       .filter(([, entries]) => entries.length > 0)
-      .toSorted(([one], [other]) => other - one)
-      .slice(0, listMax);
+      .toSorted(([one], [other]) => other - one);
     const latestIds = new Set(latest.map(([paymentId]) => paymentId));
     const past = new Map(
       (latestIds.size === 0 ? [] : payments.past.where(({ paymentId }) => latestIds.has(paymentId))).map(
         ({ show, charge }) => [charge.paymentId, { ...show, ...charge, places: [show], firstTicketId: 0 }],
       ),
     );
-    const listed = latest.flatMap(([paymentId, entries]) => {
+    return latest.flatMap(([paymentId, entries]) => {
       const { accountId, assetId, places, firstTicketId, orderId } =
         payments.get(paymentId) ?? past.get(paymentId)!;
       const payment = {
@@ -116,7 +120,6 @@ export class OwedMoneyHandlers {
           openAmount: Math.max(0, amount - usedAmount),
         }));
     });
-    return listed.slice(0, listMax);
   }
 
   /** Lists the money that accounts got back for tickets, less what customers have used since. */
@@ -129,8 +132,7 @@ export class OwedMoneyHandlers {
         const left = Math.min(amount, accounts.freeOf(accountId, assetId));
         return { accountId, assetId, amount: left, name: this.nameOf(accountId) };
       })
-      .filter(({ amount }) => amount > 0)
-      .slice(0, listMax);
+      .filter(({ amount }) => amount > 0);
   }
 
   private refundsOf(payments: readonly LedgerPayment[]): OwedRefund[] {
@@ -139,7 +141,6 @@ export class OwedMoneyHandlers {
       .flatMap((payment) => payouts.refundsOf(payment))
       .filter(({ refund }) => isDue(refund))
       .sort((a, b) => a.refund.refundId - b.refund.refundId)
-      .slice(0, listMax)
       .map((entry) => {
         const { payment, refund } = entry;
         const isDisputed = this.office.payments.reversals.isDisputed(payment);
@@ -169,8 +170,7 @@ export class OwedMoneyHandlers {
         return { showId, assetId, name, amount: takings.owedAmount, ticketCount: takings.owedCount };
       })
       .filter(({ ticketCount }) => ticketCount > 0)
-      .sort((a, b) => a.showId - b.showId)
-      .slice(0, listMax);
+      .sort((a, b) => a.showId - b.showId);
   }
 
   private named(refunds: readonly OwedRefund[]): Message<"OwedMoneyList">["refunds"] {
@@ -181,4 +181,20 @@ export class OwedMoneyHandlers {
     const { orders, contacts } = this.office;
     return (orderId === 0 ? contacts.byAccount.get(accountId) : orders.get(orderId))?.name ?? "";
   }
+}
+
+const needsStaff = ({ way, isRefused, isUnknown, isDisputed }: OwedRefund): boolean =>
+  way !== PaymentWay.Card || isRefused || isUnknown || isDisputed;
+
+type Total = NonNullable<Message<"OwedMoneyList">["totals"]>[number];
+type Debt = Omit<Total, "refundCount">;
+
+function totalsOf(refunds: readonly Debt[], others: readonly Debt[]): Total[] {
+  const totals = new Map<number, { assetId: number; amount: number; refundCount: number }>();
+  for (const [at, { assetId, amount }] of [...refunds, ...others].entries()) {
+    const total = totals.getOrInsert(assetId, { assetId, amount: 0, refundCount: 0 });
+    total.amount += amount;
+    if (at < refunds.length) total.refundCount++;
+  }
+  return [...totals.values()].sort((a, b) => a.assetId - b.assetId);
 }

@@ -182,8 +182,10 @@ export class EmailHandlers {
     const mayRead =
       isOffice(context) || (showId !== undefined && permissions.mayRun(shows.get(showId), context));
     if (!mayRead) return context.reject(RejectionCode.Forbidden);
-    const undelivered = [...emails.undelivered.values()]
-      .filter((email) => showId === undefined || email.showId === showId)
+    const all = [...emails.undelivered.values()].filter(
+      (email) => showId === undefined || email.showId === showId,
+    );
+    const undelivered = all
       .toSorted((one, other) => other.failedAt - one.failedAt || other.mailId - one.mailId)
       .slice(0, listMax)
       .map((email) => {
@@ -191,9 +193,13 @@ export class EmailHandlers {
         return { ...email, orderId: email.orderId || undefined, name, mail: address };
       });
     const { waitingCount } = emails;
-    new encoders.MailList()
-      .reply(context)
-      .set({ isDue: emails.isDue(context.now), waitingCount, usesEffects: true, undelivered });
+    new encoders.MailList().reply(context).set({
+      isDue: emails.isDue(context.now),
+      waitingCount,
+      usesEffects: true,
+      undeliveredCount: all.length,
+      undelivered,
+    });
   }
 
   onLetter({ letterId }: Decoder<"Letter">, context: Context): void {

@@ -16,7 +16,7 @@ import { addedIn } from "../messages/contract-part.ts";
 import { accountId, ofOrder, showId } from "../messages/ticketing-fields.ts";
 import { buyers, organisers } from "../ticketing-roles.ts";
 import { emailAddress, guestName } from "../messages/personal-fields.ts";
-import { EMAIL_EFFECTS, EMAILS, ORDERS } from "../ticketing-versions.ts";
+import { EMAIL_EFFECTS, EMAILS, ORDERS, WHOLE_LISTS } from "../ticketing-versions.ts";
 
 const mailId = id("the email");
 const kind = ascii(
@@ -201,6 +201,7 @@ export const emailsPart = addedIn(EMAILS, {
         isDue: bool("true if an email can be sent now"),
         waitingCount: u32("emails that were not sent yet"),
         usesEffects: since(EMAIL_EFFECTS, bool("true if an effect is started for each email"), false),
+        undeliveredCount: since(WHOLE_LISTS, optional(u32("emails that were not delivered, listed or not"))),
         undelivered: group(100, "the emails", {
           mailId,
           kind,

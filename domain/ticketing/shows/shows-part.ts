@@ -241,7 +241,7 @@ export const showsPart = addedIn(2, {
       fields: {
         assetId: u32("the asset of all amounts"),
         showCount: u32("shows"),
-        organisers: group(1_000, "revenue by the account that earns it; a payee earns from its own shows", {
+        organisers: group(10_000, "revenue by the account that earns it; a payee earns from its own shows", {
           organiserAccountId: u32("the organiser's account, or the payee's for its own shows"),
           showCount: u32("number of shows"),
           ticketCount: u32("number of valid tickets"),

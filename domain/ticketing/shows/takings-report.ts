@@ -12,8 +12,6 @@ interface Account {
   settledAmount: number;
 }
 
-const accountsMax = 1_000;
-
 /**
  * Reports the revenue of all shows of a period by organiser, as far as the caller may run the shows. Cold
  * path.
@@ -40,9 +38,7 @@ export class TakingsReport {
     new encoders.TakingsDetails().reply(context).set({
       assetId,
       showCount: accountOf.size,
-      organisers: inOrder
-        .slice(0, accountsMax)
-        .map(({ takings, ...account }) => ({ ...account, ...takings.toReply() })),
+      organisers: inOrder.map(({ takings, ...account }) => ({ ...account, ...takings.toReply() })),
     });
   }
 

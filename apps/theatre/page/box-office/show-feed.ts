@@ -11,6 +11,7 @@ import { type Hall, hallOf, knownHalls, NO_HALL, type Seat, seatsOf, type Sectio
 import { nextShow } from "./next-show.ts";
 import { type Catalogue, catalogueOf, NO_CATALOGUE } from "./products/catalogue.ts";
 import { type PriceType, priceTypesIn } from "./purchase/price-types.ts";
+import { allShows } from "../../client/whole-lists.ts";
 
 /** Largest hall that is drawn at once; larger ones are drawn section by section. */
 const SEATS_AT_ONCE_MAX = 8_000;
@@ -216,13 +217,7 @@ export function followShows(): () => void {
     const from = client.value;
     if (from === undefined) return undefined;
     const load = async (): Promise<void> => {
-      const list: ShowSummary[] = [];
-      for (let isLast = false; !isLast;) {
-        const afterShowId = list.at(-1)?.showId;
-        const page = await from.query("ticketing.shows", afterShowId === undefined ? {} : { afterShowId });
-        list.push(...page.shows);
-        ({ isLast } = page);
-      }
+      const list = await allShows(from);
       shows.value = list.toSorted((one, other) => (one.startsAt ?? 0) - (other.startsAt ?? 0));
       areShowsListed.value = true;
       // Their time zones are those of the shows.

@@ -8,6 +8,7 @@ import { money } from "../orders/order-texts.ts";
 import { unless } from "../orders/show-titles.ts";
 import { codeOf, printedGiftCard, printSheet } from "../tickets/ticket-sheet.tsx";
 import { giftCards, type SoldCard, useHasGiftCards } from "./gift-cards.ts";
+import { wholeOrder } from "../../client/whole-lists.ts";
 
 const AGAIN_MS = 500;
 
@@ -66,7 +67,7 @@ export function SoldCards({ orderId }: { readonly orderId: string }): JSX.Elemen
 
 async function cardsOf(orderId: string): Promise<{ mail: string; cards: Card[] }> {
   const from = client.peek()!;
-  const { mail, tickets } = await from.query("ticketing.order", { orderId });
+  const { mail, tickets } = await wholeOrder(from, orderId);
   const cards: Card[] = [];
   for (const showId of new Set(tickets.map((ticket) => ticket.showId))) {
     if ((await from.query("ticketing.show", { showId })).startsAt !== undefined) continue;

@@ -12,6 +12,7 @@ import {
 } from "../box-office/products/catalogue.ts";
 import { refusalText } from "../refusal-text.ts";
 import { loadPastTitles, unless } from "./show-titles.ts";
+import { wholeOrder } from "../../client/whole-lists.ts";
 
 export type LiveTicket = ticketing.OrderDetails["tickets"][number];
 
@@ -91,7 +92,7 @@ async function load(from: LockstepClient, orderId: string): Promise<void> {
   const nth = ++lastLoad;
   try {
     const [live, record, ledger] = await Promise.all([
-      liveOrder(from, orderId).catch(unless("UNKNOWN_ORDER")),
+      wholeOrder(from, orderId).catch(unless("UNKNOWN_ORDER")),
       from.query("ticketing.order-record", { orderId }).catch(unless("UNKNOWN_ORDER", "NOT_FOUND")),
       from.query("ticketing.order-payments", { orderId }).catch(unless("UNSUPPORTED", "INVALID_MESSAGE")),
     ]);
@@ -113,16 +114,4 @@ async function load(from: LockstepClient, orderId: string): Promise<void> {
   } catch (error) {
     if (nth === lastLoad) opened.value = (error as Error).message;
   }
-}
-
-async function liveOrder(from: LockstepClient, orderId: string): Promise<ticketing.OrderDetails> {
-  let order = await from.query("ticketing.order", { orderId });
-  while (!order.isLast) {
-    const page = await from.query("ticketing.order", {
-      orderId,
-      afterTicketId: order.tickets.at(-1)!.ticketId,
-    });
-    order = { ...page, tickets: [...order.tickets, ...page.tickets] };
-  }
-  return order;
 }

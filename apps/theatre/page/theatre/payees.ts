@@ -7,6 +7,7 @@ import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import type { LockstepClient, ticketing } from "../../client/index.ts";
 import { shows } from "../box-office/show-feed.ts";
 import { unless } from "../orders/show-titles.ts";
+import { allShows } from "../../client/whole-lists.ts";
 
 /** An account that receives money, with the name of its owner. */
 export interface Payee {
@@ -84,7 +85,7 @@ async function venuePayees(from: LockstepClient): Promise<Payee[]> {
   const known = await storedVenueAccount(from);
   if (known !== undefined) return [{ accountId: known, ownerName: (await ownerOf(from, known)).name }];
   const accountIdsOfShows = new Set<number>();
-  for (const { showId } of (await from.query("ticketing.shows", {})).shows) {
+  for (const { showId } of await allShows(from)) {
     accountIdsOfShows.add((await from.query("ticketing.show", { showId })).payeeAccountId);
   }
   const payees: Payee[] = [];

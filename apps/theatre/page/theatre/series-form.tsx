@@ -11,6 +11,7 @@ import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { act } from "../tickets/office.ts";
 import { readPercent } from "./price-rows.ts";
+import { allSeries } from "../../client/whole-lists.ts";
 
 type SeriesEntry = Reply<"ticketing.series-list">["series"][number];
 
@@ -20,7 +21,7 @@ export function SeriesForm(): JSX.Element {
   const chosen: Signal<ReadonlySet<number>> = useSignal(new Set());
   const series: Signal<readonly SeriesEntry[]> = useSignal([]);
   const load = async (): Promise<void> => {
-    series.value = (await client.peek()!.query("ticketing.series-list", {})).series;
+    series.value = await allSeries(client.peek()!);
   };
   useEffect(() => void showingFailure("the series", load()), [isOnline.value]);
   const toggle = (showId: number): void => {

@@ -45,7 +45,8 @@ export function GuestSearch(): JSX.Element {
       );
       const buyers = lists.flatMap(({ showId, tickets }) => tickets.map((ticket) => ({ ...ticket, showId })));
       const attendees = await Promise.all(showIds.map((showId) => findAttendees(showId, name.peek())));
-      const byId = new Map([...buyers, ...attendees.flat()].map((ticket) => [ticket.ticketId, ticket]));
+      const listed = attendees.flatMap((all) => all.slice(0, ATTENDEES_MAX));
+      const byId = new Map([...buyers, ...listed].map((ticket) => [ticket.ticketId, ticket]));
       // A ticket stands for its add-ons, as its code does.
       const checked = await Promise.all(Array.from(byId.values(), withPresence));
       found.value = checked.filter(({ isAddOn }) => !isAddOn);
@@ -53,7 +54,9 @@ export function GuestSearch(): JSX.Element {
         said.value =
           "No valid ticket for this show matches. An unpaid reservation has none yet: ask the box office.";
       }
-      if (lists.some(({ isLast }) => !isLast)) said.value = "There are more. Type more of the name.";
+      const isCut =
+        lists.some(({ isLast }) => !isLast) || attendees.some((all) => all.length > ATTENDEES_MAX);
+      if (isCut) said.value = "There are more. Type more of the name.";
     } catch (error) {
       said.value = (error as Error).message;
     }
@@ -115,7 +118,6 @@ async function findAttendees(showId: number, text: string): Promise<FoundTicket[
       ({ status, guestName }) =>
         status === "valid" && words.every((word) => searchable(guestName).includes(word)),
     )
-    .slice(0, ATTENDEES_MAX)
     .map((ticket) => ({ ...ticket, showId, name: ticket.guestName, orderId: ticket.orderId ?? "" }));
 }
 

@@ -5,6 +5,7 @@ import { knownHalls } from "../box-office/hall/hall.ts";
 import { type ShowSummary, shows } from "../box-office/show-feed.ts";
 import { moneyLink } from "../money/money-link.ts";
 import { money } from "../orders/order-texts.ts";
+import { allOpenInvoices, allOwedMoney } from "../../client/whole-lists.ts";
 
 type Client = NonNullable<typeof client.value>;
 
@@ -69,9 +70,9 @@ async function salesOf(from: Client, { showId }: ShowSummary): Promise<string> {
 }
 
 async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "attention">> {
-  const [{ invoices, reservations }, owed, bank, comparison, { undelivered }] = await Promise.all([
-    from.query("ticketing.open-invoices", {}),
-    from.query("ticketing.owed-money", {}),
+  const [{ invoices, reservations }, owed, bank, comparison, emails] = await Promise.all([
+    allOpenInvoices(from),
+    allOwedMoney(from),
     ifAllowed(from.query("ticketing.open-transfers", {})),
     ifAllowed(from.query("ticketing.bank-reconciliation", {})),
     from.query("ticketing.mails", {}),
@@ -80,11 +81,14 @@ async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "atte
     .filter(({ payBy, debtAmount }) => payBy > 0 || debtAmount !== undefined)
     .map(({ assetId, amount, dueAmount = amount }) => ({ assetId, amount: dueAmount }));
   const reserved = reservations.map(({ assetId, dueAmount }) => ({ assetId, amount: dueAmount }));
+  const { undelivered, undeliveredCount = undelivered.length } = emails;
+  const { transfers = [], transferCount = 0 } = bank ?? {};
+  const debts = owed.totals.length > 0 ? owed.totals : [...owed.refunds, ...owed.accounts, ...owed.shows]; // No totals until version 9.
   const bounced = undelivered.find(({ orderId }) => orderId !== undefined);
   const counts = [
     [
       "Transfers to assign",
-      bank?.transfers.filter(({ openAmount }) => openAmount > 0).length ?? 0,
+      transferCount - transfers.filter(({ openAmount }) => openAmount === 0).length,
       moneyLink("/bank"),
     ],
     ["Differences between books and bank", comparison?.differenceCount ?? 0, moneyLink("/bank")],
@@ -104,14 +108,14 @@ async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "atte
       "#money",
     ],
     ["Disputed charges", owed.reversals.filter(({ status }) => status === "disputed").length, "#money"],
-    ["Undelivered emails", undelivered.length, `#orders/${bounced?.orderId ?? ""}`],
+    ["Undelivered emails", undeliveredCount, `#orders/${bounced?.orderId ?? ""}`],
   ] as const;
   return {
     money: [
       { text: `Due on invoices: ${totalText(due)}`, href: "#money" },
       { text: `Due on reservations: ${totalText(reserved)}`, href: "#money" },
       {
-        text: `Owed to guests: ${totalText([...owed.refunds, ...owed.accounts, ...owed.shows])}`,
+        text: `Owed to guests: ${totalText(debts)}`,
         href: "#money",
       },
     ],

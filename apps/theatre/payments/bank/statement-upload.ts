@@ -24,6 +24,7 @@ import type { Ask } from "@lockstep/host/node/workers/worker-pool";
 import type { accounts, LockstepApi, ticketing } from "../../client/index.ts";
 import { invoiceIdsOf, rowOf } from "./statement-rows.ts";
 import { type MatchedTransfer, mismatchOf, type TransferResult } from "./transfer-results.ts";
+import { allOpenInvoices } from "../../client/whole-lists.ts";
 
 export { reportStatement } from "@lockstep/host/features/bank/statement-report"; // Until version 6 is active.
 
@@ -222,7 +223,7 @@ class OfficeUpload {
     if (this.lines.every(({ currency }) => currency !== undefined)) {
       return assets.find(({ code }) => code === this.lines[0]?.currency);
     }
-    const { invoices } = await this.office.query("ticketing.open-invoices", {});
+    const { invoices } = await allOpenInvoices(this.office);
     const { entries } = await this.office.query("ticketing.bank-entries", {});
     const named = [...this.invoices.values()].flatMap((each) => each ?? []);
     const users = [named, invoices, entries, assets].find(({ length }) => length > 0) ?? [];

@@ -27,6 +27,7 @@ import {
   takeBack,
 } from "./returns.ts";
 import { sayingOf } from "../refusals.ts";
+import { allOffers } from "../../client/whole-lists.ts";
 
 const DATES_A_PAGE = 20;
 
@@ -77,7 +78,7 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     if (choice === undefined) return reply.redirect("/tickets", 303);
     const { held, ticketIds } = choice;
     const { showId } = held.performance.show;
-    const { offers } = await site.staff.query("ticketing.offers", { showId });
+    const offers = await allOffers(site.staff, showId);
     const { revision } = await site.staff.query("ticketing.ticket", { ticketId: ticketIds[0]! });
     const visit = site.visit(request, [held.performance]);
     const deadlines = withAddOns(held.tickets).flatMap(

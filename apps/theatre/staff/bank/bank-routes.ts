@@ -29,6 +29,7 @@ import {
   type Transfer,
 } from "./transfer-pages.ts";
 import { handleUpload } from "./upload-route.ts";
+import { allOpenInvoices } from "../../client/whole-lists.ts";
 
 const FILE_BYTES_MAX = 20_000_000;
 
@@ -161,7 +162,7 @@ async function invoicesNamedBy(office: Office, { purpose }: Transfer): Promise<t
 async function bankFacts(office: Office, transferId?: string): Promise<BankFacts | undefined> {
   const [assets, { invoices, reservations }, list] = await Promise.all([
     allAssets(office),
-    office.query("ticketing.open-invoices", {}),
+    allOpenInvoices(office),
     openTransfers(office, transferId),
   ]);
   return list && { assets, invoices, reservations, list };

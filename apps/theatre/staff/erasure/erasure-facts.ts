@@ -1,6 +1,8 @@
 // What the erasure screen reads. All requests need an operator's role.
+import { listedContactsMax } from "@lockstep/domain/ticketing/customers/erasure-part";
 import type { ticketing, ticketingHistory } from "../../client/index.ts";
 import { type Office, unlessRejected } from "../../site/office.ts";
+import { allOwedMoney } from "../../client/whole-lists.ts";
 
 export type Contact = ticketing.GuestRecordList["contacts"][number];
 type KeyUse = ticketingHistory.KeyUseList["uses"][number];
@@ -63,17 +65,18 @@ export async function search(office: Office, guest: string): Promise<Found> {
   const orderIds = [...page.orders, ...exact.orders, ...uses].flatMap(({ orderId }) => orderId ?? []);
   const found = await recordsOf(office, orderIds, contacts);
   const isOnlyInLog = keyNumber !== undefined && exact.orders.length + contacts.length + uses.length === 0;
-  return { ...found, isWhole: found.isWhole && page.cursor === undefined, isOnlyInLog };
+  const isCut = page.cursor !== undefined || contacts.length === listedContactsMax;
+  return { ...found, isWhole: found.isWhole && !isCut, isOnlyInLog };
 }
 
 /** Plans an erasure. A key of an earlier release is destroyed only if the history has no other order or invoice under it. */
 export async function review(office: Office, { orderIds, accountIds, loggedText }: Choice): Promise<Review> {
   const orders = orderIds.map((orderId) => ({ orderId }));
   const chosen = { orders, contacts: accountIds.map((accountId) => ({ accountId })) };
-  const own = await office.query("ticketing.key-uses", { orders });
+  const own = await keyUsesOf(office, orderIds);
   const logged =
     loggedText === undefined ? [] : [await office.query("ticketing.guest-records", { guest: loggedText })];
-  const archivedKeys = keysOf([...own.uses, ...logged]);
+  const archivedKeys = keysOf([...own, ...logged]);
   const { keys } = await office.query("ticketing.erasure-plan", { ...chosen, earlierKeys: archivedKeys });
   const earlier = keysOf(keys.filter(({ isEarlier }) => isEarlier));
   const { uses, isLast } = await office.query("ticketing.key-uses", { keys: earlier });
@@ -93,7 +96,7 @@ export async function review(office: Office, { orderIds, accountIds, loggedText 
   );
   const otherOrderIds = [...plan.sharers, ...others].flatMap(({ orderId }) => orderId ?? []);
   const lookups = plan.keys.flatMap(({ keyNumber, isLookup }) => (isLookup ? keyNumber : []));
-  const { refunds } = await office.query("ticketing.owed-money", {});
+  const { refunds } = await allOwedMoney(office);
   const byHand = refunds.filter(({ way, isRefused }) => way !== "card" || isRefused);
   return {
     erased: await recordsOf(office, orderIds, plan.contacts),
@@ -120,6 +123,19 @@ export const keepsData = ({
 const keysOf = (rows: readonly { readonly keyNumber?: number | undefined }[]): { keyNumber: number }[] =>
   Array.from(new Set(rows.flatMap(({ keyNumber }) => keyNumber ?? [])), (keyNumber) => ({ keyNumber }));
 
+/** Asks for fewer orders at a time until the reply has room for all their keys. */
+async function keyUsesOf(office: Office, orderIds: readonly string[]): Promise<readonly KeyUse[]> {
+  const orders = orderIds.map((orderId) => ({ orderId }));
+  const { uses, isLast } = await office.query("ticketing.key-uses", { orders });
+  if (isLast) return uses;
+  if (orderIds.length === 1) throw new RangeError(`order ${orderIds[0]} has too many invoices to list`);
+  const half = orderIds.length >> 1;
+  return [
+    ...(await keyUsesOf(office, orderIds.slice(0, half))),
+    ...(await keyUsesOf(office, orderIds.slice(half))),
+  ];
+}
+
 async function recordsOf(
   office: Office,
   orderIds: readonly string[],
@@ -127,9 +143,7 @@ async function recordsOf(
 ): Promise<Records> {
   const all = [...new Set(orderIds)].toSorted((one, other) => Number(other) - Number(one));
   const listed = all.slice(0, CHOSEN_MAX);
-  const { uses } = await office.query("ticketing.key-uses", {
-    orders: listed.map((orderId) => ({ orderId })),
-  });
+  const uses = await keyUsesOf(office, listed);
   const orders = await Promise.all(
     listed.map(async (orderId): Promise<ListedOrder> => {
       const record = await unlessRejected(

@@ -27,7 +27,7 @@ const OWN_NUMBERS: Readonly<Record<string, OwnNumbers>> = {
   ticketing: {
     versions: [1, 2, 3, 4, 5, 6, 7, 8, 9],
     unnotedVersion: 6,
-    counts: { messages: 327, fields: 1_736, "enum values": 124, rejections: 151 },
+    counts: { messages: 327, fields: 1_748, "enum values": 124, rejections: 151 },
   },
 };
 

@@ -13,6 +13,7 @@ import { act } from "../../tickets/office.ts";
 import { typedCount } from "../typed-count.ts";
 import { showingFailure } from "@lockstep/web/page/session/failed-loads.ts";
 import { readPercent } from "../price-rows.ts";
+import { allVouchers } from "../../../client/whole-lists.ts";
 
 type Voucher = ticketing.VoucherList["vouchers"][number];
 
@@ -23,8 +24,8 @@ export function Codes({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const isPresale = useSignal(false);
   const vouchers: Signal<readonly Voucher[]> = useSignal([]);
   const load = async (): Promise<void> => {
-    const list = await client.peek()!.query("ticketing.vouchers", { showId });
-    vouchers.value = list.vouchers.filter(({ isWithdrawn }) => !isWithdrawn);
+    const list = await allVouchers(client.peek()!, showId);
+    vouchers.value = list.filter(({ isWithdrawn }) => !isWithdrawn);
   };
   useEffect(() => void showingFailure("the codes", load()), [showId]);
   const submit = (): Promise<void> =>
