@@ -10,6 +10,7 @@ import type {
   History as ProjectionRows,
   Table as RowTable,
 } from "@lockstep/domain/contract/projection";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { WallClock } from "@lockstep/domain/contract/values/wall-clock";
 import { QueryRunner } from "../state-machine/state-machine-queries.ts";
 import { ServiceTable } from "../state-machine/services/service-table.ts";
@@ -32,7 +33,7 @@ export interface HistoryDefinition {
   /** Returns the clock of a time zone; `undefined` if there is no such zone. */
   clockOf(timeZone: string): WallClock | undefined;
   /** Keys of personal data; without them, searches see tokens. */
-  readonly keys?: Pick<StoredKeys, "refresh" | "reveal">;
+  readonly keys?: Pick<StoredKeys, "dropErased" | "onErasure" | "reveal">;
 }
 
 /** Use of the events of one template. */
@@ -113,6 +114,11 @@ export class History implements ProjectionRows, EventTaker {
     this.opened = definition.projections.map((projection) => this.openProjection(projection));
     for (const handler of this.opened.flatMap(({ handlers }) => handlers)) {
       this.takingOf(handler).handlers.push(handler);
+    }
+    if (definition.keys !== undefined) {
+      definition.keys.onErasure = (isErased) => {
+        for (const { dropErased } of this.opened) dropErased?.(isErased);
+      };
     }
     this.queries = new QueryRunner(
       this.asState(this.opened.flatMap(({ service, remembering = [] }) => [service, ...remembering])),
@@ -305,6 +311,7 @@ export class History implements ProjectionRows, EventTaker {
   }
 
   private commitRows(): void {
+    this.definition.keys?.dropErased();
     this.writeRows();
     this.note();
     const { notes, reached } = this;
@@ -338,11 +345,25 @@ export class History implements ProjectionRows, EventTaker {
     if (this.written !== this.reached) this.writeRows();
     this.askedUs = Math.max(nowUs, this.reached.timeUs);
     const view = new DataView(message.buffer, message.byteOffset, message.byteLength);
-    this.definition.keys?.refresh();
+    this.definition.keys?.dropErased();
     this.isQuerying = true;
     const reply = this.queries.query(view, 0, message.byteLength, principalId, roles);
     this.isQuerying = false;
     return reply;
+  }
+
+  /** Lets a projection do one step of its `prepare`. @returns true if more remains */
+  prepare(): boolean {
+    this.isQuerying = true;
+    try {
+      return this.opened.some(({ prepare }) => prepare?.() === true);
+    } catch (error) {
+      // The query that needs the missing key reports it, and the next commit tries again.
+      if (error instanceof CodedError && error.code === "KEYRING_DAMAGED") return false;
+      throw error;
+    } finally {
+      this.isQuerying = false;
+    }
   }
 
   close(): Promise<void> {

@@ -12,6 +12,8 @@ const CACHED_MAX = 500_000;
 
 /** Decrypts tokens in a thread beside the node, from the node's file. */
 export class StoredKeys {
+  /** Called when the file has changed, for whoever keeps decrypted texts. */
+  onErasure: (isErased: (keyNumber: number) => boolean) => void = () => {};
   private keyring: Keyring | undefined;
   private readonly texts = new Map<string, string>();
   private stamp = "";
@@ -22,6 +24,19 @@ export class StoredKeys {
   /** Makes the next `reveal` look at the file again, which has every erasure that the node has answered. */
   refresh(): void {
     this.isFresh = false;
+  }
+
+  /** Looks at the file now, if any text was decrypted, so that those of erased keys leave memory. */
+  dropErased(): void {
+    this.refresh();
+    if (this.keyring === undefined) return;
+    try {
+      this.load();
+    } catch {
+      // Any key may have been erased. The next `reveal` reads the file again, and throws this error.
+      this.use(undefined);
+      this.stamp = "";
+    }
   }
 
   /**
@@ -56,14 +71,19 @@ export class StoredKeys {
     const isSettled = file !== undefined && Date.now() - Number(file.mtimeMs) > 50;
     const stamp = isSettled ? `${id} ${file.mtimeNs}` : "";
     if (stamp === "" || stamp !== this.stamp) {
-      const keyring = isChosen ? Keyring.open(this.nodeDirectory, id) : undefined;
-      this.keyring = keyring;
-      for (const token of this.texts.keys()) {
-        if (keyring?.key(keyNumberOf(token)!) === undefined) this.texts.delete(token);
-      }
+      this.use(isChosen ? Keyring.open(this.nodeDirectory, id) : undefined);
     }
     this.stamp = stamp;
     this.isFresh = true;
+  }
+
+  private use(keyring: Keyring | undefined): void {
+    this.keyring = keyring;
+    // All keys beyond the stored ones are alive.
+    const isErased = (number: number): boolean =>
+      keyring === undefined || (number <= keyring.storedCount && keyring.key(number) === undefined);
+    for (const token of this.texts.keys()) if (isErased(keyNumberOf(token)!)) this.texts.delete(token);
+    this.onErasure(isErased);
   }
 }
 

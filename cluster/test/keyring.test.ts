@@ -1,9 +1,13 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Contract } from "@lockstep/domain/contract/contract";
+import { answerFor } from "@lockstep/domain/contract/projection";
+import { MemoryHistoryStore } from "@lockstep/test-kit/memory/memory-history-store";
 import { personal, utf8 } from "@lockstep/domain/contract/fields";
 import { personOf, storedBytesMax } from "@lockstep/domain/contract/values/personal";
 import { expect, it, onTestFinished } from "vitest";
+import { History } from "../history/history.ts";
 import { Keyring } from "../personal/keyring.ts";
 import { redact } from "../personal/redaction.ts";
 import { StoredKeys } from "../personal/stored-keys.ts";
@@ -95,6 +99,30 @@ it("a thread that reads the file forgets a text as soon as its key is destroyed,
   keys.refresh();
   expect(keys.reveal(ben)).toBe("");
   expect(() => keys.reveal(ann)).toThrow("lacks key 1");
+});
+
+it("a history has its projections drop what an erased key has decrypted, at the next commit and without a query", () => {
+  const folder = directory();
+  const keyring = Keyring.create(folder);
+  const keys = new StoredKeys(folder);
+  let kept = [1, 2];
+  const dropErased = (isErased: (number: number) => boolean): void =>
+    void (kept = kept.filter((each) => !isErased(each)));
+  const service = answerFor({ name: "people", schemaId: 9 } as Contract, {});
+  const projections = [{ name: "people", version: 1, open: () => ({ service, handlers: [], dropErased }) }];
+  const history = new History(
+    new MemoryHistoryStore(),
+    { projections, kept: [], clockOf: () => undefined, keys },
+    () => {},
+  );
+  expect(keys.reveal(encryptText("Ben", 2, keyring.key(2)!))).toBe("Ben");
+  expect(kept).toEqual([1, 2]);
+  destroy(keyring, erased(2, 2));
+  history.markContiguous(); // Commits.
+  expect(kept).toEqual([1]);
+  writeFileSync(keyring.path, "damaged");
+  history.markContiguous();
+  expect(kept).toEqual([]);
 });
 
 it("a token of any text fits its field, names its person, and opens with its own key only", () => {

@@ -67,6 +67,18 @@ export interface OpenProjection {
   /** Called before each commit and query: sets rows whose changes the projection has collected in a memory of its own. */
   readonly writeRows?: () => void;
   /**
+   * Builds a small part of what queries keep in memory, so that the first one need not wait for all of it. It may do what a query
+   * may. Called after a start and after commits, between other work.
+   * @returns true if more remains
+   */
+  readonly prepare?: () => boolean;
+  /**
+   * Called after keys of personal data may have been destroyed, before the next query and at the next commit. A projection that
+   * keeps results of `reveal` in memory must drop those of the erased keys.
+   * @param isErased takes a result of `keyNumberOf`
+   */
+  readonly dropErased?: (isErased: (keyNumber: number) => boolean) => void;
+  /**
    * Deletes rows that the projection can do without, because the disk is short of room: rows from before a
    * moment, at most `rowsMax`. Without this method, all rows are kept; events of channels and lists are
    * deleted in any case.
@@ -104,7 +116,7 @@ export interface History {
   clockOf(timeZone: string): WallClock | undefined;
   /**
    * Decrypts the value of a personal field, for a search; "" after its erasure. For queries only: never put the result into a
-   * row.
+   * row, and keep it in memory only with `dropErased`.
    */
   reveal(value: string): string;
 }

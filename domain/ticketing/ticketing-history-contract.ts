@@ -139,5 +139,6 @@ export const ticketingHistoryContract = defineContract({
     UnknownOrder: { code: 111, doc: "[Order {value}|The order] does not exist." },
     UnknownDocument: { code: 113, doc: "The account has no such invoice or credit note." },
     SearchTooShort: { code: 112, doc: "Type at least [{value}|two] letters of the name." },
+    TooManyRows: { code: 114, doc: "The answer would have [more than {value}|too many] rows." },
   },
 });

@@ -54,6 +54,10 @@
       <type name="length" primitiveType="uint32" maxValue="643"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
+    <composite name="groupSizeMax65000">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="65000"/>
+    </composite>
     <composite name="utf8Max100">
       <type name="length" primitiveType="uint32" maxValue="100"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
@@ -147,6 +151,7 @@
       <validValue name="UnknownOrder" description="Order {value} does not exist.">111</validValue>
       <validValue name="UnknownDocument" description="The account has no such invoice or credit note.">113</validValue>
       <validValue name="SearchTooShort" description="Type at least {value} letters of the name.">112</validValue>
+      <validValue name="TooManyRows" description="The answer would have more than {value} rows.">114</validValue>
     </enum>
   </types>
   <sbe:message name="SoldTickets" id="1" description="Lists the tickets of a show by their places, refunded ones included. With `status=valid` the list serves entry checks." blockLength="57">
@@ -293,7 +298,7 @@
     </group>
   </sbe:message>
   <sbe:message name="PayeeList" id="46" description="Accounts that take money for tickets." sinceVersion="3" blockLength="0">
-    <group name="accounts" id="1" description="the accounts, by their ids" dimensionType="groupSizeMax1000" blockLength="4">
+    <group name="accounts" id="1" description="the accounts, by their ids" dimensionType="groupSizeMax65000" blockLength="4">
       <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
     </group>
   </sbe:message>

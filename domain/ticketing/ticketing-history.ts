@@ -32,7 +32,7 @@ import { DocumentRows } from "./documents/document-rows.ts";
 /** Tables of the tickets with their buyers, and of the revenue of shows. */
 export const ticketingHistory: Projection = {
   name: "ticketing-history",
-  version: 3,
+  version: 4,
   protocol: protocol(ticketingHistoryContract, ticketingHistoryCodecs),
   guards: {
     AccountTickets: { query: "accounts.Account", field: "accountId" },
@@ -56,6 +56,8 @@ export const ticketingHistory: Projection = {
       service: ticketingHistoryService(
         new TicketingHistory(history, tickets, shows, receipts, orders, documents),
       ),
+      prepare: () => orders.buyerIndex.prepare(),
+      dropErased: (isErased) => orders.buyerIndex.dropErased(isErased),
       handlers: [
         on(ticketingContract, decoders.SaleChanged, ({ showId }) => shows.add(showId)),
         on(ticketingContract, decoders.HoldChanged, (event) => tickets.holdChanged(event)),

@@ -26,6 +26,7 @@ const PAGES: Readonly<Record<string, string>> = {
   "order search, one match": "/v1/ticketing/find-orders?text=guest+1234&pageSize=30",
   "order search, 30 matches": "/v1/ticketing/find-orders?text=gue&pageSize=30",
   "order search, by number": "/v1/ticketing/find-orders?text=1234",
+  accounting: "/staff/money",
   "order page": "/v1/ticketing/order-record?orderId=1234",
 };
 /** All orders of the season are sold today, so the month's file has them all. It takes longer, and gets fewer visits. */

@@ -6,6 +6,8 @@ import { invoiceLine, isDeposit } from "./books-part.ts";
 import { ofOrder } from "../messages/ticketing-fields.ts";
 import { recipient } from "../messages/personal-fields.ts";
 
+export const payeesMax = 65_000;
+
 const { cursor: cursorOfQuery, fromUs, pageSize, toUs } = pageFields;
 const payee = u32("the account that takes the money for tickets");
 const assetId = u32("asset of the amounts");
@@ -88,7 +90,7 @@ export const receiptsPart = addedIn(3, {
     PayeeList: {
       id: 46,
       doc: "Accounts that take money for tickets.",
-      fields: { accounts: group(PAGE_ROWS_MAX, "the accounts, by their ids", { accountId: payee }) },
+      fields: { accounts: group(payeesMax, "the accounts, by their ids", { accountId: payee }) },
     },
     PastShowDetails: {
       id: 47,

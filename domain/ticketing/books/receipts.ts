@@ -10,6 +10,8 @@ import {
 import type { EventTime, History, RowKey, RowRange, Table } from "../../contract/projection.ts";
 import { type Decoder as TicketingDecoder, PaymentWay } from "../ticketing-messages.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "../ticketing-history-messages.ts";
+import { PeriodSums } from "./period-sums.ts";
+import { payeesMax } from "./receipts-part.ts";
 
 type Receipt = Message<"ReceiptPage">["receipts"][number];
 type ReceiptSum = Message<"ReceiptSumList">["sums"][number];
@@ -21,8 +23,9 @@ type Period = Pick<PageQuery, "hasFromUs" | "fromUs" | "hasToUs" | "toUs">;
 export class ReceiptRows {
   /** Receipts by payee, time and number. */
   readonly receipts: Table<Receipt>;
-  /** Amounts by time, payee and number of the receipt. Pay-outs have payee 0, and their position in the log. */
-  readonly window: Table<ClerkSum>;
+  readonly receiptSums: PeriodSums<Receipt, ReceiptSum>;
+  /** Amounts by time, payee and number of the receipt. Pay-outs have payee 0, and their cursor in the log. */
+  readonly window: PeriodSums<ClerkSum, ClerkSum>;
   /** Key in `receipts` of each receipt, by customer, time, payee and number. */
   readonly byCustomer: Table<{ readonly receipt: RowKey }>;
   /** Lines of invoices by payee, time, number, cancellation and line. */
@@ -34,7 +37,25 @@ export class ReceiptRows {
 
   constructor(history: History) {
     this.receipts = history.table("receipts");
-    this.window = history.table("window-money");
+    this.receiptSums = new PeriodSums(history, "receipt-sums", this.receipts, {
+      timeIndex: 1,
+      groupBy: ["assetId", "taxPpm", "way"],
+      sumOf: ({ assetId, taxPpm, way, amount, taxAmount, keptAmount }): ReceiptSum => ({
+        assetId,
+        taxPpm,
+        way,
+        receiptCount: 1,
+        takenAmount: Math.max(0, amount),
+        returnedAmount: Math.max(0, -amount),
+        taxAmount,
+        keptAmount,
+      }),
+    });
+    this.window = new PeriodSums(history, "window-sums", history.table<ClerkSum>("window-money"), {
+      timeIndex: 0,
+      groupBy: ["clerkPrincipalId", "assetId"],
+      sumOf: (row) => row,
+    });
     this.byCustomer = history.table("customer-receipts");
     this.invoices = history.table("invoice-lines");
     this.recipients = history.table("invoice-recipients");
@@ -49,13 +70,13 @@ export class ReceiptRows {
     const taxAmount = sign * tax || 0;
     const row = { ...receipt, customerAccountId: accountId, issuedAtUs: timeUs, amount, taxAmount };
     const key = [payeeAccountId, timeUs, receiptNumber];
-    this.receipts.set(key, row);
+    this.receiptSums.add(key, row);
     this.byCustomer.set([accountId, timeUs, payeeAccountId, receiptNumber], { receipt: key });
     if (clerkPrincipalId === undefined || amount === 0) return;
     const cashAmount = way === PaymentWay.Cash ? amount : 0;
     const terminalAmount = amount - cashAmount;
     const sum = { clerkPrincipalId, assetId, cashAmount, terminalAmount, paidOutAmount: 0 };
-    this.window.set([timeUs, payeeAccountId, receiptNumber], sum);
+    this.window.add([timeUs, payeeAccountId, receiptNumber], sum);
   }
 
   invoiceChanged(event: TicketingDecoder<"InvoiceChanged">, { timeUs }: EventTime): void {
@@ -82,10 +103,10 @@ export class ReceiptRows {
   /** Adds cash that a clerk paid out of an account. The refund to the account has the receipt. */
   paidOut(
     { principalId: clerkPrincipalId, assetId, amount }: AccountsDecoder<"PaidOut">,
-    { timeUs, position }: EventTime,
+    { timeUs, position, step }: EventTime,
   ): void {
     const sum = { clerkPrincipalId, assetId, cashAmount: -amount, terminalAmount: 0, paidOutAmount: amount };
-    this.window.set([timeUs, 0, position], sum);
+    this.window.add([timeUs, 0, position, step], sum);
   }
 }
 
@@ -128,7 +149,8 @@ export class ReceiptQueries {
 
   onPayees(_query: Decoder<"Payees">, context: Context): void {
     const accountIds = new Set([...payeesIn(this.book.receipts), ...payeesIn(this.book.invoices)]);
-    const inOrder = [...accountIds].sort((a, b) => a - b).slice(0, PAGE_ROWS_MAX);
+    if (accountIds.size > payeesMax) return context.reject(RejectionCode.TooManyRows, payeesMax);
+    const inOrder = [...accountIds].sort((a, b) => a - b);
     new encoders.PayeeList().reply(context).set({ accounts: inOrder.map((accountId) => ({ accountId })) });
   }
 
@@ -139,53 +161,21 @@ export class ReceiptQueries {
   }
 
   onReceiptSums(query: Decoder<"ReceiptSums">, context: Context): void {
-    const { accountId } = query;
     const { from, to } = rangeOf(query);
-    const sums = new Map<string, ReceiptSum>();
-    for (const { value } of this.book.receipts.range({ from: [accountId, from], to: [accountId, to] })) {
-      const { assetId, taxPpm, way, amount, taxAmount, keptAmount } = value;
-      const key = `${assetId} ${taxPpm} ${way}`;
-      const none = { receiptCount: 0, takenAmount: 0, returnedAmount: 0, taxAmount: 0, keptAmount: 0 };
-      const sum = sums.get(key) ?? { assetId, taxPpm, way, ...none };
-      sums.set(key, {
-        ...sum,
-        receiptCount: sum.receiptCount + 1,
-        takenAmount: sum.takenAmount + Math.max(0, amount),
-        returnedAmount: sum.returnedAmount + Math.max(0, -amount),
-        taxAmount: sum.taxAmount + taxAmount,
-        keptAmount: sum.keptAmount + keptAmount,
-      });
-    }
+    const sums = this.book.receiptSums.between([query.accountId], from, to);
+    if (sums.length > PAGE_ROWS_MAX) return context.reject(RejectionCode.TooManyRows, PAGE_ROWS_MAX);
     const reply = new encoders.ReceiptSumList().reply(context);
     tellGap(reply, this.history);
-    const inOrder = [...sums.values()].sort(
-      (a, b) => a.assetId - b.assetId || a.taxPpm - b.taxPpm || a.way - b.way,
-    );
-    for (const sum of inOrder.slice(0, PAGE_ROWS_MAX)) Object.assign(reply.sums.add(), sum);
+    for (const sum of sums) Object.assign(reply.sums.add(), sum);
   }
 
   onClerkCash(query: Decoder<"ClerkCash">, context: Context): void {
     const { from, to } = rangeOf(query);
-    const clerks = new Map<string, ClerkSum>();
-    for (const { value } of this.book.window.range({ from: [from], to: [to] })) {
-      const { clerkPrincipalId, assetId } = value;
-      const key = `${clerkPrincipalId} ${assetId}`;
-      const none = { cashAmount: 0, terminalAmount: 0, paidOutAmount: 0 };
-      const { cashAmount, terminalAmount, paidOutAmount } = clerks.get(key) ?? none;
-      clerks.set(key, {
-        clerkPrincipalId,
-        assetId,
-        cashAmount: cashAmount + value.cashAmount,
-        terminalAmount: terminalAmount + value.terminalAmount,
-        paidOutAmount: paidOutAmount + value.paidOutAmount,
-      });
-    }
+    const sums = this.book.window.between([], from, to);
+    if (sums.length > PAGE_ROWS_MAX) return context.reject(RejectionCode.TooManyRows, PAGE_ROWS_MAX);
     const reply = new encoders.ClerkCashList().reply(context);
     tellGap(reply, this.history);
-    const inOrder = [...clerks.values()].sort(
-      (a, b) => a.clerkPrincipalId - b.clerkPrincipalId || a.assetId - b.assetId,
-    );
-    for (const sum of inOrder.slice(0, PAGE_ROWS_MAX)) Object.assign(reply.clerks.add(), sum);
+    for (const sum of sums) Object.assign(reply.clerks.add(), sum);
   }
 
   private answerReceipts(page: RowPage<Receipt> | undefined, context: Context): void {
@@ -218,7 +208,7 @@ export function readPeriod<Row extends object>(
 /** Lists the first parts of a table's keys. It reads one row for each. */
 function payeesIn(table: Pick<Table<object>, "range">): number[] {
   const payees: number[] = [];
-  while (payees.length < PAGE_ROWS_MAX) {
+  while (payees.length <= payeesMax) {
     const [first] = table.range({ from: [(payees.at(-1) ?? -1) + 1], to: [Number.MAX_SAFE_INTEGER] });
     if (first === undefined) break;
     payees.push(first.key[0] as number);

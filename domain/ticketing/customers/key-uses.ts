@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import type { History, Table } from "../../contract/projection.ts";
+import type { History } from "../../contract/projection.ts";
 import { lookupNumberOf } from "../../contract/values/personal.ts";
 import type { ReceiptRows } from "../books/receipts.ts";
 import type { DocumentRows } from "../documents/document-rows.ts";
@@ -28,7 +28,7 @@ export class KeyUses {
       uses.set(`${keyNumber} ${use.orderId} ${use.invoiceNumber}`, { keyNumber, ...use });
     };
     for (const { orderId } of orders) for (const use of this.ofOrder(orderId)) add(use);
-    for (const use of keyNumbers.size === 0 ? [] : this.all()) {
+    for (const use of keyNumbers.size === 0 ? [] : this.around(keyNumbers)) {
       if (keyNumbers.has(lookupNumberOf(use.token) ?? 0)) add(use);
       if (uses.size > keyUsesMax) break;
     }
@@ -42,8 +42,9 @@ export class KeyUses {
     for (const invoice of this.documents.invoicesOf(orderId)) yield this.ofInvoice(invoice);
   }
 
-  private *all(): Generator<Use> {
-    for (const { orderId, name, mail } of rowsOf(this.orders.buyers)) {
+  /** Lists uses among which are all of these keys. */
+  private *around(keyNumbers: ReadonlySet<number>): Generator<Use> {
+    for (const { orderId, name, mail } of this.orders.buyerIndex.around(keyNumbers)) {
       for (const token of [name, mail]) yield { token, orderId, recipient: "" };
     }
     const issued = new Set<string>();
@@ -75,7 +76,3 @@ export class KeyUses {
 }
 
 const ALL = { from: [0], to: [Number.MAX_SAFE_INTEGER] };
-
-function* rowsOf<Row extends object>(table: Table<Row>): Generator<Row> {
-  for (const { value } of table.range(ALL)) yield value;
-}

@@ -2,7 +2,7 @@ import type { EventTime, History, RowKey, Table } from "../../contract/projectio
 import type { Message } from "../ticketing-history-messages.ts";
 import { type Decoder, OrderStep } from "../ticketing-messages.ts";
 import type { SoldTickets } from "../tickets/sold-tickets.ts";
-import type { Buyer } from "./order-book.ts";
+import { BuyerIndex, type BuyerRow } from "./buyer-index.ts";
 import { contactKeptUs } from "../customers/contacts.ts";
 
 export interface OrderRow {
@@ -19,7 +19,8 @@ type Entry = Message<"OrderRecordDetails">["timeline"][number];
 export class OrderRows {
   readonly orders: Table<OrderRow>;
   /** Names and email addresses, by order. No other table of orders has personal data. */
-  readonly buyers: Table<Buyer & { readonly orderId: number }>;
+  readonly buyers: Table<BuyerRow>;
+  readonly buyerIndex: BuyerIndex;
   /** Tickets by order, including those that went to another one. */
   readonly tickets: Table<{ readonly ticketId: number }>;
   /** Present order of each ticket. */
@@ -35,6 +36,7 @@ export class OrderRows {
   ) {
     this.orders = history.table("ticket-orders");
     this.buyers = history.table("order-buyers");
+    this.buyerIndex = new BuyerIndex(history, this.buyers);
     this.tickets = history.table("order-tickets");
     this.ofTicket = history.table("order-of-ticket");
     this.receipts = history.table("order-receipts");
@@ -43,8 +45,7 @@ export class OrderRows {
 
   changed({ orderId, accountId, name, mail }: Decoder<"OrderChanged">, { timeUs }: EventTime): void {
     this.update({ orderId, accountId }, timeUs, 0);
-    if (name === "" && mail === "") this.buyers.delete([orderId]);
-    else this.buyers.set([orderId], { orderId, name, mail });
+    this.setBuyer({ orderId, name, mail });
   }
 
   noted(event: Decoder<"OrderNoted">, at: EventTime): void {
@@ -99,13 +100,19 @@ export class OrderRows {
       if (this.orders.get([orderId])!.placedAtUs + contactKeptUs > timeUs) break;
       orderIds.push(orderId);
     }
-    for (const orderId of orderIds) this.buyers.delete([orderId]);
+    for (const orderId of orderIds) this.setBuyer({ orderId, name: "", mail: "" });
   }
 
   /** Returns the name on the present order of a ticket; undefined for a ticket without an order. */
   nameOf(ticketId: number): string | undefined {
     const orderId = this.ofTicket.get([ticketId])?.orderId;
     return orderId === undefined ? undefined : (this.buyers.get([orderId])?.name ?? "");
+  }
+
+  private setBuyer(buyer: BuyerRow): void {
+    if (buyer.name === "" && buyer.mail === "") this.buyers.delete([buyer.orderId]);
+    else this.buyers.set([buyer.orderId], buyer);
+    this.buyerIndex.changed(buyer.orderId);
   }
 
   private update(

@@ -4,9 +4,8 @@ import type { History, Table } from "../../contract/projection.ts";
 import type { ReceiptRows } from "../books/receipts.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "../ticketing-history-messages.ts";
 import { TicketStatus } from "../ticketing-messages.ts";
-import type { SoldTickets } from "../tickets/sold-tickets.ts";
+import type { SoldTickets, TicketRow } from "../tickets/sold-tickets.ts";
 import { foundGuestsMax, foundOrdersMax, guestLettersMin, recordRowsMax } from "./order-history-part.ts";
-import type { Buyer } from "./order-book.ts";
 import type { OrderRow, OrderRows } from "./order-rows.ts";
 import { matcherOf, searchable } from "./searchable.ts";
 import { ticketsInCode } from "../door/coded-tickets.ts";
@@ -19,6 +18,9 @@ const NUMBER = /^(?:\p{L}{1,12}\.? ?)?#?(\d{1,16})$/u;
 /** Such as `ann1984`, which is the number of an order only if no buyer has it. */
 const ADDRESS_WITH_DIGITS = /^\p{L}+\.? ?\d+$/u;
 
+/** Most tickets, or matching orders, that a search at the door prefers to read. */
+const DOOR_ROWS_MAX = 1_000;
+
 /** Answers the office's queries for orders from the history. */
 export class OrderSearch {
   constructor(
@@ -29,7 +31,7 @@ export class OrderSearch {
   ) {}
 
   onFindOrders(query: Decoder<"FindOrders">, context: Context): void {
-    const { orders, buyers } = this.rows;
+    const { orders, buyerIndex } = this.rows;
     const text = query.text.trim();
     const size = limitOf(query, context);
     if (size === undefined) return;
@@ -40,16 +42,15 @@ export class OrderSearch {
       cursor: query.cursor,
     };
     const byNumber = this.numbered(text);
-    const matches = matcherOf(text);
-    const isMatch = ({ name, mail }: Buyer): boolean =>
-      matches(`${this.history.reveal(name)} ${this.history.reveal(mail)}`);
+    const matching: Pick<Table<{ readonly orderId: number }>, "range"> = {
+      range: ({ to }) =>
+        buyerIndex.matching(text, to[0] as number).map((orderId) => ({ key: [orderId], value: { orderId } })),
+    };
     // Digits are also part of many addresses, which would bury the order with that number.
     const page =
       byNumber.length > 0 && !ADDRESS_WITH_DIGITS.test(text)
         ? { rows: [], cursor: undefined }
-        : text === ""
-          ? readRows(orders, [], paging, context, () => true, true)
-          : readRows(buyers, [], paging, context, isMatch, true);
+        : readRows(text === "" ? orders : matching, [], paging, context, () => true, true);
     if (page === undefined) return;
     const found = page.rows.length === 0 ? byNumber : page.rows.map(({ orderId }) => orderId);
     const reply = new encoders.OrderPage().reply(context);
@@ -71,7 +72,7 @@ export class OrderSearch {
     }
     const matches = matcherOf(text);
     const tickets: Message<"GuestTicketList">["tickets"][number][] = [];
-    for (const { value: ticket } of this.sold.byPlace.range({ from: [showId], to: [showId + 1] })) {
+    for (const ticket of this.ticketsToSearch(showId, text, numbered)) {
       const { ticketId, status, sectionNumber = 0, rowName, label, productName = "" } = ticket;
       const orderId = this.rows.ofTicket.get([ticketId])?.orderId;
       if (orderId === undefined || status !== TicketStatus.Valid) continue;
@@ -103,6 +104,26 @@ export class OrderSearch {
         .map(({ receipt }) => this.books.receipts.get(receipt)!),
       timeline: rowsOf(timeline, orderId).slice(-recordRowsMax),
     });
+  }
+
+  /**
+   * Lists tickets of a show in the order of their places, among them all that a search finds. A small show is read whole, which
+   * costs less than the matching orders of all shows. So is any show for a common word, whose page is soon full.
+   */
+  private ticketsToSearch(showId: number, text: string, numbered: readonly number[]): Iterable<TicketRow> {
+    const ofShow = (): IteratorObject<TicketRow> =>
+      Iterator.from(this.sold.byPlace.range({ from: [showId], to: [showId + 1] })).map(({ value }) => value);
+    const first = ofShow()
+      .take(DOOR_ROWS_MAX + 1)
+      .toArray();
+    if (first.length <= DOOR_ROWS_MAX) return first;
+    const orderIds = this.rows.buyerIndex
+      .matching(text)
+      .take(DOOR_ROWS_MAX + 1)
+      .toArray();
+    if (orderIds.length > DOOR_ROWS_MAX) return ofShow();
+    const tickets = [...numbered, ...orderIds].flatMap((orderId) => rowsOf(this.rows.tickets, orderId));
+    return this.sold.inOrderOfPlaces(showId, new Set(tickets.map(({ ticketId }) => ticketId)));
   }
 
   /** Finds the orders that a text names by their own number, or by the number or the code of a ticket. At the door, a bare number is an order's. */

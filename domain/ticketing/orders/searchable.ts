@@ -20,14 +20,21 @@ export function searchable(text: string): string {
   return letters.replaceAll(/[ßæœøłđðþıς’]/g, (letter) => PLAIN[letter]).replaceAll(/\s/g, " ");
 }
 
+/** Returns the words of a search, each of which a text must contain. */
+export const wordsOf = (search: string): string[] => searchable(search).split(/[ ,<>]/);
+
+/** Normalises a text that is searched. Müller is also found as Mueller. */
+export function spellingsOf(text: string): string {
+  return searchable(
+    /[äöü]/i.test(text) ? `${text} ${text.replaceAll(/[äöü]/gi, (umlaut) => `${umlaut}e`)}` : text,
+  );
+}
+
 /** Returns a test for texts that contain each word of a search. */
 export function matcherOf(search: string): (text: string) => boolean {
-  const words = searchable(search).split(/[ ,<>]/);
+  const words = wordsOf(search);
   return (text) => {
-    // Müller is also found as Mueller.
-    const found = searchable(
-      /[äöü]/i.test(text) ? `${text} ${text.replaceAll(/[äöü]/gi, (umlaut) => `${umlaut}e`)}` : text,
-    );
+    const found = spellingsOf(text);
     return words.every((word) => found.includes(word));
   };
 }

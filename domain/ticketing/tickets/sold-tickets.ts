@@ -74,6 +74,14 @@ export class SoldTickets {
     return place && this.byPlace.get(place);
   }
 
+  /** Returns those of some tickets that are for a show, in the order of `byPlace`. */
+  inOrderOfPlaces(showId: number, ticketIds: Iterable<number>): TicketRow[] {
+    return Array.from(ticketIds, (ticketId) => (this.places.get([ticketId])?.place ?? []) as number[])
+      .filter((place) => place[0] === showId)
+      .sort((a, b) => a.reduce((order, part, at) => order || part - b[at], 0))
+      .map((place) => this.byPlace.get(place)!);
+  }
+
   /** Returns the name on a ticket without an order. */
   guestOf({ holdId, accountId }: TicketRow): string {
     const guest = this.guests.get(["hold", holdId]) ?? this.guests.get(["account", accountId]);

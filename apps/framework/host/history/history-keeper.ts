@@ -44,6 +44,7 @@ export class HistoryKeeper {
   private isOutdated: boolean;
   /** True while the rows are checked or replaced; one such job runs at a time. */
   private isRenewing = false;
+  private isPreparing = false;
   private isStopping = false;
   private lengthenedMs = -Infinity;
   private repairDueMs = -Infinity;
@@ -287,6 +288,14 @@ export class HistoryKeeper {
     this.rows.write((history) => history.commit());
     this.fileBytes = this.rows.size().fileBytes;
     this.onProgress();
+    void this.prepare();
+  }
+
+  private async prepare(): Promise<void> {
+    if (this.isPreparing) return;
+    this.isPreparing = true;
+    while (!this.isRenewing && this.rows.read((history) => history.prepare()) === true) await this.pause();
+    this.isPreparing = false;
   }
 
   private onProgress(): void {
