@@ -1,16 +1,19 @@
-import { type Application, hasKeys } from "@lockstep/host/application";
+import type { Application } from "@lockstep/host/application";
 import type { Command } from "commander";
+import type { ApplicationOutline } from "./application-outline.ts";
 import type { NamedCluster } from "./connection/named-cluster.ts";
 
 /** A module and the names of its commands. */
-interface CommandModule<Needed extends unknown[] = [NamedCluster]> {
+interface CommandModule<Needed extends unknown[] = [never]> {
   readonly names: readonly string[];
+  /** True if its cluster has only the outline of the application. */
+  readonly isClient?: boolean;
   readonly load: () => Promise<{ addCommands(program: Command, ...needed: Needed): void }>;
-  /** Absent if every application has the commands. */
-  readonly isFor?: (application: Application) => boolean;
+  /** Name of the service without which an application lacks the commands. */
+  readonly service?: string;
 }
 
-interface CommandGroup {
+export interface CommandGroup {
   /** Heading in the help. */
   readonly heading: string;
   readonly modules: readonly CommandModule[];
@@ -36,26 +39,34 @@ const GROUPS: readonly CommandGroup[] = [
   {
     heading: "Send any command or query:",
     modules: [
-      { names: ["send", "ask"], load: () => import("./commands/services/request-commands.ts") },
+      {
+        names: ["send", "ask"],
+        isClient: true,
+        load: () => import("./commands/services/request-commands.ts"),
+      },
       { names: ["contract"], load: () => import("./commands/services/contract-commands.ts") },
     ],
   },
   {
     heading: "Run a cluster:",
     modules: [
-      { names: ["status", "transfer-leader"], load: () => import("./commands/cluster/status-commands.ts") },
+      {
+        names: ["status", "transfer-leader"],
+        isClient: true,
+        load: () => import("./commands/cluster/status-commands.ts"),
+      },
       { names: ["doctor"], load: () => import("./commands/cluster/doctor-command.ts") },
       { names: ["skip"], load: () => import("./commands/cluster/skip-command.ts") },
       { names: ["node"], load: () => import("./commands/cluster/node-commands.ts") },
       { names: ["init"], load: () => import("./commands/cluster/init-command.ts") },
       { names: ["members"], load: () => import("./commands/cluster/members-commands.ts") },
-      { names: ["effects"], load: () => import("./commands/cluster/effects-commands.ts") },
-      { names: ["keyring"], load: () => import("./commands/cluster/keyring-commands.ts") },
+      { names: ["effects"], isClient: true, load: () => import("./commands/cluster/effects-commands.ts") },
+      { names: ["keyring"], isClient: true, load: () => import("./commands/cluster/keyring-commands.ts") },
       { names: ["numbers"], load: () => import("./commands/services/numbers-command.ts") },
       { names: ["upgrade"], load: () => import("./commands/cluster/upgrade-commands.ts") },
       {
         names: ["create-key", "keys", "revoke-key"],
-        isFor: hasKeys,
+        service: "access",
         load: () => import("./commands/cluster/key-commands.ts"),
       },
       {
@@ -78,26 +89,53 @@ const GROUPS: readonly CommandGroup[] = [
   },
 ];
 
+/** Finds the module of a command that needs only the outline of the application. */
+export async function clientGroupOf(
+  { commandGroups }: ApplicationOutline,
+  called: string,
+): Promise<CommandGroup | undefined> {
+  const own = commandGroups.find(({ names }) => names.includes(called));
+  const groups =
+    own === undefined ? GROUPS : [((await import(own.module)) as { commands: CommandGroup }).commands];
+  return withCommand(groups, called).find(({ modules }) => modules.every(({ isClient }) => isClient));
+}
+
 /**
- * Adds the called command without loading the modules of the others, which takes most of a second.
+ * Lists the module of the called command, because loading the others takes most of a second.
  *
- * @param called undefined or an unknown name adds all commands, for the help and for error messages
+ * @param called undefined or an unknown name lists all commands, for the help and for error messages
  */
+export function groupsOf(application: Application, called: string | undefined): readonly CommandGroup[] {
+  const isThere = ({ service }: CommandModule): boolean =>
+    service === undefined || application.protocols.some(({ contract }) => contract.name === service);
+  const there = [FIRST_GROUP, ...(application.commands ?? []), ...GROUPS].map(({ heading, modules }) => ({
+    heading,
+    modules: modules.filter(isThere),
+  }));
+  const needed = called === undefined ? [] : withCommand(there, called);
+  return needed.length > 0 ? needed : there;
+}
+
+/** @param clusterFor returns the cluster with the outline for a client, and else with the application */
 export async function addCommands(
   program: Command,
-  cluster: NamedCluster,
-  called: string | undefined,
+  groups: readonly CommandGroup[],
+  clusterFor: (isClient: boolean) => Promise<NamedCluster<Application | ApplicationOutline>>,
 ): Promise<void> {
-  const { application } = cluster;
-  const isThere = ({ isFor }: CommandModule): boolean => isFor?.(application) ?? true;
-  const groups: readonly CommandGroup[] = [FIRST_GROUP, ...(application.commands ?? []), ...GROUPS];
-  const there = groups.flatMap(({ heading, modules }) =>
-    modules.filter(isThere).map((module) => ({ heading, ...module })),
-  );
-  const needed = there.filter(({ names }) => called !== undefined && names.includes(called));
-  for (const { heading, load } of needed.length > 0 ? needed : there) {
-    program.commandsGroup(heading);
-    (await load()).addCommands(program, cluster);
+  for (const { heading, modules } of groups) {
+    for (const { isClient = false, load } of modules) {
+      program.commandsGroup(heading);
+      (await load()).addCommands(program, (await clusterFor(isClient)) as never);
+    }
   }
   program.commandsGroup(FIRST_GROUP.heading).helpCommand(true); // Otherwise the help command gets a group of its own.
+}
+
+function withCommand(groups: readonly CommandGroup[], called: string): CommandGroup[] {
+  return groups
+    .map(({ heading, modules }) => ({
+      heading,
+      modules: modules.filter(({ names }) => names.includes(called)),
+    }))
+    .filter(({ modules }) => modules.length > 0);
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { endIdleVerifiers } from "@lockstep/cluster/log/recovery/verifier-process";
 import { useCompileCache } from "@lockstep/host/node/loading/compile-cache";
+import { BuildCache } from "./build-cache.ts";
 import { runCli } from "./run-cli.ts";
 
 process.stdout.on("error", ({ code, message }: NodeJS.ErrnoException) => {
@@ -10,5 +11,5 @@ process.stdout.on("error", ({ code, message }: NodeJS.ErrnoException) => {
 });
 
 useCompileCache();
-await runCli(process.argv.slice(2), process);
+await runCli(process.argv.slice(2), process, new BuildCache());
 endIdleVerifiers();

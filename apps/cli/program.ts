@@ -1,24 +1,38 @@
 import { isDirectory } from "@lockstep/cluster/optional-file";
 import { Command } from "commander";
+import type { Application } from "@lockstep/host/application";
 import { loadApplication, defaultApplicationName } from "@lockstep/host/node/application-folder";
-import { ownerOf } from "@lockstep/host/node/files/data-owner";
+import { ownerOf } from "@lockstep/host/node/files/owner-file";
 import { refuseMissingValues } from "@lockstep/host/node/options/missing-values";
 import { maskLogins } from "@lockstep/host/node/options/quoted-logins";
 import { RELEASE } from "@lockstep/host/node/release";
-import { addCommands, addProjectCommands, PROJECT_COMMANDS } from "./command-modules.ts";
+import { type ApplicationOutline, cachedOutline, cacheOutline, outlineOf } from "./application-outline.ts";
+import type { BuildCache } from "./build-cache.ts";
+import {
+  addCommands,
+  addProjectCommands,
+  clientGroupOf,
+  type CommandGroup,
+  groupsOf,
+  PROJECT_COMMANDS,
+} from "./command-modules.ts";
 import { addNameOptions, namesGiven } from "./input/name-options.ts";
 import { NamedCluster } from "./connection/named-cluster.ts";
 import { clusterDirectoryIn } from "./node-data/node-directory.ts";
 import { refusePastedWords } from "./input/pasted-words.ts";
 import { EarlyExit, terminal } from "./output/terminal.ts";
 
-/** Makes the program for this command line. It loads the application, and the modules of the called command or of all. */
-export async function makeProgram(args: readonly string[]): Promise<Command> {
+/**
+ * Makes the program for this command line. It loads the module of the called command, or those of all.
+ *
+ * @param cache without it, the application is loaded for every command
+ */
+export async function makeProgram(args: readonly string[], cache?: BuildCache): Promise<Command> {
   refusePastedWords(args);
   const called = readAhead(args);
   const isForProject = [...PROJECT_COMMANDS, "--version", "-V"].includes(called.command ?? "");
-  const application = isForProject ? undefined : await loadApplication(applicationOf(called));
-  const program = addNameOptions(new Command("lockstep"), application)
+  const loaded = isForProject ? undefined : await load(applicationOf(called), called.subject, cache);
+  const program = addNameOptions(new Command("lockstep"), loaded?.application)
     .description("Run a Lockstep cluster, send it requests, and read its log.")
     .configureHelp({ showGlobalOptions: true })
     .showHelpAfterError();
@@ -26,17 +40,48 @@ export async function makeProgram(args: readonly string[]): Promise<Command> {
   if (/^(-|help$)/.test(called.command ?? "help")) {
     program.version(RELEASE, "-V, --version", "print Lockstep's version");
   }
-  if (application === undefined) {
+  if (loaded === undefined) {
     await addProjectCommands(program);
   } else {
-    const cluster = new NamedCluster(application, () => namesGiven(program));
-    await addCommands(program, cluster, called.command);
+    const { application, groups, outline } = loaded;
+    await addCommands(
+      program,
+      groups,
+      async (isClient) =>
+        new NamedCluster(isClient ? await outline() : application, () => namesGiven(program)),
+    );
   }
   refuseMissingValues(program);
   useTerminal(program, args);
   pointToHelp(program.commands, "lockstep");
   program.showHelpAfterError("lockstep --help lists all commands");
   return program;
+}
+
+interface Loaded {
+  /** Only the outline if all modules of the groups are clients. */
+  readonly application: Application | ApplicationOutline;
+  readonly outline: () => Promise<ApplicationOutline>;
+  readonly groups: readonly CommandGroup[];
+}
+
+async function load(
+  name: string,
+  command: string | undefined,
+  cache: BuildCache | undefined,
+): Promise<Loaded> {
+  let known = cache && cachedOutline(cache, name);
+  const outline = async (): Promise<ApplicationOutline> => {
+    if (known !== undefined) return known;
+    known = await outlineOf(await loadApplication(name), name);
+    if (cache !== undefined) cacheOutline(cache, known);
+    return known;
+  };
+  const group =
+    known === undefined || command === undefined ? undefined : await clientGroupOf(known, command);
+  if (group !== undefined) return { application: known!, outline, groups: [group] };
+  const application = await loadApplication(name);
+  return { application, outline, groups: groupsOf(application, command) };
 }
 
 /** Makes commander write to the call's terminal, and throw where it would end the process. */
@@ -66,6 +111,8 @@ interface Called {
   readonly app?: string;
   readonly data?: string;
   readonly command: string | undefined;
+  /** The command, or the one that `help` is asked about. */
+  readonly subject?: string | undefined;
 }
 
 /** Parses the name of the application and the command first, because the other options depend on them. */
@@ -81,7 +128,12 @@ function readAhead(args: readonly string[]): Called {
   } catch {
     return { command: undefined }; // The complete program reports the mistake.
   }
-  return { ...program.opts<Omit<Called, "command">>(), command: program.args[0] };
+  const [command, next] = program.args;
+  return {
+    ...program.opts<Omit<Called, "command">>(),
+    command,
+    subject: command === "help" ? next : command,
+  };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import type { LockstepError } from "@lockstep/gateway/client";
 import type { Command } from "commander";
-import { cachedHelp, isDefaultHelp } from "./output/cached-help.ts";
+import type { BuildCache } from "./build-cache.ts";
 import { shownText } from "./output/terminal-text.ts";
 import {
   EarlyExit,
@@ -19,17 +19,28 @@ import {
  * over its signals, input, globals or debugger.
  *
  * @param args the words after `lockstep`
+ * @param cache spares most commands the loading of the application
  * @returns the exit code, which a failure also leaves in `io`
  */
-export async function runCli(args: readonly string[], io: Terminal): Promise<number> {
-  await withTerminal(io, () => run(args).catch(report));
+export async function runCli(args: readonly string[], io: Terminal, cache?: BuildCache): Promise<number> {
+  await withTerminal(io, () => run(args, cache).catch(report));
   return Number(io.exitCode ?? 0);
 }
 
-async function run(args: readonly string[]): Promise<void> {
-  const makeProgram = async (): Promise<Command> => (await import("./program.ts")).makeProgram(args);
+/** True if a command line asks for the list of commands of the default application. */
+export function isDefaultHelp(args: readonly string[]): boolean {
+  const isNamed = ["LOCKSTEP_APP", "LOCKSTEP_DATA"].some((name) => Boolean(process.env[name]));
+  return !isNamed && args.length <= 1 && ["--help", "-h", "help"].includes(args[0] ?? "help");
+}
+
+async function run(args: readonly string[], cache: BuildCache | undefined): Promise<void> {
+  const makeProgram = async (): Promise<Command> => (await import("./program.ts")).makeProgram(args, cache);
   if (isDefaultHelp(args)) {
-    terminal().stdout.write(await cachedHelp(async () => (await makeProgram()).helpInformation()));
+    const width = String(process.stdout.columns);
+    const cached = cache?.get("help", width);
+    const help = cached ?? (await makeProgram()).helpInformation();
+    if (cached === undefined) cache?.set("help", width, help);
+    terminal().stdout.write(help);
     return;
   }
   const program = await makeProgram();

@@ -14,6 +14,7 @@ import {
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { defineFeature, type Feature } from "@lockstep/host/feature";
 import { theatreApiGroups } from "./api-groups.ts";
+import { commands } from "./cli/commands.ts";
 import { theatreDemo } from "./demo/demo.ts";
 import { withKnownZones } from "./hall-zones.ts";
 import { paymentOptions } from "./payments/payment-options.ts";
@@ -57,15 +58,7 @@ export const theatre: Feature<
   },
   screens: "theatre",
   apiGroups: theatreApiGroups,
-  commands: {
-    heading: "Sell tickets:",
-    modules: [
-      { names: ["shows", "hold", "buy", "release"], load: () => import("./cli/ticket-commands.ts") },
-      { names: ["announce"], load: () => import("./cli/announce-command.ts") },
-      { names: ["takings"], load: () => import("./cli/takings-command.ts") },
-      { names: ["queue"], load: () => import("./cli/queue-command.ts") },
-    ],
-  },
+  commands,
   demo: theatreDemo,
   firstSteps: ({ url, tool, site }) => [
     `${url}/${site === undefined ? "" : "staff/"}#theatre in a browser: build the hall, announce a show`,

@@ -20,11 +20,12 @@ import { defineFeature, type Feature } from "@lockstep/host/feature";
 import { tradingApiGroups } from "./api-groups.ts";
 import { booksReport } from "./books-report.ts";
 import { autocannonLine } from "./demo/autocannon-line.ts";
+import { commands } from "./cli/commands.ts";
 import { tradingDemo } from "./demo/demo.ts";
 import { marketUnit } from "./markets/market-unit.ts";
 
 /** Heading of the exchange's commands in `lockstep --help`. */
-export const TRADING_COMMANDS = "Trade, and run markets:";
+export const TRADING_COMMANDS: string = commands.heading;
 
 const orderSubject: Subject = {
   name: "order",
@@ -55,21 +56,7 @@ export const trading: Feature<
   feed: async (setup) => (await import("./feed/trading-feed.ts")).tradingFeed(setup),
   screens: "trading",
   apiGroups: tradingApiGroups,
-  commands: {
-    heading: TRADING_COMMANDS,
-    modules: [
-      {
-        names: ["markets", "book", "order", "cancel", "amend", "balances"],
-        load: () => import("./cli/market-commands.ts"),
-      },
-      {
-        names: ["orders", "closed-orders", "fills", "trades", "candles"],
-        load: () => import("./cli/trading-list-commands.ts"),
-      },
-      { names: ["calendar"], load: () => import("./cli/calendar-commands.ts") },
-      { names: ["import"], load: () => import("./cli/import-commands.ts") },
-    ],
-  },
+  commands,
   demo: tradingDemo,
   firstSteps: ({ url, developmentKey, tool }) => [
     `curl -s ${url}/v1/exchange/markets -H 'X-Lockstep-Key: ${developmentKey}'`,

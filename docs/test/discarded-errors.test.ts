@@ -10,7 +10,7 @@ const sources = repositoryFiles(".", "*.ts", "*.tsx", "*.mjs")
 /** Code that looks for parts of the installation or the system, or names the cause itself. */
 const MAY_PROBE = new RegExp(
   "/(testing|tools|examples|deprecated)/|^loadtest/|^apps/framework/web/|^apps/client/pack|/(" +
-    "optional-file|running-node|cached-help|application-folder|brand|build|bundle|command-lines|partitioned-start|" +
+    "optional-file|running-node|build-cache|application-folder|brand|build|bundle|command-lines|partitioned-start|" +
     "code-fingerprint|worker-pool|compiled-beside|address-space|thread-priority|directory-lock|" +
     "directory-size|directory-store|folder-error|secret-box)\\.ts$",
 );

@@ -6,8 +6,8 @@ import type {
 } from "@lockstep/cluster/client/admin-messages";
 import { NoAnswerError } from "@lockstep/cluster/client/cluster-client";
 import type { LinkFigures } from "@lockstep/cluster/remote-services/courier";
-import type { Application } from "@lockstep/host/application";
-import type { NamedCluster } from "./named-cluster.ts";
+import type { ApplicationBasics } from "../application-outline.ts";
+import type { ServingCluster } from "./named-cluster.ts";
 import { WrongSecretError, connectNatively } from "./native-client.ts";
 import { effectKindsText, pausedText } from "../output/effects-text.ts";
 import { type Cell, textTable } from "../output/text-table.ts";
@@ -45,7 +45,7 @@ export function isEmptyNode({ term, lastPosition, leaderId }: NodeStatus): boole
 }
 
 /** Asks all members of the first node's cluster, ordered by node number. */
-export async function statusOfAll(cluster: NamedCluster): Promise<NodeReport[]> {
+export async function statusOfAll(cluster: ServingCluster): Promise<NodeReport[]> {
   const { client, status } = await cluster.connect();
   client.stop();
   const { members } = status;
@@ -65,7 +65,11 @@ export async function statusOfAll(cluster: NamedCluster): Promise<NodeReport[]> 
 }
 
 /** Formats the reports for the terminal. @param options name the cluster in suggested commands */
-export function statusText(application: Application, nodes: readonly NodeReport[], options = ""): string {
+export function statusText(
+  application: ApplicationBasics,
+  nodes: readonly NodeReport[],
+  options = "",
+): string {
   const head = [
     "node",
     "role",
@@ -262,7 +266,7 @@ export function healthOf(
 }
 
 /** Warns of each contract of which the nodes run different editions. */
-export function editionWarnings({ protocols }: Application, nodes: readonly NodeReport[]): string[] {
+export function editionWarnings({ protocols }: ApplicationBasics, nodes: readonly NodeReport[]): string[] {
   const up = nodes.filter((node) => node.role !== "unreachable");
   const ids = new Set(up.flatMap(({ contracts }) => contracts.map(({ schemaId }) => schemaId)));
   return [...ids].flatMap((id) => {

@@ -2,9 +2,11 @@ import { join } from "node:path";
 import { type Api, type Credentials, HttpClient, type LockstepApi } from "@lockstep/gateway/client";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { AdminRequest } from "@lockstep/cluster/client/admin-messages";
-import { type Application, dataDirectoryOf } from "@lockstep/host/application";
+import type { Application } from "@lockstep/host/application";
+import { dataDirectoryOf } from "@lockstep/host/node/application-folder";
 import { nodeDirectoriesIn } from "@lockstep/host/node/node-addresses";
 import { shellWord } from "@lockstep/host/node/options/command-lines";
+import type { ApplicationBasics } from "../application-outline.ts";
 import {
   addressesIn,
   clusterDirectoryIn,
@@ -23,7 +25,7 @@ import {
   nativeAddressesOf,
   NoGatewayError,
 } from "./gateway-probe.ts";
-import { askLeader, connectNatively, type NativeConnection } from "./native-client.ts";
+import type * as Native from "./native-client.ts";
 import { isNodeRunning } from "./running-node.ts";
 
 /** Options that name a cluster; one of the first three is enough. */
@@ -38,6 +40,9 @@ export interface ClusterNames {
   readonly secret?: string;
   readonly keyFile?: string;
 }
+
+/** The cluster of a command that is only its client, and so need not load the application. */
+export type ServingCluster = NamedCluster<ApplicationBasics>;
 
 /** Two options name different clusters. */
 class DifferentClustersError extends Error {
@@ -62,10 +67,10 @@ const DEFAULT_DEVELOPMENT_KEY = "dev";
  * The cluster that a command works on, and the ways to reach it. The command line names it, else the environment;
  * the default is the cluster in the application's default data directory.
  */
-export class NamedCluster {
+export class NamedCluster<Known extends ApplicationBasics = Application> {
   /** @param given returns the names from the command line, then those from the environment */
   constructor(
-    readonly application: Application,
+    readonly application: Known,
     private readonly given: () => readonly ClusterNames[],
   ) {}
 
@@ -136,7 +141,8 @@ export class NamedCluster {
    *
    * @throws WrongSecretError, NoAnswerError, DifferentClustersError, NoNodeDirectoryError, NoGatewayError
    */
-  async connect(): Promise<NativeConnection> {
+  async connect(): Promise<Native.NativeConnection> {
+    const { connectNatively } = await nativeClient();
     const connection = await connectNatively(await this.addresses(), this.secret());
     try {
       await this.check(connection.status);
@@ -148,7 +154,7 @@ export class NamedCluster {
   }
 
   /** Connects for the duration of `use`. @throws the errors of `connect` and of `use` */
-  async connected<Result>(use: (connection: NativeConnection) => Promise<Result>): Promise<Result> {
+  async connected<Result>(use: (connection: Native.NativeConnection) => Promise<Result>): Promise<Result> {
     const connection = await this.connect();
     try {
       return await use(connection);
@@ -162,11 +168,12 @@ export class NamedCluster {
    *
    * @param part member that the reply has, unless the cluster refuses
    */
-  askLeader<Part extends string>(
+  async askLeader<Part extends string>(
     request: AdminRequest,
     part: Part,
     timeoutMs?: number,
   ): Promise<ReturnType<typeof replyWith<Part>>> {
+    const { askLeader } = await nativeClient();
     return this.connected(async ({ client }) => replyWith(part, await askLeader(client, request, timeoutMs)));
   }
 
@@ -257,6 +264,7 @@ export class NamedCluster {
   }
 
   private async identityAt(addresses: readonly string[]): Promise<ClusterIdentity> {
+    const { connectNatively } = await nativeClient();
     const { client, status } = await connectNatively(addresses, this.secret());
     client.stop();
     return status;
@@ -285,6 +293,9 @@ async function clusterBehind(urls: readonly string[]): Promise<Required<FoundGat
     `${origin} does not report its nodes' addresses, because it is a proxy or is not ready: ${where}`,
   );
 }
+
+/** Most commands use only the gateways. */
+const nativeClient = (): Promise<typeof Native> => import("./native-client.ts");
 
 const unique = (texts: readonly string[]): string[] => [...new Set(texts)];
 

@@ -1,12 +1,12 @@
 import { parseAddress } from "@lockstep/cluster/transport/tcp";
-import { type Application, dataDirectoryOf } from "@lockstep/host/application";
-import { applicationNames } from "@lockstep/host/node/application-folder";
+import { applicationNames, dataDirectoryOf } from "@lockstep/host/node/application-folder";
 import { fromHome } from "@lockstep/host/node/options/home-path";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { ApplicationBasics } from "../application-outline.ts";
 import type { ClusterNames } from "../connection/named-cluster.ts";
 
 /** Adds the options that name a cluster. All commands accept them, before and after the command's name. */
-export function addNameOptions(program: Command, application?: Application): Command {
+export function addNameOptions(program: Command, application?: ApplicationBasics): Command {
   const option = (flags: string, description: string, variable: string): Option => {
     if (process.env[variable] === "") delete process.env[variable]; // An empty variable counts as unset.
     return new Option(flags, description).env(variable);

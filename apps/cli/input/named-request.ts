@@ -1,6 +1,6 @@
-import type { RequestEntry } from "@lockstep/gateway/catalog";
 import { nearestNames } from "@lockstep/host/node/nearest-names";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import type { RequestName } from "../application-outline.ts";
 
 /**
  * Finds a command or query by its name: `place-order`, `PlaceOrder`, or with its service, `exchange.place-order`,
@@ -8,11 +8,11 @@ import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
  *
  * @throws UnknownNameError
  */
-export function requestNamed(
-  requests: readonly RequestEntry[],
-  kind: RequestEntry["kind"],
+export function requestNamed<Entry extends RequestName>(
+  requests: readonly Entry[],
+  kind: RequestName["kind"],
   text: string,
-): RequestEntry {
+): Entry {
   const wanted = plain(text);
   const found = requests.filter((each) => plain(each.name) === wanted || plain(pathOf(each)) === wanted);
   const [first, second] = found.filter((each) => each.kind === kind);
@@ -36,7 +36,7 @@ export function requestNamed(
   throw new CodedError("UNKNOWN_NAME", `there is no ${kind} ${text}; ${what}`);
 }
 
-export function pathOf({ service, name }: RequestEntry): string {
+export function pathOf({ service, name }: RequestName): string {
   return `${service}.${name}`;
 }
 

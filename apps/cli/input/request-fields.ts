@@ -1,12 +1,13 @@
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
 import { parseWithDecimals } from "@lockstep/domain/contract/wire/json/parse-json";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
+import type { RequestName } from "../application-outline.ts";
 
 /** Fields of a request, by their names in the contract. */
 export type Fields = Record<string, unknown>;
 
 /** @param json as typed, or read from a file. @throws Error for text that is not a JSON object */
-export function parseFields({ name }: RequestEntry, json: string): Fields {
+export function parseFields({ name }: RequestName, json: string): Fields {
   let value: unknown;
   try {
     value = parseWithDecimals(json.replace(/^\uFEFF/, ""));
@@ -31,7 +32,7 @@ export function encoded(entry: RequestEntry, fields: Fields): Uint8Array {
 }
 
 /** Adds the place where all fields are listed to the refusal of one. */
-export function fieldError({ name }: RequestEntry, { code, message }: CodedMessage): Error {
+export function fieldError({ name }: RequestName, { code, message }: CodedMessage): Error {
   return new Error(`${code}: ${message.replace(/\.$/, "")} (all fields: lockstep contract ${name})`);
 }
 

@@ -3,7 +3,7 @@ import type { Application } from "@lockstep/host/application";
 import { toolCommandOf } from "@lockstep/host/node/options/command-lines";
 
 /** Explains that a restored cluster is paused, and how to resume it. */
-export function pausedText(application: Application, options: string): string {
+export function pausedText(application: Pick<Application, "name">, options: string): string {
   return (
     "Effects are paused: a restored cluster sends no emails and moves no money outside, so it can run beside the original.\n" +
     `If it replaces the original, declare it the successor: ${toolCommandOf(application)} effects resume${options}`

@@ -1,3 +1,4 @@
+import { outlineOf } from "@lockstep/cli/application-outline";
 import { addCommands } from "@lockstep/cli/commands/services/request-commands";
 import { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { refusalText } from "@lockstep/cli/output/rejection-text";
@@ -61,7 +62,9 @@ test("a trader reads the same sentence over HTTP, WebSocket and FIX, and in the 
   await acceptor.close();
 
   const program = new Command();
-  const cluster = new NamedCluster(application, () => [{ url: [node.url], key: DEVELOPMENT_KEY }]);
+  const cluster = new NamedCluster(await outlineOf(application, "exchange"), () => [
+    { url: [node.url], key: DEVELOPMENT_KEY },
+  ]);
   addCommands(program, cluster);
   const sent = program.parseAsync(["send", "place-order", JSON.stringify(body)], { from: "user" });
   expect(await sent.catch(refusalText)).toBe(`INSUFFICIENT_FUNDS: ${detail}`);

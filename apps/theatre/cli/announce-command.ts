@@ -1,4 +1,4 @@
-import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
 import { type Disambiguation, notesOfZone, resolveInstant } from "@lockstep/cli/input/calendar";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { disambiguation, printNotes } from "@lockstep/cli/input/zone-options";
@@ -16,7 +16,7 @@ interface AnnounceOptions {
 }
 
 /** Adds `lockstep announce`. Its times are resolved here; the log has only instants. */
-export function addCommands(program: Command, cluster: NamedCluster): void {
+export function addCommands(program: Command, cluster: ServingCluster): void {
   program
     .command("announce")
     .description("announce a show with the hall, prices and terms of an existing one, at new times")

@@ -1,7 +1,7 @@
 import { type HttpClient, LockstepError, Markets } from "../client/index.ts";
 import { readTextFile } from "@lockstep/host/node/files/text-file";
 import type { Command } from "commander";
-import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
 import {
   type Disambiguation,
   type ResolvedSession,
@@ -43,7 +43,7 @@ interface CalendarOptions {
 }
 
 /** Adds `lockstep calendar`. Its times are resolved here; the log has only instants. */
-export function addCommands(program: Command, cluster: NamedCluster): void {
+export function addCommands(program: Command, cluster: ServingCluster): void {
   program
     .command("calendar")
     .description("set a market's trading hours for a range of days, in local time; safe to repeat")

@@ -1,6 +1,6 @@
 import { Markets, writeAmount } from "../client/index.ts";
 import type { Command } from "commander";
-import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
 import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { textTable } from "@lockstep/cli/output/text-table";
@@ -12,7 +12,7 @@ import { allBalances } from "@lockstep/gateway/client/units/all-rows";
  * Adds the commands that show markets, order books and balances. Prices and quantities are decimals here, and ticks and
  * lots in the services.
  */
-export function addCommands(program: Command, cluster: NamedCluster): void {
+export function addCommands(program: Command, cluster: ServingCluster): void {
   program
     .command("markets")
     .description("list the markets")

@@ -1,7 +1,7 @@
 import { type exchange, inDecimals, type Market, Markets, writeAmount } from "../client/index.ts";
 import type { CustomValues } from "@lockstep/domain/contract/contract";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
 import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { print } from "@lockstep/cli/output/terminal";
@@ -33,7 +33,7 @@ interface OrderOptions {
 }
 
 /** Adds the commands for orders. Prices and quantities are decimals here, and ticks and lots in the services. */
-export function addOrderCommands(program: Command, cluster: NamedCluster): void {
+export function addOrderCommands(program: Command, cluster: ServingCluster): void {
   program
     .command("order")
     .description("place an order; without --price it is a market order")

@@ -1,6 +1,6 @@
 import type { Api, HttpClient } from "../client/index.ts";
 import { type Command, InvalidArgumentError } from "commander";
-import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
 import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { momentOf } from "@lockstep/cli/input/moment-option";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
@@ -141,7 +141,7 @@ const INTERVALS: Readonly<Record<string, string>> = {
 };
 
 /** Adds the commands that list orders, fills, trades and prices, in the terminal or as CSV. */
-export function addCommands(program: Command, cluster: NamedCluster): void {
+export function addCommands(program: Command, cluster: ServingCluster): void {
   for (const list of LISTS) {
     const command = program.command(list.name).description(list.description);
     if (list.of === "market") command.argument("<market>", "symbol or id");

@@ -1,7 +1,7 @@
 import type { EffectFilter, EffectList } from "@lockstep/cluster/effects/effect-listing";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { type Command, InvalidArgumentError } from "commander";
-import type { NamedCluster } from "../../connection/named-cluster.ts";
+import type { ServingCluster } from "../../connection/named-cluster.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { effectKindsText, pausedText } from "../../output/effects-text.ts";
 import { textTable } from "../../output/text-table.ts";
@@ -14,7 +14,7 @@ interface Selection {
 }
 
 /** Adds the commands for effects that have not ended (docs/building/effects-and-webhooks.md). */
-export function addCommands(program: Command, cluster: NamedCluster): void {
+export function addCommands(program: Command, cluster: ServingCluster): void {
   const effects = program
     .command("effects")
     .description(
@@ -77,7 +77,7 @@ function filterOf(id: number | undefined, { kind, unknown, after }: Selection): 
 
 /** @returns the number of changed effects */
 async function change(
-  cluster: NamedCluster,
+  cluster: ServingCluster,
   request: { ask: "retryEffects" } | { ask: "abandonEffects"; reason: string },
   filter: EffectFilter,
 ): Promise<number> {
@@ -93,7 +93,7 @@ async function change(
 function listText(
   { isPaused, kinds, effects, hasMore }: EffectList,
   isOne: boolean,
-  { application, options }: NamedCluster,
+  { application, options }: ServingCluster,
 ): string {
   const rows = effects.map(({ id, kind, state, attempts, startedUs, dueUs, reason }) => [
     id,

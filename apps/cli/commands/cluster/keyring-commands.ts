@@ -1,12 +1,12 @@
 import type { Command } from "commander";
-import type { NamedCluster } from "../../connection/named-cluster.ts";
+import type { ServingCluster } from "../../connection/named-cluster.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { print, printError, setExitCode } from "../../output/terminal.ts";
 
 const ACCEPT_LOSS = "proceed; without this option, the command only prints how many keys it would destroy";
 
 /** Adds the commands that destroy keys of personal data (docs/building/personal-data.md). */
-export function addCommands(program: Command, cluster: NamedCluster): void {
+export function addCommands(program: Command, cluster: ServingCluster): void {
   const keyring = program
     .command("keyring")
     .description("give up lost keys of personal data, or destroy unused ones");

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { latenciesBetween, type StageLatency } from "@lockstep/cluster/node/watches/stage-latencies";
 import type { Command } from "commander";
 import { statusOfAll, statusText } from "../../connection/cluster-status.ts";
-import type { NamedCluster } from "../../connection/named-cluster.ts";
+import type { ServingCluster } from "../../connection/named-cluster.ts";
 import { connectNatively } from "../../connection/native-client.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { replyWith } from "../../output/refusal.ts";
@@ -10,7 +10,7 @@ import { textTable } from "../../output/text-table.ts";
 import { print } from "../../output/terminal.ts";
 
 /** Adds the commands that show the nodes' health and transfer leadership. */
-export function addCommands(program: Command, cluster: NamedCluster): void {
+export function addCommands(program: Command, cluster: ServingCluster): void {
   program
     .command("status")
     .description("show every node's role, positions and health, and the digests of its state and output")
@@ -60,7 +60,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
 
 /** @param seconds measures that long from now; undefined for the time since the leader's election */
 async function stagesOfLeader(
-  cluster: NamedCluster,
+  cluster: ServingCluster,
   seconds: number | undefined,
 ): Promise<readonly StageLatency[]> {
   const { stages } = await cluster.askLeader({ ask: "stages" }, "stages");

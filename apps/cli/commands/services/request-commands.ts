@@ -1,36 +1,29 @@
-import { Catalog, type RequestEntry } from "@lockstep/gateway/catalog";
-import { ClusterChannel } from "@lockstep/host/cluster-channel";
-import { allProtocolsOf } from "@lockstep/host/application";
-import { developerOf } from "@lockstep/host/node/developer";
-import { roleNamingOf } from "@lockstep/host/node/application-roles";
 import { type Api, LockstepError } from "@lockstep/gateway/client";
 import type { Command } from "commander";
-import type { Caller } from "@lockstep/domain/contract/cluster-port";
+import type { ApplicationOutline, RequestName } from "../../application-outline.ts";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { pathOf, requestNamed } from "../../input/named-request.ts";
-import { encoded, fieldError, type Fields, parseFields } from "../../input/request-fields.ts";
+import { fieldError, type Fields, parseFields } from "../../input/request-fields.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { roleChoices, roleParser } from "../../connection/role-names.ts";
 import { shownJson } from "../../output/terminal-text.ts";
 import { print, printError } from "../../output/terminal.ts";
 
-interface RequestOptions {
+export interface RequestOptions {
   readonly principal?: number;
   readonly roles?: number;
 }
 
 /** Answer to a request, from a gateway or a native port. */
-interface Answered {
+export interface Answered {
   readonly body: unknown;
   readonly position: number;
 }
 
-const TIMEOUT_MS = 10_000;
-
 /** Adds the commands that send any command or query of a contract, with fields in JSON. */
-export function addCommands(program: Command, cluster: NamedCluster): void {
-  const naming = roleNamingOf(cluster.application);
-  const add = (kind: RequestEntry["kind"], name: string, description: string): void => {
+export function addCommands(program: Command, cluster: NamedCluster<ApplicationOutline>): void {
+  const { requests, roleNaming: naming } = cluster.application;
+  const add = (kind: RequestName["kind"], name: string, description: string): void => {
     program
       .command(name)
       .description(description)
@@ -50,13 +43,12 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         roleParser(naming),
       )
       .action(async (text: string, json: string, options: RequestOptions) => {
-        const catalog = new Catalog(allProtocolsOf(cluster.application));
-        const entry = requestNamed(catalog.requests, kind, text);
+        const entry = requestNamed(requests, kind, text);
         const fields = parseFields(entry, json);
         const answer =
           options.principal === undefined
             ? await overGateway(cluster, entry, fields)
-            : await overNativePort(cluster, catalog, entry, encoded(entry, fields), options);
+            : await (await import("./native-request.ts")).overNativePort(cluster, entry, fields, options);
         printError(`position ${answer.position}`);
         print(shownJson(answer.body));
       });
@@ -65,7 +57,11 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
   add("query", "ask", "send a query to the cluster, and print its reply");
 }
 
-async function overGateway(cluster: NamedCluster, entry: RequestEntry, fields: Fields): Promise<Answered> {
+async function overGateway(
+  cluster: NamedCluster<ApplicationOutline>,
+  entry: RequestName,
+  fields: Fields,
+): Promise<Answered> {
   const client = await cluster.gatewayClient<Api>();
   const path = pathOf(entry);
   try {
@@ -75,30 +71,4 @@ async function overGateway(cluster: NamedCluster, entry: RequestEntry, fields: F
     const isOfField = error instanceof LockstepError && error.status === 400 && "field" in error.problem;
     throw isOfField ? fieldError(entry, error) : error;
   }
-}
-
-async function overNativePort(
-  cluster: NamedCluster,
-  catalog: Catalog,
-  entry: RequestEntry,
-  message: Uint8Array,
-  options: RequestOptions,
-): Promise<Answered> {
-  if (entry.isOfHistory) {
-    throw new Error(
-      `${entry.name} is answered only by gateways: use the principal's key (--key) instead of --principal`,
-    );
-  }
-  const { protocols } = cluster.application;
-  const { contract } = protocols.find((each) => each.contract.name === entry.service)!;
-  const caller: Caller = {
-    principalId: options.principal!,
-    roles: options.roles ?? developerOf(cluster.application).roles,
-  };
-  return cluster.connected(async ({ client: port }) => {
-    const channel = new ClusterChannel({ port, caller, protocols, timeoutMs: TIMEOUT_MS });
-    const answer = catalog.answer(await channel.request(contract.schemaId, message));
-    if (answer.kind === "rejection") throw LockstepError.from({ ...answer.problem });
-    return { body: answer.body, position: channel.lastPosition };
-  });
 }

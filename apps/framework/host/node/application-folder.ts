@@ -89,6 +89,14 @@ export function applicationFolder(name: string): string {
   return folder;
 }
 
+/** Default directory for the data of an application's nodes. */
+export function dataDirectoryOf({
+  name,
+  dataDirectory,
+}: Pick<Application, "name" | "dataDirectory">): string {
+  return dataDirectory ?? `data/${name}`;
+}
+
 /** Names of all applications. */
 export function applicationNames(): string[] {
   if (isInstalled) return [...new Set([defaultApplicationName(), ...packagedApplications])];
@@ -109,7 +117,7 @@ export function defaultApplicationName(): string {
 }
 
 /** Name of the project in the current folder, as `npx lockstep create` makes one; undefined if the folder has none. */
-function projectName(): string | undefined {
+export function projectName(): string | undefined {
   if (!existsSync("package.json")) return undefined;
   const { name = "" } = JSON.parse(readFileSync("package.json", "utf8")) as { name?: string };
   return applicationFile(".", name) === undefined ? undefined : name;

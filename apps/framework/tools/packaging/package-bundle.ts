@@ -16,7 +16,14 @@ const START_STEPS = [
   "exchange/application.js",
 ];
 /** Other modules with which a program or a part of it begins. */
-const ROOTS = ["public/**/*.js", "*/{main,application,feature}.js"];
+const ROOTS = [
+  "public/**/*.js",
+  "*/{main,application,feature}.js",
+  // The CLI's clients of a running cluster, which must not get the application with a chunk.
+  "cli/{program,connection/native-client}.js",
+  "cli/commands/*/{status,effects,keyring,request}-commands.js",
+  "*/cli/{commands,{ticket,market,trading-list,calendar}-commands,{announce,takings}-command}.js",
+];
 
 /**
  * Joins the modules that a node of the installed package loads at its start, as a clone's bundle does.

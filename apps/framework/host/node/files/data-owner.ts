@@ -10,10 +10,12 @@ import { checkEdits, checkNumbers } from "../versions/edit-check.ts";
 import type { Application } from "../../application.ts";
 import { checkContracts, ContractChangedError } from "../versions/contract-editions.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
+import { isPresent } from "@lockstep/cluster/optional-file";
 
-/** File that names the application whose logs lie in the folders beside it. */
-export const OWNER_FILE = "application";
+/** File that names the application whose logs lie in the folders beside it. */ import {
+  OWNER_FILE,
+  ownerOf,
+} from "./owner-file.ts";
 
 /**
  * Claims a directory for this application. Another application would misread the logs in it, and so would this one with
@@ -96,11 +98,4 @@ function makeDirectory(directory: string): void {
     accessSync(parent, constants.W_OK);
     throw error;
   }
-}
-
-/** Name of the application whose logs are in the directory; undefined if the directory is new. */
-export function ownerOf(directory: string): string | undefined {
-  const path = join(directory, OWNER_FILE);
-  // An empty file is one that a node which starts at the same time is still writing.
-  return textIfPresent(path)?.trim() || undefined;
 }

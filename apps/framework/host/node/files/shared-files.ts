@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
-import { OWNER_FILE } from "./data-owner.ts";
+import { OWNER_FILE } from "./owner-file.ts";
 import { SECRET_FILES, differingSecrets } from "./secret-files.ts";
 
 /** Files beside the nodes' directories that a node on another machine needs, too. */

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { Catalog } from "@lockstep/gateway/catalog";
-import { isInstalled, repositoryRoot } from "../application-folder.ts";
-import { type Application, dataDirectoryOf } from "../../application.ts";
+import { dataDirectoryOf, isInstalled, repositoryRoot } from "../application-folder.ts";
+import type { Application } from "../../application.ts";
 import { hasOrigin } from "../files/origin-note.ts";
 import { demoSiteOf } from "../../ports/demo-data.ts";
 import { shellWord, toolCommandOf } from "../options/command-lines.ts";

@@ -8,7 +8,10 @@ const hasScripts = existsSync(join(repositoryRoot, "apps/framework/tools/run.sh"
 const CLI = hasScripts ? "npm run lockstep --" : isInstalled ? "npx lockstep" : "lockstep";
 
 /** Returns the shell command that starts the application with some options. */
-export function startCommandOf(application: Application, options: string): string {
+export function startCommandOf(
+  application: Pick<Application, "name" | "startCommand">,
+  options: string,
+): string {
   const { name, startCommand = `npm run ${name}` } = application;
   return hasScripts ? `${startCommand} -- ${options}` : `${toolCommandOf(application)} start ${options}`;
 }

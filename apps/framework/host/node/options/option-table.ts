@@ -1,5 +1,6 @@
 import { DEFAULT_SNAPSHOT_POLICY } from "@lockstep/cluster/snapshots/snapshot-policy";
-import { type Application, dataDirectoryOf } from "../../application.ts";
+import type { Application } from "../../application.ts";
+import { dataDirectoryOf } from "../application-folder.ts";
 import { builtInFeaturesOf } from "../../node-features.ts";
 import { DRAIN_SECONDS_MAX } from "./drain.ts";
 import { GATEWAYS_MAX } from "./gateways.ts";
