@@ -7,6 +7,7 @@ import { dayPage, productionPage, programmePage } from "./pages/programme.ts";
 import type { Listing } from "./programme.ts";
 import { PAGE } from "./route-options.ts";
 import { dayOf, type Season, type ShowDate } from "./season.ts";
+import { SharedPages } from "./shared-pages.ts";
 import type { Site } from "./site.ts";
 
 // These sizes bound the work of a page, whatever the size of the season.
@@ -104,33 +105,4 @@ export function programmeRoutes(app: FastifyInstance, site: Site): void {
 function daysOf(month: string): string[] {
   const length = Temporal.PlainYearMonth.from(month).daysInMonth;
   return Array.from({ length }, (_, at) => `${month}-${String(at + 1).padStart(2, "0")}`);
-}
-
-/** Longest time for which a page may show an outdated price, or seats of a show that has just sold out. */
-const FRESH_MS = 1_000;
-const PAGES_MAX = 200;
-
-/** Pages that are the same for all visitors with one language. In a rush, each is written once a second. */
-class SharedPages {
-  readonly #pages = new Map<string, Promise<Page>>();
-  #basis: { readonly venue: Visit["venue"]; readonly season: Season; readonly untilMs: number } | undefined;
-
-  /** @param url path and query */
-  get(
-    { venue, language, origin }: Visit,
-    season: Season,
-    url: string,
-    write: () => Promise<Page>,
-  ): Promise<Page> {
-    const nowMs = performance.now();
-    const isFresh =
-      this.#basis?.venue === venue && this.#basis.season === season && this.#basis.untilMs > nowMs;
-    if (!isFresh || this.#pages.size === PAGES_MAX) {
-      this.#pages.clear();
-      this.#basis = { venue, season, untilMs: nowMs + FRESH_MS };
-    }
-    const key = `${language.code} ${origin} ${url}`;
-    const page = this.#pages.getOrInsertComputed(key, () => write());
-    return page;
-  }
 }

@@ -5,7 +5,7 @@ import { holdBestPlaces } from "../client/seat-choice.ts";
 import { isChangeable } from "./after-sale/returns.ts";
 import { LOCAL, unlessUnknown } from "./office.ts";
 import type { Guest } from "./guests.ts";
-import { notice } from "./layout.ts";
+import { notice, type Page } from "./layout.ts";
 import { namedOffers } from "./other-ways/offers.ts";
 import { scarceProducts, waitingOf } from "./other-ways/waiting-list.ts";
 import { type DrawnSection, freeSeats } from "./pages/seat-plan.ts";
@@ -17,12 +17,14 @@ import { isInvoiced } from "./invoice-checkout.ts";
 import type { Exchanged } from "./products/exchange-list.ts";
 import { type Performance, priceRangeOf } from "./programme.ts";
 import { GUEST_FORM, PAGE } from "./route-options.ts";
+import { SharedPages } from "./shared-pages.ts";
 import type { Site } from "./site.ts";
 import { allHolds } from "../client/whole-lists.ts";
 
 /** Largest hall that a page shows at once; visitors of a larger one choose a part of it. */
 const SEATS_AT_ONCE_MAX = 1_500;
 const OTHER_DATES_MAX = 5;
+const SHARED_QUERY = ["part", "language"];
 
 type Query = Readonly<Record<string, string | readonly string[] | undefined>>;
 interface ShowRoute {
@@ -38,9 +40,21 @@ export function showRoutes(app: FastifyInstance, site: Site): void {
   const performanceOf = ({ params }: ShowRequest): Promise<Performance> =>
     programme.performance(Number(params.showId));
 
+  const pages = new SharedPages();
+
   app.get<ShowRoute>("/shows/:showId", PAGE, async (request, reply) => {
-    const page = await showOf(site, request, await performanceOf(request));
-    return site.send(request, reply, showPage(site.visit(request, [page.performance]), page));
+    const performance = await performanceOf(request);
+    const [visit, guest] = [site.visit(request, [performance]), await guests.find(request)];
+    const write = async (): Promise<Page> => showPage(visit, await showOf(site, request, performance, guest));
+    // Without a session, and without an answer to a form in the address, nothing on the page is the visitor's own.
+    const isShared =
+      guest === undefined && Object.keys(request.query).every((name) => SHARED_QUERY.includes(name));
+    if (!isShared) return site.send(request, reply, await write());
+    const states = await Promise.all(
+      performance.sections.map((section) => programme.states(performance, section)),
+    );
+    const page = pages.get(visit, await programme.season(), request.url, write, [performance, ...states]);
+    return site.send(request, reply, await page);
   });
 
   // An open page asks for the seats that are taken meanwhile.
@@ -130,11 +144,15 @@ function hold(
   );
 }
 
-async function showOf(site: Site, request: ShowRequest, shared: Performance): Promise<ShowPage> {
-  const { programme, guests } = site;
+async function showOf(
+  site: Site,
+  request: ShowRequest,
+  shared: Performance,
+  guest: Guest | undefined,
+): Promise<ShowPage> {
+  const { programme } = site;
   const { query } = request;
   const visit = site.visit(request, [shared]);
-  const guest = await guests.find(request);
   const performance = await programme.unlockedFor(guest, shared);
   const free = await Promise.all(
     performance.sections.map(

@@ -189,3 +189,13 @@ test("a seat plan has its own show's prices and seats, and the choice and langua
     "Reihe A, Platz 2, 30,00\u00A0€",
   ]);
 });
+
+test("visitors without a session share a show's page, which has nothing of a guest's", async () => {
+  const [guest, stranger] = [new SiteVisitor(node, "192.0.2.1"), new SiteVisitor(node, "192.0.2.2")];
+  expect(await guest.submit("/shows/7/hold", { count: "2" })).toBe("/cart");
+  const hasCart = async (visitor: SiteVisitor): Promise<boolean> =>
+    (await visitor.open("/shows/7")).body.includes('<p class="notice good"><a href="/cart"');
+  const seen: boolean[] = [];
+  for (const visitor of [guest, stranger, guest, stranger]) seen.push(await hasCart(visitor));
+  expect(seen).toEqual([true, false, true, false]);
+});

@@ -110,7 +110,7 @@ export class BuyerIndex {
     const buyers = this.rowsOf(number)
       .toReversed()
       .map(({ orderId, name, mail }) => ({ orderId, text: spellingsOf(`${reveal(name)} ${reveal(mail)}`) }));
-    const filter = new Uint8Array(2 ** FILTER_BITS_LOG2 / 8);
+    const filter = new Uint8Array((1 << FILTER_BITS_LOG2) / 8);
     for (const { text } of buyers) for (const bit of trigramBitsOf(text)) filter[bit >> 3] |= 1 << (bit & 7);
     const block = { buyers, filter, keyNumbers: [...keyNumbers], lookupNumbers: [...lookupNumbers] };
     this.blocks.set(number, block);

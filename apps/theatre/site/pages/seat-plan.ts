@@ -44,17 +44,17 @@ export function seatPlan(
     const isListed = performance.show.prices.some((price) => price.category === category);
     return { amount: `${amount}`, text: isListed ? escaped(language.money(amount, performance.asset)) : "" };
   };
-  let markup = start;
+  const parts = [start];
   for (const [at, { boxes, end }] of sections.entries()) {
     const free = freeSeats(drawn[at]!.image);
     for (const { index, category, beforePrice, beforePriceText, beforeState } of boxes) {
       const { amount, text } = prices.getOrInsertComputed(category, priceIn);
       const state = !free.has(index) ? " disabled />" : picked.has(index) ? " checked />" : " />";
-      markup += beforePrice + amount + beforePriceText + text + beforeState + state;
+      parts.push(beforePrice, amount, beforePriceText, text, beforeState, state);
     }
-    markup += end;
+    parts.push(end);
   }
-  return new Html(`${markup}</div></div>`);
+  return new Html(`${parts.join("")}</div></div>`);
 }
 
 /**
@@ -118,11 +118,15 @@ function boxOf(language: Language, seat: Seat, { x, y }: Point, before: string):
   return {
     index,
     category,
-    beforePrice: `${before}<input type="checkbox" name="seat" value="${index}" class="${classes}" data-price="`,
-    beforePriceText: `" data-seat="${escaped(label)}" style="--x:${x};--y:${y}" aria-label="${name}, `,
-    beforeState: `${marks.map((mark) => `, ${escaped(mark)}`).join("")}"`,
+    beforePrice: flat`${before}<input type="checkbox" name="seat" value="${index}" class="${classes}" data-price="`,
+    beforePriceText: flat`" data-seat="${escaped(label)}" style="--x:${x};--y:${y}" aria-label="${name}, `,
+    beforeState: flat`${marks.map((mark) => `, ${escaped(mark)}`).join("")}"`,
   };
 }
+
+/** Makes a string in one piece. A plain template keeps its pieces, which each visit would have to walk. */
+const flat = (parts: TemplateStringsArray, ...values: readonly (string | number)[]): string =>
+  parts.flatMap((part, at) => [part, values[at] ?? ""]).join("");
 
 const escaped = (text: string): string => html`${text}`.text;
 

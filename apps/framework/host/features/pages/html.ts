@@ -18,6 +18,7 @@ export function html(parts: TemplateStringsArray, ...values: readonly Content[])
 function textOf(value: Content): string {
   if (value === undefined || value === false) return "";
   if (value instanceof Html) return value.text;
-  if (typeof value === "object") return value.map(textOf).join("");
+  // `join` would copy a large part, such as a seat plan, at each level of lists.
+  if (typeof value === "object") return value.reduce((text: string, each) => text + textOf(each), "");
   return String(value).replaceAll(/[&<>"']/g, (mark) => `&#${mark.charCodeAt(0)};`);
 }
