@@ -39,7 +39,7 @@ import { builtInFeaturesOf, featuresOf, withSignInMailer } from "./node-features
 import { ChangedAnswersError } from "./node/versions/changed-answer.ts";
 import { notationOf } from "./node/notation/notation.ts";
 import { claimDirectory } from "./node/files/data-owner.ts";
-import { developerOf } from "./node/developer.ts";
+import { developerOf } from "./node/application-roles.ts";
 import { readBrand } from "./node/brand.ts";
 import { buildOf } from "./node/build.ts";
 import { codeFingerprintOf, hasOwnRules } from "./node/versions/code-fingerprint.ts";

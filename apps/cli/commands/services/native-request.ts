@@ -4,7 +4,7 @@ import { LockstepError } from "@lockstep/gateway/client";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
 import { loadApplication } from "@lockstep/host/node/application-folder";
-import { developerOf } from "@lockstep/host/node/developer";
+import { developerOf } from "@lockstep/host/node/application-roles";
 import type { ApplicationOutline, RequestName } from "../../application-outline.ts";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { pathOf, requestNamed } from "../../input/named-request.ts";

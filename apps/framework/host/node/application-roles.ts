@@ -1,8 +1,10 @@
+import type { Caller } from "@lockstep/domain/contract/cluster-port";
 import { Role } from "@lockstep/domain/contract/context";
 import type { SetNaming } from "@lockstep/domain/contract/contract";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { type Protocol, withContract } from "@lockstep/domain/contract/protocol";
 import { roleNaming, type Roles } from "@lockstep/domain/contract/roles";
+import { DEVELOPER } from "./developer.ts";
 import { isOfPackage } from "./versions/package-contracts.ts";
 
 /** A feature or an application. */
@@ -74,4 +76,9 @@ export function ownRoleBits({ roles = {}, protocols = [] }: WithRoles): number {
   const hasStaff = protocols.some(({ contract }) => contract.name === "ticketing" && isOfPackage(contract));
   const own = Object.entries(roles).filter(([name]) => !(hasStaff && name in released));
   return own.reduce((bits, [, bit]) => bits | bit, 0);
+}
+
+/** Returns the developer with the roles that an application has defined itself, too. */
+export function developerOf(application: WithRoles): Caller {
+  return { ...DEVELOPER, roles: DEVELOPER.roles | ownRoleBits(application) };
 }

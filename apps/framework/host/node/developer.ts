@@ -1,6 +1,5 @@
 import { Role } from "@lockstep/domain/contract/context";
 import type { Caller } from "@lockstep/domain/contract/cluster-port";
-import { ownRoleBits, type WithRoles } from "./application-roles.ts";
 
 export const DEVELOPER_PRINCIPAL_ID = 1;
 
@@ -9,8 +8,3 @@ export const DEVELOPER: Caller = {
   principalId: DEVELOPER_PRINCIPAL_ID,
   roles: Role.Trader | Role.MarketMaker | Role.Operator | Role.Viewer,
 };
-
-/** Returns that principal with the roles that an application has defined itself, too. */
-export function developerOf(application: WithRoles): Caller {
-  return { ...DEVELOPER, roles: DEVELOPER.roles | ownRoleBits(application) };
-}
