@@ -104,7 +104,7 @@ test("a backlog stops at the event that the receiver refuses, and goes on from t
   const listed = async (path: string): Promise<string> =>
     JSON.stringify((await cluster.query(leader, path)).body);
   await until(
-    async () => (await listed("cluster/effects?unknown=true")).includes("410"),
+    async () => (await listed("cluster/effects?unknown=true")).includes("status 410"),
     "the webhook is disabled",
   );
   expect(await listed("webhooks/list-webhooks")).toContain('"waiting":150,"delivered":150');
