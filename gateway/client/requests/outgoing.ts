@@ -80,7 +80,8 @@ export function outgoingFetch(url: string | URL | Request, init?: OutgoingInit):
  * Node.
  */
 export function outgoingPost(url: string, { headers, body, signal, keepsConnection }: Post): Promise<Answer> {
-  void Headers; // Node makes its global dispatcher when it loads `fetch`.
+  // Node makes its global dispatcher when it loads this class. The bundler would drop a plain mention of it.
+  Reflect.get(globalThis, "Headers");
   const { origin, pathname, search } = new URL(url);
   const { promise, resolve, reject } = Promise.withResolvers<Answer>();
   let [request, answer]: [Controller?, Answer?] = [];
