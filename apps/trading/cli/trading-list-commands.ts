@@ -1,3 +1,4 @@
+import { fullPage } from "@lockstep/gateway/client/requests/full-page";
 import type { Api, HttpClient } from "../client/index.ts";
 import { type Command, InvalidArgumentError } from "commander";
 import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
@@ -180,8 +181,13 @@ async function show(
   });
   const lists = client as HttpClient<Api>;
   if (csv === true) return writeTable(lists, list.path, parameters, last === undefined);
-  const answer = await lists.query(list.path, parameters);
-  const rows = (answer as Readonly<Record<string, readonly Row[]>>)[list.rows]!;
+  const load = async (part: object): Promise<{ rows: readonly Row[]; cursor: string | undefined }> => {
+    const answer = (await lists.query(list.path, { ...parameters, ...part })) as Readonly<
+      Record<string, unknown>
+    >;
+    return { rows: answer[list.rows] as readonly Row[], cursor: answer["cursor"] as string | undefined };
+  };
+  const { rows } = await (list.isOfNow === true ? load({}) : fullPage("rows", { pageSize }, load));
   const columns = Object.entries(list.columns).filter(([, field]) =>
     rows.some((row) => shown(row[field]) !== ""),
   );
