@@ -1,5 +1,5 @@
 // How events change an order. Clients, the feed, the protocol adapters and the history all follow orders by `evolve`.
-import { terms } from "./orders/order-terms.ts";
+// Browsers load it first, so it imports nothing.
 
 /** Status of an order, as JSON names it. */
 export type OrderStatusName = "open" | "waiting" | "partlyFilled" | "filled" | "cancelled" | "expired";
@@ -27,11 +27,14 @@ export interface OrderEvent {
   >;
 }
 
-/** Terms that an order can gain, change or lose. A fork's rows of order-terms.ts are among them. */
-export const CHANGEABLE_TERMS: readonly string[] = [
-  "expiresAtUs",
-  ...terms.requested.map(({ name }) => name),
-];
+/** Terms that an order can lose while it is open. */
+export const PASSING_TERMS: readonly string[] = ["triggerPriceTicks", "triggerSide"];
+/** Members of an event that describe it, or that `evolve` derives. All others are terms, a fork's too. */
+const NO_TERMS: ReadonlySet<string> = new Set(
+  "accountId marketId orderId clientOrderId clientOrderName status reason keptPriority executedLots".split(
+    " ",
+  ),
+);
 
 /**
  * Returns an order as it is after one of its events; the same object if the event changes nothing in it. Members that the
@@ -65,13 +68,13 @@ export function evolve<Order extends LivingOrder>(
         feeAmount: (order.feeAmount ?? 0) + (body.feeAmount ?? 0),
       });
     case "order-amended":
-      return withTerms(changed(order, { quantityLots, remainingLots }), body);
+      return withTerms(changed(order), body, passingIn(body));
     case "order-waits":
-      return withTerms(changed(order, { status: "waiting" }), body);
+      return withTerms(changed(order, { status: "waiting" }), body, PASSING_TERMS);
     case "order-triggered":
-      return withTerms(changed(order, { status: activeStatus(order.executedLots) }), body);
+      return withTerms(changed(order, { status: activeStatus(order.executedLots) }), body, passingIn(body));
     case "order-trailed":
-      return withTerm(changed(order), "triggerPriceTicks", body, true);
+      return withTerms(changed(order), body, ["triggerPriceTicks"]);
     case "order-cancelled":
       return changed(order, { status: "cancelled", reason: body.reason });
     case "order-expired":
@@ -86,19 +89,21 @@ function changed<Order>(order: Order | undefined, ...changes: readonly object[])
   return Object.assign({}, order, ...changes) as Order;
 }
 
-/** Gives a copy of an order the terms of an event. From version 9 on, the event has all of them, and all its quantities. */
-function withTerms<Order>(copy: Order, body: OrderEvent["body"]): Order {
-  const hasAll = body.quantityLots !== undefined && body.executedLots !== undefined;
-  for (const name of CHANGEABLE_TERMS) withTerm(copy, name, body, hasAll);
-  return withTerm(copy, "priceTicks", body, false);
+/** From version 9 on, an amendment and a trigger have all terms that can change, and all quantities. */
+function passingIn({ quantityLots, executedLots }: OrderEvent["body"]): readonly string[] {
+  return quantityLots === undefined || executedLots === undefined ? [] : PASSING_TERMS;
 }
 
-/** @param hasAll true if a term that the event lacks is gone */
-function withTerm<Order>(copy: Order, name: string, body: object, hasAll: boolean): Order {
-  const [members, value] = [copy as Record<string, unknown>, (body as Record<string, unknown>)[name]];
-  const isNoPrice = value === 0 && (name === "priceTicks" || name === "triggerPriceTicks");
-  if (value !== undefined && !isNoPrice) members[name] = value;
-  else if (hasAll && name in members) delete members[name];
+/** Gives a copy of an order the terms of an event. @param passing terms that the order has lost if the event lacks them */
+function withTerms<Order>(copy: Order, body: OrderEvent["body"], passing: readonly string[]): Order {
+  const members = copy as Record<string, unknown>;
+  for (const name of passing) if ((body as Record<string, unknown>)[name] === undefined) delete members[name];
+  for (const [name, value] of Object.entries(body)) {
+    // Two events have 0 in place of a price that the order does not have.
+    const isAbsent =
+      value === undefined || (value === 0 && (name === "priceTicks" || name === "triggerPriceTicks"));
+    if (!isAbsent && !NO_TERMS.has(name)) members[name] = value;
+  }
   return copy;
 }
 

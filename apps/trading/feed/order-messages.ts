@@ -1,9 +1,9 @@
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import {
-  CHANGEABLE_TERMS,
   type LivingOrder,
   type OrderEvent,
   type OrderProgress,
+  PASSING_TERMS,
   stateAfter,
   type StatedEvent,
 } from "@lockstep/domain/exchange/order-life";
@@ -45,7 +45,7 @@ const OF_ORDER = ["side", "customFields"];
 const SUMS = ["quoteAmount", "feeAmount", "heldAmount"];
 /** Conditions that a client may have from before a resume, by the event in which an order can lose them. */
 const PASSING: Readonly<Record<string, readonly string[] | undefined>> = {
-  "order-waits": ["triggerPriceTicks", "triggerSide"],
+  "order-waits": PASSING_TERMS,
   "order-trailed": ["triggerPriceTicks"],
 };
 
@@ -84,7 +84,7 @@ export class OrderMessages {
   }
 
   /**
-   * @param before the order until this event; undefined if the stream has resumed after its acceptance
+   * @param before the order until this event; undefined if the stream does not follow it
    * @returns members of a message, as JSON
    */
   update(
@@ -98,7 +98,9 @@ export class OrderMessages {
     let order = commonOf(body, stateAfter(told as StatedEvent), market) + shapes.order.text(body, market);
     if (event === "order-accepted") order += `,"placedAtUs":${timeUs ?? null}`;
     else if (event === "order-filled") order += `,"averagePrice":${averageAfter(body, after, market)}`;
-    else if (after?.status !== "cancelled") order += this.#open.text(lostTerms(told, before, after), market);
+    const lost = lostTerms(told, before, after);
+    if (lost.length > 0)
+      order += this.#open.text(Object.fromEntries(lost.map((name) => [name, null])), market);
     const detail = shapes.detail?.text(body, market).slice(1);
     return `"event":"${event}","order":{${order}}${detail === undefined ? "" : `,"${DETAILS[event]}":{${detail}}`}`;
   }
@@ -150,17 +152,14 @@ export class OrderMessages {
   }
 }
 
-/** Returns null for each term that an order loses by an event. */
+/** Lists the terms that an order loses by an event. */
 function lostTerms(
   { event, body }: OrderEvent,
   before: FollowedOrder | undefined,
   after: FollowedOrder | undefined,
-): Fields {
-  const lost =
-    before === undefined
-      ? (PASSING[event] ?? []).filter((name) => !(name in body))
-      : CHANGEABLE_TERMS.filter((name) => name in before && !(name in after!));
-  return Object.fromEntries(lost.map((name) => [name, null]));
+): readonly string[] {
+  if (before === undefined) return PASSING[event]?.filter((name) => !(name in body)) ?? [];
+  return PASSING_TERMS.filter((name) => name in before && !(name in after!));
 }
 
 /** Writes the average price after a fill as JSON; null if the fill is older than version 9, and the earlier ones are not known. */

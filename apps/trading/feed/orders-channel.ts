@@ -1,3 +1,4 @@
+import { WHOLE_TERMS } from "@lockstep/domain/exchange/exchange-versions";
 import { evolve, isClosed, type OrderEvent } from "@lockstep/domain/exchange/order-life";
 import type { Principal } from "@lockstep/gateway/access/authenticator";
 import type { EventCursor } from "@lockstep/gateway/cluster-port";
@@ -135,7 +136,7 @@ class OrderStream implements FeedStream, FollowerListener {
   #isFollowing = false;
   #isLoading = false;
   #isClosed = false;
-  /** Open orders by id; after a resume, only those that were accepted since. */
+  /** Open orders by id, as far as their messages may depend on earlier events. */
   readonly #orders = new Map<unknown, FollowedOrder>();
   /** The bust that is sent next, once its order was looked up. */
   #bust: DecodedEvent | undefined;
@@ -203,9 +204,7 @@ class OrderStream implements FeedStream, FollowerListener {
       const told = lacksOrder(event) ? this.#completed(event) : event;
       if (told === undefined) break;
       const before = this.#orders.get(body["orderId"]);
-      const order = evolve(before, told as OrderEvent);
-      if (order === undefined || isClosed(order)) this.#orders.delete(body["orderId"]);
-      else this.#orders.set(body["orderId"], order);
+      const order = this.#follow(before, told);
       last = cursors[log] = event;
       const cursor = (this.#lastCursor = cursorText(hubs, cursors));
       this.#send("update", cursor, timeUs, messages.update(told as OrderEvent, before, order, market));
@@ -216,6 +215,16 @@ class OrderStream implements FeedStream, FollowerListener {
 
   onFailed(problem: ProblemBody): void {
     this.#options.reader.fail(problem);
+  }
+
+  /** A new order is followed if it waits, and so can lose a term, or if its fills will lack their running amount. */
+  #follow(before: FollowedOrder | undefined, event: DecodedEvent): FollowedOrder | undefined {
+    const { orderId, status } = event.body;
+    if (before === undefined && status !== "waiting" && event.version >= WHOLE_TERMS) return undefined;
+    const order = evolve(before, event as OrderEvent);
+    if (order === undefined || isClosed(order)) this.#orders.delete(orderId);
+    else this.#orders.set(orderId, order);
+    return order;
   }
 
   /** @param members as JSON */

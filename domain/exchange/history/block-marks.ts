@@ -9,6 +9,8 @@ interface MarkRow {
 /** Parts of a row: blocks on level 0, and rows of level 0 on level 1. */
 const PARTS = 30;
 const TOP_LEVEL = 1;
+/** Blocks in one part, by level. */
+const PART_BLOCKS = [1, PARTS];
 
 /** Blocks by marks that many of them share, such as "has fills in market 5". A block changes two rows, however many marks it has. */
 export class BlockMarks {
@@ -40,7 +42,7 @@ export class BlockMarks {
     isReverse: boolean,
     level: number = TOP_LEVEL,
   ): Iterable<number> {
-    const partBlocks = PARTS ** level;
+    const partBlocks = PART_BLOCKS[level];
     const rowBlocks = PARTS * partBlocks;
     const range = {
       from: [accountId, level, Math.floor(from / rowBlocks)],
@@ -62,7 +64,7 @@ export class BlockMarks {
   /** Deletes the rows that have only blocks before `first`. */
   forget(accountId: number, first: number): void {
     for (let level = 0; level <= TOP_LEVEL; level++) {
-      const to = [accountId, level, Math.floor(first / PARTS ** (level + 1))];
+      const to = [accountId, level, Math.floor(first / (PARTS * PART_BLOCKS[level]))];
       for (const { key } of this.rows.range({ from: [accountId, level], to })) this.rows.delete(key);
     }
   }

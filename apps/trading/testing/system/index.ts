@@ -56,11 +56,17 @@ export const system: SystemSimulation = {
       edits: [{ module: "/balances/balance-watch.js", from: "!== this.#position", to: "< 0" }],
     },
     {
-      name: "an account that misses the conditions of icebergs and trailing stops",
+      name: "an account that misses the moves of a trailing stop",
       scenario: "views",
       foundBy: 11,
       invariant: "a view equals a fresh query",
-      edits: [{ module: "/client/own-account.js", from: "await this.#readConditions()", to: "" }],
+      edits: [
+        {
+          module: "/exchange/order-life.js",
+          from: 'withTerms(changed(order), body, ["triggerPriceTicks"])',
+          to: "order",
+        },
+      ],
     },
     {
       name: "a subscription that loses events if the connection ends before its first one",
