@@ -1,6 +1,7 @@
 // The exchange knows an order by a number and an optional name. A client knows it by one id, the same in every protocol.
 // `storedIdOf` and `givenIdOf` convert between the two, and no protocol has a rule of its own.
 import { hash } from "node:crypto";
+import { RecentValues } from "./recent-values.ts";
 
 /** An order's id as the exchange's messages have it. */
 export interface StoredId {
@@ -51,7 +52,15 @@ export function numberOfListed({ clientOrderId: id, clientOrderName: name }: Sto
   return id !== undefined && id === name ? orderNumberOf(id) : id;
 }
 
+/** An order's request, its reply and each of its events need the same hash. */
+const hashes = new RecentValues<string>(2_048);
+
 function hashOf(text: string): string {
-  const digest = hash("sha256", text);
-  return String(TEXTS_FROM + Number.parseInt(digest[13]! + digest.slice(0, 12), 16));
+  let number = hashes.get(text);
+  if (number === undefined) {
+    const digest = hash("sha256", text);
+    number = String(TEXTS_FROM + Number.parseInt(digest[13]! + digest.slice(0, 12), 16));
+    hashes.set(text, number);
+  }
+  return number;
 }

@@ -25,6 +25,7 @@ const EXPECTED = "a number, or 1 to 36 printable ASCII characters without spaces
 export function clientOrderIdsOf(entry: RequestEntry): TextIds | undefined {
   if (entry.service !== "exchange") return undefined;
   const idFields = idFieldsOf(entry.fields);
+  const nameFields = idFields.map((field) => field.replace(/Id$/, "Name"));
   const replies = entry.replies.map(({ definition }) => definition.fields);
   const lists = replies.flatMap((fields) =>
     Object.entries(fields).flatMap(([name, field]) =>
@@ -39,10 +40,11 @@ export function clientOrderIdsOf(entry: RequestEntry): TextIds | undefined {
   return {
     areIn: (given) => findsOthers || hasText(given),
     read(fields) {
-      for (const field of idFields) readId(entry, fields, field);
+      for (const [at, field] of idFields.entries()) readId(entry, fields, field, nameFields[at]);
     },
     write(reply, given) {
       if (!findsOthers && !(isInReply && hasText(given))) return reply;
+      if (lists.length === 0) return withText(reply, given);
       const written = { ...withText(reply, given) };
       for (const name of lists) {
         if (name in reply) written[name] = (reply[name] as Fields[]).map((row) => withText(row, given));
@@ -59,14 +61,18 @@ const idFieldsOf = (fields: Definitions): string[] =>
 
 const isText = (id: unknown): id is string => typeof id === "string" && !isNumericId(id);
 
-function readId(entry: RequestEntry, fields: Record<string, unknown>, field: string): void {
+function readId(
+  entry: RequestEntry,
+  fields: Record<string, unknown>,
+  field: string,
+  nameField: string,
+): void {
   const text = fields[field];
   if (!isText(text)) return;
   // Beside an order's own id, 0 stands for "none", as in the binary protocols.
   if (text === "0" && (fields[field.replace("clientO", "o").replace("Client", "")] ?? "0") !== "0") return;
   if (!CLIENT_ID.test(text)) throw invalid(field, text, EXPECTED);
   fields[field] = orderNumberOf(text);
-  const nameField = field.replace(/Id$/, "Name");
   if (!(nameField in entry.fields)) return;
   if ((fields[nameField] ?? text) !== text) throw invalid(field, text, `a number if ${nameField} is given`);
   fields[nameField] = text;
