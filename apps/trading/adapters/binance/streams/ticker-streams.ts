@@ -1,4 +1,5 @@
 import type { Market } from "@lockstep/trading/client";
+import { allTickers } from "@lockstep/trading/client/all-tickers";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import type { Exchange } from "../exchange.ts";
 import { type DayTicker, readDayTicker, readWindowTicker, type TickerFigures } from "../markets/tickers.ts";
@@ -63,7 +64,7 @@ export class AllTickersStream implements StreamSource {
   async #readChanged(): Promise<object | undefined> {
     const exchange = this.#exchange;
     const symbols = await exchange.symbols();
-    const { tickers } = await exchange.query(ANONYMOUS, "exchange.tickers", {});
+    const tickers = await allTickers((page) => exchange.query(ANONYMOUS, "exchange.tickers", page));
     const listed = tickers.filter(({ marketId }) => symbols.has(marketId));
     for (const marketId of this.#known.keys()) if (!symbols.has(marketId)) this.#known.delete(marketId);
     const E = Math.floor(exchange.nowMs());

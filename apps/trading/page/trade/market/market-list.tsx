@@ -1,3 +1,4 @@
+import { allTickers } from "../../../client/all-tickers.ts";
 import type { exchange, LockstepClient } from "../../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
@@ -88,10 +89,10 @@ async function loadPhases(from: LockstepClient): Promise<exchange.MarketState[]>
 async function loadTickers(from: LockstepClient): Promise<void> {
   const list = await showingFailure(
     "the markets’ prices",
-    from.query("exchange.tickers", {}, { consistency: "local" }),
+    allTickers((page) => from.query("exchange.tickers", page, { consistency: "local" })),
   );
   if (list === undefined) return;
-  tickers.value = new Map(list.tickers.map((ticker) => [ticker.marketId, ticker]));
+  tickers.value = new Map(list.map((ticker) => [ticker.marketId, ticker]));
   leaveQuietMarket();
 }
 
