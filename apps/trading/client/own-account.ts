@@ -44,7 +44,7 @@ export interface OwnAccountOptions {
 /** Open orders and balances of an account, kept up to date. */
 export class OwnAccount {
   readonly accountId: number;
-  /** Orders by id, oldest first. */
+  /** Orders by id. */
   readonly orders: Map<string, OpenOrder> = new Map<string, OpenOrder>();
   balances: readonly Balance[] = [];
   /** True while the connection is lost: orders and balances are the last known ones. */
