@@ -99,8 +99,9 @@ export class OrderMessages {
     if (event === "order-accepted") order += `,"placedAtUs":${timeUs ?? null}`;
     else if (event === "order-filled") order += `,"averagePrice":${averageAfter(body, after, market)}`;
     const lost = lostTerms(told, before, after);
-    if (lost.length > 0)
+    if (lost.length > 0) {
       order += this.#open.text(Object.fromEntries(lost.map((name) => [name, null])), market);
+    }
     const detail = shapes.detail?.text(body, market).slice(1);
     return `"event":"${event}","order":{${order}}${detail === undefined ? "" : `,"${DETAILS[event]}":{${detail}}`}`;
   }
