@@ -56,17 +56,11 @@ export const system: SystemSimulation = {
       edits: [{ module: "/balances/balance-watch.js", from: "!== this.#position", to: "< 0" }],
     },
     {
-      name: "an account that misses the moves of a trailing stop",
+      name: "order events that lack the terms of icebergs and stops",
       scenario: "views",
       foundBy: 11,
       invariant: "a view equals a fresh query",
-      edits: [
-        {
-          module: "/exchange/order-life.js",
-          from: 'withTerms(changed(order), body, ["triggerPriceTicks"])',
-          to: "order",
-        },
-      ],
+      edits: [{ module: "/output/order-events.js", from: "Object.assign(event, termsOf(order));", to: "" }],
     },
     {
       name: "a subscription that loses events if the connection ends before its first one",
