@@ -27,6 +27,8 @@ export interface Subject {
   readonly key: ApiKey;
   /** Leaves out the requests without any of these fields, which would be the same as for another subject. */
   readonly onlyWith?: readonly string[];
+  /** True to leave out the queries that the history answers. */
+  readonly skipsHistory?: boolean;
 }
 
 export interface ApiKey {
@@ -84,7 +86,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 function samplesOf(
   kind: "commands" | "queries",
-  { ids, onlyWith }: Subject,
+  { ids, onlyWith, skipsHistory = false }: Subject,
 ): { path: string; bare: Fields; full: Fields }[] {
   const today = new Date().toISOString().slice(0, 10);
   // With the samples' own values, these would select nothing or be refused.
@@ -95,7 +97,10 @@ function samplesOf(
     fromDay: today,
     toDay: today,
   };
-  const byPath = Map.groupBy(sampleRequests(PROTOCOLS, kind, ids), ({ path }) => path);
+  const byPath = Map.groupBy(
+    sampleRequests(skipsHistory ? application.protocols : PROTOCOLS, kind, ids),
+    ({ path }) => path,
+  );
   return Array.from(byPath, ([path, samples]) => {
     const [bare, full] = samples.map(({ message, bytes }) => {
       const fields = Object.entries(message.toJson(viewOf(bytes), 0));

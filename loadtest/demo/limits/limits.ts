@@ -144,7 +144,7 @@ export async function measureLimits(options: LimitsOptions, bench: Bench): Promi
     const readEverything = async (): Promise<void> => {
       tell("every query, page and channel");
       for (const subject of subjects) {
-        await sendRequests(trial, operator, "queries", subject);
+        await sendRequests(trial, operator, "queries", { ...subject, skipsHistory: true });
         await getRoutes(trial, url, surface, subject);
         await subscribe(trial, url, surface, subject);
       }
