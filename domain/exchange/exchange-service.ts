@@ -5,7 +5,7 @@ import type { Lifecycle } from "../contract/service.ts";
 import { type Decoder, encoders, exchangeService, RejectionCode } from "./exchange-messages.ts";
 import { AccountAgreements } from "./commands/account-agreements.ts";
 import { Connections } from "./commands/connections.ts";
-import { MANY_MARKETS, NAMED_ORDERS, STANDING_PRICE } from "./exchange-versions.ts";
+import { MANY_MARKETS, NAMED_ORDERS, STANDING_PRICE, WHOLE_TERMS } from "./exchange-versions.ts";
 import { violations } from "./exchange-invariants.ts";
 import { type ExchangeLimits, exchangeLimits, FIRST_MARKETS } from "./exchange-limits.ts";
 import { ExchangeQueries } from "./exchange-queries.ts";
@@ -129,12 +129,13 @@ export class Exchange implements Lifecycle {
     this.publishMarket(market, context);
   }
 
-  /** Publishes the markets that are older than version 2, which introduced their event. */
   onVersionActivated(context: Context): void {
     if (context.version === STANDING_PRICE) noteOlderPrices(this.trading);
     if (context.version === NAMED_ORDERS) this.trading.orders.namedSinceUs = context.now;
+    if (context.version === WHOLE_TERMS) this.trading.trails.noteAll(context);
     if (context.version !== 2) return;
     noteClosingTimes(this.trading, context.now);
+    // This version introduced the event, which the older markets lack.
     for (const market of this.trading.markets.all()) this.publishMarket(market, context);
   }
 

@@ -24,18 +24,20 @@ const ORDER_FIELDS: readonly (keyof OpenOrder)[] = [
   "trailingTicks",
   "trailsFromPriceTicks",
   "triggerSide",
-  "visibleLots",
   "validFor",
-  "expiresAtUs",
   "placedAtUs",
   "quoteAmount",
   "feeAmount",
 ];
 
-const brief = (orders: Iterable<OpenOrder>): string[] =>
-  Array.from(orders, (order) => ORDER_FIELDS.map((name) => order[name] as string | number).join()).toSorted();
+/** The last release's events lack these, so a copy of an order from that time has them only after a snapshot. */
+const LATER_FIELDS: readonly (keyof OpenOrder)[] = ["visibleLots", "expiresAtUs"];
 
-/** An account's balances and open orders, as `OwnAccount` or a store on top of it keeps them. */
+/**
+ * An account's balances and open orders, as `OwnAccount` or a store on top of it keeps them.
+ *
+ * @param isUpgrade true if some of the orders were placed under the last release's versions
+ */
 export function accountViews(
   cluster: Asker,
   accountId: number,
@@ -43,7 +45,11 @@ export function accountViews(
     readonly balances: OwnAccount["balances"];
     readonly orders: { values(): Iterable<OpenOrder> };
   },
+  isUpgrade = false,
 ): View[] {
+  const fields = isUpgrade ? ORDER_FIELDS : [...ORDER_FIELDS, ...LATER_FIELDS];
+  const brief = (orders: Iterable<OpenOrder>): string[] =>
+    Array.from(orders, (order) => fields.map((name) => order[name] as string | number).join()).toSorted();
   return [
     {
       name: `the balances of account ${accountId}`,

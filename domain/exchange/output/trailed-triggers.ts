@@ -24,6 +24,13 @@ export class TrailedTriggers {
     }
   }
 
+  /** Call it when `WHOLE_TERMS` is activated: until then, triggers have moved without an event. */
+  noteAll(context: Context): void {
+    for (const market of this.trading.markets.all()) {
+      if (market.triggers !== undefined) this.note(market, context);
+    }
+  }
+
   onTrailsShow(timer: Decoder<"TrailsShow">, context: Context): void {
     const { events, markets } = this.trading;
     for (const order of markets.find(timer.key)?.triggers?.trailingOrders() ?? []) {

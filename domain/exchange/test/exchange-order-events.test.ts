@@ -199,4 +199,15 @@ describe("events have every term:", () => {
     trade(102);
     expect(trailed(START_US + 750_000)).toEqual([]);
   });
+
+  test("also for a trigger that has trailed before the upgrade", () => {
+    const exchange = opened(WHOLE_TERMS - 1);
+    exchange.sell(bob, 1, 100);
+    exchange.buy(alice, 1, 100);
+    exchange.sell(alice, 1, 90, { trigger: Trigger.Stop, trailingTicks: 5 });
+    exchange.sell(bob, 1, 103);
+    exchange.buy(alice, 1, 103);
+    exchange.scenario.activate(WHOLE_TERMS);
+    exchange.scenario.at(START_US + 250_000).publishes("OrderTrailed", { triggerPriceTicks: 98 });
+  });
 });

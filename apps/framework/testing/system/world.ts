@@ -22,6 +22,8 @@ export class World {
   readonly counts: Record<string, number> = {};
   /** Names of the actors and of the mode that run together. */
   features: readonly string[] = [];
+  /** True if the logs of this run begin at the last release's versions. */
+  isUpgrade = false;
   /** The first broken invariant. */
   violation: InvariantViolation | undefined;
   readonly #loop: EventLoop;

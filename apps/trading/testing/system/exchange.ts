@@ -167,7 +167,7 @@ class Trader {
   async checkViews(): Promise<void> {
     const { cluster, marketId } = this.venue;
     const views = [
-      ...accountViews(cluster.operator, this.accountId, () => this.#own),
+      ...accountViews(cluster.operator, this.accountId, () => this.#own, cluster.world.isUpgrade),
       bookView(cluster.operator, marketId, () => this.#book),
     ];
     for (const view of views) await checkView(view);

@@ -1,7 +1,4 @@
 import { isDeepStrictEqual } from "node:util";
-import type { VersionReport } from "@lockstep/cluster/client/admin-messages";
-import { STATED_ORDERS } from "@lockstep/domain/exchange/exchange-versions";
-import { lockstep } from "@lockstep/test-kit/system/tools";
 import { access, accounts } from "@lockstep/host/features";
 import { type Actor, defineActor } from "@lockstep/test-kit/system/actor";
 import { checkView } from "@lockstep/test-kit/system/checkers/views";
@@ -29,7 +26,6 @@ export const feedScenario: Actor = defineActor({
   async act(stage) {
     const cluster = await stage.start();
     const { world, operator } = cluster;
-    const isStated = await hasStatedOrders(cluster);
     const ownerIds = [1, 2, 3].map(() => cluster.newPrincipalId());
     const market = await BusyMarket.open(operator, world.newRandom(), ownerIds, SYMBOL);
     const record = new Recorder(cluster, market);
@@ -75,7 +71,7 @@ export const feedScenario: Actor = defineActor({
     for (const bot of bots) {
       await bot.awaitLastTrade(market);
       await record.judgeTrades(bot.trades);
-      await bot.settle(market, isStated);
+      await bot.settle(market);
       await record.judgeBusts(bot);
       // Other actors' work can make a gateway load its book again.
       if (bot === bots.at(-1) && world.features.length === 2) {
@@ -131,12 +127,6 @@ async function resumeTogether({ world, urls }: SystemCluster, { trades, key }: B
     );
     world.count("feed: joint resumes");
   }
-}
-
-/** False if the log has begun in a version whose order events do not tell their order's state. */
-async function hasStatedOrders(cluster: SystemCluster): Promise<boolean> {
-  const { services = [] } = JSON.parse((await lockstep(cluster, "upgrade --json")).stdout) as VersionReport;
-  return services.some(({ name, active }) => name === "exchange" && active >= STATED_ORDERS);
 }
 
 /** A reader with its copies, and a list of all that it saw. */
@@ -215,15 +205,16 @@ class Bot {
     world.count("feed: full sockets");
   }
 
-  /** Waits until its copies equal fresh queries. @param isStated false if order events may have lacked their quantities */
-  async settle({ marketId }: BusyMarket, isStated: boolean): Promise<void> {
+  /** Waits until its copies equal fresh queries. */
+  async settle({ marketId }: BusyMarket): Promise<void> {
     const { accountId, cluster, depth } = this;
     const ask = (path: string, fields: object): Promise<FeedMessage> =>
       cluster.operator.query(path, { ...fields, decimals: true });
     const shown = (orders: readonly FeedMessage[]): unknown[] =>
       orders
         .toSorted((one, other) => Number(one["orderId"]) - Number(other["orderId"]))
-        .map((order) => (isStated ? termsOf(order) : order["orderId"]));
+        // The last release's events lack the visible quantity.
+        .map((order) => termsOf(cluster.world.isUpgrade ? { ...order, visibleQuantity: undefined } : order));
     const views = {
       book: [
         () => [this.#marketId, this.book.bids, this.book.asks],

@@ -53,5 +53,9 @@ async function watch(cluster: SystemCluster, key: Key, accountId: number, market
       return hasGap ? "a reported gap" : market.tradeCount;
     },
   };
-  return [trades, bookView(operator, marketId, () => book), ...accountViews(operator, accountId, () => own)];
+  return [
+    trades,
+    bookView(operator, marketId, () => book),
+    ...accountViews(operator, accountId, () => own, world.isUpgrade),
+  ];
 }

@@ -19,6 +19,7 @@ export const activate: Actor = defineActor({
   async act(stage) {
     const { world } = stage;
     beginLogsAt(RELEASED_VERSION, world);
+    world.isUpgrade = true;
     const cluster = await stage.start();
     const version = versionOf(cluster.deployment.application);
     const inactive = async (): Promise<string[]> => {
