@@ -601,7 +601,7 @@
   </sbe:message>
   <sbe:message name="OpenOrderList" id="46" description="Open orders of an account." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
-    <group name="orders" id="2" description="orders, oldest first" dimensionType="groupSizeMax10000" blockLength="105">
+    <group name="orders" id="2" description="orders, oldest first; one that has lost its priority counts as new" dimensionType="groupSizeMax10000" blockLength="105">
       <field name="orderId" id="1" description="exchange's id of the order" type="id"/>
       <field name="accountId" id="2" description="the account" type="u32"/>
       <field name="marketId" id="3" description="the market" type="u32"/>

@@ -1,4 +1,6 @@
 import type { PAGE_ROWS_MAX } from "@lockstep/domain/contract/history-page";
+import type { IdPage } from "@lockstep/domain/contract/values/id-pages";
+import { allRows } from "@lockstep/gateway/client/units/all-rows";
 import type { exchangeHistory } from "./trading-api.ts";
 
 type Tickers = exchangeHistory.TickerList["tickers"];
@@ -7,11 +9,10 @@ type Tickers = exchangeHistory.TickerList["tickers"];
 const PAGE_ROWS: typeof PAGE_ROWS_MAX = 1_000;
 
 /** Reads the tickers of all markets. @param load sends `exchange.tickers` with these fields */
-export async function allTickers(
-  load: (page: { afterId?: number }) => Promise<exchangeHistory.TickerList>,
-  page: { afterId?: number } = {},
-): Promise<Tickers> {
-  const { tickers } = await load(page);
-  if (tickers.length < PAGE_ROWS) return tickers;
-  return tickers.concat(await allTickers(load, { afterId: tickers.at(-1)!.marketId }));
+export function allTickers(load: (page: IdPage) => Promise<exchangeHistory.TickerList>): Promise<Tickers> {
+  return allRows(
+    async (page) => (await load(page)).tickers,
+    (row) => row.marketId,
+    PAGE_ROWS,
+  );
 }

@@ -163,7 +163,14 @@ class StatementQueries extends ProjectionHandlers implements StatementHandlers {
     const { accountId, assetId } = query;
     const isWanted = ({ view, offset }: KeptEvent): boolean =>
       this.line.wrap(view, offset).assetId === assetId;
-    const page = readPage(this.history, this.lines.of(assetId), accountId, query, context, isWanted);
+    const page = readPage(
+      this.history,
+      this.lines.of(accountId, assetId),
+      accountId,
+      query,
+      context,
+      isWanted,
+    );
     if (page === undefined) return;
     const reply = new encoders.StatementPage().reply(context);
     reply.accountId = accountId;

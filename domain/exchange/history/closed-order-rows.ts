@@ -2,7 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import { type PageQuery, readPage } from "../../contract/history-page.ts";
 import type { History, KeptEvent } from "../../contract/projection.ts";
 import { type FollowedOrder, followOrders } from "./followed-orders.ts";
-import type { ChosenEvents } from "./order-blocks.ts";
+import type { ChosenEvents } from "../../contract/history/event-blocks.ts";
 import { closesOrder, decoderOf } from "./order-event-kinds.ts";
 import { Kind, type OrderIndex } from "./order-index.ts";
 

@@ -2,9 +2,9 @@ import { type EventHandler, type History, type KeptEvent, keptEvents } from "../
 import { IdMap } from "../../contract/values/id-map.ts";
 import { exchangeContract } from "../exchange-contract.ts";
 import { hashOf } from "../orders/client-order-ids.ts";
-import { BlockMarks } from "./block-marks.ts";
+import { BlockMarks } from "../../contract/history/block-marks.ts";
 import { IdTrie } from "./id-trie.ts";
-import { type ChosenEvents, OrderBlocks } from "./order-blocks.ts";
+import { type ChosenEvents, EventBlocks } from "../../contract/history/event-blocks.ts";
 import { closesOrder, decoderOf, Template } from "./order-event-kinds.ts";
 
 /** Events that queries list. The numbers are stored. */
@@ -29,7 +29,7 @@ const ALL_MARKETS = 0;
 export class OrderIndex {
   /** All events, by account. */
   readonly all: ChosenEvents;
-  private readonly blocks: OrderBlocks;
+  private readonly blocks: EventBlocks;
   private readonly ids: IdTrie;
   private readonly marks: BlockMarks;
   /** Events in each account's tail. A start counts from 0, which only delays the next block. */
@@ -37,7 +37,7 @@ export class OrderIndex {
   private readonly content = new BlockContent();
 
   constructor(history: History) {
-    this.blocks = new OrderBlocks(history);
+    this.blocks = new EventBlocks(history, "order", history.events("exchange.orders"));
     this.all = this.blocks.events;
     this.ids = new IdTrie(history.table("order-ids"));
     this.marks = new BlockMarks(history.table("order-marks"));

@@ -122,7 +122,7 @@ export const exchangeReplies = {
     doc: "Open orders of an account.",
     fields: {
       accountId,
-      orders: group(10_000, "orders, oldest first", {
+      orders: group(10_000, "orders, oldest first; one that has lost its priority counts as new", {
         ...orderFields,
         ...laterConditions,
         ...addedTerms,

@@ -6,12 +6,13 @@ import type { QueryOptions, Requester } from "../requests/requester.ts";
 export async function allRows<Row>(
   load: (page: IdPage) => Promise<readonly Row[]>,
   idOf: (row: Row) => number,
-  first: IdPage = {},
+  pageRows: number = ID_PAGE_ROWS,
 ): Promise<readonly Row[]> {
-  const rows = await load(first);
-  return rows.length < ID_PAGE_ROWS
-    ? rows
-    : rows.concat(await allRows(load, idOf, { afterId: idOf(rows.at(-1)!) }));
+  const rows: Row[] = [];
+  for (let page = await load({}); ; page = await load({ afterId: idOf(rows.at(-1)!) })) {
+    rows.push(...page);
+    if (page.length < pageRows) return rows;
+  }
 }
 
 export function allAssets(

@@ -30,7 +30,7 @@ export class GrowingList<Row> {
       this.#fullLoadAtMs = nowMs;
       return (this.#rows = await allRows(this.#query, idOf));
     }
-    const added = await allRows(this.#query, idOf, { afterId: idOf(cached.at(-1)!) });
+    const added = await allRows((page) => this.#query({ afterId: idOf(cached.at(-1)!), ...page }), idOf);
     if (added.length === 0) return cached;
     const symbols = new Set(added.map((row) => this.#keysOf(row)[1]));
     const rows = [...cached.filter((row) => !symbols.has(this.#keysOf(row)[1])), ...added];

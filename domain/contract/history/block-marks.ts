@@ -1,4 +1,4 @@
-import type { Table } from "../../contract/projection.ts";
+import type { Table } from "../projection.ts";
 
 /** For each mark, in ascending order, a bit for each of the row's parts that has it. */
 interface MarkRow {

@@ -1,11 +1,4 @@
-import type {
-  ChannelEvents,
-  EventCursor,
-  EventTime,
-  History,
-  KeptEvent,
-  Table,
-} from "../../contract/projection.ts";
+import type { ChannelEvents, EventCursor, EventTime, History, KeptEvent, Table } from "../projection.ts";
 
 /** Numbers of an account's blocks. Block `end` is the tail: the events after `last`. */
 export interface Span {
@@ -22,17 +15,20 @@ export type ChosenEvents = Pick<ChannelEvents, "newest" | "oldest">;
 const START: EventCursor = { position: 0, step: 0 };
 const NO_BLOCKS: Span = { first: 0, end: 0, last: START };
 
-/** Divides each account's order events into numbered blocks, so that a reader can skip those that an index rules out. */
-export class OrderBlocks {
-  readonly events: ChannelEvents;
+/** Divides each account's events into numbered blocks, so that a reader can skip those that an index rules out. */
+export class EventBlocks {
   private readonly spans: Table<Span>;
   /** Last event of each block, by account and number. */
   private readonly ends: Table<EventTime>;
 
-  constructor(history: History) {
-    this.events = history.events("exchange.orders");
-    this.spans = history.table("order-spans");
-    this.ends = history.table("order-blocks");
+  /** @param name prefix of its tables */
+  constructor(
+    history: History,
+    name: string,
+    readonly events: ChannelEvents,
+  ) {
+    this.spans = history.table(`${name}-spans`);
+    this.ends = history.table(`${name}-blocks`);
   }
 
   spanOf(accountId: number): Span {
@@ -124,6 +120,6 @@ export class OrderBlocks {
   }
 }
 
-function isAfter(one: EventCursor, other: EventCursor): boolean {
+export function isAfter(one: EventCursor, other: EventCursor): boolean {
   return (one.position - other.position || one.step - other.step) > 0;
 }
