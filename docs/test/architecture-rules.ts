@@ -10,7 +10,7 @@ import {
 import { entryPointTable } from "../../apps/framework/tools/entry-points.ts";
 
 /**
- * The libraries that each package may import, as docs/internals/architecture.md lists them; the first rule whose folder a file is in
+ * The libraries that each package may import, as CONTRIBUTING.md lists them; the first rule whose folder a file is in
  * is the file's rule. Which folder may import which is in apps/framework/tools/layers.ts.
  */
 interface LibraryRule {

@@ -8,7 +8,7 @@ export const layerDocs: Readonly<Record<string, readonly string[]>> = {
   trading: [
     "building/client-library.md#Trade on the exchange",
     "reference/client-reference.md#The exchange",
-    "internals/performance.md#Large books",
+    "../loadtest/README.md#Large books",
     "building/act-on-the-product.md#Place orders",
     "building/money-and-banks.md#Withdrawals on the Trade screen",
     "exchange",
@@ -28,7 +28,7 @@ export const layerDocs: Readonly<Record<string, readonly string[]>> = {
     "exchange/customers.md",
     "exchange/payouts.md",
     "operating/bank-reconciliation.md#Exchange back office",
-    "internals/performance.md#Many customers",
+    "../loadtest/README.md#Many customers",
     "operating/scaling.md#Many customers",
     "reference/limits.md#Customer funding",
   ],
