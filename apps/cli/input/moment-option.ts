@@ -1,6 +1,6 @@
 import { readMoment } from "@lockstep/domain/contract/values/moment";
 import { InvalidArgumentError } from "commander";
-import { resolveInstant } from "./calendar.ts";
+import { resolveInstant } from "./instants.ts";
 
 /** The year 1973 in microseconds. A smaller number is a typing error, or has another unit. */
 const MICROSECONDS_MIN = 1e14;

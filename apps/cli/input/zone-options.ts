@@ -1,5 +1,5 @@
 import { Option } from "commander";
-import { DISAMBIGUATIONS } from "./calendar.ts";
+import { DISAMBIGUATIONS } from "./instants.ts";
 import { print } from "../output/terminal.ts";
 
 /** Prints the remarks on times that a zone skips or repeats. */

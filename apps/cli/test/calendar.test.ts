@@ -1,13 +1,8 @@
 import { describe, expect, test } from "vitest";
-import {
-  type Calendar,
-  CalendarError,
-  notesOfZone,
-  parseDays,
-  parseHolidays,
-  resolveCalendar,
-  resolveInstant,
-} from "../input/calendar.ts";
+import { type Calendar, parseDays, resolveCalendar } from "../input/calendar.ts";
+import { CalendarError } from "../input/calendar-error.ts";
+import { parseHolidays } from "../input/holiday-file.ts";
+import { notesOfZone, resolveInstant } from "../input/instants.ts";
 
 const HOUR = 3_600_000_000;
 

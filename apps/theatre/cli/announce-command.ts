@@ -1,5 +1,5 @@
 import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
-import { type Disambiguation, notesOfZone, resolveInstant } from "@lockstep/cli/input/calendar";
+import { type Disambiguation, notesOfZone, resolveInstant } from "@lockstep/cli/input/instants";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { disambiguation, printNotes } from "@lockstep/cli/input/zone-options";
 import { print } from "@lockstep/cli/output/terminal";

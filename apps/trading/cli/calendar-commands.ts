@@ -2,14 +2,9 @@ import { type HttpClient, LockstepError, Markets } from "../client/index.ts";
 import { readTextFile } from "@lockstep/host/node/files/text-file";
 import type { Command } from "commander";
 import type { ServingCluster } from "@lockstep/cli/connection/named-cluster";
-import {
-  type Disambiguation,
-  type ResolvedSession,
-  parseDays,
-  notesOfZone,
-  parseHolidays,
-  resolveCalendar,
-} from "@lockstep/cli/input/calendar";
+import { type ResolvedSession, parseDays, resolveCalendar } from "@lockstep/cli/input/calendar";
+import { parseHolidays } from "@lockstep/cli/input/holiday-file";
+import { type Disambiguation, notesOfZone } from "@lockstep/cli/input/instants";
 import { refusalText } from "@lockstep/cli/output/rejection-text";
 import { textTable } from "@lockstep/cli/output/text-table";
 import { print } from "@lockstep/cli/output/terminal";
