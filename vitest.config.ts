@@ -63,7 +63,7 @@ export default defineConfig(({ mode }) => {
       execArgv: [...SHORT_RUN_OPTIONS, `--import=${LATE_HISTORY.href}?seed=${TEST_SEED}`],
       // Compiled sources are kept in node_modules from one run to the next, by their content.
       fsModuleCache: true,
-      // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.
+      // Files share a worker's modules: none keeps state in them, and loading them for each file takes a fifth longer.
       isolate: false,
       // One more than two cores: tests of processes wait a good deal. A release test keeps a core busy, and a third would starve
       // the clusters that must answer every request in time.

@@ -60,10 +60,7 @@ export const HALL_ZONES = 3;
 export const CONTACTS = 3;
 /** Customers that left an email address get emails about their tickets. */
 export const EMAILS = 3;
-/**
- * The number of seats for which one command repeats a show is limited. 50 dates of a stadium took a node too
- * long.
- */
+/** One command repeats a show for a limited number of seats, because all other commands wait for it. */
 export const REPEATED_SEATS = 3;
 /** A show that moves takes along the end of its sale, its later prices, its holds and the draw of its waiting room. */
 export const MOVED_SHOWS = 3;

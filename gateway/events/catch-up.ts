@@ -12,8 +12,8 @@ export interface CatchUpListener {
   readonly lastPosition?: number | undefined;
   onEvent(event: DecodedEvent): void;
   /**
-   * Called when it has every event up to the cursor: after each command with events for it, and before `onCaughtUp`. No command
-   * is incomplete unless it came from the history.
+   * Called when the subscriber has every event up to the cursor: after each command with events for it, and before `onCaughtUp`.
+   * For events from the history, it is called after each event, so the cursor may be in the middle of a command.
    */
   onReached?(cursor: EventCursor): void;
   /** Called when some of the missed events are gone. */
@@ -40,9 +40,9 @@ export class CatchUps {
   readonly #waiting = new Set<CatchUp>();
   readonly #readingPast = new Set<CatchUp>();
   readonly #waitingForPast = new Set<CatchUp>();
-  /** Counts the catch-ups that were queued, and those that were queued again. */
+  /** Increases each time that a catch-up is queued. A scan can thus tell which catch-ups were waiting when it began. */
   #queuedCount = 0;
-  /** True if the last scan found its events gone. */
+  /** True if the last scan failed, because the node no longer had the events after its cursor. */
   #wasGone = false;
 
   /**
@@ -113,7 +113,10 @@ export class CatchUps {
     return nearest;
   }
 
-  /** Only the node can tell whether a cursor beyond its log is of another log, and it checks just the one that a scan begins at. */
+  /**
+   * True if a catch-up can join a running scan, which has not passed its cursor yet. A cursor beyond this node's log may come from
+   * another log, as after a restore. The node checks that only for the cursor at which a scan begins, so it needs a scan of its own.
+   */
   #covers(scan: EventScan, { stream, from }: CatchUp): boolean {
     if (scan.stream !== stream || scan.hasReachedEnd) return false;
     const order = compareCursors(from, scan.reached);
@@ -130,7 +133,7 @@ export class CatchUps {
         onEmpty: () => {
           this.#scans.delete(scan);
           this.#wasGone = scan.hasFailed;
-          // At its end the scan may still give members back, which the next one must include.
+          // A scan that is ending may still put catch-ups back in the queue. The next scan waits for that, so that it includes them.
           if (!scan.isSettling) this.#startScans();
         },
         onLeftBehind: (catchUp) => {

@@ -40,13 +40,13 @@ export class DeclaredState {
   private readonly tableDigests: readonly { readonly table: Rows; readonly digest: RowDigest }[];
   private readonly stateParts: readonly WrittenPart[];
   /**
-   * What `digest` has beyond the totals of the parts: rows that no handler of this process has written. Undefined from the load
-   * of a snapshot until it is needed, which it never is in the thread that verifies one.
+   * The part of `digest` that comes from a loaded snapshot, and not from changes since then. It takes a pass over all rows, so it is
+   * undefined until `digest` is first read. The thread that verifies snapshots never reads it.
    */
   private loadedDigest: number | undefined = 0;
   private readonly allTables: readonly Rows[];
   private readonly stored: StoredState<DeclaredState>;
-  /** Values before the present command, if its handler has asked for them. */
+  /** Values before the current command; undefined until its handler reads `draft`. */
   private before: Readonly<Row> | undefined;
 
   constructor(
@@ -70,7 +70,7 @@ export class DeclaredState {
     const record = { path: declaration.name, place: `${schemaId}`, fields: state, places };
     this.valuesDigest = new RowDigest(record, enums);
     this.tableDigests = Object.entries(this.tables).flatMap(([name, table]) =>
-      // A later build may give hooks more members. What a waiting handler writes is compared when it runs.
+      // Waiting handlers are left out: they store the arguments of hooks, which differ between builds. Their writes count when they run.
       name in state && name !== WAITING_HANDLERS
         ? [{ table, digest: new RowDigest(recordIn(record, name), enums) }]
         : [],
@@ -201,7 +201,7 @@ export class DeclaredState {
 
   /** See `Service.forgetDropped`. */
   forgetDropped(): void {
-    if (this.numbers.strictSince === undefined) return; // Nodes of the release that made these numbers keep the data.
+    if (this.numbers.strictSince === undefined) return; // Older builds keep dropped fields, and all nodes must agree.
     this.restore(this.type.withoutDropped(this.values));
     for (const [name, table] of Object.entries(this.tables)) {
       if (!(name in this.declaration.state)) table.clear();
@@ -292,7 +292,7 @@ function storedTable(
   const isText = form === "table by text";
   const kind = storedName(name, part);
   const stored = new FieldList(storedFields(fields, declared, enums));
-  /** Rows of a copy. They are only written, so they never enter the table. */
+  /** Rows that the snapshot's thread has received. It only writes them to the file, so it builds no table of them. */
   let adopted: RowLists | undefined;
   return {
     since,

@@ -186,7 +186,7 @@ interface PlacedOrder extends OrderBody {
   fills?: object[];
 }
 
-/** Copies member by member: copies of whole objects took a tenth of a request's time. */
+/** Copies member by member: copies of whole objects take a tenth of a request's time. */
 function placedOrder(terms: NewOrder["terms"], body: exchange.OrderPlaced, clientOrderId: string): OrderAt {
   const { status, executedLots, quoteAmount } = body;
   const order: Writable<OrderAt> = {

@@ -3,9 +3,9 @@ import { Detail, type Details, intersect } from "./details.ts";
 import { daysOf, type DraftEntry, NO_ID } from "./draft.ts";
 import { addTo, daysBetween, withDayAndMonthSwapped } from "./rows.ts";
 
-/** No two layouts date a transfer further apart, so a monthly standing order needs no proof. */
+/** Most days by which two export layouts differ on the date of one transfer. A monthly standing order is thus never a repeat. */
 export const REPEAT_DAYS = 14;
-/** One layout moves a transfer no further than from Thursday to Tuesday over Easter, so a weekly order needs no proof. */
+/** Most days by which a bank moves a transfer within one layout: from Thursday to Tuesday over Easter. A weekly order is thus never a repeat. */
 export const MOVED_DAYS = 5;
 
 /** The first and last day of a file's rows, and its layout. */
@@ -20,7 +20,7 @@ interface Dated {
   readonly details: Details;
 }
 
-/** Entries of one amount that differ, for the rule, only in their payers. `details` are those of any of them. */
+/** Entries with the same amount, days and layouts, so that only their payers tell them apart. `details` are the first one's. */
 interface Group extends Dated {
   readonly entries: readonly DraftEntry[];
   byPayer?: Map<string, DraftEntry[]>;
@@ -28,7 +28,7 @@ interface Group extends Dated {
 
 interface Near {
   readonly group: Group;
-  /** False if a row could only be its own payer's entries. */
+  /** True if a row may repeat any entry of the group; false if only one of the same payer. */
   readonly isOfAnyPayer: boolean;
 }
 
@@ -79,7 +79,7 @@ export class Candidates {
     }
   }
 
-  /** Lists those with the amount of a row: its payer's first, and then the nearest. */
+  /** Lists the entries of the same amount that a row may repeat: first those of its payer, then the others, each by distance in days. */
   ofAmount(row: DraftEntry, countMax: number): DraftEntry[] {
     const found = new Set<DraftEntry>();
     for (const entries of this.listsFor(row)) {
@@ -118,7 +118,7 @@ export class Candidates {
     for (const { group, isOfAnyPayer } of near) if (isOfAnyPayer) yield group.entries;
   }
 
-  /** Applies the rule's three periods, which are the same for all rows of a day and layout. The nearest comes first. */
+  /** Lists the groups that are close enough in time to a row, the nearest first. All rows of a day and layout share the result. */
   private groupsNear(row: DraftEntry, key: string): readonly Near[] {
     if (!this.byKey.has(key)) return [];
     const { fromDay, toDay } = this.file;
@@ -147,8 +147,9 @@ export class Candidates {
   }
 
   /**
-   * If the file dates a payer's series of equal transfers a day later than another layout does, each row has been taken for its
-   * neighbour. The entry that is left over at one end may then be the row at the other, so it has the days of both ends.
+   * Lists the days on which a row may repeat an entry. Say a payer sends 10.00 on the 1st, 2nd and 3rd, and this file dates them the
+   * 2nd, 3rd and 4th. Its first two rows match the entries of the 2nd and 3rd, which leaves the entry of the 1st and the row of the
+   * 4th. So that these two are compared, an unmatched entry also gets the first and the last day of the run of matched ones beside it.
    */
   private daysOf(entry: DraftEntry): string[] {
     const series = this.sharedDays.size > 0 ? this.sharedDays.get(seriesKeyOf(entry)) : undefined;
@@ -163,7 +164,7 @@ export class Candidates {
   }
 }
 
-/** Lists the entries of a group that nothing shows to be another payer's. */
+/** Lists the entries of a group that may be from the row's payer. Without an account or name to compare, that is all of them. */
 function ofPayer(group: Group, row: Details): (readonly DraftEntry[])[] {
   const isComparable = (kind: Detail): boolean => row.has(kind) && group.details.has(kind);
   if (!isComparable(Detail.Account) && !isComparable(Detail.Name)) return [group.entries];
