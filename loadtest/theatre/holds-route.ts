@@ -17,7 +17,7 @@ const HOLD_PATH = "/v1/ticketing/hold-best-available";
 const RELEASE_PATH = "/v1/ticketing/release-hold";
 const SECTIONS = 20;
 /** A run may end between a hold and its release, so each run has customers of its own. One without an answer is repeated. */
-const RUNS_MAX = 32;
+const RUNS_MAX = 128;
 
 /** Each connection holds the best two seats and releases them, so the show never sells out. */
 export const holdsRoute: Route = {

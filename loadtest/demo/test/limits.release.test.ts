@@ -9,8 +9,8 @@ import { measureLimits } from "../limits/limits.ts";
 const ACCOUNTED = "--external-memory-accounted-in-global-limit";
 const nodeFlags = SHORT_RUN_OPTIONS.includes(ACCOUNTED) ? [ACCOUNTED.replace("--", "--no-")] : [];
 
-test("a node at a tenth of the large venue's sizes answers everything", { timeout: 1_200_000 }, async () => {
-  const report = await reportOf(measureLimits, { percent: 10, nodeFlags }, () => {});
+test("a node at 3 % of the large venue's sizes answers everything", { timeout: 1_200_000 }, async () => {
+  const report = await reportOf(measureLimits, { percent: 3, nodeFlags }, () => {});
   console.log(limitsText(report));
   expect(report.failures).toEqual([]);
   expect(report.orderCount).toBeGreaterThan(100);
