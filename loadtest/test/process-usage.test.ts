@@ -23,8 +23,28 @@ test("usage between two readings is their difference, or unknown if one is missi
 });
 
 test("a run is measured with its duration and what each process used", async () => {
-  const { wallSeconds, usages } = await usageDuring([process.pid, 2 ** 30], () => Promise.resolve());
-  expect(wallSeconds).toBeGreaterThan(0);
-  expect(usages[0]!.cpuSeconds).toBeGreaterThanOrEqual(0);
+  burnCpu(0.1); // Before the run, so it must not count.
+  const [usedBefore, beganMs] = [cpuSeconds(), performance.now()];
+  let runSeconds = 0;
+  const { wallSeconds, usages } = await usageDuring([process.pid, 2 ** 30], async () => {
+    const runBeganMs = performance.now();
+    burnCpu(0.1);
+    runSeconds = (performance.now() - runBeganMs) / 1_000;
+  });
+  expect(wallSeconds).toBeGreaterThanOrEqual(runSeconds);
+  expect(wallSeconds).toBeLessThanOrEqual((performance.now() - beganMs) / 1_000);
+  // /proc rounds user and system time down to 10 ms each.
+  expect(usages[0]!.cpuSeconds).toBeGreaterThan(0.1 - 0.03);
+  expect(usages[0]!.cpuSeconds).toBeLessThan(cpuSeconds() - usedBefore + 0.03);
   expect(usages[1]).toBeUndefined();
 });
+
+function cpuSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
+
+function burnCpu(seconds: number): void {
+  const end = cpuSeconds() + seconds;
+  while (cpuSeconds() < end);
+}
