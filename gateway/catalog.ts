@@ -253,6 +253,12 @@ export class Catalog {
     return all.filter((each) => all.find(({ label }) => label === each.label) === each);
   }
 
+  /** Returns the code by which clients know a rejection, such as `INSUFFICIENT_FUNDS`. */
+  rejectionLabel(schemaId: number, code: number): string {
+    if (schemaId === SYSTEM_SCHEMA_ID) return clusterRejections[code]?.label ?? `CLUSTER_REJECTION_${code}`;
+    return this.#protocols.get(schemaId)?.rejection(code)?.label ?? `REJECTION_${code}`;
+  }
+
   #addReplies(protocol: Protocol): void {
     for (const message of protocol.messages) {
       this.#replyNames.set(message, kebab(message.name));

@@ -56,6 +56,20 @@ export const theatre: Feature<
     const { LiveVenue } = await import("./site/live-venue.ts");
     return (await LiveVenue.of(cluster, directory, publicUrl, brand).refresh()).name;
   },
+  counters: [
+    {
+      name: "lockstep_ticketing_issued_tickets_total",
+      help: "Tickets issued.",
+      event: "ticketing.tickets-issued",
+      sum: "ticketCount",
+    },
+    {
+      name: "lockstep_ticketing_refunded_tickets_total",
+      help: "Tickets refunded.",
+      event: "ticketing.tickets-refunded",
+      sum: "ticketCount",
+    },
+  ],
   screens: "theatre",
   apiGroups: theatreApiGroups,
   commands,

@@ -54,6 +54,14 @@ export const trading: Feature<
   statementLines: exchangeStatementLines,
   units: [marketUnit],
   feed: async (setup) => (await import("./feed/trading-feed.ts")).tradingFeed(setup),
+  counters: [
+    {
+      name: "lockstep_exchange_orders_total",
+      help: "Orders accepted, with the sides of quotes and the children of algo orders.",
+      event: "exchange.order-accepted",
+    },
+    { name: "lockstep_exchange_trades_total", help: "Trades executed.", event: "exchange.trade-executed" },
+  ],
   screens: "trading",
   apiGroups: tradingApiGroups,
   commands,

@@ -41,6 +41,8 @@ import { PastStates } from "./administration/past-states.ts";
 import { SteadyLoad } from "./steady-load.ts";
 import { stateQueries } from "./state-queries.ts";
 import { SlowTurns } from "./watches/slow-turns.ts";
+import type { Batch } from "../log/batches/batch.ts";
+import { TrafficCounts } from "./watches/traffic-counts.ts";
 import { StageWatch } from "./watches/stage-watch.ts";
 import { SyncWatch } from "./watches/sync-watch.ts";
 import { KeyAssignment } from "../personal/key-assignment.ts";
@@ -94,6 +96,7 @@ export interface NodeParts extends NodeCore {
   readonly stages: StageWatch;
   readonly steady: SteadyLoad;
   readonly slowTurns: SlowTurns;
+  readonly traffic: TrafficCounts;
 }
 
 /** Functions of the loop that the parts call. */
@@ -202,6 +205,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
   });
   const leaderTasks = new LeaderTasks({ ...core, activation, activate, restoredPosition, random });
   const stages = new StageWatch({ log, raft, clock });
+  const traffic = new TrafficCounts();
 
   const nowMs = (): number => clock.monotonicUs() / 1_000;
   const personal =
@@ -381,18 +385,21 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     leaderTasks,
     snapshotTransfer,
     slowTurns,
+    traffic,
     syncWatch: new SyncWatch(log, logger),
     steady: new SteadyLoad({ ...core, ingress, queries }, options.steadyBatches),
   };
 
-  function onOutputs(outputs: Outputs): void {
+  function onOutputs(outputs: Outputs, batch: Batch): void {
     options.observe?.("5 answer", {
       index: outputs.index,
       replies: outputs.replies.records,
       events: outputs.events.records,
     });
-    egress.reply(outputs, storage.bufferOf(outputs.index));
+    const sealedHere = storage.bufferOf(outputs.index);
+    egress.reply(outputs, sealedHere);
     egress.publish(outputs);
+    if (sealedHere !== undefined) traffic.add(batch, outputs);
   }
 
   function onHalt({ position, schemaId, templateId, error, text, kind, index }: Halt): void {

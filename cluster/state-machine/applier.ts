@@ -20,7 +20,7 @@ interface ApplierOptions {
   /** Notes the answers of each batch. */
   answers?: AnswerKeeper | undefined;
   /** Called with the outputs of an applied batch, which are to be sent. */
-  onOutputs: (outputs: Outputs) => void;
+  onOutputs: (outputs: Outputs, batch: Batch) => void;
   onHalt: (halt: Halt) => void;
   /** Called when a rebuild is over. If `differs`, the log may now lead to other events than were published before. */
   onRebuilt: (differs: boolean) => void;
@@ -136,7 +136,7 @@ export class Applier {
     if (!isAnswered || this.differs) this.options.answers?.add(batch, outputs);
     if (isAnswered) return;
     this.answeredIndex = outputs.index;
-    this.options.onOutputs(outputs);
+    this.options.onOutputs(outputs, batch);
   }
 
   private recordDigest(): void {

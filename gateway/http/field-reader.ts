@@ -12,27 +12,37 @@ export function fieldReader(
   message: MessageProtocol,
   name: string,
 ): (view: DataView, offset: number) => string {
+  const readNumber = numberReader(contract, message, name);
+  if (readNumber !== undefined) return (view, offset) => String(readNumber(view, offset));
+  return (view, offset) => textOf(message.toJson(view, offset)[name]);
+}
+
+/** Makes a function that reads an integer field straight from its bytes; `undefined` for a field of another kind. */
+export function numberReader(
+  contract: Contract,
+  message: MessageProtocol,
+  name: string,
+): ((view: DataView, offset: number) => number) | undefined {
   const block = contractSchema(contract).messages.find(({ id }) => id === message.templateId);
   const field = block?.fields.find((candidate) => candidate.name === name);
-  if (field?.type.kind === "encoding" && field.type.length === 1) {
-    const at = HEADER_BYTES + field.offset;
-    switch (field.type.primitive) {
-      case "uint8":
-        return (view, offset) => String(view.getUint8(offset + at));
-      case "uint16":
-        return (view, offset) => String(view.getUint16(offset + at, true));
-      case "uint32":
-        return (view, offset) => String(view.getUint32(offset + at, true));
-      case "int32":
-        return (view, offset) => String(view.getInt32(offset + at, true));
-      case "uint64":
-        return (view, offset) => String(readU53(view, offset + at));
-      case "int64":
-        return (view, offset) => String(readI53(view, offset + at));
-      default: // Text and floating point are decoded below.
-    }
+  if (field?.type.kind !== "encoding" || field.type.length !== 1) return undefined;
+  const at = HEADER_BYTES + field.offset;
+  switch (field.type.primitive) {
+    case "uint8":
+      return (view, offset) => view.getUint8(offset + at);
+    case "uint16":
+      return (view, offset) => view.getUint16(offset + at, true);
+    case "uint32":
+      return (view, offset) => view.getUint32(offset + at, true);
+    case "int32":
+      return (view, offset) => view.getInt32(offset + at, true);
+    case "uint64":
+      return (view, offset) => readU53(view, offset + at);
+    case "int64":
+      return (view, offset) => readI53(view, offset + at);
+    default:
+      return undefined;
   }
-  return (view, offset) => textOf(message.toJson(view, offset)[name]);
 }
 
 /**

@@ -207,6 +207,8 @@ export interface Feature<
   readonly effects?: EffectsLoader;
   /** Loads its routes and hooks for every node's gateway. */
   readonly plugins?: () => Promise<readonly GatewayPlugin[]>;
+  /** Counts of its events in `/metrics`. */
+  readonly counters?: readonly EventCounter[];
   /** Headings and titles of its requests in `/docs`. */
   readonly apiGroups?: readonly ApiGroup[];
   /** Loads the public site that `--site` puts at `/`; the web UI then moves to `/staff`. */
@@ -282,6 +284,17 @@ export interface NodeHooks {
   stop?(): Promise<unknown> | undefined;
   /** The node has stopped. */
   close?(): Promise<void> | undefined;
+}
+
+/** Metric that counts events. Only the leader counts, and a replay does not: add up the nodes. */
+export interface EventCounter {
+  /** Name of the metric, such as `lockstep_exchange_trades_total`. */
+  readonly name: string;
+  readonly help: string;
+  /** Path of the event, such as `exchange.trade-executed`. */
+  readonly event: string;
+  /** Field of the event to add up; without it, each event counts once. */
+  readonly sum?: string;
 }
 
 /** State that the services of all features share. */

@@ -14,6 +14,7 @@ import { type EventSource, eventSourceOf } from "../history/event-source.ts";
 import { WorkerPool } from "./workers/worker-pool.ts";
 import { openSecretBox } from "./files/key-file.ts";
 import type { NodeOptions } from "./options/options.ts";
+import { trafficMetrics } from "./traffic-metrics.ts";
 import { ownFirst } from "./versions/package-contracts.ts";
 import { pendingMigrationsCheck } from "./versions/pending-migrations.ts";
 import type { PersonalData } from "@lockstep/cluster/personal/personal-data";
@@ -59,6 +60,7 @@ export function nodePlugin(
     await app.register(clusterRoutes(node, options));
     await app.register(deploymentRoute(node, options, directory));
     await app.register(clusterMetrics(node, directory));
+    await app.register(trafficMetrics(node.node.traffic, application));
     for (const feature of features) await feature.addRoutes?.(app, node);
     const { plugins } = features.find((feature) => feature.plugins !== undefined) ?? application;
     for (const plugin of plugins ?? []) await app.register(plugin);
