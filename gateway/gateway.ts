@@ -30,6 +30,7 @@ import { documentation } from "./documentation/openapi.ts";
 import { pageAccess } from "./access/page-access.ts";
 import { routeAccess } from "./access/route-access.ts";
 import type { SecretBox } from "./access/secret-box.ts";
+import { observedRequests } from "./telemetry/observed-requests.ts";
 import { webSocketRoute } from "./websocket/websocket-route.ts";
 
 export interface GatewayOptions {
@@ -105,10 +106,11 @@ export async function createGateway(given: GatewayOptions): Promise<Gateway> {
   app.decorate("brand", given.brand);
 
   // Plugins for all routes.
+  await app.register(observedRequests, options);
   await app.register(connectionAdmission, options);
   await app.register(pageAccess, options);
   await app.register(gracefulClose, options);
-  await app.register(clusterPlugin, options);
+  await app.register(clusterPlugin, { ...options, observer: app.observer });
   app.decorate("feed", new Feed({ cluster: app.cluster, logger: app.log }, options.feed));
   await app.register(metricsPlugin);
   await app.register(answerHeaders);

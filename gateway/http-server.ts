@@ -11,6 +11,7 @@ import { acceptJson } from "./http/json-body.ts";
 import { toProblem } from "./requests/to-problem.ts";
 import type { GatewayLimits } from "./limits.ts";
 import { answerErrorsWithProblems, answerMalformedHttp, sendUnrouted } from "./http/problem-answers.ts";
+import { requestIdOf } from "./telemetry/request-id.ts";
 
 declare module "fastify" {
   interface FastifyRequest {
@@ -30,7 +31,11 @@ export interface HttpServerOptions {
 export function createHttpServer({ limits, logger, trustProxy }: HttpServerOptions): FastifyInstance {
   const app: FastifyInstance = Fastify({
     loggerInstance: logger,
-    childLoggerFactory: (parent) => parent, // Requests are not logged: one logger for each cost more than finding its route.
+    // Only a request with an id gets a logger of its own, which costs more than finding its route.
+    childLoggerFactory: (parent, _bindings, _options, message) => {
+      const requestId = requestIdOf(message);
+      return requestId === undefined ? parent : parent.child({ requestId });
+    },
     logController: new LogController({ disableRequestLogging: true }),
     bodyLimit: limits.bodyBytesMax,
     pluginTimeout: 0, // By default a node ends when a busy machine takes more than 10 s to start its plugins.
@@ -49,8 +54,11 @@ export function createHttpServer({ limits, logger, trustProxy }: HttpServerOptio
     trustProxy: trustProxy.length === 0 ? false : [...trustProxy],
     forceCloseConnections: "idle",
     clientErrorHandler: answerMalformedHttp,
-    frameworkErrors: (error, request, reply): void =>
-      sendUnrouted(app, request as FastifyRequest, reply as FastifyReply, toProblem(error, logger)),
+    // No hook runs for these, such as a malformed URL.
+    frameworkErrors: (error, request: FastifyRequest, reply: FastifyReply): void =>
+      app.observer.observe(request, reply, () =>
+        sendUnrouted(app, request, reply, toProblem(error, request.log)),
+      ),
   });
   app.decorateRequest("rawBody", undefined);
   acceptJson(app);

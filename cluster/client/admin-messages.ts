@@ -5,7 +5,7 @@ import type { LinkFigures } from "../remote-services/courier.ts";
 import type { ContractFingerprint, Member } from "../node/ports.ts";
 import type { Quarantine } from "../consistency/quarantine.ts";
 import type { MemberStatus } from "../members/membership.ts";
-import type { StageLatency } from "../node/watches/stage-latencies.ts";
+import type { BatchStages, StageLatency } from "../node/watches/stage-latencies.ts";
 import type { SnapshotFacts } from "../snapshots/snapshot-tasks.ts";
 
 /** Request of a client to a node beside commands and queries, as JSON. */
@@ -13,6 +13,8 @@ export type AdminRequest =
   | { readonly ask: "status" }
   /** Asks for the latencies of commands by stage, while the node led. */
   | { readonly ask: "stages" }
+  /** Asks for the stages of one recent command, for its trace. */
+  | { readonly ask: "stagesAt"; readonly position: number }
   /**
    * Asks for a hash of the whole state: milliseconds per thousand entities, in which the node does nothing else.
    * Refused when the state takes more than about `bytesMax`.
@@ -74,6 +76,7 @@ export type AdminRequest =
 export type AdminReply =
   | { readonly status: NodeStatus }
   | { readonly stages: readonly StageLatency[] }
+  | { readonly stagesAt: BatchStages }
   | StateDigest
   | { readonly members: readonly MemberStatus[]; readonly lastIndex: number }
   | { readonly snapshot: SnapshotFacts }

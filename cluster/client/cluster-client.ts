@@ -13,7 +13,7 @@ import {
   type SubmitOptions,
   type Subscription,
 } from "@lockstep/domain/contract/cluster-port";
-import type { StageLatency } from "../node/watches/stage-latencies.ts";
+import type { BatchStages, StageLatency } from "../node/watches/stage-latencies.ts";
 import { COMMAND_HEADER_BYTES, IDEMPOTENCY_BYTES, MESSAGE_HEADER_BYTES } from "../log/batches/batch.ts";
 import { frames } from "../client-protocol/frame-codec.ts";
 import { FrameType } from "../client-protocol/frame.ts";
@@ -213,6 +213,12 @@ export class ClusterClient implements ClusterPort {
   /** Returns the latencies of the node; empty when it is in another process: use `ask` then. */
   stages(): readonly StageLatency[] {
     return this.options.stageSource?.() ?? [];
+  }
+
+  /** @throws NoAnswerError */
+  async stagesAt(position: number): Promise<BatchStages> {
+    const reply = await this.ask({ ask: "stagesAt", position }, "leader");
+    return "stagesAt" in reply ? reply.stagesAt : {}; // A leader of release 8 refuses the question.
   }
 
   /** Returns a run to fill, for callers with very many commands; `undefined` when the window is full. */

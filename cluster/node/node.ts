@@ -309,13 +309,14 @@ export class Node {
       const takenUs = this.stages.nowUs();
       const bytes = buffer.batch;
       const index = raft.lastIndex + 1;
+      const firstPosition = this.sequencer.lastPosition + 1;
       this.sequencer.seal(bytes, BatchKind.Commands, buffer.count, index, raft.term, timeUs);
       this.options.observe?.("1 sequence", { index, count: buffer.count, bytes: bytes.byteLength });
       const result = raft.propose(bytes);
       assert(result === "ok");
       this.agree();
       this.storage.keep(this.storage.recent(index)!, buffer);
-      this.stages.noteHanded(index, buffer.count, buffer.openedUs, takenUs);
+      this.stages.noteHanded(index, firstPosition, buffer.count, buffer.openedUs, takenUs);
     }
   }
 

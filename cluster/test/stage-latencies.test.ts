@@ -7,8 +7,8 @@ test("each stage of a batch counts for all of its commands, from the moment that
   const stages = new StageLatencies();
   stages.reset(7);
   expect(stages.isWaiting).toBe(false);
-  stages.onHanded(8, 100, 1_000, 1_050, 1_060);
-  stages.onHanded(9, 1, 1_055, 1_060, 1_070);
+  stages.onHanded(8, 501, 100, 1_000, 1_050, 1_060);
+  stages.onHanded(9, 601, 1, 1_055, 1_060, 1_070);
   expect(stages.isWaiting).toBe(true);
   stages.onAppended(8, 1_160);
   stages.onReplicated(9, 1_260);
@@ -24,6 +24,18 @@ test("each stage of a batch counts for all of its commands, from the moment that
   expect(figures["apply"]).toMatchObject({ count: 100, meanUs: 10 });
   expect(figures["egress"]).toMatchObject({ count: 100, meanUs: 20 });
   expect(figures["total"]).toMatchObject({ count: 100, meanUs: 330, maxUs: 330 });
+  const first = {
+    ingress: 50,
+    sequence: 10,
+    append: 100,
+    replicate: 200,
+    commit: 240,
+    apply: 10,
+    egress: 20,
+  };
+  for (const position of [501, 600]) expect(stages.stagesAt(position)).toEqual({ ...first, total: 330 });
+  expect(stages.stagesAt(601)).toEqual({ ingress: 5, sequence: 10, replicate: 190 });
+  for (const position of [500, 602]) expect(stages.stagesAt(position)).toEqual({});
   expect(stages.isWaiting).toBe(true);
   stages.onAppended(9, 1_400);
   stages.onCommitted(9, 1_400);
@@ -37,7 +49,7 @@ test("quantiles are an eighth too high at most, and counts below powers of two a
   const stages = new StageLatencies();
   stages.reset(0);
   const times = Array.from({ length: 1_000 }, (_, nth) => 1 + nth * 13);
-  times.forEach((us, nth) => stages.onHanded(nth + 1, 1, 0, us, us));
+  times.forEach((us, nth) => stages.onHanded(nth + 1, nth + 1, 1, 0, us, us));
   const { p50Us, p99Us, maxUs, belowPowersOfTwo } = stages.summary()[0]!;
   for (const [found, exact] of [
     [p50Us, times[499]!],
@@ -53,11 +65,11 @@ test("quantiles are an eighth too high at most, and counts below powers of two a
 test("a second reading has the latencies since the first one", () => {
   const stages = new StageLatencies();
   stages.reset(0);
-  stages.onHanded(1, 50, 0, 9_000, 9_000);
+  stages.onHanded(1, 1, 50, 0, 9_000, 9_000);
   const before = stages.summary();
   expect(latenciesBetween(before, stages.summary())).toEqual([]);
-  stages.onHanded(2, 10, 0, 100, 100);
-  stages.onHanded(3, 30, 0, 200, 200);
+  stages.onHanded(2, 51, 10, 0, 100, 100);
+  stages.onHanded(3, 61, 30, 0, 200, 200);
   const [ingress] = latenciesBetween(before, stages.summary());
   expect(ingress).toMatchObject({ stage: "ingress", count: 40, p50Us: 208, maxUs: 208 });
   expect(ingress!.meanUs).toBeCloseTo(175);
@@ -68,30 +80,49 @@ test("a second reading has the latencies since the first one", () => {
 test("batches of an earlier leader, or after the end of the lead, are not counted", () => {
   const stages = new StageLatencies();
   stages.reset(0);
-  stages.onHanded(1, 5, 0, 1, 2);
+  stages.onHanded(1, 1, 5, 0, 1, 2);
   stages.reset(3);
   stages.onCommitted(4, 10);
   stages.onApplied(4, 10);
   stages.onSent(10);
   expect(stages.summary().map(({ stage }) => stage)).toEqual(["ingress", "sequence"]);
+  expect(stages.stagesAt(1)).toEqual({}); // Another leader may have given the position to another command.
 });
 
-test("a leader of three counts every command that it answered, and followers count none", () => {
+test("a batch has none of the stages of the older one whose place it takes", () => {
+  const stages = new StageLatencies();
+  stages.reset(0);
+  stages.onHanded(1, 1, 1, 0, 1, 2);
+  stages.onAppended(1, 9);
+  stages.onHanded(257, 257, 1, 10, 13, 17);
+  expect([stages.stagesAt(1), stages.stagesAt(257)]).toEqual([{}, { ingress: 3, sequence: 4 }]);
+});
+
+test("a leader of three finds the time that its followers' disks took, and followers count nothing", () => {
   const rig = new Rig({ nodes: 3 });
   const client = rig.client();
   const ear = new Ear();
   rig.runUntil(() => rig.leader !== undefined, "a leader");
+  client.submit({ principalId: 5, roles: 1 }, note(Note.Write), { timeoutMs: 10_000 }, new Ear(), 0);
+  rig.run(500); // The session is open.
+  const before = rig.leader!.stages.summary();
+  const followerIds = [1, 2, 3].filter((nodeId) => nodeId !== rig.leader!.nodeId);
+  for (const nodeId of followerIds) rig.stuckDisks.add(nodeId);
+  const beganUs = rig.world.nowUs;
   for (let key = 1; key <= 20; key++) {
     client.submit({ principalId: 5, roles: 1 }, note(Note.Write, key, key), { timeoutMs: 10_000 }, ear, key);
   }
+  rig.run(7);
+  rig.stuckDisks.clear();
   rig.runUntil(() => ear.answers.length === 20, "all answers");
-  rig.run(50);
-  const stages = rig.leader!.stages.summary();
-  expect(stages.map(({ stage }) => stage)).toEqual([...STAGES]);
-  for (const { count, maxUs } of stages) {
-    expect(count).toBeGreaterThanOrEqual(20);
-    expect(maxUs).toBeGreaterThanOrEqual(0);
-  }
-  const follower = rig.node([1, 2, 3].find((nodeId) => nodeId !== rig.leader!.nodeId)!);
-  expect(follower.stages.summary()).toEqual([]);
+  const tookUs = rig.world.nowUs - beganUs;
+  expect(tookUs).toBeGreaterThanOrEqual(7_000);
+  const { stages } = rig.leader!;
+  const waitedUs = { replicate: tookUs, commit: tookUs, total: tookUs };
+  const spentUs = { ingress: 0, sequence: 0, append: 0, apply: 0, egress: 0, ...waitedUs };
+  expect(latenciesBetween(before, stages.summary())).toMatchObject(
+    STAGES.map((stage) => ({ stage, count: 20, meanUs: expect.closeTo(spentUs[stage]) })),
+  );
+  for (const { position } of ear.answers) expect(stages.stagesAt(position)).toEqual(spentUs);
+  for (const nodeId of followerIds) expect(rig.node(nodeId).stages.summary()).toEqual([]);
 });

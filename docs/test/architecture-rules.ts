@@ -34,6 +34,7 @@ const libraryRules: readonly LibraryRule[] = [
       "@scalar/fastify-api-reference",
       "pino",
       "@prometheus-io/client",
+      "@opentelemetry/api",
       "ws", // Types of the sockets that @fastify/websocket hands out.
     ],
   },

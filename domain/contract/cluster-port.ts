@@ -58,6 +58,9 @@ export interface ClusterPort {
 
   /** Returns the latencies of the stages of commands while the node led; absent where they are not measured. */
   stages?(): readonly StageFigures[];
+
+  /** Asks the leader for the microseconds that a recent command has spent in each stage; empty if it no longer knows. */
+  stagesAt?(position: number): Promise<Readonly<Record<string, number | undefined>>>;
 }
 
 /**

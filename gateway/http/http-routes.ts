@@ -141,6 +141,11 @@ class HttpAnswer implements AnswerHandler {
       return;
     }
     reply.header(POSITION_HEADER, position);
+    const { observation } = reply.request;
+    if (observation !== undefined) {
+      observation.position = position;
+      observation.isCommand = this.#entry.kind === "command";
+    }
     if (this.#entry.isOfHistory) reply.header(HISTORY_HEADER, position);
     try {
       if (this.#isTable) this.#sendTable(bytes);

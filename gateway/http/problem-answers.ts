@@ -15,7 +15,7 @@ declare module "fastify" {
 
 /** Answers every error, Fastify's own included, with application/problem+json and a stable code. */
 export function answerErrorsWithProblems(app: FastifyInstance): void {
-  app.setErrorHandler((error, _request, reply) => sendError(error, reply, app.log));
+  app.setErrorHandler((error, request, reply) => sendError(error, reply, request.log));
   app.decorate("errorPage", {});
   const methodsByPath = new Map<string, string[]>();
   app.addHook("onRoute", ({ url, method }) => {
@@ -34,14 +34,14 @@ export function answerErrorsWithProblems(app: FastifyInstance): void {
 
 /** Answers a request that has reached no route: with the site's page for a browser, outside of the API. */
 export function sendUnrouted(
-  { errorPage, log }: FastifyInstance,
+  { errorPage }: FastifyInstance,
   request: FastifyRequest,
   reply: FastifyReply,
   problem: ProblemBody,
 ): void {
   const wantsPage = request.headers.accept?.includes("text/html") === true && !request.url.startsWith("/v1/");
   if (errorPage.send === undefined || !wantsPage) return sendProblemBody(reply, problem);
-  errorPage.send(request, reply, problem).catch((error: unknown) => sendError(error, reply, log));
+  errorPage.send(request, reply, problem).catch((error: unknown) => sendError(error, reply, request.log));
 }
 
 export function sendProblem(reply: FastifyReply, problem: Problem): void {
@@ -49,6 +49,8 @@ export function sendProblem(reply: FastifyReply, problem: Problem): void {
 }
 
 export function sendProblemBody(reply: FastifyReply, body: ProblemBody): void {
+  const { observation } = reply.request;
+  if (observation !== undefined) observation.code = body.code;
   if (body.status === 503) reply.header("retry-after", RETRY_AFTER_SECONDS);
   if (body.status === 401) reply.header("www-authenticate", CHALLENGE);
   reply.code(body.status).header("content-type", PROBLEM_MEDIA_TYPE).send(JSON.stringify(body));

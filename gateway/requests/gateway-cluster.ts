@@ -8,6 +8,7 @@ import { Problem, RejectedError } from "../problem.ts";
 import { RejectionTexts } from "./rejection-texts.ts";
 import { LINEARIZABLE } from "./request-options.ts";
 import { outcomeProblem, type ReadOptions, Requests, type RequestsOptions } from "./requests.ts";
+import type { RequestObserver } from "../telemetry/observed-requests.ts";
 
 /** Caller of a page that takes no key: it may send the queries that are open to every caller. */
 export const ANONYMOUS: Caller = { principalId: 0, roles: 0 };
@@ -133,6 +134,8 @@ export class GatewayCluster {
     hasIdempotencyKey: boolean,
     send: (handler: { onAnswer(outcome: Outcome, bytes: Uint8Array, position: number): void }) => void,
   ): Promise<Reply> {
+    // A route's queries are details of its work; its command is what became of the request.
+    const observation = kind === "command" ? this.#options.observer?.active : undefined;
     return new Promise((resolve, reject) => {
       const onAnswer = (outcome: Outcome, bytes: Uint8Array, position: number): void => {
         if (outcome !== Outcome.Replied) {
@@ -140,6 +143,10 @@ export class GatewayCluster {
         }
         try {
           const answer = this.catalog.answer(bytes);
+          if (observation !== undefined) {
+            const code = answer.kind === "reply" ? undefined : answer.problem.code;
+            Object.assign(observation, { position, isCommand: true, code });
+          }
           if (answer.kind === "reply") resolve({ name: answer.name, body: answer.body, position });
           else reject(new RejectedError(answer.problem));
         } catch (error) {
@@ -154,6 +161,7 @@ export class GatewayCluster {
 export interface ClusterOptions extends RequestsOptions {
   readonly port: ClusterPort;
   readonly leaderState?: () => LeaderState | undefined;
+  readonly observer?: RequestObserver;
 }
 
 function known(caller: Caller | undefined): Caller {

@@ -39,6 +39,7 @@ export const webSocketRoute: FastifyPluginAsync<WebSocketOptions> = async (
     errorHandler: () => undefined,
     preClose: (done) => void clients.shutDown().then(() => done(), done),
   });
+  app.websocketServer.on("headers", app.observer.onUpgradeHeaders);
   // Fastify refuses upgrades while it closes and leaves their sockets open, for which the server would wait for ever.
   app.server.on("upgrade", (_request, socket: Socket) => {
     if (clients.isClosing) socket.destroySoon();

@@ -29,7 +29,7 @@ export function answerErrorsWithPages(app: FastifyInstance, site: Site): void {
   }
 
   app.setErrorHandler<FastifyError>((error, request, reply) =>
-    send(request, reply, toProblem(error, app.log)),
+    send(request, reply, toProblem(error, request.log)),
   );
   if (site.venue.home !== "/") return; // An unknown address then belongs to the application, not to its site.
   app.errorPage.send = async (request, reply, failure) => {

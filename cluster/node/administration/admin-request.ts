@@ -19,6 +19,9 @@ export function parseAdminRequest(json: string): AdminRequest | undefined {
   if (ask === "status" || ask === "members" || ask === "versions" || ask === "stages") {
     return { ask };
   }
+  if (ask === "stagesAt" && "position" in value && isCount(value.position)) {
+    return { ask, position: value.position };
+  }
   if (ask === "resumeEffects") return { ask };
   if ("filter" in value && isEffectFilter(value.filter)) {
     const { filter, reason = "" } = value as { filter: EffectFilter; reason?: unknown };

@@ -73,6 +73,10 @@ export class AdminRequests {
       leaderOnly: false,
       handle: (_, caller) => caller.reply({ stages: this.parts.stages.summary() }),
     },
+    stagesAt: {
+      leaderOnly: false,
+      handle: ({ position }, caller) => caller.reply({ stagesAt: this.parts.stages.stagesAt(position) }),
+    },
     stateHash: {
       leaderOnly: false,
       handle: ({ bytesMax }, caller) => this.hashState(bytesMax, caller),

@@ -22,6 +22,9 @@ export const STAGES = [
 
 export type Stage = (typeof STAGES)[number];
 
+/** Microseconds that one batch has spent in each stage that it has passed. */
+export type BatchStages = { readonly [Name in Stage]?: number };
+
 /** Time that commands spent in a stage, in microseconds, since the node started. */
 export interface StageLatency extends StageFigures {
   readonly stage: Stage;
@@ -61,6 +64,10 @@ export class StageLatencies {
   private readonly appliedUs = new Float64Array(RING);
   /** Number of commands in a batch; 0 if this leader did not seal it, so that it is ignored. */
   private readonly counts = new Uint32Array(RING);
+  /** Positions of a batch, from the first to behind the last, and its time in each stage; NaN until it has passed that. */
+  private readonly firstPositions = new Float64Array(RING);
+  private readonly endPositions = new Float64Array(RING);
+  private readonly spentUs = STAGES.map(() => new Float64Array(RING));
   private readonly histograms = STAGES.map(() => new Float64Array(BUCKETS));
   private readonly sumsUs = new Float64Array(STAGES.length);
   private readonly maximaUs = new Float64Array(STAGES.length);
@@ -79,6 +86,7 @@ export class StageLatencies {
   /** Begins anew when this node begins to lead, or ends: batches under way are ignored. */
   reset(lastIndex: number): void {
     this.counts.fill(0);
+    this.endPositions.fill(0);
     this.last = this.appended = this.replicated = this.committed = this.applied = this.sent = lastIndex;
   }
 
@@ -86,14 +94,24 @@ export class StageLatencies {
    * @param openedUs arrival of the first command
    * @param takenUs time at which the batch was taken
    */
-  onHanded(index: number, count: number, openedUs: number, takenUs: number, nowUs: number): void {
+  onHanded(
+    index: number,
+    firstPosition: number,
+    count: number,
+    openedUs: number,
+    takenUs: number,
+    nowUs: number,
+  ): void {
     const at = index & MASK;
+    this.firstPositions[at] = firstPosition;
+    this.endPositions[at] = firstPosition + count;
+    for (let stage = APPEND; stage <= TOTAL; stage++) this.spentUs[stage]![at] = Number.NaN;
     this.counts[at] = count;
     this.openedUs[at] = openedUs;
     this.handedUs[at] = nowUs;
     this.last = index;
-    this.record(INGRESS, takenUs - openedUs, count);
-    this.record(SEQUENCE, nowUs - takenUs, count);
+    this.record(INGRESS, at, takenUs - openedUs, count);
+    this.record(SEQUENCE, at, nowUs - takenUs, count);
   }
 
   /** @param throughIndex last batch that is durable here */
@@ -135,18 +153,29 @@ export class StageLatencies {
     );
   }
 
+  /** Returns the stages of the batch with this position; none unless it is among the last that this leader has sealed. */
+  stagesAt(position: number): BatchStages {
+    const at = this.endPositions.findIndex(
+      (end, nth) => this.firstPositions[nth]! <= position && position < end,
+    );
+    if (at < 0) return {};
+    const spent = STAGES.map((stage, nth) => [stage, Math.round(this.spentUs[nth]![at]!)] as const);
+    return Object.fromEntries(spent.filter(([, us]) => !Number.isNaN(us)));
+  }
+
   /** Counts a stage for the batches behind `from` up to `through`. @returns the last batch counted */
   private pass(stage: number, from: number, through: number, sinceUs: Float64Array, nowUs: number): number {
     const to = through < this.last ? through : this.last;
     for (let index = from + 1; index <= to; index++) {
       const at = index & MASK;
       const count = this.counts[at]!;
-      if (count > 0) this.record(stage, nowUs - sinceUs[at]!, count);
+      if (count > 0) this.record(stage, at, nowUs - sinceUs[at]!, count);
     }
     return to > from ? to : from;
   }
 
-  private record(stage: number, us: number, count: number): void {
+  private record(stage: number, at: number, us: number, count: number): void {
+    this.spentUs[stage]![at] = us;
     this.histograms[stage]![bucketOf(us)]! += count;
     this.sumsUs[stage]! += us * count;
     if (us > this.maximaUs[stage]!) this.maximaUs[stage] = us;

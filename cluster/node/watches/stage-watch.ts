@@ -1,7 +1,7 @@
 import type { LogStore } from "../../log/log-store.ts";
 import type { Clock } from "../ports.ts";
 import type { Raft } from "../../raft/raft.ts";
-import { StageLatencies, type StageLatency } from "./stage-latencies.ts";
+import { type BatchStages, StageLatencies, type StageLatency } from "./stage-latencies.ts";
 
 interface StageWatchParts {
   readonly log: LogStore;
@@ -32,8 +32,8 @@ export class StageWatch {
    *
    * @param takenUs time at which the batch was taken
    */
-  noteHanded(index: number, count: number, openedUs: number, takenUs: number): void {
-    this.latencies.onHanded(index, count, openedUs, takenUs, this.nowUs());
+  noteHanded(index: number, firstPosition: number, count: number, openedUs: number, takenUs: number): void {
+    this.latencies.onHanded(index, firstPosition, count, openedUs, takenUs, this.nowUs());
   }
 
   /** Notes the batches that became durable, here and elsewhere, or committed. Called before the apply. */
@@ -58,6 +58,10 @@ export class StageWatch {
 
   summary(): StageLatency[] {
     return this.latencies.summary();
+  }
+
+  stagesAt(position: number): BatchStages {
+    return this.latencies.stagesAt(position);
   }
 
   /** Returns the last index that enough others hold for a majority with this node; 0 when it needs no other. */

@@ -126,6 +126,7 @@ export function withHistory(
     status: port.status.bind(port),
     report: port.report.bind(port),
     stages: port.stages.bind(port),
+    stagesAt: (position) => port.stagesAt(position),
     query,
     readPast,
   };

@@ -59,8 +59,8 @@ const restRoutes: FastifyPluginAsync<RestOptions> = async (app, { exchange, endp
     request.signedForm = readSignedForm(request);
     done();
   });
-  app.setErrorHandler((error, _request, reply) => {
-    const answer = toBinanceError(error, app.log);
+  app.setErrorHandler((error, request, reply) => {
+    const answer = toBinanceError(error, request.log);
     const waitMs = answer.retryAtMs === undefined ? 0 : answer.retryAtMs - exchange.nowMs();
     if (answer.status === 503 || answer.status === 429) {
       reply.header("retry-after", Math.max(1, Math.ceil(waitMs / 1_000)));

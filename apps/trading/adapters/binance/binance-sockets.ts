@@ -1,4 +1,5 @@
 import { http } from "@lockstep/gateway/http/node-http";
+import type {} from "@lockstep/gateway/telemetry/observed-requests"; // app.observer
 import websocket from "@fastify/websocket";
 import type { FastifyPluginAsync, FastifyRequest } from "fastify";
 import type {} from "@lockstep/gateway/access/authentication-plugin"; // app.authenticator
@@ -46,9 +47,10 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
       done();
     },
   });
+  app.websocketServer.on("headers", app.observer.onUpgradeHeaders);
 
-  app.setErrorHandler((error, _request, reply) => {
-    const answer = toBinanceError(error, logger);
+  app.setErrorHandler((error, request, reply) => {
+    const answer = toBinanceError(error, request.log);
     reply.code(answer.status).send(answer.body());
   });
   const addRoute = (url: string, open: OpenSession): void => {

@@ -8,6 +8,7 @@ import { http } from "@lockstep/gateway/http/node-http";
 import proxyAddr from "@fastify/proxy-addr";
 import { isProxied, markDirect } from "@lockstep/gateway/http/proxied-request";
 import { Problem, PROBLEM_MEDIA_TYPE } from "@lockstep/gateway/problem";
+import { REQUEST_ID_HEADER, requestIdOf } from "@lockstep/gateway/telemetry/request-id";
 import type { GatewaySettings } from "./messages.ts";
 
 /** Connections of a gateway process. One that is passed on takes two files, so they get two fifths of the file limit. */
@@ -117,6 +118,8 @@ function passRequest(message: IncomingMessage, response: ServerResponse, place: 
   });
   passed.on("error", (error: NodeJS.ErrnoException) => {
     if (response.headersSent || error.code !== "ECONNREFUSED") return void response.destroy();
+    const requestId = requestIdOf(message);
+    if (requestId !== undefined) response.setHeader(REQUEST_ID_HEADER, requestId);
     response.writeHead(CLOSED.statusCode, { "content-type": PROBLEM_MEDIA_TYPE, "retry-after": "1" });
     response.end(JSON.stringify(CLOSED.body()));
   });
