@@ -17,7 +17,7 @@ import {
 /** Commands of one type, with the rejected ones. */
 export class CommandCount {
   count = 0;
-  /** By schema id x 65,536 + code. Schema id 0 stands for the cluster's own rejections. */
+  /** By schema id and code. Schema id 0 stands for the cluster's own rejections. */
   readonly rejections: Map<number, RejectionCount> = new Map();
 }
 
@@ -33,6 +33,11 @@ export interface EventCount {
 
 /** Reads the number of things for which the event at this offset stands. */
 export type AmountReader = (view: DataView, offset: number) => number;
+
+// V8 folds a module's own constants into its code, but loads imported ones each time.
+const recordHeaderBytes: number = RECORD_HEADER_BYTES;
+const duplicateFlag: number = RecordFlag.Duplicate;
+const rejectedTemplateId: number = SystemTemplate.Rejected;
 
 interface WatchedEvent extends EventCount {
   readonly type: number;
@@ -51,6 +56,8 @@ export class TrafficCounts {
   readonly otherCommands: CommandCount = new CommandCount();
   private readonly commands = new Map<number, CommandCount>();
   private readonly events: WatchedEvent[] = [];
+  /** 1 at the low byte of each watched event's template id. Most events are not watched, and need no search. */
+  private readonly mayBeWatched = new Uint8Array(256);
   /** Commands of one type come in series, which need no look-up. */
   private lastType = 0;
   private lastCommand = this.otherCommands;
@@ -64,6 +71,7 @@ export class TrafficCounts {
   watchEvent(schemaId: number, templateId: number, amountOf?: AmountReader): EventCount {
     const watched = { type: typeOf(schemaId, templateId), amountOf, count: 0 };
     this.events.push(watched);
+    this.mayBeWatched[templateId & 0xff] = 1;
     return watched;
   }
 
@@ -82,10 +90,10 @@ export class TrafficCounts {
     let command = run + RUN_HEADER_BYTES;
     let record = frame + REPLIES_FRAME_HEADER_BYTES;
     for (let left = commands.getUint32(run + 4, true); left > 0; left--) {
-      const isRetry = (replies.getUint16(record + 6, true) & RecordFlag.Duplicate) !== 0;
+      const isRetry = (replies.getUint16(record + 6, true) & duplicateFlag) !== 0;
       if (!isRetry) {
         const message = command + commandHeaderBytes(commands.getUint8(command + 2));
-        this.addCommand(commands.getInt32(message + 2, true), replies, record + RECORD_HEADER_BYTES);
+        this.addCommand(commands.getInt32(message + 2, true), replies, record + recordHeaderBytes);
       }
       command += 8 * commands.getUint16(command, true);
       record += replies.getUint32(record, true);
@@ -98,7 +106,7 @@ export class TrafficCounts {
       this.lastCommand = this.commands.get(type) ?? this.otherCommands;
     }
     this.lastCommand.count++;
-    if (replies.getUint16(reply + 2, true) !== SystemTemplate.Rejected) return;
+    if (replies.getUint16(reply + 2, true) !== rejectedTemplateId) return;
     const schemaId = replies.getUint16(reply + 4, true);
     const code = replies.getUint16(reply + MESSAGE_HEADER_BYTES, true);
     const { rejections } = this.lastCommand;
@@ -107,10 +115,11 @@ export class TrafficCounts {
     else known.count++;
   }
 
-  private addEvents({ view, words, end }: OutputBuffer): void {
-    const { events } = this;
+  private addEvents({ view, bytes, words, end }: OutputBuffer): void {
+    const { events, mayBeWatched } = this;
     for (let record = 0; record < end; record += words[record >> 2]!) {
-      const message = record + RECORD_HEADER_BYTES;
+      const message = record + recordHeaderBytes;
+      if (mayBeWatched[bytes[message + 2]!] === 0) continue;
       const type = view.getInt32(message + 2, true);
       for (let nth = 0; nth < events.length; nth++) {
         const event = events[nth]!;
