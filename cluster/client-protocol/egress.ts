@@ -69,7 +69,7 @@ export class Egress {
 
   /** Keeps the events of a batch for present and later subscribers. */
   publish(outputs: Outputs): void {
-    this.events.append(outputs.events, outputs.position, outputs.clusterTimeUs);
+    this.events.appendBatch(outputs);
   }
 
   /**

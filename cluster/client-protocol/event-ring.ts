@@ -1,6 +1,6 @@
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { assert } from "../assert.ts";
-import { recordLength, recordPosition, recordSchemaId, recordStep } from "../state-machine/tables/outputs.ts";
+import { type Outputs, recordLength, recordPosition, recordSchemaId, recordStep } from "../state-machine/tables/outputs.ts";
 
 const CHUNK_BYTES = 1024 * 1024;
 
@@ -57,7 +57,14 @@ export class EventRing {
   private lastStep = STEP_MAX;
   private readonly waiting = new Set<() => void>();
 
-  constructor(bytesMax: number) {
+  /**
+   * @param rejected ring of the rejected commands of the same positions, for the history. It has its own memory, so that a flood
+   *   of them pushes no event out
+   */
+  constructor(
+    bytesMax: number,
+    readonly rejected: EventRing | null = new EventRing(bytesMax / 4, null),
+  ) {
     this.chunksMax = Math.max(2, Math.floor(bytesMax / CHUNK_BYTES));
   }
 
@@ -68,6 +75,7 @@ export class EventRing {
 
   /** Begins the ring after this position: a snapshot stands for all before. */
   startAfter(position: number): void {
+    this.rejected?.startAfter(position);
     this.firstChunk += this.chunks.length + 1; // This makes earlier cursors void.
     this.chunks.length = 0;
     this.gonePosition = this.lastPosition = position;
@@ -95,6 +103,12 @@ export class EventRing {
     const listeners = [...this.waiting];
     this.waiting.clear();
     for (const listener of listeners) listener();
+  }
+
+  /** Appends the events and the rejected commands of a batch. */
+  appendBatch({ events, rejected, position, clusterTimeUs }: Outputs): void {
+    this.rejected?.append(rejected, position, clusterTimeUs);
+    this.append(events, position, clusterTimeUs);
   }
 
   /**

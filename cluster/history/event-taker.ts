@@ -5,6 +5,8 @@ export interface EventStretch {
   /** Cursor behind which the stretch begins: no event between it and the first record is left out. */
   readonly after: EventCursor;
   readonly records: Uint8Array;
+  /** Rejected commands of the positions that end in the stretch, as records (rejected-commands.ts). Only a history needs them. */
+  readonly rejected?: Uint8Array | undefined;
   /** Pairs of the last position of a batch and the batch's cluster time. */
   readonly times: ArrayLike<number>;
   /** Cursor up to which every event was delivered; `undefined` if that is the last record. */

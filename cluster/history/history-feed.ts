@@ -1,7 +1,9 @@
 import type { EventCursor } from "@lockstep/domain/contract/projection";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { type RingCursor, type EventRing } from "../client-protocol/event-ring.ts";
 import { recordLength, recordPosition, recordStep } from "../state-machine/tables/outputs.ts";
 import type { EventStretch } from "./event-taker.ts";
+import { LAST_STEP, wholePosition } from "./history.ts";
 import { isAfter } from "./stretch-events.ts";
 
 /** Most bytes of a stretch, but for one event that is longer: a chunk of the ring. */
@@ -21,7 +23,16 @@ export class HistoryFeed {
   /** Delivered times of this chunk: a chunk of a quiet node has those of thousands of batches. */
   private timed = { chunk: -1, count: 0 };
 
-  constructor(private readonly ring: EventRing) {}
+  private readonly rejected: EventRing | null;
+  private rejectedCursor: RingCursor | undefined;
+
+  /** @param hasRejected true to deliver the rejected commands, too */
+  constructor(
+    private readonly ring: EventRing,
+    hasRejected: boolean = false,
+  ) {
+    this.rejected = hasRejected ? ring.rejected : null;
+  }
 
   /** Last position that is committed and applied here. */
   get position(): number {
@@ -36,10 +47,11 @@ export class HistoryFeed {
   /** Continues behind a cursor. @returns false when events behind it are gone */
   beginAfter(eventCursor: EventCursor): boolean {
     this.cursor = this.ring.cursorAfter(eventCursor);
+    this.rejectedCursor = this.rejected?.cursorAfter({ position: wholePosition(eventCursor), step: LAST_STEP });
     this.after = eventCursor;
     this.timed = { chunk: -1, count: 0 };
     this.end = undefined;
-    return this.cursor !== undefined;
+    return this.cursor !== undefined && !this.lacksRejected;
   }
 
   /**
@@ -51,7 +63,7 @@ export class HistoryFeed {
   next(memory?: ArrayBuffer): EventStretch | "nothing" | "gone" {
     const { ring, cursor } = this;
     if (ring.isWithheld) return "nothing"; // Not "gone": the taker would replay the same batches from the log.
-    if (cursor === undefined || ring.isGone(cursor)) return "gone";
+    if (cursor === undefined || ring.isGone(cursor) || this.lacksRejected) return "gone";
     if (ring.end.position === this.end?.position) return "nothing";
     const records = copyOf(ring.read(cursor, STRETCH_BYTES), memory);
     const times = this.newTimes(cursor);
@@ -60,7 +72,28 @@ export class HistoryFeed {
     // The taker is ahead of a node that applies its log again after a start.
     const reached = this.end ?? lastCursorOf(records) ?? after;
     if (isAfter(reached, after)) this.after = reached;
-    return { after, records, times, through: this.end };
+    return { after, records, rejected: this.rejectedThrough(wholePosition(reached)), times, through: this.end };
+  }
+
+  private get lacksRejected(): boolean {
+    const { rejected, rejectedCursor } = this;
+    return rejected !== null && (rejectedCursor === undefined || rejected.isGone(rejectedCursor));
+  }
+
+  /** Copies the next rejected commands up to a position. @returns undefined if there is none */
+  private rejectedThrough(position: number): Uint8Array | undefined {
+    const { rejected, rejectedCursor: cursor } = this;
+    if (rejected === null || cursor === undefined || !rejected.hasMore(cursor)) return undefined;
+    const pieces: Uint8Array[] = [];
+    for (let piece; (piece = rejected.read(cursor, STRETCH_BYTES)) !== undefined; ) {
+      const view = viewOf(piece);
+      let end = 0;
+      while (end < piece.length && recordPosition(view, end) <= position) end += recordLength(view, end);
+      pieces.push(piece.subarray(0, end));
+      cursor.offset -= piece.length - end;
+      if (end < piece.length) break;
+    }
+    return Buffer.concat(pieces);
   }
 
   /** Returns the times of the records that were read last. */

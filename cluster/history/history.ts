@@ -12,9 +12,11 @@ import type {
 } from "@lockstep/domain/contract/projection";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { WallClock } from "@lockstep/domain/contract/values/wall-clock";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { QueryRunner } from "../state-machine/state-machine-queries.ts";
 import { ServiceTable } from "../state-machine/services/service-table.ts";
-import { RECORD_HEADER_BYTES, recordLength, STEPS_MAX } from "../state-machine/tables/outputs.ts";
+import { RECORD_HEADER_BYTES, recordLength, recordPosition, STEPS_MAX } from "../state-machine/tables/outputs.ts";
+import { rejectedCommandAt } from "../state-machine/tables/rejected-commands.ts";
 import { Timers } from "../state-machine/tables/timers.ts";
 import { EventLists } from "./event-lists.ts";
 import type { EventStretch, EventTaker } from "./event-taker.ts";
@@ -51,6 +53,8 @@ interface Progress extends EventCursor {
   readonly forgotten?: { readonly beforeUs: number; readonly tablesSinceUs: number };
   /** Absent in rows that a build began which did not assert that events are contiguous. */
   readonly isContiguous?: true;
+  /** Cluster time from which the rows have the rejected commands. Absent while only a build that kept none has written them. */
+  readonly rejectedSinceUs?: number;
 }
 
 /** Size of gathered events at which a commit is due. Each commit writes the rows of all busy accounts, so few cost less. */
@@ -66,6 +70,7 @@ const NOTHING: Progress = {
   completeSince: 0,
   completeSinceUs: 0,
   isContiguous: true,
+  rejectedSinceUs: 0,
 };
 const PROGRESS_KEY = ["", "progress"];
 /** Key of the notes of what the history had reached, by time. */
@@ -302,8 +307,28 @@ export class History implements ProjectionRows, EventTaker {
     this.words = new Int32Array(buffer, byteOffset, length >> 2);
     const end = takeStretch(stretch, reached, this.takeRecord);
     if (end === reached) return;
-    this.reached = { ...reached, ...end, timeUs: endTimeOf(stretch) ?? reached.timeUs };
+    const rejectedUs = this.takeRejected(stretch.rejected, wholePosition(reached));
+    const timeUs = Math.max(endTimeOf(stretch) ?? reached.timeUs, rejectedUs);
+    this.reached = { ...reached, ...end, timeUs };
+    if (reached.rejectedSinceUs === undefined && timeUs > reached.timeUs) {
+      this.reached = { ...this.reached, rejectedSinceUs: timeUs };
+    }
     this.note();
+  }
+
+  /** @returns the cluster time of the last one; 0 for none */
+  private takeRejected(records: Uint8Array | undefined, afterPosition: number): number {
+    if (records === undefined) return 0;
+    const view = viewOf(records);
+    let timeUs = 0;
+    for (let record = 0; record < records.length; record += recordLength(view, record)) {
+      const position = recordPosition(view, record);
+      if (position <= afterPosition) continue;
+      const command = rejectedCommandAt(view, record);
+      ({ timeUs } = command);
+      for (const { onRejected } of this.opened) onRejected?.(command, { position, step: 0, timeUs });
+    }
+    return timeUs;
   }
 
   commit(): void {
@@ -389,7 +414,12 @@ export class History implements ProjectionRows, EventTaker {
       forgets = true;
       return this.listOf(name);
     };
-    const sinceUs = (): number => (forgets ? this.completeSinceUs : tablesSinceUsOf(this.committed));
+    let takesRejected = false;
+    const sinceUs = (): number =>
+      Math.max(
+        forgets ? this.completeSinceUs : tablesSinceUsOf(this.committed),
+        takesRejected ? (this.reached.rejectedSinceUs ?? this.askedUs) : 0,
+      );
     const opened = projection.open({
       table: (name) => this.table(name),
       events: listOf,
@@ -402,6 +432,7 @@ export class History implements ProjectionRows, EventTaker {
       },
     });
     forgets ||= opened.forget !== undefined;
+    takesRejected = opened.onRejected !== undefined;
     return opened;
   }
 

@@ -17,6 +17,7 @@ import { StoredPast } from "../time-travel/stored-past.ts";
 import type { EventTaker } from "./event-taker.ts";
 import { LAST_STEP, wholePosition } from "./history.ts";
 import { withCheckpoints } from "./replay-checkpoints.ts";
+import { stretchOf } from "./stretch-events.ts";
 
 /** Batches in a slice. The caller does other work between two slices. */
 const SLICE_BATCHES = 16;
@@ -133,13 +134,11 @@ async function takeFrom(
       toIndex: machine.appliedIndex + SLICE_BATCHES,
       toPosition: throughPosition,
       onDifference: (difference) => void (found ??= unreproducedAt(difference)),
-      onOutputs({ events, index, position: last, clusterTimeUs }) {
-        if (found === undefined && index > verifiedIndex) unverified ??= comparison.verifyingSnapshot;
+      onOutputs(outputs) {
+        if (found === undefined && outputs.index > verifiedIndex) unverified ??= comparison.verifyingSnapshot;
         if ((found ?? unverified) !== undefined) return;
-        const through = { position: last, step: LAST_STEP };
-        const records = events.bytes.subarray(0, events.end);
-        taker.take({ after, records, times: [last, clusterTimeUs], through });
-        after = through;
+        taker.take(stretchOf(outputs, after));
+        after = { position: outputs.position, step: LAST_STEP };
       },
     });
     found ??= haltOf(machine);

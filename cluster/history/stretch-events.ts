@@ -1,7 +1,7 @@
 import type { EventCursor, EventTime } from "@lockstep/domain/contract/projection";
 import { assert } from "../assert.ts";
 import { compareCursors } from "../client-protocol/event-ring.ts";
-import { recordLength, recordPosition, recordStep } from "../state-machine/tables/outputs.ts";
+import { type Outputs, recordLength, recordPosition, recordStep, STEPS_MAX } from "../state-machine/tables/outputs.ts";
 import type { EventStretch } from "./event-taker.ts";
 
 /** @param record offset of the record's header @param at valid during the call */
@@ -28,6 +28,17 @@ export function takeStretch(stretch: EventStretch, after: EventCursor, onRecord:
   }
   const { position, step } = through ?? at;
   return isAfter({ position, step }, after) ? { position, step } : after;
+}
+
+/** Makes the stretch of a batch. It is valid as long as the outputs. */
+export function stretchOf({ events, rejected, position, clusterTimeUs }: Outputs, after: EventCursor): EventStretch {
+  return {
+    after,
+    records: events.bytes.subarray(0, events.end),
+    rejected: rejected.bytes.subarray(0, rejected.end),
+    times: [position, clusterTimeUs],
+    through: { position, step: STEPS_MAX - 1 },
+  };
 }
 
 /** True if no event lies between a cursor and the beginning of a stretch. */

@@ -66,7 +66,7 @@ export function* recover(options: RecoveryOptions): Generator<RecoveryProgress, 
       toIndex: Math.min(toIndex, machine.appliedIndex + SLICE_BATCHES),
       onOutputs: (outputs, batch) => {
         onBatch?.(machine, outputs, batch);
-        events.append(outputs.events, outputs.position, outputs.clusterTimeUs);
+        events.appendBatch(outputs);
       },
     });
     yield { appliedIndex: machine.appliedIndex, toIndex, position: machine.appliedPosition };

@@ -62,7 +62,7 @@ export interface RunningNode {
   /** Says why the node admits members that do not prove its present secret; `undefined` if it admits none. */
   peerTransition(): PeerTransition | undefined;
   /** Opens a feed for a thread of this process that takes all events: a history, or a stream to other programs. */
-  openFeed(): HistoryFeed;
+  openFeed(hasRejected?: boolean): HistoryFeed;
   /** Connects a client inside this process: no socket, no secret. */
   connect(options: Pick<ClusterClientOptions, "owner"> & Partial<ClusterClientOptions>): ClusterClient;
   /**
@@ -274,7 +274,7 @@ async function startOn(
     notes: answers,
     status: () => node.report.status(),
     peerTransition: () => keys?.transition,
-    openFeed: () => new HistoryFeed(events),
+    openFeed: (hasRejected) => new HistoryFeed(events, hasRejected),
     connect: (clientOptions) =>
       new ClusterClient({
         dialer: {

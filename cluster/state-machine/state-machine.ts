@@ -19,6 +19,7 @@ import { ERASED_RETRIES, ExactlyOnce, type ExactlyOnceLimits, IN_ORDER, KEY_RATE
 import type { IdempotencyTable } from "./tables/idempotency.ts";
 import { limits as defaultLimits } from "../limits.ts";
 import { Outputs, RECORD_HEADER_BYTES, RecordStamp } from "./tables/outputs.ts";
+import { isRejection, RejectedCommands } from "./tables/rejected-commands.ts";
 import { INNER_WRITES, LocalRequests, WHOLE_REPLIES } from "./services/local-requests.ts";
 import { ServiceCalls } from "./services/service-calls.ts";
 import { type HandlerFailure, type IdCounter, MachineContext } from "./services/service-context.ts";
@@ -97,6 +98,7 @@ export class StateMachine {
 
   private readonly replaysBeforeUs: number;
   private readonly stamp = new RecordStamp();
+  private readonly rejected = new RejectedCommands();
   private readonly context: MachineContext;
   private readonly calls: ServiceCalls;
   private readonly local: LocalRequests;
@@ -136,7 +138,7 @@ export class StateMachine {
     this.digesting = this.services.all.flatMap(({ service }) =>
       service.stateDigest === undefined ? [] : [service],
     );
-    this.outputs = new Outputs(this.stamp);
+    this.outputs = new Outputs(this.stamp, this.rejected);
     this.context = new MachineContext({
       replies: this.outputs.replies,
       events: this.outputs.events,
@@ -536,10 +538,15 @@ export class StateMachine {
     const length = (head & 0xffff) * 8;
     context.principalId = view.getUint32(offset + 4, true);
     context.roles = head >>> 24;
+    const { replies } = this.outputs;
+    const reply = replies.end;
     if ((head & (CommandFlag.IdempotencyKey << 16)) === 0) {
       this.dispatch(view, offset + COMMAND_HEADER_BYTES, length - COMMAND_HEADER_BYTES);
     } else {
       this.once.apply(view, offset, length);
+    }
+    if (isRejection(replies, reply, this.services.bySchemaId) && !this.isPostponed(reply)) {
+      this.rejected.add(view, offset, replies, reply, context);
     }
     return offset + length;
   }
@@ -610,13 +617,20 @@ export class StateMachine {
       const isRejected = templateIdOf(replies.view, from + RECORD_HEADER_BYTES) === SystemTemplate.Rejected;
       if (!isRejected) this.keys.accept(view, offset, length);
     }
-    // A product may go on although a hook has asked to wait, as when it rejects one order of several.
-    const isPostponed =
-      context.postponedPosition === context.position &&
-      decodeRejected(replies.view, from + RECORD_HEADER_BYTES)?.code === builtInRejections.Overloaded.code;
+    const isPostponed = this.isPostponed(from);
     if (this.calls.count > 0) this.calls.run();
     if (this.local.hasWork) this.local.finish();
     return !isPostponed;
+  }
+
+  /**
+   * True if the reply in this record asks for the command again. A product may go on although a hook has asked to wait, as when
+   * it rejects one order of several.
+   */
+  private isPostponed(record: number): boolean {
+    const { context, outputs } = this;
+    if (context.postponedPosition !== context.position) return false;
+    return decodeRejected(outputs.replies.view, record + RECORD_HEADER_BYTES)?.code === builtInRejections.Overloaded.code;
   }
 
   /** True if the message is a command, such as a cancel, that full tables must not keep out. */

@@ -306,6 +306,8 @@ export interface Service {
   readonly idempotencyRate?: (() => number | undefined) | undefined;
   /** Template ids of the commands that only stop something: with shares, full tables do not keep them out. */
   readonly riskReducing?: ReadonlySet<number>;
+  /** True if a reply may reject a part of its command, such as one side of a quote. The history then looks at it. */
+  readonly mayRejectInPart?: ((view: DataView, offset: number) => boolean) | undefined;
   /** Set for a service that does not exist until the log adds it, and that the log may remove. */
   readonly optional?: OptionalService;
 }

@@ -64,6 +64,8 @@ export interface OpenProjection {
   readonly remembering?: readonly Service[];
   /** Handlers of events; `on` makes one from a decoder and a function. */
   readonly handlers: readonly EventHandler[];
+  /** Called for each rejected command, in the order of the log, but not in order with the events. */
+  readonly onRejected?: (command: RejectedCommand, at: EventTime) => void;
   /** Called before each commit and query: sets rows whose changes the projection has collected in a memory of its own. */
   readonly writeRows?: () => void;
   /**
@@ -85,6 +87,15 @@ export interface OpenProjection {
    * @returns true if more such rows remain
    */
   forget?(beforeUs: number, rowsMax: number): boolean;
+}
+
+/** A command that was rejected, or whose reply may reject a part of it. Valid during the call. */
+export interface RejectedCommand {
+  readonly principalId: number;
+  /** View with the messages of the command and of its reply. */
+  readonly view: DataView;
+  readonly commandOffset: number;
+  readonly replyOffset: number;
 }
 
 /** Storage that a projection reads and writes. */

@@ -11,7 +11,7 @@ import { KEY_HEADER, SIGNATURE_HEADER, TIMESTAMP_HEADER } from "../access/reques
 import { API_PREFIX, type Catalog, type ChannelEntry, type RequestEntry, statusOf } from "../catalog.ts";
 import type { Feed } from "../feed/feed.ts";
 import type { FieldForm, FieldForms } from "../http/field-forms.ts";
-import { embeddedRejectionsOf } from "../requests/embedded-rejections.ts";
+import { embeddedRejectionsOf } from "@lockstep/domain/contract/errors/embedded-rejections";
 import { DEFAULT_NAME } from "../brand.ts";
 import { type Chapter, chaptersOf, type Operation, type TitledRequest } from "./api-groups.ts";
 import { asyncApiDocument, type RequestSchemas } from "./asyncapi.ts";

@@ -1,24 +1,9 @@
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
+import { embeddedRejectionsOf } from "@lockstep/domain/contract/errors/embedded-rejections";
 import type { Fields } from "../http/field-forms.ts";
 import type { ProblemBody } from "../problem.ts";
 
 type Definitions = Readonly<Record<string, FieldDefinition>>;
-
-/** Field of a reply with the code of a rejection, because the command has succeeded only in part; 0 stands for none. */
-export interface EmbeddedRejection {
-  /** `bidRejection`, or just `rejection`. Its value is in `bidRejectionValue`, if the contract has that. */
-  readonly field: string;
-  /** Member of the JSON form that explains it as an error would: `bidProblem`, or just `problem`. */
-  readonly member: string;
-}
-
-/** Lists the embedded rejections among a reply's or a group's own fields. */
-export function embeddedRejectionsOf(fields: Definitions): EmbeddedRejection[] {
-  return Object.entries(fields).flatMap(([field, { kind }]) => {
-    const member = field.replace(/^rejection$/, "problem").replace(/Rejection$/, "Problem");
-    return kind === "u16" && member !== field && !(member in fields) ? [{ field, member }] : [];
-  });
-}
 
 /** Adds the problems to a decoded reply, also in its lists. @returns the members that it has added to the reply itself */
 export type ProblemWriter = (reply: Record<string, unknown>) => string[];

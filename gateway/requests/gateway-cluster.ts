@@ -8,6 +8,7 @@ import { Problem, RejectedError } from "../problem.ts";
 import { RejectionTexts } from "./rejection-texts.ts";
 import { LINEARIZABLE } from "./request-options.ts";
 import { outcomeProblem, type ReadOptions, Requests, type RequestsOptions } from "./requests.ts";
+import { withWordedRejections } from "./listed-rejections.ts";
 
 /** Caller of a page that takes no key: it may send the queries that are open to every caller. */
 export const ANONYMOUS: Caller = { principalId: 0, roles: 0 };
@@ -46,7 +47,10 @@ export class GatewayCluster {
 
   constructor(options: ClusterOptions) {
     const { port, protocols, limits } = options;
-    this.#options = options;
+    this.#options = {
+      ...options,
+      beforeAnswer: (caller, query, handler) => withWordedRejections(this, caller, query, handler),
+    };
     this.port = port;
     this.leaderState = options.leaderState;
     this.catalog = new Catalog(protocols);

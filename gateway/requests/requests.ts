@@ -27,6 +27,8 @@ export interface RequestsOptions {
   readonly forward: boolean;
   /** Returns milliseconds that never go back. */
   readonly monotonicNow: () => number;
+  /** Returns the handler that gets the answer to a query first; mostly the query's own. */
+  readonly beforeAnswer?: (caller: LimitedCaller, query: Uint8Array, handler: AnswerHandler) => AnswerHandler;
 }
 
 /** Commands that a client has sent together. */
@@ -140,7 +142,7 @@ export class Requests {
         : handler;
       return this.query({ principalId, roles: limits.roles }, message, read, answer);
     }
-    const tag = this.#open(principalId, handler);
+    const tag = this.#open(principalId, this.#options.beforeAnswer?.(caller, message, handler) ?? handler);
     if (tag === undefined) return;
     this.#port.query(caller, message, { ...read, ...this.#plainOptions }, this.#pendingAnswers, tag);
   }

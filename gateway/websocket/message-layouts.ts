@@ -13,7 +13,7 @@ import { contractSchema } from "@lockstep/domain/contract/wire/schema/contract-s
 import { integerRange } from "@lockstep/domain/contract/values/integer-kinds";
 import { MOMENT } from "@lockstep/domain/contract/values/moment";
 import type { CommandLayout, FieldLayout, Layouts, Plain, ReplyLayout } from "../client/binary/layouts.ts";
-import { embeddedRejectionsOf } from "../requests/embedded-rejections.ts";
+import { embeddedRejectionsOf } from "@lockstep/domain/contract/errors/embedded-rejections";
 
 const HEADER_BYTES = 8;
 const GROUP_HEADER_BYTES = 4;

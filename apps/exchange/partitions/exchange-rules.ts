@@ -143,6 +143,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
         time: "timeUs",
         without: ["balance"],
       }),
+      "history.rejections": newestOfAll({ path: "history.rejections", list: "rejections", time: "timeUs" }),
       "exchange.create-market": whereFewest,
       "exchange.markets": marketsOfAll(),
       "exchange.order": byClientOrderId,

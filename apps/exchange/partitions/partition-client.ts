@@ -12,6 +12,7 @@ import {
 } from "@lockstep/domain/contract/cluster-port";
 import type { ChannelEntry } from "@lockstep/gateway/catalog";
 import type { PastEvents, PastListener } from "@lockstep/gateway/events/past-events";
+import { historySchemaIdsOf } from "@lockstep/host/application";
 import { type PageReader, pagesOf, readPages } from "@lockstep/host/history/past-pages";
 import type { PastPage } from "@lockstep/host/history/thread-messages";
 import { forwardQuery, type ForwardedAnswer } from "@lockstep/host/history/forwarded-queries";
@@ -21,9 +22,7 @@ import { application } from "./application.ts";
 /** Principal of a gateway's own requests. */
 export const GATEWAY: Caller = { principalId: 0, roles: Role.Gateway };
 
-const historySchemaIds = new Set(
-  (application.projections ?? []).map(({ protocol }) => protocol.contract.schemaId),
-);
+const historySchemaIds = historySchemaIdsOf(application);
 
 /** Client of one partition's cluster. Queries of its history go to the gateways of its nodes. */
 export class PartitionClient extends ClusterClient implements PastEvents {

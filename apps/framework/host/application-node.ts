@@ -457,7 +457,7 @@ function openHistory(
     secretPath: node.secretPath,
     size: options.historySize,
     diskReserve: options.diskReserve,
-    feed: node.openFeed(),
+    feed: node.openFeed(true),
     personal: node.node.personal,
     logger,
     snapshotPosition: () => node.node.snapshots?.last?.position ?? 0,

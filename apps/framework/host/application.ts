@@ -40,6 +40,7 @@ import { isOfPackage } from "./node/versions/package-contracts.ts";
 import type { FeatureDemo } from "./ports/demo-data.ts";
 import type { EffectsLoader } from "./ports/effect-functions.ts";
 import type { TextMailer } from "./ports/mailer.ts";
+import { rejectionsProjection } from "./history/rejections/rejections.ts";
 
 /**
  * An application: everything that a cluster runs, as one value. Its module exports it as `application`; node, gateway and
@@ -78,7 +79,7 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly calls?: readonly Application[];
   /** Finds services in other clusters by `--link`, for applications whose names do not suffice. */
   readonly linkTargets?: (links: readonly LinkOption[]) => LinkTarget[];
-  /** Projections of the history, whose rows every node keeps beside its log. */
+  /** Projections of the history, whose rows every node keeps beside its log. With `[]` it has only events and rejections. */
   readonly projections?: readonly Projection[];
   /** Loaders of the functions of its services' effects. */
   readonly effects?: readonly EffectsLoader[];
@@ -339,8 +340,8 @@ export function serviceVersionOf({ version = 1 }: Pick<Application, "version">, 
 }
 
 /** Protocols of the services and of the history, with the names that clients use for both. */
-export function allProtocolsOf({ protocols, projections = [] }: Application): readonly Protocol[] {
-  const ofHistory = projections.map(({ protocol }): Protocol => {
+export function allProtocolsOf(application: Application): readonly Protocol[] {
+  const ofHistory = projectionsOf(application).map(({ protocol }): Protocol => {
     const { contract } = protocol;
     return {
       ...protocol,
@@ -348,7 +349,20 @@ export function allProtocolsOf({ protocols, projections = [] }: Application): re
       contract: { ...contract, name: contract.partOf ?? contract.name },
     };
   });
-  return [...protocols, ...ofHistory];
+  return [...application.protocols, ...ofHistory];
+}
+
+/** Parts of an application that define its history. */
+export type HistoryParts = Pick<Application, "protocols" | "projections" | "units">;
+
+/** Lists an application's projections, and that of the rejected commands, which every history has. */
+export function projectionsOf({ protocols, projections, units }: HistoryParts): readonly Projection[] {
+  return projections === undefined ? [] : [...projections, rejectionsProjection(protocols, units)];
+}
+
+/** Schema ids of the queries that the history answers. */
+export function historySchemaIdsOf(application: HistoryParts): ReadonlySet<number> {
+  return new Set(projectionsOf(application).map(({ protocol }) => protocol.contract.schemaId));
 }
 
 /** Collects what the application's features add to the WebSocket feed. */
@@ -359,13 +373,10 @@ export function feedOf({ features = [] }: Pick<Application, "features">): FeedOp
   };
 }
 
-export function historyOf({
-  protocols,
-  projections = [],
-}: Pick<Application, "protocols" | "projections">): HistoryDefinition {
+export function historyOf(application: HistoryParts): HistoryDefinition {
   return {
-    projections,
-    kept: keptEvents(protocols.map(({ contract }) => contract)),
+    projections: projectionsOf(application),
+    kept: keptEvents(application.protocols.map(({ contract }) => contract)),
     clockOf(name) {
       const zone = TimeZone.named(name);
       return zone && { offsetUs: (timeUs) => zone.at(timeUs / 1_000).offsetNanoseconds / 1_000 };

@@ -122,7 +122,7 @@ export function defineApplication(listed: ApplicationDefinition): Application {
         loaded(async () => [await withSite.site!(directory)]),
       ],
     }),
-    ...(projections.length > 0 && { projections }),
+    projections,
     ...(mailer !== undefined && { mailer }),
     ...(all("demo").length > 0 && { demo: demoOf(all("demo")) }),
     ...(all("report").length > 0 && { report: (ask) => all("report").flatMap((report) => report(ask)) }),

@@ -112,8 +112,8 @@ export function defineService<
     ...(declaration.brand !== undefined && { brand: declaration.brand }),
     ...(declaration.apiGroups !== undefined && { apiGroups: declaration.apiGroups }),
     numbers: numbersMember(any, numbered, path),
-    // The history keeps the events, so that a subscriber can resume after a restart.
-    ...(Object.keys(contract.events).length > 0 && { projections: [] }),
+    // The history keeps the rejections, and the events, so that a subscriber can resume after a restart.
+    projections: [],
   };
   return declaration.signIn === true ? withSignIn(application) : application;
 }

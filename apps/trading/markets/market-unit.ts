@@ -8,6 +8,7 @@ import { findById } from "@lockstep/gateway/client/units/names";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { andThen } from "@lockstep/gateway/requests/awaitable";
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
+import { orderNumberOf } from "../adapters/order-numbers.ts";
 import { Market, type MarketTerms } from "../client/market.ts";
 import { marketsOf } from "../client/market-lists.ts";
 import type { Markets } from "../client/markets.ts";
@@ -103,6 +104,7 @@ export const marketUnit: Unit<Market> = {
   placeholdersOf: ({ service, name }) =>
     service === "exchange" && name === "amend-order" ? { quantityLots: 0 } : undefined,
   textIdsOf: clientOrderIdsOf,
+  numberOfClientId: orderNumberOf,
   exactTextsOf: tradedTerms,
   wording,
 };

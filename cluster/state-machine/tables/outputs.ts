@@ -255,7 +255,11 @@ export class Outputs {
   private repliesDigestBefore = 0;
   private eventsDigestBefore = 0;
 
-  constructor(stamp: RecordStamp) {
+  /** @param rejected the rejected commands (rejected-commands.ts) */
+  constructor(
+    stamp: RecordStamp,
+    readonly rejected: OutputBuffer = new OutputBuffer(stamp),
+  ) {
     this.replies = new OutputBuffer(stamp);
     this.events = new OutputBuffer(stamp);
   }
@@ -263,6 +267,7 @@ export class Outputs {
   clear(): void {
     this.replies.clear();
     this.events.clear();
+    this.rejected.clear();
     this.writes.clear();
     this.runCount = 0;
     this.runOffsets[0] = 0;

@@ -11,7 +11,7 @@ import {
   type QueryOptions,
 } from "@lockstep/domain/contract/cluster-port";
 import type { PastEvents } from "@lockstep/gateway/events/past-events";
-import type { Application } from "../application.ts";
+import { type Application, historySchemaIdsOf } from "../application.ts";
 import { historyGuards } from "./history-guards.ts";
 import type { HistoryQuestion, NodeHistory } from "./node-history.ts";
 import { ownPages, readPages } from "./past-pages.ts";
@@ -36,8 +36,7 @@ export function withHistory(
   application: Application,
   history: NodeHistory,
 ): ClusterPort & Pick<ClusterClient, "report" | "stages"> & PastEvents {
-  const { projections = [] } = application;
-  const schemaIds = new Set(projections.map(({ protocol }) => protocol.contract.schemaId));
+  const schemaIds = historySchemaIdsOf(application);
   const guardOf = historyGuards(application);
   const remembered = rememberedBy(application);
   /** Asks the history, unless its last rows may be wrong, or it is so far behind that it cannot answer in time. */

@@ -1,5 +1,6 @@
 import type { ServedService } from "@lockstep/cluster/state-machine/services/service-table";
 import { type History, LAST_STEP } from "@lockstep/cluster/history/history";
+import { stretchOf } from "@lockstep/cluster/history/stretch-events";
 import type { Batch } from "@lockstep/cluster/log/batches/batch";
 import {
   RECORD_HEADER_BYTES,
@@ -275,13 +276,8 @@ export class MachineRun {
     const after = { position: this.machine.appliedPosition, step: LAST_STEP };
     const outputs = this.machine.apply(batch);
     if (outputs === undefined) throw failed(words, this.machine.halt!.error);
-    const { replies, events, position, clusterTimeUs } = outputs;
-    this.history?.take({
-      after,
-      records: events.bytes.subarray(0, events.end),
-      times: [position, clusterTimeUs],
-      through: { position, step: LAST_STEP },
-    });
+    const { replies, events, position } = outputs;
+    this.history?.take(stretchOf(outputs, after));
     if (position % 3 === 0) this.history?.commit(); // As in a node, queries find stored rows and recent ones.
     return {
       reply: messagesIn(replies.bytes, replies.view, REPLIES_FRAME_HEADER_BYTES, replies.end)[0],

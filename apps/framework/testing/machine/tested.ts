@@ -29,9 +29,9 @@ export interface Tested<P extends Protocol = Protocol> {
 }
 
 /** Creates empty history rows in memory; undefined without projections. */
-export function newHistory({ protocols, projections }: Tested): History | undefined {
-  if (projections === undefined) return undefined;
-  return new History(new MemoryHistoryStore(), historyOf({ protocols, projections }), (error) => {
+export function newHistory(tested: Tested): History | undefined {
+  if (tested.projections === undefined) return undefined;
+  return new History(new MemoryHistoryStore(), historyOf(tested), (error) => {
     throw error;
   });
 }

@@ -12,6 +12,7 @@ import { builtInRejections } from "../../contract.ts";
 import type { EffectKind } from "../effects/effect-kind.ts";
 import type { EncodedOutcome } from "../effects/effect-types.ts";
 import { ContractError } from "../../errors/contract-error.ts";
+import { embeddedRejectionTest } from "../../errors/embedded-rejections.ts";
 import type { ServiceMaker } from "../../contract-types.ts";
 import type { Handled, Lifecycle } from "../../service.ts";
 import { ContractMessages } from "./contract-messages.ts";
@@ -68,6 +69,7 @@ class ContractService implements Service {
   readonly readAhead: Service["readAhead"];
   readonly beforeEncryption: Service["beforeEncryption"];
   readonly riskReducing: ReadonlySet<number>;
+  readonly mayRejectInPart: Service["mayRejectInPart"];
   /** All objects with handlers; the first is `handlers`. */
   private readonly parts: readonly Partial<Lifecycle>[];
   /** Commands by template id. */
@@ -94,6 +96,7 @@ class ContractService implements Service {
     this.riskReducing = new Set(
       Object.values(commands).flatMap(({ id, reducesRisk }) => (reducesRisk ? id : [])),
     );
+    this.mayRejectInPart = embeddedRejectionTest(messages.contract);
     const parts = [handlers, ...(handlers.handledBy ?? [])];
     this.parts = parts;
     this.commands = requestsOf(messages, commands, parts);

@@ -4,7 +4,7 @@ import type { HistoryStore } from "@lockstep/cluster/history/history-store";
 import { syncDirectory, syncFile } from "@lockstep/cluster/log/disk/directory";
 import type { Projection } from "@lockstep/domain/contract/projection";
 import { isPresent, textIfPresent } from "@lockstep/cluster/optional-file";
-import type { Application } from "../../application.ts";
+import { type HistoryParts, projectionsOf } from "../../application.ts";
 import { threadPort } from "../thread-port.ts";
 
 /** Directories of a node's history rows. */
@@ -14,15 +14,13 @@ export interface HistoryDirectories {
   readonly making: string | undefined;
 }
 
-type Projections = Pick<Application, "projections">;
-
 const NOTE_KEY = ["", "projections"];
 
 /**
  * Finds a node's rows. Rows of other projections, or of other versions, are rebuilt from the log. The old rows answer
  * queries meanwhile, unless their layout differs.
  */
-export function historyDirectories(nodeDirectory: string, application: Projections): HistoryDirectories {
+export function historyDirectories(nodeDirectory: string, application: HistoryParts): HistoryDirectories {
   const answering = join(nodeDirectory, "history");
   const making = makingDirectory(nodeDirectory);
   const wanted = projectionsNote(application);
@@ -31,7 +29,7 @@ export function historyDirectories(nodeDirectory: string, application: Projectio
     return { answering, making: undefined };
   }
   const isBegun = noteIn(making) === wanted;
-  if (canAnswer(noteIn(answering) ?? "", wanted)) {
+  if (canAnswer(noteIn(answering), wanted)) {
     if (!isBegun) emptyHistoryDirectory(making, application);
     return { answering, making };
   }
@@ -44,7 +42,7 @@ export function historyDirectories(nodeDirectory: string, application: Projectio
  * Marks rows of older projection versions as current, because they cannot be rebuilt: only new rows follow the new
  * versions.
  */
-export function keepRows(nodeDirectory: string, application: Projections): void {
+export function keepRows(nodeDirectory: string, application: HistoryParts): void {
   writeFileSync(join(nodeDirectory, "history", "projections"), projectionsNote(application));
   rmSync(makingDirectory(nodeDirectory), { recursive: true, force: true });
 }
@@ -74,7 +72,7 @@ export function takeOver(nodeDirectory: string, made: string): void {
   rmSync(old, { recursive: true, force: true });
 }
 
-export function emptyHistoryDirectory(directory: string, application: Projections): string {
+export function emptyHistoryDirectory(directory: string, application: HistoryParts): string {
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(directory, { recursive: true });
   writeFileSync(join(directory, "projections"), projectionsNote(application));
@@ -82,17 +80,16 @@ export function emptyHistoryDirectory(directory: string, application: Projection
 }
 
 /** Writes a line for each projection: its name, its version and the layout of its rows. */
-export function projectionsNote(application: Projections): string {
+export function projectionsNote(application: HistoryParts): string {
   return withRows(application)
     .map(({ name, version, layout = 1 }) => `${name} ${version} ${layout}\n`)
     .join("");
 }
 
 /** True if the directory has rows that the application can read, even of other projection versions. */
-export function hasRowsOf(directory: string, application: Projections): boolean {
+export function hasRowsOf(directory: string, application: HistoryParts): boolean {
   const [note, wanted] = [noteIn(directory), projectionsNote(application)];
-  // An application whose projections have no rows, as of a one-file service, still keeps its events there.
-  return note === wanted || canAnswer(note ?? "", wanted);
+  return note === wanted || canAnswer(note, wanted);
 }
 
 /** Copies a directory's note into its rows, where it has a checksum. */
@@ -102,7 +99,7 @@ export function storeNote(directory: string, store: HistoryStore): void {
 }
 
 /** Rewrites a note that would void the rows from its copy in them, because it may be damaged or lost. */
-export async function restoreNote(directory: string, application: Projections): Promise<void> {
+export async function restoreNote(directory: string, application: HistoryParts): Promise<void> {
   if (hasRowsOf(directory, application)) return;
   const store = threadPort.openStore(directory);
   try {
@@ -118,13 +115,13 @@ function storedNote({ rows }: HistoryStore): string | undefined {
 }
 
 /** Lists the projections of which a directory has no rows. */
-export function projectionsLackingIn(directory: string, application: Projections): Projection[] {
+export function projectionsLackingIn(directory: string, application: HistoryParts): Projection[] {
   const there = layoutsIn(noteIn(directory) ?? "");
   return withRows(application).filter(({ name }) => !there.has(name));
 }
 
-function withRows({ projections = [] }: Projections): Projection[] {
-  return projections.filter(({ hasRows = true }) => hasRows);
+function withRows(application: HistoryParts): Projection[] {
+  return projectionsOf(application).filter(({ hasRows = true }) => hasRows);
 }
 
 function noteIn(directory: string): string | undefined {
@@ -136,8 +133,10 @@ function noteIn(directory: string): string | undefined {
  * True if some of the wanted projections have rows, all in the wanted layout. Versions do not matter, and a new
  * projection does not void the rows of the others, whose events the log may no longer have.
  */
-function canAnswer(note: string, wanted: string): boolean {
-  const there = layoutsIn(note);
+function canAnswer(note: string | undefined, wanted: string): boolean {
+  // Up to release 8, an application without projections of its own had an empty note, and still kept its events there.
+  if (note === "") return layoutsIn(wanted).size === 1;
+  const there = layoutsIn(note ?? "");
   const shared = [...layoutsIn(wanted)].filter(([name]) => there.has(name));
   return shared.length > 0 && shared.every(([name, layout]) => there.get(name) === layout);
 }

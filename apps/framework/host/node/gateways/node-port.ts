@@ -11,7 +11,7 @@ import {
 } from "@lockstep/domain/contract/cluster-port";
 import { Role } from "@lockstep/domain/contract/context";
 import type { PastEvents } from "@lockstep/gateway/events/past-events";
-import type { Application } from "../../application.ts";
+import { type Application, historySchemaIdsOf } from "../../application.ts";
 import { isRejection, rememberedBy } from "../../history/history-port.ts";
 import { pagesOf, readPages } from "../../history/past-pages.ts";
 import { forwardQuery } from "../../history/forwarded-queries.ts";
@@ -47,8 +47,7 @@ export class NodePort extends ClusterClient implements Partial<PastEvents> {
     });
     this.#secret = secret;
     this.#nodeUrl = `http://127.0.0.1:${nodePort}`;
-    const { projections = [] } = hasHistory ? application : {};
-    this.#historySchemaIds = new Set(projections.map(({ protocol }) => protocol.contract.schemaId));
+    this.#historySchemaIds = hasHistory ? historySchemaIdsOf(application) : new Set();
     this.#remembered = hasHistory ? rememberedBy(application) : new Map();
     if (!hasHistory) return;
     this.readPast = (channel, key, after, listener) =>

@@ -2,7 +2,7 @@ import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
-import { embeddedRejectionsOf } from "@lockstep/gateway/requests/embedded-rejections";
+import { embeddedRejectionsOf } from "@lockstep/domain/contract/errors/embedded-rejections";
 import { readableFieldsOf } from "./readable-fields.ts";
 import { NO_SCOPE, type Scope, type TextIds, type Unit } from "./unit.ts";
 

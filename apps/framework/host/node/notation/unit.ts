@@ -37,6 +37,8 @@ export interface Unit<Instrument = unknown> extends Partial<WordingUnit> {
   placeholdersOf?(entry: RequestEntry): Fields | undefined;
   /** Returns the conversion of the ids that a request or its replies may have as texts. */
   textIdsOf?(entry: RequestEntry): TextIds | undefined;
+  /** Returns the number that stands for a client's id in commands, so that its rejections are found by the text. */
+  numberOfClientId?(text: string): string;
   /** Writes decimals of a reply that the instrument's present scale would not give exactly, as for an old trade. */
   exactTextsOf?(
     reply: Fields,

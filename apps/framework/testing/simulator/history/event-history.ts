@@ -1,6 +1,7 @@
 import { checksum } from "@lockstep/cluster/checksum";
 import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-taker";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
+import { stretchOf } from "@lockstep/cluster/history/stretch-events";
 import {
   type Outputs,
   RECORD_HEADER_BYTES,
@@ -23,14 +24,10 @@ export class EventHistory {
   /** Events by batch, as an archive has them. */
   private readonly stretches: EventStretch[] = [];
 
-  publish({ events, position: last, clusterTimeUs }: Outputs): void {
-    const { view, bytes, end } = events;
-    this.stretches.push({
-      after: this.stretches.at(-1)?.through ?? { position: 0, step: LAST_STEP },
-      records: bytes.slice(0, end),
-      times: [last, clusterTimeUs],
-      through: { position: last, step: LAST_STEP },
-    });
+  publish(outputs: Outputs): void {
+    const { view, bytes, end } = outputs.events;
+    const stretch = stretchOf(outputs, this.stretches.at(-1)?.through ?? { position: 0, step: LAST_STEP });
+    this.stretches.push({ ...stretch, records: stretch.records.slice(), rejected: stretch.rejected?.slice() });
     for (let record = 0; record < end; record += recordLength(view, record)) {
       const message = bytes.subarray(record + RECORD_HEADER_BYTES, record + recordLength(view, record));
       this.published.push({

@@ -47,7 +47,7 @@ export class SimulatedRows {
     this.history = this.open(this.store);
     this.inFlight = undefined;
     this.rebuild = undefined;
-    this.feed = new HistoryFeed(events);
+    this.feed = new HistoryFeed(events, true);
     this.feed.beginAfter(this.history.cursor);
   }
 

@@ -1,0 +1,176 @@
+/**
+ * Keeps the rejected commands of all services, and answers `history.rejections`.
+ *
+ * A rejection is stored once, in the block of its position. Each way to ask has an index, a list of cursors for each key, so a
+ * query reads little more than its answer. Keys are hashes: the rows themselves decide who sees them.
+ */
+import { type Context, Role } from "@lockstep/domain/contract/context";
+import { builtInRejections } from "@lockstep/domain/contract/contract";
+import { rejectionSentence } from "@lockstep/domain/contract/errors/rejection-sentence";
+import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
+import { readPage } from "@lockstep/domain/contract/history-page";
+import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
+import {
+  type EventCursor,
+  type EventTime,
+  type History,
+  type KeptEvent,
+  type OwnList,
+  type Projection,
+  ProjectionHandlers,
+  type RejectedCommand,
+} from "@lockstep/domain/contract/projection";
+import type { Protocol } from "@lockstep/domain/contract/protocol";
+import {
+  type Decoder,
+  type Message,
+  rejectionsProtocol,
+  rejectionsService,
+} from "@lockstep/domain/contract/rejections-messages";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
+import { clusterRejections } from "@lockstep/gateway/requests/cluster-rejections";
+import type { Unit, WordingUnit } from "../../node/notation/unit.ts";
+import { type NumberOfId, type StoredRejection, storedRejectionsOf } from "./stored-rejections.ts";
+
+export function rejectionsProjection(
+  protocols: readonly Protocol[],
+  units: readonly (Unit | WordingUnit)[] = [],
+): Projection {
+  return {
+    name: "rejections",
+    version: 1,
+    protocol: rejectionsProtocol,
+    open(history) {
+      const unit = units.find((each): each is Unit => "numberOfClientId" in each);
+      const rows = new Rejections(history, protocols, (id) => unit?.numberOfClientId!(id) ?? id);
+      return { service: rejectionsService(rows), handlers: [], onRejected: (command, at) => rows.add(command, at) };
+    },
+  };
+}
+
+/** What a query asks for; undefined stands for any. */
+interface Filter {
+  readonly principalId?: number | undefined;
+  readonly accountId?: number | undefined;
+  /** A result of `NumberOfId`. */
+  readonly clientId?: string | undefined;
+}
+
+const BLOCK_POSITIONS = 128;
+
+class Rejections extends ProjectionHandlers {
+  readonly #history: History;
+  readonly #protocols: ReadonlyMap<number, Protocol>;
+  readonly #numberOf: NumberOfId;
+  readonly #blocks: OwnList;
+  readonly #index: OwnList;
+  readonly #stored = rejectionsProtocol.named("StoredRejection")!;
+  readonly #row = new MessageBuffer();
+  /** An entry of the index is its cursor alone, and a list takes no empty message. */
+  readonly #entry = new MessageBuffer();
+
+  constructor(history: History, protocols: readonly Protocol[], numberOf: NumberOfId) {
+    super();
+    this.#history = history;
+    this.#protocols = new Map(protocols.map((protocol) => [protocol.contract.schemaId, protocol]));
+    this.#numberOf = numberOf;
+    this.#blocks = history.list("rejections");
+    this.#index = history.list("rejections-by");
+    this.#entry.claim(8);
+  }
+
+  add(command: RejectedCommand, { position, timeUs }: EventTime): void {
+    for (const [step, rejection] of storedRejectionsOf(command, this.#protocols, this.#numberOf).entries()) {
+      const at = { position, step, timeUs };
+      this.#row.words.fill(0); // Padding must not depend on the row before, or nodes would store different bytes.
+      this.#stored.encode(rejection, this.#row);
+      this.#blocks.append(blockOf(position), this.#row, at);
+      const { accountId, clientIds } = rejection;
+      const subjects: Filter[] = [{}, { accountId }, ...clientIds.map(({ text }) => ({ clientId: this.#numberOf(text) }))];
+      const keys = new Set<number>();
+      for (const subject of subjects) keys.add(keyOf(undefined, subject)).add(keyOf(rejection.principalId, subject));
+      for (const key of keys) this.#index.append(key, this.#entry, at);
+    }
+  }
+
+  onRejections(query: Decoder<"Rejections">, context: Context): void {
+    const asked = query.hasPrincipalId ? query.principalId : undefined;
+    const isOperator = (context.roles & Role.Operator) !== 0;
+    // Principal 0 is nobody: gateways send commands under it for many people.
+    if (!isOperator && (context.principalId === 0 || (asked ?? context.principalId) !== context.principalId)) {
+      return context.reject(builtInRejections.Forbidden.code);
+    }
+    const givenId = query.clientId.trim();
+    const filter = {
+      principalId: isOperator ? asked : context.principalId,
+      accountId: query.hasAccountId ? query.accountId : undefined,
+      clientId: givenId === "" ? undefined : this.#numberOf(givenId),
+    };
+    const rows = { newest: (key: number, before?: EventCursor) => this.#newest(key, before), oldest: () => [] };
+    const isWanted = (row: KeptEvent): boolean => this.#matches(this.#read(row), filter);
+    const page = readPage(this.#history, rows, keyOf(filter.principalId, filter), query, context, isWanted);
+    if (page === undefined) return;
+    const list: Message<"RejectionList"> = {
+      cursor: page.cursor,
+      completeSinceUs: this.#history.completeSinceUs || undefined,
+      rejections: page.events.map((row) => this.#listed(row, givenId)),
+    };
+    rejectionsProtocol.named("RejectionList")!.encode(list, context.replies);
+  }
+
+  /** Reads the rows of a key. Retention may have removed a row before its entry; `completeSinceUs` covers that. */
+  *#newest(key: number, before: EventCursor | undefined): Iterable<KeptEvent> {
+    let block: { readonly key: number; readonly rows: readonly KeptEvent[] } | undefined;
+    for (const { position, step } of this.#index.newest(key, before)) {
+      const blockKey = blockOf(position);
+      if (block?.key !== blockKey) block = { key: blockKey, rows: [...this.#blocks.oldest(blockKey)] };
+      const row = block.rows.find((each) => each.position === position && each.step === step);
+      if (row !== undefined) yield row;
+    }
+  }
+
+  #read({ view, offset }: KeptEvent): StoredRejection {
+    return this.#stored.decode(view, offset) as StoredRejection;
+  }
+
+  #matches(row: StoredRejection, { principalId, accountId, clientId }: Filter): boolean {
+    return (
+      (principalId === undefined || row.principalId === principalId) &&
+      (accountId === undefined || row.accountId === accountId) &&
+      (clientId === undefined || row.clientIds.some(({ text }) => this.#numberOf(text) === clientId))
+    );
+  }
+
+  /** @param givenId the query's client id, which the row shows: a cancel has only the number that stands for a text */
+  #listed(row: KeptEvent, givenId: string): Message<"RejectionList">["rejections"][number] {
+    const { schemaId, templateId, rejectedBy, code, clientIds, ...kept } = this.#read(row);
+    const protocol = this.#protocols.get(schemaId);
+    const name = protocol?.messages.find((message) => message.templateId === templateId)?.name;
+    const ofService = this.#protocols.get(rejectedBy)?.rejection(code);
+    const { label = `REJECTION_${code}`, detail = "This build no longer has the rejection's sentence." } =
+      rejectedBy === SYSTEM_SCHEMA_ID ? clusterRejections[code] : { label: ofService?.label, detail: ofService?.doc };
+    return {
+      ...kept,
+      timeUs: row.timeUs,
+      position: row.position,
+      clientId: givenId || (clientIds.at(0)?.text ?? ""),
+      command: `${protocol?.contract.name ?? schemaId}.${name === undefined ? templateId : kebab(name)}`,
+      code: label,
+      detail: rejectionSentence(detail, kept.value),
+    };
+  }
+}
+
+const blockOf = (position: number): number => Math.floor(position / BLOCK_POSITIONS);
+
+/** Hashes to 52 bits. A client id is more selective than an account, so a query with both reads the list of the id. */
+function keyOf(principalId: number | undefined, { accountId, clientId }: Filter): number {
+  const text = `${principalId ?? ""}${clientId === undefined ? `a${accountId ?? ""}` : `c${clientId}`}`;
+  let [low, high] = [0x811c9dc5 | 0, 0x1b873593];
+  for (let at = 0; at < text.length; at++) {
+    low = Math.imul(low ^ text.charCodeAt(at), 0x01000193);
+    high = Math.imul(high ^ text.charCodeAt(at), 0x9e3779b1);
+    high ^= high >>> 15;
+  }
+  return (high >>> 12) * 2 ** 32 + (low >>> 0);
+}
