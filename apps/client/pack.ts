@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { accessContract } from "@lockstep/domain/access/access-contract";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import { generateApplicationTypes } from "@lockstep/domain/contract/generator/json-types";
+import { rejectionsContract } from "@lockstep/domain/contract/rejections-contract";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeHistoryContract } from "@lockstep/domain/exchange/exchange-history-contract";
 import { positionsContract } from "@lockstep/domain/exchange/positions/positions-contract";
@@ -42,6 +43,7 @@ const contracts = [
   exchangeContract,
   exchangeHistoryContract,
   positionsContract,
+  rejectionsContract,
   statementContract,
   ticketingContract,
   ticketingHistoryContract,

@@ -63,8 +63,8 @@ export const rejectionsContract = defineContract({
       fields: {
         principalId,
         accountId,
-        schemaId: u16("schema id of the command"),
-        templateId: u16("template id of the command"),
+        commandSchemaId: u16("schema id of the command"),
+        commandTemplateId: u16("template id of the command"),
         rejectedBy: u16("schema id of the rejection; 0 for the cluster's own"),
         code: u16("code of the rejection"),
         value,

@@ -9,7 +9,7 @@ export type {
   FeedListener,
   FeedSubscription,
 } from "./feed-types.ts";
-export type { access, accounts, FeedChannels, LockstepApi, statement } from "./lockstep-api.ts";
+export type { access, accounts, FeedChannels, LockstepApi, rejections, statement } from "./lockstep-api.ts";
 export { isTransient, LockstepError } from "./lockstep-error.ts";
 export type { Credentials } from "./requests/credentials.ts";
 export { HttpClient } from "./requests/http-client.ts";

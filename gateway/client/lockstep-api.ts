@@ -1,6 +1,7 @@
 import type { AccountChannels } from "./feed-types.ts";
 import type * as access from "./messages/access.ts";
 import type * as accounts from "./messages/accounts.ts";
+import type * as rejections from "./messages/rejections.ts";
 import type * as statement from "./messages/statement.ts";
 
 /**
@@ -15,6 +16,7 @@ import type * as statement from "./messages/statement.ts";
 export interface KnownApis {
   readonly access: access.Api;
   readonly accounts: accounts.Api;
+  readonly rejections: rejections.Api;
   readonly statement: statement.Api;
 }
 
@@ -30,4 +32,4 @@ type IntersectionOf<Members> = {
   ? All
   : never;
 
-export type { access, accounts, statement };
+export type { access, accounts, rejections, statement };

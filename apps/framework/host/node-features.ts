@@ -52,6 +52,9 @@ const effects = (): Feature => ({
 const past = ({ projections }: Application): Feature => ({
   name: "past",
   apiGroups: [
+    ...(projections === undefined
+      ? []
+      : [{ title: "Rejections", requests: { "history.rejections": "Find out why a command was rejected" } }]),
     {
       title: "Look into the past",
       section: "operators",

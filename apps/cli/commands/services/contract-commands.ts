@@ -8,7 +8,7 @@ import { generateApplicationTypes } from "@lockstep/domain/contract/generator/js
 import { camel, kebab, upperSnake } from "@lockstep/domain/contract/wire/schema/names";
 import { detailsOf } from "@lockstep/gateway/documentation/api-groups";
 import { offeredContract } from "@lockstep/gateway/offered-protocol";
-import { allProtocolsOf, type Application, versionOf } from "@lockstep/host/application";
+import { allProtocolsOf, type Application, projectionsOf, versionOf } from "@lockstep/host/application";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { print } from "../../output/terminal.ts";
@@ -39,8 +39,9 @@ function schemaOf({ protocols }: Application, name: string = protocols[0]!.contr
   throw new CodedError("UNKNOWN_NAME", `there is no service ${name}; there are: ${names}`);
 }
 
-function typesOf({ protocols, projections = [], apiGroups = [] }: Application): string {
-  const contracts = [...protocols, ...projections.map(({ protocol }) => protocol)].map(offeredContract);
+function typesOf(application: Application): string {
+  const { protocols, apiGroups = [] } = application;
+  const contracts = [...protocols, ...projectionsOf(application).map(({ protocol }) => protocol)].map(offeredContract);
   // Editors show the docs, so these get the details too.
   const detailed = <Request extends { doc: string }>(
     service: string,

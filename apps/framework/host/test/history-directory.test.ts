@@ -42,10 +42,18 @@ test("old rows stay when a projection is added", () => {
   expect(start({ name: "trades", version: 1 }, { name: "totals", version: 1 })).toBe("old ones");
 });
 
-test("rows of other projections, or laid out in another way, answer nothing", () => {
+test("the events of a release 8 application without projections stay while the rejections are added", () => {
+  const node = mkdtempSync(join(tmpdir(), "history-directory-"));
+  onTestFinished(() => rmSync(node, { recursive: true }));
+  mkdirSync(join(node, "history"));
+  for (const name of ["projections", "data.mdb"]) writeFileSync(join(node, "history", name), "");
+  expect(historyDirectories(node, { protocols: [], projections: [] }).making).toBeDefined();
+  expect(existsSync(join(node, "history", "data.mdb"))).toBe(true);
+});
+
+test("rows that are laid out in another way answer nothing", () => {
   const start = starts();
-  start({ name: "sales", version: 1 });
-  expect(start({ name: "trades", version: 1 }, { name: "totals", version: 1 })).toBe("none");
+  start({ name: "trades", version: 1 }, { name: "totals", version: 1 });
   expect(start({ name: "trades", version: 2, layout: 2 }, { name: "totals", version: 1 })).toBe("none");
   expect(start({ name: "trades", version: 2, layout: 2 })).toBe("old ones");
 });

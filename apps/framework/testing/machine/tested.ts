@@ -4,7 +4,7 @@ import { MemoryHistoryStore } from "../memory/memory-history-store.ts";
 import type { Projection } from "@lockstep/domain/contract/projection";
 import type { MessageTypes, Protocol } from "@lockstep/domain/contract/protocol";
 import type { Service } from "@lockstep/domain/contract/context";
-import { historyOf } from "@lockstep/host/application";
+import { historyOf, historySchemaIdsOf } from "@lockstep/host/application";
 
 /** Subject of a scenario; every `Application` is one. */
 export interface Tested<P extends Protocol = Protocol> {
@@ -37,9 +37,9 @@ export function newHistory(tested: Tested): History | undefined {
 }
 
 /** True if a message is a query of the history. */
-export function isOfHistory({ projections = [] }: Tested, message: Uint8Array): boolean {
+export function isOfHistory(tested: Tested, message: Uint8Array): boolean {
   const schemaId = new DataView(message.buffer, message.byteOffset, message.byteLength).getUint16(4, true);
-  return projections.some(({ protocol }) => protocol.contract.schemaId === schemaId);
+  return historySchemaIdsOf(tested).has(schemaId);
 }
 
 /** Message types of its protocols, as a union. */

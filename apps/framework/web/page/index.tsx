@@ -4,7 +4,7 @@ import "./look/base.css";
 import "./look/controls.css";
 import { followActivity } from "./cluster/activity.ts";
 import { clusterScreen } from "./cluster/screen.ts";
-import { effectsScreen, keysScreen } from "./operator/screens.ts";
+import { effectsScreen, keysScreen, rejectionsScreen } from "./operator/screens.ts";
 import { untilNodeAnswers } from "./session/kept-copy.ts";
 import { keepTrying } from "./session/keep-trying.ts";
 import { loadReferenceData } from "./session/reference-data.ts";
@@ -20,6 +20,6 @@ effect(() => {
 });
 followActivity();
 for (const { start } of features) start?.();
-openScreens([...features.flatMap(({ screens }) => screens), clusterScreen, effectsScreen, keysScreen]);
+openScreens([...features.flatMap(({ screens }) => screens), clusterScreen, rejectionsScreen, effectsScreen, keysScreen]);
 render(<Shell />, document.body);
 void untilNodeAnswers().then(begin);

@@ -143,9 +143,10 @@ class Rejections extends ProjectionHandlers {
 
   /** @param givenId the query's client id, which the row shows: a cancel has only the number that stands for a text */
   #listed(row: KeptEvent, givenId: string): Message<"RejectionList">["rejections"][number] {
-    const { schemaId, templateId, rejectedBy, code, clientIds, ...kept } = this.#read(row);
+    const { commandSchemaId: schemaId, commandTemplateId: templateId, rejectedBy, code, clientIds, ...kept } = this.#read(row);
     const protocol = this.#protocols.get(schemaId);
-    const name = protocol?.messages.find((message) => message.templateId === templateId)?.name;
+    // Only `at` also knows the earlier forms of a message, and it reads no more than the header.
+    const name = protocol?.at(new DataView(Uint16Array.of(0, templateId, schemaId, 0).buffer), 0)?.name;
     const ofService = this.#protocols.get(rejectedBy)?.rejection(code);
     const { label = `REJECTION_${code}`, detail = "This build no longer has the rejection's sentence." } =
       rejectedBy === SYSTEM_SCHEMA_ID ? clusterRejections[code] : { label: ofService?.label, detail: ofService?.doc };

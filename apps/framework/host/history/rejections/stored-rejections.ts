@@ -42,8 +42,8 @@ export function storedRejectionsOf(
     return {
       principalId,
       accountId: Number.isInteger(accountId) && accountId >= 0 && accountId <= ACCOUNT_ID_MAX ? accountId : undefined,
-      schemaId,
-      templateId,
+      commandSchemaId: schemaId,
+      commandTemplateId: templateId,
       rejectedBy,
       code,
       value,

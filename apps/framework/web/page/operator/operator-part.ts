@@ -1,2 +1,3 @@
 export { EffectsScreen } from "./effects-screen.tsx";
 export { KeysScreen } from "./keys-screen.tsx";
+export { RejectionsScreen } from "../rejections/rejections-screen.tsx";

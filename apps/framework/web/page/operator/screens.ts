@@ -1,7 +1,15 @@
 import type { Screen } from "../shell/features.ts";
 
-/** One part has both screens, because the first load has to name the files of each part. */
+/** One part has all these screens, because the first load has to name the files of each part. */
 const load = () => import("./operator-part.ts");
+
+export const rejectionsScreen: Screen = {
+  name: "rejections",
+  title: "Rejections",
+  order: 84,
+  roles: ["operator"],
+  load: async () => (await load()).RejectionsScreen,
+};
 
 export const effectsScreen: Screen = {
   name: "effects",

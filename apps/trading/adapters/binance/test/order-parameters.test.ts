@@ -1,4 +1,5 @@
 // Parameter names are from "Trading endpoints" in rest-api.md of github.com/binance/binance-spot-api-docs (a5e0bc3).
+import { Role } from "@lockstep/domain/contract/context";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { ALICE, type ExchangeInMemory } from "../../../test/exchange-in-memory.ts";
 import { spotEndpoints } from "../endpoints.ts";
@@ -120,4 +121,15 @@ test("a point is the decimal point, also before three digits", async () => {
     newOrderRespType: "RESULT",
   });
   expect([Number(order.origQty), Number(order.price)]).toEqual([1.5, 150]);
+});
+
+test("a rejected order is found by its newClientOrderId, and an order of a list by its own", async () => {
+  await send("POST order", { ...ORDER, quantity: "900.00", price: "60000.00", newClientOrderId: "too-dear" });
+  const ids = { belowClientOrderId: "below", aboveClientOrderId: "above" };
+  await send("POST orderList/oco", { ...OCO, ...ids, belowPrice: "1.00" });
+  const caller = { principalId: ALICE.principalId, roles: Role.Trader };
+  for (const [clientId, code] of [["too-dear", "INSUFFICIENT_FUNDS"], ["below", "BAD_NOTIONAL"]]) {
+    const { body } = await exchange.gateway.app.cluster.query(caller, "history.rejections", { clientId });
+    expect(body["rejections"]).toMatchObject([{ clientId, code }]);
+  }
 });

@@ -194,3 +194,12 @@ test("a rejection names prices and quantities as the client writes them, and no 
   client.send("F", change("units-3", "never-placed"));
   expect((await client.expect("9")).get(Tag.Text)).toMatch(/^UNKNOWN_ORDER: Account 2 has no such order\D+$/);
 });
+
+test("a rejected order is found by its ClOrdID", async () => {
+  const client = await connected(exchange.acceptor, "REJECTED", alice);
+  client.send("D", order("too-dear", { [Tag.OrderQty]: "900", [Tag.Price]: "60000" }));
+  const detail = (await client.expectReport("8")).get(Tag.Text);
+  const { body } = await exchange.http("history/rejections?clientId=too-dear");
+  expect(body).toMatchObject({ rejections: [{ accountId: 2, code: "INSUFFICIENT_FUNDS" }] });
+  expect(detail).toContain((body as { rejections: { detail: string }[] }).rejections[0].detail);
+});

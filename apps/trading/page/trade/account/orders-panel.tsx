@@ -21,6 +21,7 @@ export function OrdersPanel(): JSX.Element {
     ["positions", "Positions"],
     ["history", "History"],
     ["fills", "Fills"],
+    ["rejected", "Rejected"],
     ["statement", "Statement"],
     ["withdrawals", "Withdrawals"],
   ] as const;

@@ -3,12 +3,13 @@ import { closedOrders, fills } from "../../own-account.ts";
 import { type Download, DownloadButton } from "./download.tsx";
 import { ClosedOrderRows, FillRows } from "./past-orders.tsx";
 import { Positions } from "./positions.tsx";
+import { RejectedOrders } from "./rejected-orders.tsx";
 import { shownAssetId, Statement, StatementAsset } from "./statement.tsx";
 import { Withdrawals } from "./withdrawals.tsx";
 import { AlgoOrders } from "./algo-orders.tsx";
 
 /** Lists of the account beside its open orders. The page loads them after the rest. */
-export type OtherList = "algo" | "positions" | "history" | "fills" | "statement" | "withdrawals";
+export type OtherList = "algo" | "positions" | "history" | "fills" | "rejected" | "statement" | "withdrawals";
 
 export function ListRows({ list }: { readonly list: OtherList }): JSX.Element {
   switch (list) {
@@ -20,6 +21,8 @@ export function ListRows({ list }: { readonly list: OtherList }): JSX.Element {
       return <ClosedOrderRows orders={closedOrders.value} />;
     case "fills":
       return <FillRows fills={fills.value} />;
+    case "rejected":
+      return <RejectedOrders />;
     case "statement":
       return <Statement />;
     case "withdrawals":
