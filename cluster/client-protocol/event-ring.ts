@@ -1,6 +1,12 @@
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { assert } from "../assert.ts";
-import { type Outputs, recordLength, recordPosition, recordSchemaId, recordStep } from "../state-machine/tables/outputs.ts";
+import {
+  type Outputs,
+  recordLength,
+  recordPosition,
+  recordSchemaId,
+  recordStep,
+} from "../state-machine/tables/outputs.ts";
 
 const CHUNK_BYTES = 1024 * 1024;
 

@@ -47,7 +47,10 @@ export class HistoryFeed {
   /** Continues behind a cursor. @returns false when events behind it are gone */
   beginAfter(eventCursor: EventCursor): boolean {
     this.cursor = this.ring.cursorAfter(eventCursor);
-    this.rejectedCursor = this.rejected?.cursorAfter({ position: wholePosition(eventCursor), step: LAST_STEP });
+    this.rejectedCursor = this.rejected?.cursorAfter({
+      position: wholePosition(eventCursor),
+      step: LAST_STEP,
+    });
     this.after = eventCursor;
     this.timed = { chunk: -1, count: 0 };
     this.end = undefined;
@@ -72,7 +75,13 @@ export class HistoryFeed {
     // The taker is ahead of a node that applies its log again after a start.
     const reached = this.end ?? lastCursorOf(records) ?? after;
     if (isAfter(reached, after)) this.after = reached;
-    return { after, records, rejected: this.rejectedThrough(wholePosition(reached)), times, through: this.end };
+    return {
+      after,
+      records,
+      rejected: this.rejectedThrough(wholePosition(reached)),
+      times,
+      through: this.end,
+    };
   }
 
   private get lacksRejected(): boolean {
@@ -85,7 +94,7 @@ export class HistoryFeed {
     const { rejected, rejectedCursor: cursor } = this;
     if (rejected === null || cursor === undefined || !rejected.hasMore(cursor)) return undefined;
     const pieces: Uint8Array[] = [];
-    for (let piece; (piece = rejected.read(cursor, STRETCH_BYTES)) !== undefined; ) {
+    for (let piece; (piece = rejected.read(cursor, STRETCH_BYTES)) !== undefined;) {
       const view = viewOf(piece);
       let end = 0;
       while (end < piece.length && recordPosition(view, end) <= position) end += recordLength(view, end);

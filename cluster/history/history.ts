@@ -15,7 +15,12 @@ import type { WallClock } from "@lockstep/domain/contract/values/wall-clock";
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { QueryRunner } from "../state-machine/state-machine-queries.ts";
 import { ServiceTable } from "../state-machine/services/service-table.ts";
-import { RECORD_HEADER_BYTES, recordLength, recordPosition, STEPS_MAX } from "../state-machine/tables/outputs.ts";
+import {
+  RECORD_HEADER_BYTES,
+  recordLength,
+  recordPosition,
+  STEPS_MAX,
+} from "../state-machine/tables/outputs.ts";
 import { rejectedCommandAt } from "../state-machine/tables/rejected-commands.ts";
 import { Timers } from "../state-machine/tables/timers.ts";
 import { EventLists } from "./event-lists.ts";

@@ -1,7 +1,13 @@
 import type { EventCursor, EventTime } from "@lockstep/domain/contract/projection";
 import { assert } from "../assert.ts";
 import { compareCursors } from "../client-protocol/event-ring.ts";
-import { type Outputs, recordLength, recordPosition, recordStep, STEPS_MAX } from "../state-machine/tables/outputs.ts";
+import {
+  type Outputs,
+  recordLength,
+  recordPosition,
+  recordStep,
+  STEPS_MAX,
+} from "../state-machine/tables/outputs.ts";
 import type { EventStretch } from "./event-taker.ts";
 
 /** @param record offset of the record's header @param at valid during the call */
@@ -31,7 +37,10 @@ export function takeStretch(stretch: EventStretch, after: EventCursor, onRecord:
 }
 
 /** Makes the stretch of a batch. It is valid as long as the outputs. */
-export function stretchOf({ events, rejected, position, clusterTimeUs }: Outputs, after: EventCursor): EventStretch {
+export function stretchOf(
+  { events, rejected, position, clusterTimeUs }: Outputs,
+  after: EventCursor,
+): EventStretch {
   return {
     after,
     records: events.bytes.subarray(0, events.end),

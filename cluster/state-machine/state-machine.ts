@@ -630,7 +630,10 @@ export class StateMachine {
   private isPostponed(record: number): boolean {
     const { context, outputs } = this;
     if (context.postponedPosition !== context.position) return false;
-    return decodeRejected(outputs.replies.view, record + RECORD_HEADER_BYTES)?.code === builtInRejections.Overloaded.code;
+    return (
+      decodeRejected(outputs.replies.view, record + RECORD_HEADER_BYTES)?.code ===
+      builtInRejections.Overloaded.code
+    );
   }
 
   /** True if the message is a command, such as a cancel, that full tables must not keep out. */

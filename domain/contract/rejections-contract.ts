@@ -10,7 +10,10 @@ const principalId = u32("caller who sent the command");
 const value = optional(i53("number that explains the rejection"));
 const request = utf8(16_384, "the command's ids, choices, prices and amounts, as a JSON object; no texts");
 const part = {
-  ...utf8(256, "member of the reply that has the rejection, such as `bidProblem`; absent for a whole command"),
+  ...utf8(
+    256,
+    "member of the reply that has the rejection, such as `bidProblem`; absent for a whole command",
+  ),
   omitsEmpty: true as const,
 };
 
@@ -68,7 +71,9 @@ export const rejectionsContract = defineContract({
         rejectedBy: u16("schema id of the rejection; 0 for the cluster's own"),
         code: u16("code of the rejection"),
         value,
-        clientIds: group(256, "client's ids, the main one first", { text: utf8(CLIENT_ID_BYTES_MAX, "the id") }),
+        clientIds: group(256, "client's ids, the main one first", {
+          text: utf8(CLIENT_ID_BYTES_MAX, "the id"),
+        }),
         part,
         request,
       },

@@ -10,7 +10,10 @@ export type Message<Name extends codec.NameOf<Rejections>> = codec.MessageOf<Rej
 export type Decoder<Name extends codec.NameOf<Rejections>> = codec.DecoderOf<Rejections, Name>;
 
 export interface RejectionsMessages extends codec.MessagesOf<Rejections> {}
-export const rejectionsProtocol: Protocol<RejectionsMessages> = protocol(rejectionsContract, messages.codecs());
+export const rejectionsProtocol: Protocol<RejectionsMessages> = protocol(
+  rejectionsContract,
+  messages.codecs(),
+);
 
 export interface RejectionsHandlers extends codec.HandlersOf<Rejections> {}
 export const rejectionsService: codec.ServiceMaker<RejectionsHandlers> = codec.serviceMaker(messages);

@@ -41,7 +41,9 @@ function schemaOf({ protocols }: Application, name: string = protocols[0]!.contr
 
 function typesOf(application: Application): string {
   const { protocols, apiGroups = [] } = application;
-  const contracts = [...protocols, ...projectionsOf(application).map(({ protocol }) => protocol)].map(offeredContract);
+  const contracts = [...protocols, ...projectionsOf(application).map(({ protocol }) => protocol)].map(
+    offeredContract,
+  );
   // Editors show the docs, so these get the details too.
   const detailed = <Request extends { doc: string }>(
     service: string,

@@ -22,7 +22,9 @@ test("all nodes list the same rejections after a failover, a restart and a rebui
   rmSync(join(cluster.directoryOf(3), "history"), { recursive: true });
   await cluster.startInProcess(3);
   await cluster.leader();
-  const lists = await Promise.all(cluster.nodeIds.map(async (id) => (await cluster.query(id, "history/rejections")).body));
+  const lists = await Promise.all(
+    cluster.nodeIds.map(async (id) => (await cluster.query(id, "history/rejections")).body),
+  );
   expect(lists).toEqual([lists[0], lists[0], lists[0]]);
   expect(lists[0]["rejections"]).toMatchObject([
     { position: second, accountId: 902, code: "UNKNOWN_ACCOUNT" },

@@ -32,7 +32,9 @@ const application = defineService({
     },
     BuyMany: {
       fields: { accountId: u32("the buyer"), items: group(9, "items", { clientId: u32("the client's id") }) },
-      reply: { items: group(9, "outcomes", { rejection: u16("code"), rejectionValue: optional(u53("value")) }) },
+      reply: {
+        items: group(9, "outcomes", { rejection: u16("code"), rejectionValue: optional(u53("value")) }),
+      },
       handle: ({ items }) => ({ items: items.map(({ clientId }) => ({ rejection: clientId % 2 })) }),
     },
   },
@@ -59,7 +61,11 @@ const buys = (count: number, fields: (nth: number) => object = () => ({})): [str
 
 /** Applies a run's batches again, as a node does, and calls back after each. */
 function ringOf(run: MachineRun, bytesMax = 1 << 26, onBatch = (_ring: EventRing): void => {}): EventRing {
-  const machine = new StateMachine({ services: () => application.services(), seed: 1, clusterId: run.machine.clusterId });
+  const machine = new StateMachine({
+    services: () => application.services(),
+    seed: 1,
+    clusterId: run.machine.clusterId,
+  });
   const ring = new EventRing(bytesMax);
   for (const batch of run.batches) {
     ring.appendBatch(machine.apply(batch)!);
@@ -101,7 +107,10 @@ test("a service's rejections are kept by themselves, without its texts and secre
 
 test("each rejected entry of a list is found by its own client id", () => {
   const items = [1, 2, 3].map((clientId) => ({ clientId }));
-  const history = takeAll(open(new MemoryHistoryStore()), ringOf(played([["BuyMany", { accountId: 4, items }]])));
+  const history = takeAll(
+    open(new MemoryHistoryStore()),
+    ringOf(played([["BuyMany", { accountId: 4, items }]])),
+  );
   expect(ask(history, { accountId: 4 }).rejections).toMatchObject([{ clientId: "3" }, { clientId: "1" }]);
   expect(ask(history, { clientId: "2" }).rejections).toEqual([]);
 });
@@ -121,15 +130,20 @@ test("rows are equal whether they were taken at once, or between commits and cra
 test("a flood pushes no event out of memory, and sends only the history to the log", () => {
   const ring = ringOf(played(buys(60, (nth) => ({ price: nth, address: "x".repeat(60_000) }))), 1 << 21);
   const start = { position: 0, step: LAST_STEP };
-  expect([false, true].map((hasRejected) => new HistoryFeed(ring, hasRejected).beginAfter(start))).toEqual([true, false]);
+  expect([false, true].map((hasRejected) => new HistoryFeed(ring, hasRejected).beginAfter(start))).toEqual([
+    true,
+    false,
+  ]);
 });
 
-test("a look-up reads the same whatever else was rejected", () => {
+test("a look-up reads one list and one block, among a thousand rejections", () => {
   const store = new MemoryHistoryStore();
   const history = takeAll(open(store), ringOf(played(buys(1_000))));
   history.commit();
   const range = vi.spyOn(store.events, "range");
-  expect(ask(history, { clientId: "id-0" })).toEqual({ rejections: [expect.objectContaining({ clientId: "id-0" })] });
+  expect(ask(history, { clientId: "id-0" })).toEqual({
+    rejections: [expect.objectContaining({ clientId: "id-0" })],
+  });
   expect(range.mock.calls.length).toBeLessThanOrEqual(3);
 });
 

@@ -20,6 +20,12 @@ effect(() => {
 });
 followActivity();
 for (const { start } of features) start?.();
-openScreens([...features.flatMap(({ screens }) => screens), clusterScreen, rejectionsScreen, effectsScreen, keysScreen]);
+openScreens([
+  ...features.flatMap(({ screens }) => screens),
+  clusterScreen,
+  rejectionsScreen,
+  effectsScreen,
+  keysScreen,
+]);
 render(<Shell />, document.body);
 void untilNodeAnswers().then(begin);

@@ -31,22 +31,30 @@ const rejectionOf = (caller: Caller, order: object): Promise<unknown> =>
     .send(caller, "exchange.place-order", order)
     .catch(({ problem }: RejectedError) => problem.code);
 
-test.each([UUID, "7", "007"])("the client id %s alone finds the sentence that the reply had", async (clientId) => {
-  await ask("place-order", { ...TOO_DEAR, clientOrderId: "another" });
-  const { code, detail, value } = await ask("place-order", { ...TOO_DEAR, clientOrderId: clientId });
-  const position = exchange.run.machine.appliedPosition;
-  await ask("place-order", { ...BID, clientOrderId: clientId });
-  expect(detail).toContain("1000000.00 USD");
-  const row = { code, detail, value, position, clientId, accountId: 2, command: "exchange.place-order" };
-  expect(await found({ clientId })).toMatchObject([{ ...row, principalId: OPERATOR.principalId }]);
-  expect(await found({ accountId: 2 })).toMatchObject([row, { clientId: "another" }]);
-});
+test.each([UUID, "7", "007"])(
+  "the client id %s alone finds the sentence that the reply had",
+  async (clientId) => {
+    await ask("place-order", { ...TOO_DEAR, clientOrderId: "another" });
+    const { code, detail, value } = await ask("place-order", { ...TOO_DEAR, clientOrderId: clientId });
+    const position = exchange.run.machine.appliedPosition;
+    await ask("place-order", { ...BID, clientOrderId: clientId });
+    expect(detail).toContain("1000000.00 USD");
+    const row = { code, detail, value, position, clientId, accountId: 2, command: "exchange.place-order" };
+    expect(await found({ clientId })).toMatchObject([{ ...row, principalId: OPERATOR.principalId }]);
+    expect(await found({ accountId: 2 })).toMatchObject([row, { clientId: "another" }]);
+  },
+);
 
 test("a cancel, a replacement and the parts of a quote and a bracket are found by their own ids", async () => {
   await ask("place-order", { ...BID, accountId: 3, side: "sell" });
   await ask("cancel-order", { accountId: 2, clientOrderId: "gone" });
   await ask("place-order", { ...BID, priceTicks: 50_000, clientOrderId: "old" });
-  const replacement = { ...TOO_DEAR, ifCancelFails: "stop", cancelClientOrderId: "old", clientOrderId: "new" };
+  const replacement = {
+    ...TOO_DEAR,
+    ifCancelFails: "stop",
+    cancelClientOrderId: "old",
+    clientOrderId: "new",
+  };
   await ask("replace-order", replacement);
   const legs = { takeProfitPriceTicks: 61_000, stopPriceTicks: 49_000, stopClientOrderId: "stop" };
   await ask("place-bracket", { ...TOO_DEAR, ...legs, clientOrderId: "entry" });
@@ -54,7 +62,9 @@ test("a cancel, a replacement and the parts of a quote and a bracket are found b
   const { bidProblem } = await ask("place-quote", { accountId: 2, marketId: 1, ...sides });
 
   expect(await found({ clientId: "gone" })).toMatchObject([{ clientId: "gone", code: "UNKNOWN_ORDER" }]);
-  expect(await found({ clientId: "new" })).toMatchObject([{ code: "INSUFFICIENT_FUNDS", part: "placedProblem" }]);
+  expect(await found({ clientId: "new" })).toMatchObject([
+    { code: "INSUFFICIENT_FUNDS", part: "placedProblem" },
+  ]);
   expect(await found({ clientId: "old" })).toEqual([]);
   for (const clientId of ["entry", "stop"]) {
     expect(await found({ clientId })).toMatchObject([{ command: "exchange.place-bracket" }]);
@@ -84,18 +94,28 @@ test("a trader gets only what she has sent, whatever she asks for", async () => 
 
 test("pages continue without a gap, and a name or a note beside the id is not kept", async () => {
   for (let id = 1; id <= 5; id++) {
-    await rejectionOf(alice, { ...TOO_DEAR, clientOrderId: `${id}`, clientOrderName: "Ann", clientOrderNote: "Ann" });
+    await rejectionOf(alice, {
+      ...TOO_DEAR,
+      clientOrderId: `${id}`,
+      clientOrderName: "Ann",
+      clientOrderNote: "Ann",
+    });
   }
   const first = await pageOf(alice, { pageSize: 3 });
   const second = await pageOf(alice, { cursor: first.cursor });
-  expect([first, second].map((page) => page.rejections.map(({ clientId }) => clientId).join(""))).toEqual(["543", "21"]);
+  expect([first, second].map((page) => page.rejections.map(({ clientId }) => clientId).join(""))).toEqual([
+    "543",
+    "21",
+  ]);
   expect(second.cursor).toBeUndefined();
   expect(JSON.stringify(first)).not.toContain("Ann");
 });
 
 test("the CSV has the sentence, and a request that the gateway refuses is not listed", async () => {
   const { detail } = await ask("place-order", { ...TOO_DEAR, clientOrderId: "=1+1" });
-  expect(await ask("place-order", { ...BID, side: "up", clientOrderId: "early" })).toMatchObject({ status: 400 });
+  expect(await ask("place-order", { ...BID, side: "up", clientOrderId: "early" })).toMatchObject({
+    status: 400,
+  });
   const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
   const { body } = await exchange.gateway.app.inject({ url: "/v1/history/rejections?format=csv", headers });
   expect(body.trim().split("\n")).toEqual([expect.any(String), expect.stringContaining(detail)]);

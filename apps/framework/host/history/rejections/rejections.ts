@@ -1,8 +1,8 @@
 /**
  * Keeps the rejected commands of all services, and answers `history.rejections`.
  *
- * A rejection is stored once, in the block of its position. Each way to ask has an index, a list of cursors for each key, so a
- * query reads little more than its answer. Keys are hashes: the rows themselves decide who sees them.
+ * A rejection is stored once, in the block of its position. Each way to ask has an index: a list of cursors for each hash of a
+ * filter. Hashes only narrow the search; the rows themselves decide who sees them.
  */
 import { type Context, Role } from "@lockstep/domain/contract/context";
 import { builtInRejections } from "@lockstep/domain/contract/contract";
@@ -43,7 +43,11 @@ export function rejectionsProjection(
     open(history) {
       const unit = units.find((each): each is Unit => "numberOfClientId" in each);
       const rows = new Rejections(history, protocols, (id) => unit?.numberOfClientId!(id) ?? id);
-      return { service: rejectionsService(rows), handlers: [], onRejected: (command, at) => rows.add(command, at) };
+      return {
+        service: rejectionsService(rows),
+        handlers: [],
+        onRejected: (command, at) => rows.add(command, at),
+      };
     },
   };
 }
@@ -57,6 +61,12 @@ interface Filter {
 }
 
 const BLOCK_POSITIONS = 128;
+const HASH_OFFSET = 8;
+/**
+ * Lists that the client ids share. Most ids occur once, and a list for each makes a flood cost three times as much. A look-up
+ * passes over the other entries of its list without reading their rows.
+ */
+const CLIENT_ID_LISTS = 16_384;
 
 class Rejections extends ProjectionHandlers {
   readonly #history: History;
@@ -66,7 +76,7 @@ class Rejections extends ProjectionHandlers {
   readonly #index: OwnList;
   readonly #stored = rejectionsProtocol.named("StoredRejection")!;
   readonly #row = new MessageBuffer();
-  /** An entry of the index is its cursor alone, and a list takes no empty message. */
+  /** An entry of the index: an empty message header, and then the hash of its filter. */
   readonly #entry = new MessageBuffer();
 
   constructor(history: History, protocols: readonly Protocol[], numberOf: NumberOfId) {
@@ -76,7 +86,7 @@ class Rejections extends ProjectionHandlers {
     this.#numberOf = numberOf;
     this.#blocks = history.list("rejections");
     this.#index = history.list("rejections-by");
-    this.#entry.claim(8);
+    this.#entry.claim(HASH_OFFSET + 8);
   }
 
   add(command: RejectedCommand, { position, timeUs }: EventTime): void {
@@ -86,18 +96,30 @@ class Rejections extends ProjectionHandlers {
       this.#stored.encode(rejection, this.#row);
       this.#blocks.append(blockOf(position), this.#row, at);
       const { accountId, clientIds } = rejection;
-      const subjects: Filter[] = [{}, { accountId }, ...clientIds.map(({ text }) => ({ clientId: this.#numberOf(text) }))];
-      const keys = new Set<number>();
-      for (const subject of subjects) keys.add(keyOf(undefined, subject)).add(keyOf(rejection.principalId, subject));
-      for (const key of keys) this.#index.append(key, this.#entry, at);
+      for (const principalId of [undefined, rejection.principalId]) {
+        this.#addToIndex({ principalId }, at);
+        if (accountId !== undefined) this.#addToIndex({ principalId, accountId }, at);
+        for (const clientId of new Set(clientIds.map(({ text }) => this.#numberOf(text)))) {
+          this.#addToIndex({ principalId, clientId }, at);
+        }
+      }
     }
+  }
+
+  #addToIndex(filter: Filter, at: EventTime): void {
+    const hash = hashOf(filter);
+    this.#entry.view.setFloat64(HASH_OFFSET, hash, true);
+    this.#index.append(listOf(filter, hash), this.#entry, at);
   }
 
   onRejections(query: Decoder<"Rejections">, context: Context): void {
     const asked = query.hasPrincipalId ? query.principalId : undefined;
     const isOperator = (context.roles & Role.Operator) !== 0;
     // Principal 0 is nobody: gateways send commands under it for many people.
-    if (!isOperator && (context.principalId === 0 || (asked ?? context.principalId) !== context.principalId)) {
+    if (
+      !isOperator &&
+      (context.principalId === 0 || (asked ?? context.principalId) !== context.principalId)
+    ) {
       return context.reject(builtInRejections.Forbidden.code);
     }
     const givenId = query.clientId.trim();
@@ -106,31 +128,33 @@ class Rejections extends ProjectionHandlers {
       accountId: query.hasAccountId ? query.accountId : undefined,
       clientId: givenId === "" ? undefined : this.#numberOf(givenId),
     };
-    const rows = { newest: (key: number, before?: EventCursor) => this.#newest(key, before), oldest: () => [] };
-    const isWanted = (row: KeptEvent): boolean => this.#matches(this.#read(row), filter);
-    const page = readPage(this.#history, rows, keyOf(filter.principalId, filter), query, context, isWanted);
+    const hash = hashOf(filter);
+    const rowAt = this.#rowReader();
+    const rows = new Map<KeptEvent, StoredRejection>();
+    const isWanted = (entry: KeptEvent): boolean => {
+      const row = entry.view.getFloat64(entry.offset + HASH_OFFSET, true) === hash ? rowAt(entry) : undefined;
+      if (row !== undefined && this.#matches(row, filter)) rows.set(entry, row);
+      return rows.has(entry);
+    };
+    const page = readPage(this.#history, this.#index, listOf(filter, hash), query, context, isWanted);
     if (page === undefined) return;
     const list: Message<"RejectionList"> = {
       cursor: page.cursor,
       completeSinceUs: this.#history.completeSinceUs || undefined,
-      rejections: page.events.map((row) => this.#listed(row, givenId)),
+      rejections: page.events.map((entry) => this.#listed(rows.get(entry)!, entry, givenId)),
     };
     rejectionsProtocol.named("RejectionList")!.encode(list, context.replies);
   }
 
-  /** Reads the rows of a key. Retention may have removed a row before its entry; `completeSinceUs` covers that. */
-  *#newest(key: number, before: EventCursor | undefined): Iterable<KeptEvent> {
+  /** Makes a reader that keeps its last block. Retention may have removed a row before its entry; `completeSinceUs` covers that. */
+  #rowReader(): (at: EventCursor) => StoredRejection | undefined {
     let block: { readonly key: number; readonly rows: readonly KeptEvent[] } | undefined;
-    for (const { position, step } of this.#index.newest(key, before)) {
-      const blockKey = blockOf(position);
-      if (block?.key !== blockKey) block = { key: blockKey, rows: [...this.#blocks.oldest(blockKey)] };
+    return ({ position, step }) => {
+      const key = blockOf(position);
+      if (block?.key !== key) block = { key, rows: [...this.#blocks.oldest(key)] };
       const row = block.rows.find((each) => each.position === position && each.step === step);
-      if (row !== undefined) yield row;
-    }
-  }
-
-  #read({ view, offset }: KeptEvent): StoredRejection {
-    return this.#stored.decode(view, offset) as StoredRejection;
+      return row && (this.#stored.decode(row.view, row.offset) as StoredRejection);
+    };
   }
 
   #matches(row: StoredRejection, { principalId, accountId, clientId }: Filter): boolean {
@@ -142,18 +166,31 @@ class Rejections extends ProjectionHandlers {
   }
 
   /** @param givenId the query's client id, which the row shows: a cancel has only the number that stands for a text */
-  #listed(row: KeptEvent, givenId: string): Message<"RejectionList">["rejections"][number] {
-    const { commandSchemaId: schemaId, commandTemplateId: templateId, rejectedBy, code, clientIds, ...kept } = this.#read(row);
+  #listed(
+    row: StoredRejection,
+    { timeUs, position }: EventTime,
+    givenId: string,
+  ): Message<"RejectionList">["rejections"][number] {
+    const {
+      commandSchemaId: schemaId,
+      commandTemplateId: templateId,
+      rejectedBy,
+      code,
+      clientIds,
+      ...kept
+    } = row;
     const protocol = this.#protocols.get(schemaId);
     // Only `at` also knows the earlier forms of a message, and it reads no more than the header.
     const name = protocol?.at(new DataView(Uint16Array.of(0, templateId, schemaId, 0).buffer), 0)?.name;
     const ofService = this.#protocols.get(rejectedBy)?.rejection(code);
     const { label = `REJECTION_${code}`, detail = "This build no longer has the rejection's sentence." } =
-      rejectedBy === SYSTEM_SCHEMA_ID ? clusterRejections[code] : { label: ofService?.label, detail: ofService?.doc };
+      rejectedBy === SYSTEM_SCHEMA_ID
+        ? clusterRejections[code]
+        : { label: ofService?.label, detail: ofService?.doc };
     return {
       ...kept,
-      timeUs: row.timeUs,
-      position: row.position,
+      timeUs,
+      position,
       clientId: givenId || (clientIds.at(0)?.text ?? ""),
       command: `${protocol?.contract.name ?? schemaId}.${name === undefined ? templateId : kebab(name)}`,
       code: label,
@@ -164,8 +201,12 @@ class Rejections extends ProjectionHandlers {
 
 const blockOf = (position: number): number => Math.floor(position / BLOCK_POSITIONS);
 
+function listOf({ clientId }: Filter, hash: number): number {
+  return clientId === undefined ? CLIENT_ID_LISTS + hash : Math.floor(hash / 2 ** 32) % CLIENT_ID_LISTS;
+}
+
 /** Hashes to 52 bits. A client id is more selective than an account, so a query with both reads the list of the id. */
-function keyOf(principalId: number | undefined, { accountId, clientId }: Filter): number {
+function hashOf({ principalId, accountId, clientId }: Filter): number {
   const text = `${principalId ?? ""}${clientId === undefined ? `a${accountId ?? ""}` : `c${clientId}`}`;
   let [low, high] = [0x811c9dc5 | 0, 0x1b873593];
   for (let at = 0; at < text.length; at++) {

@@ -34,14 +34,24 @@ export function storedRejectionsOf(
   const templateId = view.getUint16(commandOffset + 2, true);
   const protocol = protocols.get(schemaId);
   const command = protocol?.at(view, commandOffset);
-  const whole = { fields: command?.definition.fields ?? NO_FIELDS, values: valuesOf(command, view, commandOffset) };
-  const stored = (rejectedBy: number, code: number, value: number | undefined, part = "", entry?: Source): StoredRejection => {
+  const whole = {
+    fields: command?.definition.fields ?? NO_FIELDS,
+    values: valuesOf(command, view, commandOffset),
+  };
+  const stored = (
+    rejectedBy: number,
+    code: number,
+    value: number | undefined,
+    part = "",
+    entry?: Source,
+  ): StoredRejection => {
     const sources = entry === undefined ? [whole] : [entry, whole];
-    const kept = keptValuesOf(whole, entry);
+    const kept = keptValuesOf(sources.toReversed());
     const accountId = kept["accountId"] === undefined ? Infinity : Number(kept["accountId"]);
     return {
       principalId,
-      accountId: Number.isInteger(accountId) && accountId >= 0 && accountId <= ACCOUNT_ID_MAX ? accountId : undefined,
+      accountId:
+        Number.isInteger(accountId) && accountId >= 0 && accountId <= ACCOUNT_ID_MAX ? accountId : undefined,
       commandSchemaId: schemaId,
       commandTemplateId: templateId,
       rejectedBy,
@@ -59,12 +69,18 @@ export function storedRejectionsOf(
   // A cancel has no parts. Its reply may have an earlier rejection of what it cancels.
   if ((command?.definition as CommandDefinition | undefined)?.reducesRisk === true) return [];
   const reply = protocol?.at(view, replyOffset);
-  const replied = { fields: reply?.definition.fields ?? NO_FIELDS, values: valuesOf(reply, view, replyOffset) };
-  return [{ outcome: replied, entry: undefined }, ...entriesOf(replied, whole)].flatMap(({ outcome: { fields, values }, entry }) =>
-    planOf(fields).rejections.flatMap(({ field, member }) => {
-      const [code = 0, value] = [values[field], values[`${field}Value`]] as (number | undefined)[];
-      return code === 0 ? [] : [stored(schemaId, code, Number.isSafeInteger(value) ? value : undefined, member, entry)];
-    }),
+  const replied = {
+    fields: reply?.definition.fields ?? NO_FIELDS,
+    values: valuesOf(reply, view, replyOffset),
+  };
+  return [{ outcome: replied, entry: undefined }, ...entriesOf(replied, whole)].flatMap(
+    ({ outcome: { fields, values }, entry }) =>
+      planOf(fields).rejections.flatMap(({ field, member }) => {
+        const [code = 0, value] = [values[field], values[`${field}Value`]] as (number | undefined)[];
+        return code === 0
+          ? []
+          : [stored(schemaId, code, Number.isSafeInteger(value) ? value : undefined, member, entry)];
+      }),
   );
 }
 
@@ -95,10 +111,12 @@ function entriesOf(reply: Source, command: Source): { outcome: Source; entry: So
   });
 }
 
-function keptValuesOf(whole: Source, entry: Source | undefined): Values {
+function keptValuesOf(sources: readonly Source[]): Values {
   const kept: Record<string, unknown> = {};
-  for (const name of planOf(whole.fields).kept) kept[name] = whole.values[name];
-  if (entry !== undefined) for (const name of planOf(entry.fields).kept) kept[name] = entry.values[name];
+  for (const { fields, values } of sources) {
+    const { keptNames } = planOf(fields);
+    for (const name in values) if (keptNames.has(name)) kept[name] = values[name];
+  }
   return kept;
 }
 
@@ -116,9 +134,13 @@ function clientIdsOf({ fields, values }: Source, part: string, numberOf: NumberO
 }
 
 interface Plan {
-  readonly kept: readonly string[];
+  readonly keptNames: ReadonlySet<string>;
   /** The one without a prefix is first. */
-  readonly clientIds: readonly { readonly field: string; readonly nameField: string; readonly prefix: string }[];
+  readonly clientIds: readonly {
+    readonly field: string;
+    readonly nameField: string;
+    readonly prefix: string;
+  }[];
   readonly rejections: ReturnType<typeof embeddedRejectionsOf>;
 }
 
@@ -128,12 +150,13 @@ const planOf = (fields: Fields): Plan => plans.getOrInsertComputed(fields, newPl
 function newPlan(fields: Fields): Plan {
   const clientIds = Object.entries(fields).flatMap(([field, definition]) => {
     const match = CLIENT_ID_FIELD.exec(field);
-    const isPlainText = definition.kind === "ascii" || (definition.kind === "utf8" && !("personal" in definition));
+    const isPlainText =
+      definition.kind === "ascii" || (definition.kind === "utf8" && !("personal" in definition));
     if (match === null || !(isPlainText || INTEGER_KINDS.has(definition.kind))) return [];
     return [{ field, nameField: field.replace(/Id$/, "Name"), prefix: match[1] ?? "" }];
   });
   return {
-    kept: Object.keys(fields).filter((name) => isKept(name, fields[name])),
+    keptNames: new Set(Object.keys(fields).filter((name) => isKept(name, fields[name]))),
     clientIds: clientIds.toSorted((one, other) => one.prefix.length - other.prefix.length),
     rejections: embeddedRejectionsOf(fields),
   };

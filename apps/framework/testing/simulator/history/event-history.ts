@@ -27,7 +27,11 @@ export class EventHistory {
   publish(outputs: Outputs): void {
     const { view, bytes, end } = outputs.events;
     const stretch = stretchOf(outputs, this.stretches.at(-1)?.through ?? { position: 0, step: LAST_STEP });
-    this.stretches.push({ ...stretch, records: stretch.records.slice(), rejected: stretch.rejected?.slice() });
+    this.stretches.push({
+      ...stretch,
+      records: stretch.records.slice(),
+      rejected: stretch.rejected?.slice(),
+    });
     for (let record = 0; record < end; record += recordLength(view, record)) {
       const message = bytes.subarray(record + RECORD_HEADER_BYTES, record + recordLength(view, record));
       this.published.push({

@@ -83,12 +83,15 @@ export function RejectionList({ accountId, describe }: RejectionListProps): JSX.
       )}
       {page?.rejections.length === 0 && page.cursor === undefined && (
         <p class="empty">
-          No rejections. A request that was refused before it reached the log, such as a malformed one, is not listed.
+          No rejections. A request that was refused before it reached the log, such as a malformed one, is not
+          listed.
         </p>
       )}
       {page !== undefined && page.rejections.length > 0 && (
         <table>
-          <ColumnHeads names={["Time", ...(isOfAll ? ["User", "Account"] : []), "Client id", "Request", "Reason"]} />
+          <ColumnHeads
+            names={["Time", ...(isOfAll ? ["User", "Account"] : []), "Client id", "Request", "Reason"]}
+          />
           <tbody>
             {page.rejections.map((row, at) => (
               <RejectionRow key={at} row={row} hasCaller={isOfAll} describe={describe} />
@@ -110,7 +113,10 @@ function RejectionRow({
   row,
   hasCaller,
   describe,
-}: Pick<RejectionListProps, "describe"> & { readonly row: Rejection; readonly hasCaller: boolean }): JSX.Element {
+}: Pick<RejectionListProps, "describe"> & {
+  readonly row: Rejection;
+  readonly hasCaller: boolean;
+}): JSX.Element {
   const { timeUs, position, command, part = "" } = row;
   const partText = part.replace(/problem$/i, "").replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   return (

@@ -128,7 +128,10 @@ test("a rejected order is found by its newClientOrderId, and an order of a list 
   const ids = { belowClientOrderId: "below", aboveClientOrderId: "above" };
   await send("POST orderList/oco", { ...OCO, ...ids, belowPrice: "1.00" });
   const caller = { principalId: ALICE.principalId, roles: Role.Trader };
-  for (const [clientId, code] of [["too-dear", "INSUFFICIENT_FUNDS"], ["below", "BAD_NOTIONAL"]]) {
+  for (const [clientId, code] of [
+    ["too-dear", "INSUFFICIENT_FUNDS"],
+    ["below", "BAD_NOTIONAL"],
+  ]) {
     const { body } = await exchange.gateway.app.cluster.query(caller, "history.rejections", { clientId });
     expect(body["rejections"]).toMatchObject([{ clientId, code }]);
   }
