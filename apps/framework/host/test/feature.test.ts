@@ -43,9 +43,9 @@ test("the services of all features share one ledger, and each set of services ha
   expect(third).not.toBe(first);
 });
 
-test("an application has no history, demo, site or mailer unless a feature brings one", () => {
+test("an application has no projection, demo, site or mailer unless a feature brings one", () => {
   const { projections, demo, site, mailer } = applicationOf(accounts, access);
-  expect([projections, demo, site, mailer]).toEqual([undefined, undefined, undefined, undefined]);
+  expect([projections, demo, site, mailer]).toEqual([[], undefined, undefined, undefined]);
 });
 
 test("a feature's option reaches every node of a local cluster, and each node takes a port of its own", () => {

@@ -33,7 +33,10 @@ export function storedRejectionsOf(
   const schemaId = view.getUint16(commandOffset + 4, true);
   const templateId = view.getUint16(commandOffset + 2, true);
   const protocol = protocols.get(schemaId);
-  const command = protocol?.at(view, commandOffset);
+  // A command that this build cannot read keeps its row, without fields. An exception would stop the history for good.
+  const known = protocol?.at(view, commandOffset);
+  const isReadable = known?.validate(view, commandOffset, replyOffset - commandOffset) === undefined;
+  const command = isReadable ? known : undefined;
   const whole = {
     fields: command?.definition.fields ?? NO_FIELDS,
     values: valuesOf(command, view, commandOffset),
@@ -92,7 +95,6 @@ interface Source {
 
 const NO_FIELDS: Fields = {};
 
-/** A message that this build no longer has keeps its row, without fields. */
 function valuesOf(message: MessageProtocol | undefined, view: DataView, offset: number): Values {
   return message?.toJsonCompiled(view, offset) ?? {};
 }
