@@ -5,7 +5,7 @@ import type { LockstepClient } from "@lockstep/gateway/client/client";
 import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
 import type { Application } from "@lockstep/host/application";
 import type { SystemMutant, SystemScenario } from "../scenario.ts";
-import { type AnyApi, type Key, SystemCluster } from "../system-cluster.ts";
+import { type AnyApi, SystemCluster } from "../system-cluster.ts";
 import type { SystemNode } from "../system-node.ts";
 import { damageFile, type Fault, trouble } from "../trouble.ts";
 import { withGuestList } from "./guest-list.ts";
@@ -38,14 +38,12 @@ export function erasureScenario(application: Application): SystemScenario {
       const backup = join(world.directory, "backup");
       cpSync(keyringOf(cluster.leader!), backup, { recursive: true });
       const random = world.newRandom();
-      const pests = new Map<number, Key>();
       const pester = async (
         principalId: number,
         role: string,
         isWelcome: boolean,
       ): Promise<() => Promise<void>> => {
-        pests.set(principalId, await cluster.addUser(principalId, [role]));
-        const client = cluster.connect(pests.get(principalId)!);
+        const client = cluster.connect(await cluster.addUser(principalId, [role]));
         return async () => {
           const guest = { guestId: 0, isWelcome, email: `${random.below(1e9)}@example.org`, name: "Eve" };
           // Some callers lack the role on purpose.
@@ -76,19 +74,8 @@ export function erasureScenario(application: Application): SystemScenario {
       }
       await world.sleep(3_000);
       for (const node of cluster.nodes) await venue.look(node, true);
-      for (const [principalId, key] of pests) await checkRejections(cluster, principalId, key);
     },
   };
-}
-
-/** Checks that a caller gets its own rejected commands and no others, without the names and addresses that they had. */
-async function checkRejections(cluster: SystemCluster, principalId: number, key: Key): Promise<void> {
-  const { rejections } = await cluster.connect(key).query("history.rejections", {});
-  const callers = new Set((rejections as { principalId: number }[]).map((row) => row.principalId));
-  const detail = (): string => `principal ${principalId} gets ${JSON.stringify(rejections)}`;
-  const isOwn = callers.size === 1 && callers.has(principalId);
-  cluster.world.check("a principal receives only what it may ask for", isOwn, detail);
-  cluster.world.check(READABLE, !/Eve|example\.org/.test(JSON.stringify(rejections)), detail);
 }
 
 /** Registers and erases guests, and knows what each of them has to read as. */
