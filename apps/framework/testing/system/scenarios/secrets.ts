@@ -3,9 +3,11 @@ import { defineContract } from "@lockstep/domain/contract/define-contract";
 import { u32 } from "@lockstep/domain/contract/fields";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import * as codec from "@lockstep/domain/contract/runtime";
+import { isTransient, type LockstepError } from "@lockstep/gateway/client";
 import { access, defineFeature } from "@lockstep/host/features";
 import { type Actor, defineActor } from "../actor.ts";
 import { checkChannels } from "../checkers/channels.ts";
+import type { Key, SystemCluster } from "../system-cluster.ts";
 
 const fields = { number: u32("number of the newest secret") };
 const roles = Role.Operator;
@@ -73,7 +75,8 @@ export const secretsScenario: Actor = defineActor({
     const { operator, world } = cluster;
     const add = async (): Promise<number> => (await operator.command("vault.add", {})).number;
     await cluster.addUser(cluster.newPrincipalId(), ["operator"]); // The last operator cannot be dismissed.
-    const customer = await cluster.addUser(cluster.newPrincipalId(), ["trader"]);
+    const customerId = cluster.newPrincipalId();
+    const customer = await cluster.addUser(customerId, ["trader"]);
 
     const [random, others] = [world.newRandom(), world.newRandom()];
     const dismissOne = async (): Promise<void> => {
@@ -105,5 +108,26 @@ export const secretsScenario: Actor = defineActor({
     await stage.trouble({ seconds: 12, users: [addOften, dismissOne] });
     const refused = await checkChannels(random.pick(cluster.urls), customer, [{ channel: "vault.secrets" }]);
     world.count("refused streams tried", refused);
+    if (cluster.deployment.hasFiles === true) await checkRejections(cluster, customerId, customer);
   },
 });
+
+/** Checks that a caller finds its own rejected commands, and not those of an operator. */
+async function checkRejections(cluster: SystemCluster, principalId: number, key: Key): Promise<void> {
+  const { operator, world } = cluster;
+  const client = cluster.connect(key);
+  for (const sender of [operator, client]) {
+    // No such user exists.
+    const sent = sender.command("access.revoke-all-api-keys", { principalId: 2 ** 31 });
+    await sent.catch(() => world.count("commands refused"));
+  }
+  const page = await client.query("history.rejections", {}).catch((error: LockstepError) => {
+    if (!isTransient(error.code)) throw error;
+  });
+  if (page === undefined) return; // Other actors may still be making trouble.
+  const rows = page.rejections as { principalId: number }[];
+  const isOwn = rows.every((row) => row.principalId === principalId);
+  const detail = (): string => `principal ${principalId} gets ${JSON.stringify(rows)}`;
+  world.check("a principal receives only what it may ask for", isOwn, detail);
+  world.count("own rejections found", rows.length);
+}
