@@ -142,8 +142,9 @@ async function keyRows(access: AccessClient, naming: SetNaming): Promise<(string
   const rows: (string | number)[][] = [];
   for (let afterPrincipalId = 0; ;) {
     const { principals, isLast } = accepted(await access.principals({ afterPrincipalId }));
-    for (const { principalId, name, roles, isEnabled } of principals) {
-      const { keys } = accepted(await access.apiKeys({ principalId }));
+    const lists = await Promise.all(principals.map(({ principalId }) => access.apiKeys({ principalId })));
+    for (const [at, { principalId, name, roles, isEnabled }] of principals.entries()) {
+      const { keys } = accepted(lists[at]);
       const who = [principalId, name, rolesText(roles, naming)];
       if (keys.length === 0) rows.push([...who, "", "", ""]);
       for (const each of keys) {
